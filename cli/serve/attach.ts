@@ -11,7 +11,7 @@ import { act } from '../../engine/cluster/run.ts'
 import { machineOf } from '../../engine/cluster/world.ts'
 import { getObject } from '../../engine/etcd/store.ts'
 import { containerNamed } from '../../engine/node/kubelet/kuberuntime/container-kind.ts'
-import { containerState, runningContainer, typeIntoContainer } from '../../engine/node/session.ts'
+import { containerState, runningContainer, writeToContainer } from '../../engine/node/session.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { type Channels, endStream } from './channels.ts'
 import { relayOutput } from './relay-output.ts'
@@ -38,7 +38,7 @@ export function runAttach(connection: Channels, request: KubeletRequest, live: L
       isTerminal,
       endsInput: container.stdinOnce === true,
       type: (text) =>
-        live.change((world) => [act(world, { ...typeIntoContainer(uid, name, text), machine }), undefined]),
+        live.change((world) => [act(world, { ...writeToContainer(uid, name, text), machine }), undefined]),
       echo: relay.echo,
     })
   relay.flush()

@@ -17,7 +17,7 @@ import {
   openSession,
   type SessionState,
   sessionState,
-  typeIntoSession,
+  writeToSession,
 } from '../../engine/node/session.ts'
 import { END_OF_INPUT } from '../../engine/std/control-keys.ts'
 import type { LiveWorld } from '../live-world.ts'
@@ -51,7 +51,7 @@ export function runExec(connection: Channels, request: KubeletRequest, live: Liv
       return error ? endWithStatus(connection, error) : endStream(connection, code)
     },
   })
-  const type = (text: string): void => dispatch(typeIntoSession(pod, session, text))
+  const type = (text: string): void => dispatch(writeToSession(pod, session, text))
   if (isOn(parameters.stdin)) forwardStdin(connection, { isTerminal, endsInput: true, type, echo: relay.echo })
   else if (!isTerminal) type(END_OF_INPUT)
   connection.onClose(() => dispatch(closeSession(pod, session)))

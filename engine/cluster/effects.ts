@@ -8,7 +8,7 @@ import { requestOf } from '../client/informer.ts'
 import { viewOf } from '../client/view.ts'
 import type { EventSource } from '../kinds/core/event/compact.ts'
 import type { MachineFact } from '../node/fact.ts'
-import type { AtMachine } from '../node/node-context.ts'
+import type { MachineEnvironment } from '../node/node-context.ts'
 import type { SchedulerFact } from '../scheduler/fact.ts'
 import { schedule } from '../std/agenda.ts'
 import { memoizeByString } from '../std/cache.ts'
@@ -99,7 +99,7 @@ export function applyEffects(
 }
 
 /** The clock, cache and network that a machine has access to. */
-export function machineEnvironment(ctx: ClusterContext): AtMachine {
+export function machineEnvironment(ctx: ClusterContext): MachineEnvironment {
   const at = atOf(ctx.world)
   const view = viewOf(sharedInformerOf(ctx.world, 'kubelets').seen, at)
   const { definedImages } = ctx.world

@@ -25,7 +25,7 @@ export function kubeletDialError(world: World, query: KubeletRequest): Status | 
   const { node } = query
   const machine = getSorted(world.machines, node)
   const isDown = !machine || hasSorted(world.faults.down, node)
-  const isListening = machine?.kubelet.running || machine?.kubelet.cutOff
+  const isListening = machine?.kubelet.running || machine?.kubelet.disconnected
   const cause = isDown
     ? 'no route to host'
     : (network().kubeletConnectionError(world, machine.identity.address) ??

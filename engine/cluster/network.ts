@@ -149,7 +149,7 @@ export function rulesOf(world: World, name: string): KernelRules {
   const proxy = proxyingOn(world, name)
   const shown = iptablesShown(proxy.mode, proxy.view, proxy.node)
   const tables = machineTables(networkOf(world, name)!, shown)
-  return { tables, proxy, policed: policySelectedIps(world, name) }
+  return { tables, proxy, policySelectedIps: policySelectedIps(world, name) }
 }
 
 /** Public names get SERVFAIL, because there is no upstream resolver. */

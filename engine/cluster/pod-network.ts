@@ -24,7 +24,7 @@ export function runsAgent(machine: Machine, agent: string): boolean {
   visitSorted(machine.pods, ({ pod }, uid) => {
     if (pod.spec.hostNetwork)
       found = recordIn(machine, uid)!.processes.some(
-        ({ program, exiting }) => program === agent && exiting === undefined,
+        ({ program, exitCode }) => program === agent && exitCode === undefined,
       )
     return !found
   })

@@ -53,16 +53,16 @@ function withKubelet(world: World, node: string, change: (kubelet: Kubelet) => K
 /** Heartbeats are computed on read, so the last renewal of the Lease is written now. */
 function disconnect(world: World, node: string, error: string): World {
   const machine = machineOf(world, node)
-  const cutOff = { since: world.now, error }
-  if (!machine.kubelet.running) return withKubelet(world, node, (kubelet) => ({ ...kubelet, cutOff }))
+  const disconnected = { since: world.now, error }
+  if (!machine.kubelet.running) return withKubelet(world, node, (kubelet) => ({ ...kubelet, disconnected }))
   const { user, userAgent } = kubeletIdentity(node)
   const [renewed] = ROUTES.send(world, requestOf(leasePatch(node, leaseRenewTime(machine, world.now)), user, userAgent))
-  return withKubelet(renewed, node, (kubelet) => ({ ...kubelet, cutOff, running: false, stoppedAt: world.now }))
+  return withKubelet(renewed, node, (kubelet) => ({ ...kubelet, disconnected, running: false, stoppedAt: world.now }))
 }
 
 function reconnect(world: World, node: string): World {
   const machine = machineOf(world, node)
-  const cleared = withKubelet(world, node, ({ cutOff: _ended, ...kubelet }) => kubelet)
+  const cleared = withKubelet(world, node, ({ disconnected: _ended, ...kubelet }) => kubelet)
   const unit = servicesOf(machine).kubelet
   if (hasSorted(world.faults.down, node) || !isUp(unit) || unit.deaf) return cleared
   return scheduleFact(cleared, 0, {
@@ -73,7 +73,7 @@ function reconnect(world: World, node: string): World {
 
 function syncKubelet(world: World, node: string): World {
   const error = cutOffError(world, node)
-  if (error === machineOf(world, node).kubelet.cutOff?.error) return world
+  if (error === machineOf(world, node).kubelet.disconnected?.error) return world
   return error === undefined ? reconnect(world, node) : disconnect(world, node, error)
 }
 

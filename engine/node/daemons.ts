@@ -22,7 +22,7 @@ const DAEMON_PORTS: readonly DaemonPort[] = [
 
 /** In a kubeadm cluster kube-proxy runs as a Pod, so it is not listed. */
 export const daemonPortsOn = ({ kubelet, bare }: Machine): readonly DaemonPort[] =>
-  kubelet.running || kubelet.cutOff ? DAEMON_PORTS.filter(({ daemon }) => daemon === 'kubelet' || !bare) : []
+  kubelet.running || kubelet.disconnected ? DAEMON_PORTS.filter(({ daemon }) => daemon === 'kubelet' || !bare) : []
 
 /** Returns the daemon that listens on the given address and port. */
 export const daemonAt = (machine: Machine, address: string, port: number): Daemon | undefined =>

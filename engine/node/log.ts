@@ -15,11 +15,11 @@ import type { PodRecord } from './kubelet/pod-record.ts'
 import type { Machine } from './machine-state.ts'
 import { containerById, processById, withProcess } from './runtime/cri.ts'
 import {
-  allPieces,
+  allChunks,
   appendOutput,
   NO_OUTPUT,
   type Output,
-  type OutputPiece,
+  type OutputChunk,
   outputReader,
   outputText,
   unpack,
@@ -63,9 +63,9 @@ interface Line {
   readonly text: string
 }
 
-function linesOf(pieces: readonly OutputPiece[]): Line[] {
+function linesOf(chunks: readonly OutputChunk[]): Line[] {
   const lines: Line[] = []
-  for (const { at, text } of pieces)
+  for (const { at, text } of chunks)
     for (const line of text.match(/[^\n]*\n|[^\n]+$/g) ?? []) lines.push({ at, text: line })
   return lines
 }
@@ -73,16 +73,16 @@ function linesOf(pieces: readonly OutputPiece[]): Line[] {
 const formatLines = (lines: readonly Line[], timestamps: boolean | undefined): string =>
   lines.map(({ at, text }) => (timestamps ? `${nanoTimestamp(at)} ${text}` : text)).join('')
 
-const timestampedText = outputReader((pieces) => formatLines(linesOf(pieces), true))
+const timestampedText = outputReader((chunks) => formatLines(linesOf(chunks), true))
 
 /** Unpacks only the blocks that can hold selected lines. Every chunk has at least one line. */
-function selectLines({ pieces, earlier }: Output, { sinceTime, tailLines }: LogOptions): readonly Line[] {
+function selectLines({ chunks, packed }: Output, { sinceTime, tailLines }: LogOptions): readonly Line[] {
   const [since, tail] = [sinceTime ?? Number.NEGATIVE_INFINITY, tailLines ?? Number.POSITIVE_INFINITY]
-  const blocks = earlier?.blocks ?? []
+  const blocks = packed?.blocks ?? []
   let first = blocks.length
-  for (let count = pieces.length; first > 0 && count < tail && blocks[first - 1]!.times.at(-1)! >= since; )
+  for (let count = chunks.length; first > 0 && count < tail && blocks[first - 1]!.times.at(-1)! >= since; )
     count += blocks[--first]!.times.length
-  const lines = linesOf([...blocks.slice(first).flatMap(unpack), ...pieces]).filter(({ at }) => at >= since)
+  const lines = linesOf([...blocks.slice(first).flatMap(unpack), ...chunks]).filter(({ at }) => at >= since)
   return tail === 0 ? [] : lines.slice(-tail)
 }
 
@@ -96,7 +96,7 @@ function formatLog(output: Output, options: LogOptions): string {
 
 /** Formats a log in the CRI log file format: timestamp, stream, and F or P for a full or partial line. */
 export function formatCriLog(record: PodRecord, id: string): string {
-  return allPieces(processById(record.processes, id)?.output ?? NO_OUTPUT)
+  return allChunks(processById(record.processes, id)?.output ?? NO_OUTPUT)
     .flatMap(({ at, stream, text }) =>
       (text.match(/[^\n]*\n|[^\n]+$/g) ?? []).map(
         (line) => `${nanoTimestamp(at)} ${stream} ${line.endsWith('\n') ? 'F' : 'P'} ${line.trimEnd()}\n`,

@@ -47,7 +47,7 @@ export interface ImagePull {
   readonly image: string
   readonly pod: string
   readonly container: string
-  readonly askedAt: Millis
+  readonly queuedAt: Millis
   /** Null while waiting in the queue. */
   readonly startedAt: Millis | null
 }
@@ -76,9 +76,9 @@ export interface Machine {
   /** By uid; see `recordIn`. */
   readonly pods: Sorted<StoredPod>
   /** The total requests of the admitted Pods. */
-  readonly held: RequestedResources
+  readonly allocated: RequestedResources
   /** The UIDs of Pods with a deferred resize. */
-  readonly waitingForRoom: readonly string[]
+  readonly podsAwaitingResize: readonly string[]
   /** The host filesystem. */
   readonly files: Files
   /** Login sessions on the host, modeled as a privileged pseudo Pod. */
@@ -90,7 +90,7 @@ export interface Machine {
   /** The machine started without a cluster: the kubelet is installed but not configured. */
   readonly bare?: true
   /** The static Pods. Absent if the machine never had a manifest. */
-  readonly manifests?: readonly Pod[]
+  readonly staticPods?: readonly Pod[]
   readonly network: MachineNetwork
   /**
    * It stands in for a node of the user's cluster, whose set-up is unknown. It provides what Pods ask of a host (paths,
@@ -128,13 +128,13 @@ export interface Kubelet {
   readonly stoppedAt: Millis | null
   readonly registered: boolean
   /** Set while a firewall or a partition keeps it from the API server. It does not count as running then. */
-  readonly cutOff?: { readonly since: Millis; readonly error: string }
+  readonly disconnected?: { readonly since: Millis; readonly error: string }
   /** The `resolvConf` setting at startup, unless it is the default. */
   readonly resolvConf?: string | undefined
   /** When it became Ready. */
   readonly readyAt: Millis | null
   /** Why and since when a configured node is NotReady. */
-  readonly trouble?: { readonly since: Millis; readonly message: string } | null
+  readonly notReady?: { readonly since: Millis; readonly message: string } | null
   /** Whether a Node status update is scheduled. */
   readonly statusDue: boolean
   /** The version that was installed when it started. Defaults to the latest. */
@@ -217,10 +217,10 @@ export const newMachine = (specification: MachineSpecification, draw: Draw): Mac
   pulls: [],
   mirror: specification.mirror ?? [],
   pods: emptySorted(),
-  held: { milliCpu: 0, memoryBytes: 0, ephemeralBytes: 0, pods: 0 },
-  waitingForRoom: [],
+  allocated: { milliCpu: 0, memoryBytes: 0, ephemeralBytes: 0, pods: 0 },
+  podsAwaitingResize: [],
   files: Object.entries(specification.files ?? {}).reduce(withTextFile, noFiles),
-  ...(specification.files && { manifests: [] }),
+  ...(specification.files && { staticPods: [] }),
   ...(specification.bare && { bare: true }),
   network: machineNetwork(specification.name, specification.address, NODE_NETWORK),
   ...(specification.hasKnownSize && { hasKnownSize: true }),

@@ -113,7 +113,7 @@ test('pulls, starts and terminates a Pod, and releases its resources', () => {
   world.deliver(deleting as Pod, undefined)
   const { slice, events } = world.get()
   expect(sortedSize(slice.pods)).toBe(0)
-  expect(slice.held.pods).toBe(0)
+  expect(slice.allocated.pods).toBe(0)
   expect(sortedSize(slice.network.pods)).toBe(0)
   expect(events.map((event) => event.split(':', 1)[0])).toEqual(['Pulling', 'Pulled', 'Created', 'Started', 'Killing'])
 })

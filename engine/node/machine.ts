@@ -28,7 +28,7 @@ import { onSandboxCreated, waitForVolumes } from './kubelet/sync-pod.ts'
 import { onSandboxStopped } from './kubelet/terminate-pod.ts'
 import { onVolumesRefreshed, refreshVolumes } from './kubelet/volumes/refresh-volumes.ts'
 import type { Machine } from './machine-state.ts'
-import { newTurn } from './new-turn.ts'
+import { newNodeContext } from './new-context.ts'
 import { deleteRecord, type NodeContext, recordOf, storeRecord } from './node-context.ts'
 import {
   ensureLease,
@@ -41,7 +41,7 @@ import {
   updateNodeStatus,
 } from './node-registration.ts'
 import { containerById } from './runtime/cri.ts'
-import { onContainerTyped, onSessionClosed, onSessionOpened, onSessionTyped } from './session.ts'
+import { onContainerInput, onSessionClosed, onSessionInput, onSessionOpened } from './session.ts'
 
 export type { Machine } from './machine-state.ts'
 export { newMachine } from './machine-state.ts'
@@ -78,8 +78,8 @@ const POD_HANDLERS: PodHandlers = {
   'disk/measured': (ctx, record) => onDiskMeasured(ctx, record),
   'mount/retried': (ctx, record, { at }) => {
     const { step } = record.worker
-    return step?.is === 'mounting' && step.retryAt === at
-      ? waitForVolumes(ctx, withWorker(record, { step: null }), step.tries + 1)
+    return step?.kind === 'mounting' && step.retryAt === at
+      ? waitForVolumes(ctx, withWorker(record, { step: null }), step.retries + 1)
       : record
   },
   'sandbox/created': onSandboxCreated,
@@ -93,9 +93,9 @@ const POD_HANDLERS: PodHandlers = {
   'container/oomKilled': withContainerOf((ctx, record, container) =>
     container.state === 'running' ? containerExited(ctx, record, container, 137, 'OOMKilled') : record,
   ),
-  'container/typed': (ctx, record, { container, text }) => onContainerTyped(ctx, record, container, text),
+  'container/typed': (ctx, record, { container, text }) => onContainerInput(ctx, record, container, text),
   'session/opened': (ctx, record, fact) => onSessionOpened(ctx, record, fact),
-  'session/typed': (ctx, record, { session, text }) => onSessionTyped(ctx, record, session, text),
+  'session/typed': (ctx, record, { session, text }) => onSessionInput(ctx, record, session, text),
   'session/closed': (_ctx, record, { session }) => onSessionClosed(record, session),
   'hook/finished': withContainerOf((ctx, record, container, { hook, problem }) =>
     onHookFinished(ctx, record, container, hook, problem),
@@ -120,14 +120,14 @@ const canSyncPods = ({ machine }: NodeContext): boolean => machine.kubelet.runni
 
 /** A kubelet that cannot reach the API server still serves exec and attach. */
 const isSessionWhileCutOff = ({ machine }: NodeContext, { type }: PodFact): boolean =>
-  machine.kubelet.cutOff !== undefined && machine.runtimeUp && type.startsWith('session/')
+  machine.kubelet.disconnected !== undefined && machine.runtimeUp && type.startsWith('session/')
 
 function onPodFact(ctx: NodeContext, fact: PodFact): void {
   const record = recordOf(ctx, fact.pod)
   if (!record || (!canSyncPods(ctx) && !RUNTIME_FACTS.has(fact.type) && !isSessionWhileCutOff(ctx, fact))) return
   if (fact.type === 'pod/forgotten') {
     deleteRecord(ctx, fact.pod)
-    if (ctx.machine.manifests) onStaticPodForgotten(ctx, record.pod)
+    if (ctx.machine.staticPods) onStaticPodForgotten(ctx, record.pod)
     return
   }
   const handler = POD_HANDLERS[fact.type] as (ctx: NodeContext, record: PodRecord, fact: PodFact) => PodRecord
@@ -150,7 +150,7 @@ function onResponse(ctx: NodeContext, fact: Extract<ClientFact, { type: 'respons
   const record = recordOf(ctx, fact.tag)
   if (record) storeRecord(ctx, onStatusResponse(ctx, record, fact))
   else if (fact.tag === NODE_CREATED) onNodeCreateResponse(ctx, fact)
-  else if (ctx.machine.manifests) onMirrorResponse(ctx, fact)
+  else if (ctx.machine.staticPods) onMirrorResponse(ctx, fact)
 }
 
 function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
@@ -197,8 +197,8 @@ function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
 }
 
 export const machine: Component<Machine, MachineFact> = (slice, fact, at: ClientContext) => {
-  const ctx = newTurn(slice, at)
+  const ctx = newNodeContext(slice, at)
   dispatch(ctx, fact)
-  if (ctx.hasUsageGrown || ctx.machine.eviction) evictionManager().reviewUsage(ctx)
+  if (ctx.hasUsageGrown || ctx.machine.eviction) evictionManager().checkUsage(ctx)
   return [ctx.machine, ctx.effects]
 }

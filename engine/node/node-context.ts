@@ -55,7 +55,7 @@ export interface KernelRules {
   readonly tables: Tables
   readonly proxy: ProxyState
   /** The IPs of local Pods that a NetworkPolicy selects. Undefined if policies are not enforced. */
-  readonly policed: readonly string[] | undefined
+  readonly policySelectedIps: readonly string[] | undefined
 }
 
 export interface ClusterAccess {
@@ -79,7 +79,7 @@ export interface ClusterAccess {
   readonly filesElsewhere: (machine: string, path: string) => Files
 }
 
-export interface AtMachine extends ClientContext {
+export interface MachineEnvironment extends ClientContext {
   /** The network outside the machine. Lazy, because most facts do not need it. */
   readonly outside?: () => ClusterAccess
   readonly definedImages?: DefinedImages | undefined
@@ -98,7 +98,7 @@ export interface PodWorker {
 
 export interface NodeContext {
   machine: Machine
-  readonly at: AtMachine
+  readonly at: MachineEnvironment
   readonly effects: Effect<MachineFact>[]
   readonly podWorker: PodWorker
   /** Set by `noteUsage`. */
@@ -127,7 +127,7 @@ export const scheduleAt = (ctx: NodeContext, due: Millis, fact: MachineFact): vo
   scheduleAfter(ctx, Math.max(0, due - ctx.at.now), fact)
 
 /** Records an Event. `argument` replaces `%s` in the message. */
-export const record = (
+export const recordEvent = (
   ctx: NodeContext,
   about: KubeObject,
   type: 'Normal' | 'Warning',

@@ -27,14 +27,7 @@ import { withStoredReadiness } from './kubelet/status/reconcile-readiness.ts'
 import { retryStatusUpdate } from './kubelet/status/status-manager.ts'
 import type { Kubelet } from './machine-state.ts'
 import { FLANNEL_CONDITION, flannelAnnotations, withFlannelStarted } from './network/cni/flannel.ts'
-import {
-  deleteRecord,
-  type NodeContext,
-  record as recordEvent,
-  recordOf,
-  scheduleAfter,
-  storeRecord,
-} from './node-context.ts'
+import { deleteRecord, type NodeContext, recordEvent, recordOf, scheduleAfter, storeRecord } from './node-context.ts'
 import { patchNode } from './node-patch.ts'
 import {
   allocatableOf,
@@ -66,7 +59,7 @@ export function kubeletStarted(ctx: NodeContext): void {
   if (kubelet.running) return register(ctx)
   if ((services || bare) && !host().prepareKubeletStart(ctx)) return
   const { now } = ctx.at
-  if (kubelet.cutOff) return updateKubelet(ctx, { readyAt: isNetworkReady(ctx.machine) ? now : null })
+  if (kubelet.disconnected) return updateKubelet(ctx, { readyAt: isNetworkReady(ctx.machine) ? now : null })
   updateKubelet(ctx, {
     running: true,
     startedAt: now,
@@ -92,7 +85,7 @@ function forgetBackOffs(ctx: NodeContext): void {
 }
 
 export function kubeletReconnected(ctx: NodeContext): void {
-  if (ctx.machine.kubelet.running || ctx.machine.kubelet.cutOff) return
+  if (ctx.machine.kubelet.running || ctx.machine.kubelet.disconnected) return
   updateKubelet(ctx, { running: true, stoppedAt: null })
   register(ctx)
   resumePods(ctx)
@@ -144,13 +137,13 @@ export function resumePods(ctx: NodeContext): void {
   // Pulls end with the kubelet that asked for them. Otherwise both the old and the new one would create a container.
   if (ctx.machine.pulls.length > 0) ctx.machine = { ...ctx.machine, pulls: [] }
   const bound = ctx.at.view.by<Pod>('pods', 'node', ctx.machine.name)
-  const pods = ctx.machine.manifests ? withStaticPods(ctx, bound) : bound
+  const pods = ctx.machine.staticPods ? withStaticPods(ctx, bound) : bound
   const desired = new Map(pods.map((pod) => [pod.metadata.uid, pod]))
   const uids: string[] = []
   visitSorted(ctx.machine.pods, (_record, uid) => void uids.push(uid))
   for (const uid of uids) resumePod(ctx, withoutUnstarted(recordOf(ctx, uid)!), desired.get(uid))
   for (const [uid, pod] of desired) if (!recordOf(ctx, uid)) storeRecord(ctx, handlePodAddition(ctx, pod))
-  if (ctx.machine.manifests) readManifests(ctx)
+  if (ctx.machine.staticPods) readManifests(ctx)
 }
 
 /** Containers that were created but not started are created again. */
@@ -162,8 +155,8 @@ function withoutUnstarted(record: PodRecord): PodRecord {
 
 /** The request for its final status or its deletion may have been lost, or its deletion may have begun since. */
 function resumeFinishedPod(ctx: NodeContext, record: PodRecord, pod: Pod): void {
-  if (!record.telling && pod.metadata.deletionTimestamp === undefined) return
-  storeRecord(ctx, retryStatusUpdate(ctx, { ...withUpdatedPod(ctx, record, pod), told: pod.status ?? {} }))
+  if (!record.isStatusInFlight && pod.metadata.deletionTimestamp === undefined) return
+  storeRecord(ctx, retryStatusUpdate(ctx, { ...withUpdatedPod(ctx, record, pod), reportedStatus: pod.status ?? {} }))
 }
 
 function resumePod(ctx: NodeContext, record: PodRecord, pod: Pod | undefined): void {
@@ -179,11 +172,11 @@ function resumePod(ctx: NodeContext, record: PodRecord, pod: Pod | undefined): v
     ...(pod ? withUpdatedPod(ctx, record, pod) : record),
     status: withoutAddress(record.status),
     worker: { ...IDLE_WORKER, phase: hasStopped ? 'terminated' : ending ? 'terminating' : 'syncing' },
-    seen: record.runtime,
+    observed: record.runtime,
     relistAt: null,
     // A status that was in flight may have been lost with the old kubelet.
-    told: record.telling && pod ? (pod.status ?? {}) : record.told,
-    telling: false,
+    reportedStatus: record.isStatusInFlight && pod ? (pod.status ?? {}) : record.reportedStatus,
+    isStatusInFlight: false,
     removed: !pod,
     probes: resumeProbeWorkers(record.probes, ctx.at.now),
     stopping: NONE,
@@ -285,7 +278,7 @@ export function startFlannel(ctx: NodeContext, podCidr: string): void {
 function syncNodeUid(ctx: NodeContext, { metadata }: KubeObject): void {
   if (ctx.machine.kubelet.nodeUid === metadata.uid) return
   updateKubelet(ctx, { nodeUid: metadata.uid })
-  if (ctx.machine.manifests) readManifests(ctx)
+  if (ctx.machine.staticPods) readManifests(ctx)
 }
 
 /** Precomputes the result of a status patch, valid if the Node is unchanged. */

@@ -91,7 +91,7 @@ const UNDER_PRESSURE = {
 } as const
 
 export function nodeConditions(machine: Machine, now: Millis): readonly NodeCondition[] {
-  const { startedAt, readyAt, trouble } = machine.kubelet
+  const { startedAt, readyAt, notReady } = machine.kubelet
   const pressure = (type: string, reason: string, message: string) => {
     const reported = pressureOn(machine).find((one) => one.type === type)
     const texts = reported && UNDER_PRESSURE[reported.type]
@@ -102,14 +102,14 @@ export function nodeConditions(machine: Machine, now: Millis): readonly NodeCond
     pressure('MemoryPressure', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'),
     pressure('DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
     pressure('PIDPressure', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
-    readyAt !== null && !trouble
+    readyAt !== null && !notReady
       ? condition('Ready', 'True', 'KubeletReady', 'kubelet is posting ready status', readyAt, now)
       : condition(
           'Ready',
           'False',
           'KubeletNotReady',
-          trouble?.message ?? NETWORK_NOT_READY,
-          trouble?.since ?? startedAt,
+          notReady?.message ?? NETWORK_NOT_READY,
+          notReady?.since ?? startedAt,
           now,
         ),
   ]

@@ -7,20 +7,20 @@ import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
 import type { MachineFact } from './fact.ts'
 import { recordIn } from './kubelet/compact-pod.ts'
-import { askPod } from './kubelet/kuberuntime/container-process.ts'
+import { sendToPod } from './kubelet/kuberuntime/container-process.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { listenerOn } from './kubelet/prober/local-request.ts'
 import type { Machine } from './machine-state.ts'
-import { newTurn } from './new-turn.ts'
-import { type AtMachine, type NodeContext, recordOf, storeRecord } from './node-context.ts'
+import { newNodeContext } from './new-context.ts'
+import { type MachineEnvironment, type NodeContext, recordOf, storeRecord } from './node-context.ts'
 import { withProcess } from './runtime/cri.ts'
 import type { RequestCounts } from './runtime/process.ts'
 
-function countRequest(answered: RequestCounts | undefined, now: Millis): RequestCounts {
+function countRequest(counts: RequestCounts | undefined, now: Millis): RequestCounts {
   const since = metricsPeriodStart(now)
-  const all = (answered?.all ?? 0) + 1
-  if (answered?.since === since) return { ...answered, now: answered.now + 1, all }
-  return { since, now: 1, before: answered?.since === since - METRICS_PERIOD ? answered.now : 0, all }
+  const total = (counts?.total ?? 0) + 1
+  if (counts?.since === since) return { ...counts, current: counts.current + 1, total }
+  return { since, current: 1, previous: counts?.since === since - METRICS_PERIOD ? counts.current : 0, total }
 }
 
 /** Delivers a request to the process on the port and updates its request counts. */
@@ -30,10 +30,10 @@ function serveAndCount(
   port: number,
   request: HttpRequest,
 ): HttpResponse | FetchFailure {
-  const { record: after, response } = askPod(ctx, record, port, request)
+  const { record: after, response } = sendToPod(ctx, record, port, request)
   const server = listenerOn(after, port)
-  const answered = server && countRequest(server.answered, ctx.at.now)
-  const processes = answered ? withProcess(after.processes, { ...server, answered }) : after.processes
+  const requestCounts = server && countRequest(server.requestCounts, ctx.at.now)
+  const processes = requestCounts ? withProcess(after.processes, { ...server, requestCounts }) : after.processes
   storeRecord(ctx, { ...after, processes })
   return response
 }
@@ -49,9 +49,9 @@ export function serveRequest(
   pod: string,
   port: number,
   request: HttpRequest,
-  at: AtMachine,
+  at: MachineEnvironment,
 ): ServeResult {
-  const ctx = newTurn(machine, at)
+  const ctx = newNodeContext(machine, at)
   const record = recordOf(ctx, pod)
   if (!record) return { machine, effects: [], response: { error: 'refused' } }
   const response = serveAndCount(ctx, record, port, request)

@@ -8,7 +8,7 @@ import { isIdle, readsInput, type Shell } from '../shell/state.ts'
 import type { MachineFact } from './fact.ts'
 import { recordIn } from './kubelet/compact-pod.ts'
 import { containerNamed } from './kubelet/kuberuntime/container-kind.ts'
-import { deliverInput, execute } from './kubelet/kuberuntime/container-process.ts'
+import { deliverInput, execInContainer } from './kubelet/kuberuntime/container-process.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import type { Machine } from './machine-state.ts'
 import type { NodeContext } from './node-context.ts'
@@ -33,14 +33,14 @@ export const openSession = (
 })
 
 /** Writes to the stdin of a container's main process, as `kubectl attach` does. */
-export const typeIntoContainer = (pod: string, container: string, text: string): MachineFact => ({
+export const writeToContainer = (pod: string, container: string, text: string): MachineFact => ({
   type: 'container/typed',
   pod,
   container,
   text,
 })
 
-export const typeIntoSession = (pod: string, session: string, text: string): MachineFact => ({
+export const writeToSession = (pod: string, session: string, text: string): MachineFact => ({
   type: 'session/typed',
   pod,
   session,
@@ -77,9 +77,9 @@ const streamsOf = ({ output }: Process, isAtTerminal: boolean): Pick<SessionStat
 export function sessionState(machine: Machine, pod: string, session: string): SessionState {
   const instance = processById(recordIn(machine, pod)?.processes ?? NO_PROCESSES, processId(session))
   if (!instance) return { stdout: '', stderr: '', code: 137 }
-  const { purpose, exiting } = instance
-  const streams = streamsOf(instance, purpose.is === 'session' && purpose.terminal === true)
-  return { ...streams, code: exiting, ...(isWorking(instance) && { isWorking: true }) }
+  const { purpose, exitCode } = instance
+  const streams = streamsOf(instance, purpose.kind === 'session' && purpose.terminal === true)
+  return { ...streams, code: exitCode, ...(isWorking(instance) && { isWorking: true }) }
 }
 
 /** The running container of that name, by id. */
@@ -121,7 +121,14 @@ export function onSessionOpened(
   const running = runningNamed(record, container)
   if (!running) return record
   const id = processId(session)
-  const execution = execute(ctx, record, running, id, { is: 'session', session, ...(terminal && { terminal }) }, argv)
+  const execution = execInContainer(
+    ctx,
+    record,
+    running,
+    id,
+    { kind: 'session', session, ...(terminal && { terminal }) },
+    argv,
+  )
   return 'problem' in execution ? withFailedExec(ctx, record, running.id, id, argv, execution.problem) : execution
 }
 
@@ -137,7 +144,7 @@ function withFailedExec(
   const instance = {
     id,
     container,
-    purpose: { is: 'session', session: id } as const,
+    purpose: { kind: 'session', session: id } as const,
     program: 'shell',
     argv,
     environment: [],
@@ -145,19 +152,19 @@ function withFailedExec(
     state: null,
     ports: [],
     memory: 0,
-    output: { pieces: [{ at: ctx.at.now, stream: 'stderr' as const, text }], length: text.length },
-    exiting: NOT_STARTED,
+    output: { chunks: [{ at: ctx.at.now, stream: 'stderr' as const, text }], length: text.length },
+    exitCode: NOT_STARTED,
   }
   return { ...record, processes: withProcess(record.processes, instance) }
 }
 
-export const onSessionTyped = (ctx: NodeContext, record: PodRecord, session: string, text: string): PodRecord =>
+export const onSessionInput = (ctx: NodeContext, record: PodRecord, session: string, text: string): PodRecord =>
   deliverInput(ctx, record, processId(session), { type: 'stdin', text })
 
 const runningNamed = (record: PodRecord, containerName: string) =>
   record.runtime.containers.find(({ name, state }) => name === containerName && state === 'running')
 
-export function onContainerTyped(ctx: NodeContext, record: PodRecord, container: string, text: string): PodRecord {
+export function onContainerInput(ctx: NodeContext, record: PodRecord, container: string, text: string): PodRecord {
   const running = runningNamed(record, container)
   return running ? deliverInput(ctx, record, running.id, { type: 'stdin', text }) : record
 }

@@ -4,12 +4,12 @@
  */
 const KUBELET = 'node/kubelet'
 const VOLUME_CONTENT = `${KUBELET}/volumes/volume-content`
-const ENVIRONMENT = `${KUBELET}/environment`
-const ENVIRONMENT_REFERENCE = `${KUBELET}/environment-reference`
-const POD_DNS = `${KUBELET}/pod-dns`
-const USER = `${KUBELET}/container-user`
-const CONFIGURATION = `${KUBELET}/container-configuration`
-const CAPABILITIES = `${KUBELET}/capabilities`
+const ENVIRONMENT = `${KUBELET}/envvars/environment`
+const ENVIRONMENT_REFERENCE = `${KUBELET}/envvars/environment-reference`
+const POD_DNS = `${KUBELET}/network/pod-dns`
+const USER = `${KUBELET}/kuberuntime/container-user`
+const CONFIGURATION = `${KUBELET}/kuberuntime/container-configuration`
+const CAPABILITIES = `${KUBELET}/kuberuntime/capabilities`
 const CLAIMS = `${KUBELET}/volumes/csi-and-pvc`
 const SOCKET_PROBES = `${KUBELET}/prober/exec-tcp-grpc`
 const DISABLED = 'kinds/core/pod/disabled-fields'
@@ -26,16 +26,16 @@ const POD_AFFINITY = {
 export const EFFECTIVE_FIELDS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   PodSpec: {
     [`${KUBELET}/volumes/volume-manager`]: 'volumes',
-    [`${KUBELET}/container-kind`]: 'containers initContainers ephemeralContainers',
-    [`${KUBELET}/pod-actions`]: 'restartPolicy',
-    [`${KUBELET}/stop-container`]: 'terminationGracePeriodSeconds',
-    [`${KUBELET}/active-deadline`]: 'activeDeadlineSeconds',
+    [`${KUBELET}/kuberuntime/container-kind`]: 'containers initContainers ephemeralContainers',
+    [`${KUBELET}/kuberuntime/pod-actions`]: 'restartPolicy',
+    [`${KUBELET}/kuberuntime/stop-container`]: 'terminationGracePeriodSeconds',
+    [`${KUBELET}/lifecycle/active-deadline`]: 'activeDeadlineSeconds',
     [POD_DNS]: 'dnsPolicy dnsConfig hostname subdomain hostAliases setHostnameAsFQDN hostnameOverride hostNetwork',
-    [`${KUBELET}/admission`]: 'nodeSelector affinity os',
-    [`${KUBELET}/pull-credentials`]: 'imagePullSecrets',
-    [`${KUBELET}/service-environment`]: 'enableServiceLinks',
+    [`${KUBELET}/lifecycle/admission`]: 'nodeSelector affinity os',
+    [`${KUBELET}/images/pull-credentials`]: 'imagePullSecrets',
+    [`${KUBELET}/envvars/service-environment`]: 'enableServiceLinks',
     [`${KUBELET}/status/pod-conditions`]: 'readinessGates',
-    [`${KUBELET}/pod-resources`]: 'resources',
+    [`${KUBELET}/cm/pod-resources`]: 'resources',
     [USER]: 'securityContext',
     'node/host/runtime-handlers': 'runtimeClassName',
     'node/programs/tools/processes': 'hostPID shareProcessNamespace',
@@ -53,23 +53,23 @@ export const EFFECTIVE_FIELDS: Readonly<Record<string, Readonly<Record<string, s
     [DISABLED]: 'schedulingGroup',
   },
   Container: {
-    [`${KUBELET}/container-kind`]: 'name restartPolicy',
-    [`${KUBELET}/image-manager`]: 'image imagePullPolicy',
-    [`${KUBELET}/process-context`]: 'command args workingDir tty',
-    [`${KUBELET}/container-process`]: 'stdin',
-    [`${KUBELET}/container-ports`]: 'ports',
+    [`${KUBELET}/kuberuntime/container-kind`]: 'name restartPolicy',
+    [`${KUBELET}/images/image-manager`]: 'image imagePullPolicy',
+    [`${KUBELET}/kuberuntime/process-context`]: 'command args workingDir tty',
+    [`${KUBELET}/kuberuntime/container-process`]: 'stdin',
+    [`${KUBELET}/kuberuntime/container-ports`]: 'ports',
     [ENVIRONMENT]: 'env envFrom',
-    [`${KUBELET}/pod-resources`]: 'resources',
-    [`${KUBELET}/resize`]: 'resizePolicy',
-    [`${KUBELET}/restart-rules`]: 'restartPolicyRules',
-    [`${KUBELET}/container-files`]: 'volumeMounts',
-    [`${KUBELET}/probe-schedule`]: 'livenessProbe readinessProbe startupProbe',
-    [`${KUBELET}/stop-container`]: 'lifecycle',
-    [`${KUBELET}/termination-message`]: 'terminationMessagePath terminationMessagePolicy',
+    [`${KUBELET}/cm/pod-resources`]: 'resources',
+    [`${KUBELET}/allocation/resize`]: 'resizePolicy',
+    [`${KUBELET}/kuberuntime/restart-rules`]: 'restartPolicyRules',
+    [`${KUBELET}/kuberuntime/container-files`]: 'volumeMounts',
+    [`${KUBELET}/prober/schedule`]: 'livenessProbe readinessProbe startupProbe',
+    [`${KUBELET}/kuberuntime/stop-container`]: 'lifecycle',
+    [`${KUBELET}/kuberuntime/termination-message`]: 'terminationMessagePath terminationMessagePolicy',
     [USER]: 'securityContext',
   },
   EphemeralContainer: { 'node/programs/tools/processes': 'targetContainerName' },
-  ContainerPort: { [`${KUBELET}/container-ports`]: 'name hostPort containerPort protocol hostIP' },
+  ContainerPort: { [`${KUBELET}/kuberuntime/container-ports`]: 'name hostPort containerPort protocol hostIP' },
   EnvFromSource: { [ENVIRONMENT]: 'prefix configMapRef secretRef' },
   ConfigMapEnvSource: { [ENVIRONMENT]: 'name optional' },
   SecretEnvSource: { [ENVIRONMENT]: 'name optional' },
@@ -77,41 +77,47 @@ export const EFFECTIVE_FIELDS: Readonly<Record<string, Readonly<Record<string, s
   EnvVarSource: { [ENVIRONMENT_REFERENCE]: 'fieldRef resourceFieldRef configMapKeyRef secretKeyRef fileKeyRef' },
   ConfigMapKeySelector: { [ENVIRONMENT_REFERENCE]: 'name key optional' },
   SecretKeySelector: { [ENVIRONMENT_REFERENCE]: 'name key optional' },
-  FileKeySelector: { [`${KUBELET}/environment-file`]: 'volumeName path key optional' },
+  FileKeySelector: { [`${KUBELET}/envvars/environment-file`]: 'volumeName path key optional' },
   ObjectFieldSelector: { [ENVIRONMENT_REFERENCE]: 'fieldPath', 'kinds/core/pod/validate-env': 'apiVersion' },
-  ResourceFieldSelector: { [ENVIRONMENT_REFERENCE]: 'containerName', [`${KUBELET}/downward-api`]: 'resource divisor' },
-  ResourceRequirements: { [`${KUBELET}/pod-resources`]: 'limits requests' },
-  ContainerResizePolicy: { [`${KUBELET}/resize`]: 'resourceName restartPolicy' },
-  ContainerRestartRule: { [`${KUBELET}/restart-all`]: 'action', [`${KUBELET}/restart-rules`]: 'exitCodes' },
-  ContainerRestartRuleOnExitCodes: { [`${KUBELET}/restart-rules`]: 'operator values' },
+  ResourceFieldSelector: {
+    [ENVIRONMENT_REFERENCE]: 'containerName',
+    [`${KUBELET}/envvars/downward-api`]: 'resource divisor',
+  },
+  ResourceRequirements: { [`${KUBELET}/cm/pod-resources`]: 'limits requests' },
+  ContainerResizePolicy: { [`${KUBELET}/allocation/resize`]: 'resourceName restartPolicy' },
+  ContainerRestartRule: {
+    [`${KUBELET}/kuberuntime/restart-all`]: 'action',
+    [`${KUBELET}/kuberuntime/restart-rules`]: 'exitCodes',
+  },
+  ContainerRestartRuleOnExitCodes: { [`${KUBELET}/kuberuntime/restart-rules`]: 'operator values' },
   VolumeMount: {
-    [`${KUBELET}/container-files`]: 'name readOnly mountPath',
+    [`${KUBELET}/kuberuntime/container-files`]: 'name readOnly mountPath',
     [`${KUBELET}/volumes/sub-path`]: 'subPath subPathExpr',
   },
   Probe: {
     [`${KUBELET}/prober/prober`]: 'exec httpGet initialDelaySeconds',
     [SOCKET_PROBES]: 'tcpSocket grpc',
-    [`${KUBELET}/probe-answer`]: 'timeoutSeconds',
+    [`${KUBELET}/prober/results`]: 'timeoutSeconds',
     [`${KUBELET}/prober/worker`]: 'periodSeconds successThreshold failureThreshold',
-    [`${KUBELET}/stop-container`]: 'terminationGracePeriodSeconds',
+    [`${KUBELET}/kuberuntime/stop-container`]: 'terminationGracePeriodSeconds',
   },
   ExecAction: { [SOCKET_PROBES]: 'command' },
   HTTPGetAction: { [`${KUBELET}/prober/prober`]: 'path port httpHeaders' },
-  HTTPHeader: { [`${KUBELET}/probe-answer`]: 'name value' },
+  HTTPHeader: { [`${KUBELET}/prober/results`]: 'name value' },
   TCPSocketAction: { [SOCKET_PROBES]: 'port' },
   GRPCAction: { [SOCKET_PROBES]: 'port service' },
   Lifecycle: {
-    [`${KUBELET}/start-containers`]: 'postStart',
-    [`${KUBELET}/stop-container`]: 'preStop',
+    [`${KUBELET}/kuberuntime/start-containers`]: 'postStart',
+    [`${KUBELET}/kuberuntime/stop-container`]: 'preStop',
     [DISABLED]: 'stopSignal',
   },
-  LifecycleHandler: { [`${KUBELET}/lifecycle-hooks`]: 'exec httpGet sleep tcpSocket' },
-  SleepAction: { [`${KUBELET}/lifecycle-hooks`]: 'seconds' },
+  LifecycleHandler: { [`${KUBELET}/lifecycle/hooks`]: 'exec httpGet sleep tcpSocket' },
+  SleepAction: { [`${KUBELET}/lifecycle/hooks`]: 'seconds' },
   SecurityContext: {
     [CAPABILITIES]: 'capabilities privileged allowPrivilegeEscalation',
     [USER]: 'runAsUser runAsGroup',
     [CONFIGURATION]: 'runAsNonRoot',
-    [`${KUBELET}/container-files`]: 'readOnlyRootFilesystem',
+    [`${KUBELET}/kuberuntime/container-files`]: 'readOnlyRootFilesystem',
   },
   Capabilities: { [CAPABILITIES]: 'add drop' },
   PodSecurityContext: {
@@ -148,24 +154,24 @@ export const EFFECTIVE_FIELDS: Readonly<Record<string, Readonly<Record<string, s
     'scheduler/spread-constraints':
       'maxSkew topologyKey whenUnsatisfiable labelSelector minDomains nodeAffinityPolicy nodeTaintsPolicy matchLabelKeys',
   },
-  PodOS: { [`${KUBELET}/admission-predicates`]: 'name' },
+  PodOS: { [`${KUBELET}/lifecycle/admission-predicates`]: 'name' },
   PodSchedulingGate: { 'scheduler/plugins/scheduling-gates': 'name' },
 
   Volume: {
-    [`${KUBELET}/container-files`]: 'name hostPath image',
+    [`${KUBELET}/kuberuntime/container-files`]: 'name hostPath image',
     [`${KUBELET}/volumes/volume-manager`]: 'emptyDir',
     [VOLUME_CONTENT]: 'secret configMap downwardAPI projected',
     'kinds/core/persistentvolumeclaim/claim-name': 'persistentVolumeClaim',
     'controllers/volume/ephemeral': 'ephemeral',
   },
   HostPathVolumeSource: { [`${KUBELET}/volumes/host-path`]: 'path type' },
-  EmptyDirVolumeSource: { [`${KUBELET}/storage-eviction`]: 'sizeLimit' },
+  EmptyDirVolumeSource: { [`${KUBELET}/eviction/local-storage`]: 'sizeLimit' },
   SecretVolumeSource: { [VOLUME_CONTENT]: 'secretName items defaultMode optional' },
   ConfigMapVolumeSource: { [VOLUME_CONTENT]: 'name items defaultMode optional' },
   KeyToPath: { [VOLUME_CONTENT]: 'key path mode' },
   PersistentVolumeClaimVolumeSource: {
     'kinds/core/persistentvolumeclaim/claim-name': 'claimName',
-    [`${KUBELET}/container-files`]: 'readOnly',
+    [`${KUBELET}/kuberuntime/container-files`]: 'readOnly',
   },
   DownwardAPIVolumeSource: { [VOLUME_CONTENT]: 'items defaultMode' },
   DownwardAPIVolumeFile: { [VOLUME_CONTENT]: 'path fieldRef resourceFieldRef mode' },

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { run as runUntil } from '../../engine/cluster/run.ts'
 import { cluster, hashWorld, hours, minutes, seconds } from '../../engine/index.ts'
-import { allPieces, appendOutput, LOG_SIZE, NO_OUTPUT, outputText } from '../../engine/node/runtime/output.ts'
+import { allChunks, appendOutput, LOG_SIZE, NO_OUTPUT, outputText } from '../../engine/node/runtime/output.ts'
 
 test('an Event expires one hour after its last occurrence', () => {
   const { run, advance, events } = cluster({ nodes: 1 })
@@ -60,7 +60,7 @@ test('a log keeps thousands of lines, and a part of it can be selected', () => {
 
 test('a log is rotated at the first check after it has reached 10 MiB', () => {
   const large = appendOutput(NO_OUTPUT, 0, 'stdout', 'x'.repeat(LOG_SIZE.max))
-  expect(allPieces(appendOutput(large, seconds(9), 'stderr', 'a\n'))).toHaveLength(2)
+  expect(allChunks(appendOutput(large, seconds(9), 'stderr', 'a\n'))).toHaveLength(2)
   expect(outputText(appendOutput(large, seconds(10), 'stderr', 'a\n'))).toBe('a\n')
 })
 

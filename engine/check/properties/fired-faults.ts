@@ -71,7 +71,8 @@ const mustRelist = (world: World, client: string): boolean =>
 const relisted: Fired = (before, after, fact) =>
   fact.type === 'changes/delivered' && mustRelist(before, fact.client) && !mustRelist(after, fact.client)
 
-const isCutOff = (world: World, name: string): boolean => getSorted(world.machines, name)?.kubelet.cutOff !== undefined
+const isCutOff = (world: World, name: string): boolean =>
+  getSorted(world.machines, name)?.kubelet.disconnected !== undefined
 
 const runsEtcd = (world: World, name: string): boolean =>
   world.controlPlane !== undefined &&

@@ -40,7 +40,7 @@ function orphanedPods(world: World, machine: Machine): readonly Violation[] {
 }
 
 function allocationMismatch(machine: Machine): readonly Violation[] {
-  const { name, held } = machine
+  const { name, allocated: held } = machine
   const active = recordsIn(machine).filter((record) => !isFinished(record)).length
   return held.pods === active
     ? []

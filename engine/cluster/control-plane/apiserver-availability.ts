@@ -73,7 +73,7 @@ export function unavailableResponse(world: World, request: Request): Response | 
 
 /** Each API server reports its own version. Behind a load balancer, the first one responds. */
 function versionOn(world: World, machine = sortedKeys(controlPlaneOf(world).etcd)[0] ?? ''): object | undefined {
-  const pods = getSorted(world.machines, machine)?.manifests ?? []
+  const pods = getSorted(world.machines, machine)?.staticPods ?? []
   const image = pods.find(({ metadata }) => metadata.labels?.component === 'kube-apiserver')?.spec.containers[0]?.image
   const [, gitVersion, minor] = /:(v1\.(\d+)\.\d+)$/.exec(image ?? '') ?? []
   return gitVersion === undefined || gitVersion === LATEST ? undefined : { ...serverVersion(), minor, gitVersion }

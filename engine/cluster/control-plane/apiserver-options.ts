@@ -25,8 +25,8 @@ import type { Component } from './state.ts'
 const SERVER = 'kube-apiserver'
 
 /** The static Pod of a component. */
-export const podOf = ({ manifests = [] }: Machine, component: Component): Pod | undefined =>
-  manifests.find(({ metadata }) => metadata.labels?.component === component)
+export const podOf = ({ staticPods = [] }: Machine, component: Component): Pod | undefined =>
+  staticPods.find(({ metadata }) => metadata.labels?.component === component)
 
 const serverOn = (machine: Machine): Pod | undefined => podOf(machine, SERVER)
 

@@ -21,7 +21,7 @@ import { recordIn } from '../../node/kubelet/compact-pod.ts'
 import { resumeProbes } from '../../node/kubelet/prober/schedule.ts'
 import { withOutput } from '../../node/log.ts'
 import type { Machine } from '../../node/machine-state.ts'
-import { newTurn } from '../../node/new-turn.ts'
+import { newNodeContext } from '../../node/new-context.ts'
 import { storeRecord } from '../../node/node-context.ts'
 import { getSorted, hasSorted, setSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
 import { applyEffects, machineEnvironment } from '../effects.ts'
@@ -53,7 +53,7 @@ function instancesOf(machine: Machine, { metadata }: Pod): readonly (readonly [s
 }
 
 const runningOn = (machine: Machine): Running =>
-  Object.fromEntries((machine.manifests ?? []).flatMap((pod) => instancesOf(machine, pod)))
+  Object.fromEntries((machine.staticPods ?? []).flatMap((pod) => instancesOf(machine, pod)))
 
 const COMPONENTS: readonly Component[] = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
 
@@ -85,14 +85,14 @@ function syncRunningComponents(world: World, name: string): World {
 
 /** Creates the cluster when its first etcd member starts. */
 function firstMember(world: World): World {
-  const first = sortedValues(world.machines).find((machine) => machine.manifests && runningOn(machine).etcd)
+  const first = sortedValues(world.machines).find((machine) => machine.staticPods && runningOn(machine).etcd)
   return first ? initCluster(world, first.name) : world
 }
 
 /** Appends a member's output to the log of its container. */
 function appendEtcdLog(world: World, name: string, text: string): World {
   const machine = getSorted(world.machines, name)!
-  const pod = machine.manifests?.find(({ metadata }) => metadata.labels?.component === 'etcd')
+  const pod = machine.staticPods?.find(({ metadata }) => metadata.labels?.component === 'etcd')
   const written = pod ? withOutput(machine, pod.metadata.uid, 'etcd', text, world.now) : machine
   return written === machine ? world : withMachine(world, name, written)
 }
@@ -122,10 +122,10 @@ function logWrites(world: World): World {
 /** The kubelet suspends probes of a healthy API server. They must resume when etcd becomes unavailable or recovers. */
 function wakeProber(world: World, name: string): World {
   const machine = getSorted(world.machines, name)!
-  const pod = machine.manifests?.find(({ metadata }) => metadata.labels?.component === 'kube-apiserver')
+  const pod = machine.staticPods?.find(({ metadata }) => metadata.labels?.component === 'kube-apiserver')
   const record = pod && recordIn(machine, pod.metadata.uid)
   if (!record) return world
-  const ctx = newTurn(machine, machineEnvironment(newClusterContext(LAZY_ROUTES, world)))
+  const ctx = newNodeContext(machine, machineEnvironment(newClusterContext(LAZY_ROUTES, world)))
   storeRecord(ctx, resumeProbes(ctx, record))
   return applyEffects(LAZY_ROUTES, withMachine(world, name, ctx.machine), name, ctx.effects)
 }

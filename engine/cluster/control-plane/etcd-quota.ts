@@ -78,7 +78,7 @@ const DEFAULT_QUOTA = 2_147_483_648
 const FLAG = '--quota-backend-bytes='
 
 export function quotaOf({ machines }: World, member: string): number {
-  const pod = getSorted(machines, member)?.manifests?.find(({ metadata }) => metadata.labels?.component === 'etcd')
+  const pod = getSorted(machines, member)?.staticPods?.find(({ metadata }) => metadata.labels?.component === 'etcd')
   const flag = pod?.spec.containers[0]?.command?.find((arg) => arg.startsWith(FLAG))
   return Number(flag?.slice(FLAG.length) ?? 0) || DEFAULT_QUOTA
 }

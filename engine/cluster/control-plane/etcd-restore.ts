@@ -15,8 +15,8 @@ import { storeOf, type World } from '../world.ts'
 import { controlPlaneOf } from './connectivity.ts'
 
 /** The hostPath of the `etcd-data` volume in etcd's manifest. */
-function dataDirectory({ manifests = [] }: Machine): string | undefined {
-  const pod = manifests.find(({ spec }) => spec.containers.some(({ name }) => name === 'etcd'))
+function dataDirectory({ staticPods = [] }: Machine): string | undefined {
+  const pod = staticPods.find(({ spec }) => spec.containers.some(({ name }) => name === 'etcd'))
   return pod?.spec.volumes?.find(({ name }) => name === 'etcd-data')?.hostPath?.path
 }
 

@@ -28,7 +28,7 @@ const leaderOf = (world: World, component: Component): string | undefined =>
 function killProcess(world: World, machine: string, component: Component): World {
   if (hasSorted(world.faults.down, machine)) return world
   const host = machineOf(world, machine)
-  const pod = host.manifests?.find(({ metadata }) => metadata.labels?.component === component)?.metadata.uid
+  const pod = host.staticPods?.find(({ metadata }) => metadata.labels?.component === component)?.metadata.uid
   const container = pod && runningContainer(host, pod, component)
   return pod && container ? onMachineFact(world, machine, { type: 'process/killed', pod, container }) : world
 }

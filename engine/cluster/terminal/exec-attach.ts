@@ -16,8 +16,8 @@ import {
   runningContainer,
   type SessionState,
   sessionState,
-  typeIntoContainer,
-  typeIntoSession,
+  writeToContainer,
+  writeToSession,
 } from '../../node/session.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import { unreadText } from '../../std/copy-suffix.ts'
@@ -87,7 +87,7 @@ export function attachToContainer(world: World, target: KubeletRequest, request:
     request.stream === undefined
       ? { session: id, stdout: before.stdout.length, stderr: before.stderr.length }
       : streamOf(request.stream)
-  const after = request.stdin ? onMachineFact(world, node, typeIntoContainer(pod, container, request.stdin)) : world
+  const after = request.stdin ? onMachineFact(world, node, writeToContainer(pod, container, request.stdin)) : world
   return [after, readNewOutput(stream, containerState(machineOf(after, node), pod, id))]
 }
 
@@ -96,7 +96,7 @@ function openExecSession(world: World, target: KubeletRequest, session: string, 
   const pod = uidOf(world, target)
   const argv = String(parameters.command ?? '').split('\0')
   const opened = dispatch(world, openSession(pod, container, session, argv, isOn(parameters.tty)))
-  return isOn(parameters.stdin) ? opened : dispatch(opened, typeIntoSession(pod, session, END_OF_INPUT))
+  return isOn(parameters.stdin) ? opened : dispatch(opened, writeToSession(pod, session, END_OF_INPUT))
 }
 
 /** Turns a runtime failure to start the command into an API error. */
@@ -120,7 +120,7 @@ export function execInContainer(world: World, target: KubeletRequest, request: S
       ? { session: `exec-${world.happened}`, stdout: 0, stderr: 0 }
       : streamOf(request.stream)
   const opened = request.stream === undefined ? openExecSession(world, target, stream.session, dispatch) : world
-  const typed = request.stdin ? dispatch(opened, typeIntoSession(pod, stream.session, request.stdin)) : opened
+  const typed = request.stdin ? dispatch(opened, writeToSession(pod, stream.session, request.stdin)) : opened
   const response = readNewOutput(stream, sessionState(machineOf(typed, node), pod, stream.session))
   if (response.code === undefined) return [typed, response]
   const after = dispatch(typed, closeSession(pod, stream.session))

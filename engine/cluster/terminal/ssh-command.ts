@@ -6,7 +6,7 @@
  */
 
 import { HOST } from '../../node/machine-state.ts'
-import { sessionState, typeIntoSession } from '../../node/session.ts'
+import { sessionState, writeToSession } from '../../node/session.ts'
 import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
 import { ignoredOptionsWarning } from '../../shell/options/not-modelled.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
@@ -105,7 +105,7 @@ function poll(ctx: CommandContext, state: Connected, host: CommandHost): StepRes
 }
 
 function sendInput(ctx: CommandContext, state: Connected, text: string, host: CommandHost): StepResult {
-  ctx.world = onMachineFact(ctx.world, state.machine, typeIntoSession(HOST, state.session, text))
+  ctx.world = onMachineFact(ctx.world, state.machine, writeToSession(HOST, state.session, text))
   return poll(ctx, state, host)
 }
 

@@ -62,7 +62,7 @@ export function containerOf(host: NodeHost, args: readonly string[]): RunningCon
     }
   const random = (): number => {
     const { pod, running } = host.kernel()
-    const served = pod.processes.find(({ id }) => id === running.id)?.answered?.all ?? 0
+    const served = pod.processes.find(({ id }) => id === running.id)?.requestCounts?.total ?? 0
     return host.draw('defined image', running.id, host.now(), served, draws++)
   }
   return {

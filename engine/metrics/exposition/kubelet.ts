@@ -53,7 +53,7 @@ const EPHEMERAL = '[ALPHA] Current number of ephemeral containers in pods manage
 export function kubeletMetrics(measured: MachineStats): readonly MetricFamily[] {
   const { machine, pods } = measured
   const records = recordsIn(machine)
-  const isStatic = (record: (typeof records)[number]): boolean => record.mirror !== undefined
+  const isStatic = (record: (typeof records)[number]): boolean => record.mirrorUid !== undefined
   const byOrigin = (counted: typeof records): readonly Sample[] => {
     const staticCount = counted.filter(isStatic).length
     return byLabel('static', { '': counted.length - staticCount, true: staticCount })
@@ -80,7 +80,7 @@ export function kubeletMetrics(measured: MachineStats): readonly MetricFamily[] 
     ),
     gauge('kubelet_desired_pods', DESIRED, byOrigin(desired)),
     gauge('kubelet_active_pods', ACTIVE, byOrigin(active)),
-    gauge('kubelet_mirror_pods', MIRRORS, records.filter(({ mirror }) => typeof mirror === 'string').length),
+    gauge('kubelet_mirror_pods', MIRRORS, records.filter(({ mirrorUid }) => typeof mirrorUid === 'string').length),
     gauge('kubelet_managed_ephemeral_containers', EPHEMERAL, ephemeral),
     gauge('kubelet_cgroup_version', '[ALPHA] cgroup version on the hosts.', 2),
     ...volumeMetrics(measured),

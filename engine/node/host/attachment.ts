@@ -3,7 +3,7 @@ import type { CommandInput, CommandOutput } from '../../shell/command.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
 import type { Millis } from '../../std/time.ts'
 import { type NodeContext, recordOf, storeRecord } from '../node-context.ts'
-import { onSessionClosed, onSessionTyped, sessionState } from '../session.ts'
+import { onSessionClosed, onSessionInput, sessionState } from '../session.ts'
 
 export interface Attachment {
   readonly pod: string
@@ -41,6 +41,6 @@ const inputText = (input: CommandInput): string => {
 export function continueAttachment(ctx: NodeContext, attachment: Attachment, input: CommandInput): AttachmentStep {
   if (input.type === 'signal' && !attachment.terminal) return [null, { exit: 130 }]
   const text = inputText(input)
-  if (text) storeRecord(ctx, onSessionTyped(ctx, recordOf(ctx, attachment.pod)!, attachment.session, text))
+  if (text) storeRecord(ctx, onSessionInput(ctx, recordOf(ctx, attachment.pod)!, attachment.session, text))
   return pollOutput(ctx, attachment)
 }

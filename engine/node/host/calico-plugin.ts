@@ -15,7 +15,7 @@ import { allocateAddress, askAsCalico, IP_POOLS, type IpPool, validPools } from 
 import { OVERHEADS } from '../network/cni/flannel.ts'
 import { withPortMappings } from '../network/cni/host-local.ts'
 import type { PodLink } from '../network/machine-network.ts'
-import { type NodeContext, record as recordEvent } from '../node-context.ts'
+import { type NodeContext, recordEvent } from '../node-context.ts'
 import { CNI_CONF_DIR, fileOn, filesBelow } from './files.ts'
 
 /** The runtime uses the first network configuration in alphabetical order. */

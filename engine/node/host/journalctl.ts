@@ -226,16 +226,16 @@ function manifestLines(ctx: NodeContext): readonly JournalLine[] {
 }
 
 function nodeLines({ kubelet, name }: Machine): readonly JournalLine[] {
-  if (!kubelet.trouble) return []
-  const { since, message } = kubelet.trouble
+  if (!kubelet.notReady) return []
+  const { since, message } = kubelet.notReady
   const condition = JSON.stringify({ type: 'Ready', status: 'False', reason: 'KubeletNotReady', message })
   const text = `"Node became not ready" node=${goQuote(name)} condition=${condition}`
   return [kubeletLine(since, pidAt('kubelet', kubelet.startedAt), [0, 'I', 'setters.go:547', text])]
 }
 
 function cutOffLines({ kubelet, name }: Machine): readonly JournalLine[] {
-  if (!kubelet.cutOff) return []
-  const { since, error } = kubelet.cutOff
+  if (!kubelet.disconnected) return []
+  const { since, error } = kubelet.disconnected
   const url = `https://${SERVER_HOST}:${SERVER_PORT}/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}?timeout=10s`
   const text = `"Failed to ensure lease exists, will retry" err=${goQuote(`Get "${url}": ${error}`)} interval="7s"`
   return [kubeletLine(since, pidAt('kubelet', kubelet.startedAt), [10_000, 'E', 'controller.go:201', text])]

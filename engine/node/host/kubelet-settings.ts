@@ -61,13 +61,13 @@ export function withKubeletSettings(machine: Machine): Machine {
   const pods = Number(config.maxPods) > 0 ? Number(config.maxPods) : defaultMaxPods
   const settings = { ...settingsIn(config), ...(pods !== defaultMaxPods && { defaultMaxPods }) }
   const path = settings.staticPodPath ?? STATIC_POD_PATH
-  const hasFirstManifest = !machine.manifests && path !== '' && filesBelow(machine, path).size > 1
+  const hasFirstManifest = !machine.staticPods && path !== '' && filesBelow(machine, path).size > 1
   const labels = labelsFromFlags(machine)
   return {
     ...machine,
     ...(labels.length > 0 && { labels: { ...machine.labels, ...Object.fromEntries(labels) } }),
     kubelet: Object.keys(settings).length > 0 ? { ...kubelet, settings } : kubelet,
     ...(pods !== machine.capacity.pods && { capacity: { ...machine.capacity, pods } }),
-    ...(hasFirstManifest && { manifests: [] }),
+    ...(hasFirstManifest && { staticPods: [] }),
   }
 }

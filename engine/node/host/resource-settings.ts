@@ -12,16 +12,16 @@ import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
 import type { Millis } from '../../std/time.ts'
 import {
-  type Amount,
   bytesOf,
   DEFAULT_SETTINGS,
-  noteUsage,
   type ResourceSettings,
+  requestUsageCheck,
   type Signal,
   type Threshold,
+  type ThresholdValue,
 } from '../kubelet/eviction/state.ts'
 import type { Capacity } from '../machine-state.ts'
-import { type NodeContext, record as recordEvent } from '../node-context.ts'
+import { type NodeContext, recordEvent } from '../node-context.ts'
 import { nodeReference } from '../node-registration.ts'
 
 const MAPS = [
@@ -100,7 +100,7 @@ function reservationError([resource, value]: Entry): string | undefined {
   return value.startsWith('-') ? `resource quantity for "${resource}" cannot be negative: ${value}` : undefined
 }
 
-const amountIn = (value: string): Amount =>
+const amountIn = (value: string): ThresholdValue =>
   value.endsWith('%') ? { fraction: Number(value.slice(0, -1)) / 100 } : { bytes: amountOf(value) }
 
 const isEnabled = ([, value]: Entry): boolean => value !== '0%' && value !== '100%'
@@ -206,7 +206,7 @@ export function applyResourceSettings(ctx: NodeContext, config: JsonObject): voi
   const resources = settingsIn(config)
   const isDefault = equalJson(resources, DEFAULT_SETTINGS)
   ctx.machine = { ...ctx.machine, kubelet: isDefault ? kubelet : { ...kubelet, resources } }
-  if (!isDefault) noteUsage(ctx)
+  if (!isDefault) requestUsageCheck(ctx)
   const ignored = MAPS.flatMap((field) =>
     entriesOf(config, field).flatMap((entry) =>
       /^pid|inodesFree$/.test(entry[0]) && isEnabled(entry) ? `${field}[${entry[0]}]` : [],

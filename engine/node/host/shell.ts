@@ -58,7 +58,7 @@ const HOST_CONTAINER: ContainerRecord = {
 
 function newHostRecord(machine: Machine): PodRecord {
   const runtime = { sandboxes: [], containers: [HOST_CONTAINER] }
-  return { ...newRecord(hostPseudoPod(machine)), runtime, seen: runtime }
+  return { ...newRecord(hostPseudoPod(machine)), runtime, observed: runtime }
 }
 
 const ENVIRONMENT: Environment = Object.entries({
@@ -77,7 +77,7 @@ type Login = Extract<MachineFact, { readonly type: 'login/opened' }>
 const processOf = ({ session, command, terminal }: Login): Process => ({
   id: `session ${session}`,
   container: HOST,
-  purpose: { is: 'session', session, ...(terminal && { terminal }) },
+  purpose: { kind: 'session', session, ...(terminal && { terminal }) },
   program: 'shell',
   argv: command === undefined ? ['bash'] : ['bash', '-c', command],
   environment: ENVIRONMENT,

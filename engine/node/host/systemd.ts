@@ -16,7 +16,7 @@ import { readManifests } from '../kubelet/config/static-pods.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import { completeWork } from '../kubelet/pod-worker.ts'
 import type { Kubelet, Machine } from '../machine-state.ts'
-import { type NodeContext, record as recordEvent, scheduleAfter } from '../node-context.ts'
+import { type NodeContext, recordEvent, scheduleAfter } from '../node-context.ts'
 import { kubeletStarted, kubeletStopped, resumePods, updateNodeStatus } from '../node-registration.ts'
 import { NETWORK_NOT_READY } from '../node-status.ts'
 import { runtimeOf } from '../runtime/runtimes.ts'
@@ -91,7 +91,7 @@ export function prepareKubeletStart(ctx: NodeContext): boolean {
   ctx.machine = { ...switchRuntime(ctx.machine, configuredRuntime(ctx.machine)!, ctx.at), runtimeUp: true }
   updateKubelet(ctx, {
     version: parsePackages(fileOn(ctx.machine, DPKG_STATUS)?.text ?? '').kubelet.version,
-    trouble: hasNetworkConfig(ctx.machine) ? null : { since: ctx.at.now, message: NETWORK_NOT_READY },
+    notReady: hasNetworkConfig(ctx.machine) ? null : { since: ctx.at.now, message: NETWORK_NOT_READY },
   })
   const resolvConf = configuredResolvConf(ctx.machine)
   if (resolvConf !== ctx.machine.kubelet.resolvConf) updateKubelet(ctx, { resolvConf })
@@ -213,10 +213,10 @@ function notReadyMessage({ machine }: NodeContext): string | undefined {
 
 /** Updates the Node's Ready condition if it changed. */
 function updateReadiness(ctx: NodeContext): void {
-  const { running, trouble } = ctx.machine.kubelet
+  const { running, notReady } = ctx.machine.kubelet
   const message = notReadyMessage(ctx)
-  if (!running || message === trouble?.message) return
-  updateKubelet(ctx, message ? { trouble: { since: ctx.at.now, message } } : { trouble: null, readyAt: ctx.at.now })
+  if (!running || message === notReady?.message) return
+  updateKubelet(ctx, message ? { notReady: { since: ctx.at.now, message } } : { notReady: null, readyAt: ctx.at.now })
   updateNodeStatus(ctx)
 }
 
@@ -250,13 +250,13 @@ function onServiceRequest(ctx: NodeContext, { service, verb }: ServiceRequest): 
 /** Handles changed host files. Static Pod manifests apply at once; kubelet settings apply at the next start. */
 function onFilesChanged(ctx: NodeContext): void {
   const hasManifests =
-    ctx.machine.manifests !== undefined || filesBelow(ctx.machine, staticPodPathOf(ctx.machine)).size > 1
-  if (hasManifests && !ctx.machine.manifests) ctx.machine = { ...ctx.machine, manifests: [] }
+    ctx.machine.staticPods !== undefined || filesBelow(ctx.machine, staticPodPathOf(ctx.machine)).size > 1
+  if (hasManifests && !ctx.machine.staticPods) ctx.machine = { ...ctx.machine, staticPods: [] }
   if (hasManifests && ctx.machine.kubelet.running) readManifests(ctx)
   ctx.machine = { ...ctx.machine, services: servicesOf(ctx.machine) }
   retryKubelet(ctx)
   recordUnmodelledCniSettings(ctx)
-  if ((ctx.machine.kubelet.trouble?.message ?? undefined) !== notReadyMessage(ctx)) scheduleReadinessUpdate(ctx)
+  if ((ctx.machine.kubelet.notReady?.message ?? undefined) !== notReadyMessage(ctx)) scheduleReadinessUpdate(ctx)
 }
 
 export function onHostFact(ctx: NodeContext, fact: HostFact): void {

@@ -11,7 +11,7 @@ import { own } from '../../std/own.ts'
 import { sortedKeys, sortedValues } from '../../std/sorted.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Machine } from '../machine-state.ts'
-import { type NodeContext, record as recordEvent } from '../node-context.ts'
+import { type NodeContext, recordEvent } from '../node-context.ts'
 import { nodeReference } from '../node-registration.ts'
 import { disabledPlugins, isCriPlugin } from './containerd-config.ts'
 import {

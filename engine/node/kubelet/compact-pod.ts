@@ -12,67 +12,75 @@ import type { Millis } from '../../std/time.ts'
 import { type ContainerRecord, isSameRuntimeState, type PodRuntime, type Processes } from '../runtime/cri.ts'
 import { withTime } from '../runtime/output.ts'
 import type { Process } from '../runtime/process.ts'
-import { IDLE_WORKER, isEmpty, NONE, newRecord, type PodRecord, type PodWorker } from './pod-record.ts'
+import { IDLE_WORKER, isEmpty, NONE, newRecord, type PodRecord, type PodWorkerState } from './pod-record.ts'
 import type { ProbeWorkers } from './prober/worker.ts'
 
 /** A container and its only process, without IDs and timestamps. All of its output was printed at startup. */
 interface ContainerTemplate {
   readonly container: ContainerRecord
-  readonly first: Process
+  readonly mainProcess: Process
 }
 
 interface CompactContainer {
   readonly createdAt: Millis
   readonly startedAt: Millis
-  readonly like: ContainerTemplate
+  readonly template: ContainerTemplate
 }
 
 /** A compact Pod. The inherited fields describe its newest container. */
 export interface CompactPodState extends CompactContainer {
   readonly pod: Pod
-  readonly sandboxAt: Millis
+  readonly sandboxCreatedAt: Millis
   /** Null in the common case: one container, no probes, and no sync since it started. */
-  readonly more: CompactExtras | null
+  readonly extras: CompactExtras | null
 }
 
 interface CompactExtras {
   readonly syncedAt: Millis
   readonly probes: ProbeWorkers
   /** Newest first. */
-  readonly others: readonly CompactContainer[]
+  readonly olderContainers: readonly CompactContainer[]
 }
 
 export type StoredPod = PodRecord | CompactPodState
 
 type Pods = { readonly pods: Sorted<StoredPod>; readonly host?: PodRecord }
 
-const isIdle = ({ phase, step, again, dueAt, graceSeconds, eviction }: PodWorker): boolean =>
-  phase === 'syncing' && !step && !again && dueAt === null && graceSeconds === null && !eviction
+const isIdle = ({ phase, step, hasPendingUpdate, dueAt, graceSeconds, eviction }: PodWorkerState): boolean =>
+  phase === 'syncing' && !step && !hasPendingUpdate && dueAt === null && graceSeconds === null && !eviction
 
-const hasExtraState = ({ had, layers, volumes, backOff, pullBackOff, failures, stopping }: PodRecord): boolean =>
-  !(isEmpty(had) && isEmpty(layers) && isEmpty(volumes) && isEmpty(stopping)) ||
+const hasExtraState = ({
+  actuatedResources,
+  layers,
+  volumes,
+  backOff,
+  pullBackOff,
+  failures,
+  stopping,
+}: PodRecord): boolean =>
+  !(isEmpty(actuatedResources) && isEmpty(layers) && isEmpty(volumes) && isEmpty(stopping)) ||
   !(isEmpty(backOff) && isEmpty(pullBackOff) && isEmpty(failures))
 
 /** Whether the kubelet has no pending work for the Pod. */
 const isSettled = (record: PodRecord): boolean =>
-  !record.telling &&
-  record.status === record.told &&
+  !record.isStatusInFlight &&
+  record.status === record.reportedStatus &&
   record.status === record.pod.status &&
   isIdle(record.worker) &&
   record.relistAt === null &&
   record.mounted &&
-  !record.wanted &&
+  !record.deferredResize &&
   !record.removed &&
   !hasExtraState(record)
 
 const ownAddress = ({ spec, status }: Pod): string => (spec.hostNetwork ? '' : (status?.podIP ?? ''))
 
 /** Whether the Pod has its first sandbox, and each container runs one process that has been silent since it started. */
-function isQuiet({ pod, runtime, seen, processes }: PodRecord): boolean {
+function isQuiet({ pod, runtime, observed, processes }: PodRecord): boolean {
   const { sandboxes, containers } = runtime
   const sandbox = sandboxes[0]
   if (!sandbox?.ready || sandboxes.length > 1 || sandbox.attempt > 0 || sandbox.ip !== ownAddress(pod)) return false
-  if (sandbox.resolver || containers.length !== processes.length || !isSameRuntimeState(runtime, seen)) return false
+  if (sandbox.resolver || containers.length !== processes.length || !isSameRuntimeState(runtime, observed)) return false
   return containers.every((container, at) => isQuietIn(container, processes[processes.length - 1 - at]!))
 }
 
@@ -82,14 +90,14 @@ const isQuietIn = (
 ): boolean =>
   state === 'running' &&
   container === id &&
-  purpose.is === 'main' &&
+  purpose.kind === 'main' &&
   wakeAt === undefined &&
-  output.earlier === undefined &&
-  output.pieces.every((piece) => piece.at === startedAt)
+  output.packed === undefined &&
+  output.chunks.every((piece) => piece.at === startedAt)
 
 const templateOf = (container: ContainerRecord, first: Process): ContainerTemplate => ({
   container: { ...container, id: '', createdAt: 0, startedAt: 0 },
-  first: { ...first, id: '', container: '', output: withTime(first.output, 0) },
+  mainProcess: { ...first, id: '', container: '', output: withTime(first.output, 0) },
 })
 
 /** Keyed by initial environment, which Pods of a namespace share, and then by image. */
@@ -97,7 +105,7 @@ const templates = boundedWeakCache<object, Map<string, ContainerTemplate>>()
 
 /** Interns a container template. */
 function internTemplate(container: ContainerRecord, first: Process): ContainerTemplate {
-  const environmentKey = first.inheritance ?? first.argv
+  const environmentKey = first.initialEnvironment ?? first.argv
   const byImage = templates.get(environmentKey) ?? new Map<string, ContainerTemplate>()
   const last = byImage.get(container.image)
   if (last && matchesTemplate(last, container, first)) return last
@@ -106,9 +114,9 @@ function internTemplate(container: ContainerRecord, first: Process): ContainerTe
   return built
 }
 
-type Pieces = Process['output']['pieces']
+type Chunks = Process['output']['chunks']
 
-const isSameOutput = (one: Pieces, other: Pieces): boolean =>
+const isSameOutput = (one: Chunks, other: Chunks): boolean =>
   one.length === other.length &&
   one.every(({ text, stream }, at) => text === other[at]!.text && stream === other[at]!.stream)
 
@@ -127,13 +135,13 @@ function sameFields<T extends object>(one: T, other: T): boolean {
 
 const matchesTemplate = (last: ContainerTemplate, container: ContainerRecord, first: Process): boolean =>
   sameFields(last.container, container) &&
-  sameFields(last.first, first) &&
-  isSameOutput(last.first.output.pieces, first.output.pieces)
+  sameFields(last.mainProcess, first) &&
+  isSameOutput(last.mainProcess.output.chunks, first.output.chunks)
 
 const compactContainer = (container: ContainerRecord, first: Process): CompactContainer => ({
   createdAt: container.createdAt,
   startedAt: container.startedAt,
-  like: internTemplate(container, first),
+  template: internTemplate(container, first),
 })
 
 const olderOf = (containers: readonly ContainerRecord[], processes: Processes): readonly CompactContainer[] =>
@@ -143,11 +151,11 @@ function compact({ pod, worker, runtime, processes, probes }: PodRecord): Compac
   const { sandboxes, containers } = runtime
   const latest = containers.length - 1
   const { createdAt, startedAt } = containers[0]!
-  const like = internTemplate(containers[0]!, processes[latest]!)
+  const template = internTemplate(containers[0]!, processes[latest]!)
   const syncedAt = worker.syncedAt!
   const isPlain = latest === 0 && syncedAt === startedAt && isEmpty(probes)
-  const more = isPlain ? null : { syncedAt, probes, others: olderOf(containers, processes) }
-  return { pod, sandboxAt: sandboxes[0]!.createdAt, createdAt, startedAt, like, more }
+  const extras = isPlain ? null : { syncedAt, probes, olderContainers: olderOf(containers, processes) }
+  return { pod, sandboxCreatedAt: sandboxes[0]!.createdAt, createdAt, startedAt, template, extras }
 }
 
 /** Returns the form in which a record is stored: compact if possible. */
@@ -161,27 +169,32 @@ const idOf = (pod: Pod, name: string): string =>
 
 const containersOf = (compact: CompactPodState): readonly CompactContainer[] => [
   compact,
-  ...(compact.more?.others ?? []),
+  ...(compact.extras?.olderContainers ?? []),
 ]
 
 /** The Pod's containers, without expanding it. IDs and timestamps may be missing. */
 export const containersIn = (stored: StoredPod): readonly ContainerRecord[] =>
-  'worker' in stored ? stored.runtime.containers : containersOf(stored).map(({ like }) => like.container)
+  'worker' in stored ? stored.runtime.containers : containersOf(stored).map(({ template }) => template.container)
 
 function expandPod(compact: CompactPodState): PodRecord {
-  const { pod, sandboxAt, more } = compact
+  const { pod, sandboxCreatedAt, extras } = compact
   const built: ContainerRecord[] = []
   const processes: Process[] = []
-  for (const { createdAt, startedAt, like } of containersOf(compact)) {
-    const id = idOf(pod, like.container.name)
-    built.push({ ...like.container, id, createdAt, startedAt })
-    processes.unshift({ ...like.first, id, container: id, output: withTime(like.first.output, startedAt) })
+  for (const { createdAt, startedAt, template } of containersOf(compact)) {
+    const id = idOf(pod, template.container.name)
+    built.push({ ...template.container, id, createdAt, startedAt })
+    processes.unshift({
+      ...template.mainProcess,
+      id,
+      container: id,
+      output: withTime(template.mainProcess.output, startedAt),
+    })
   }
-  const sandboxes = [{ attempt: 0, ready: true, createdAt: sandboxAt, ip: ownAddress(pod) }]
+  const sandboxes = [{ attempt: 0, ready: true, createdAt: sandboxCreatedAt, ip: ownAddress(pod) }]
   const runtime: PodRuntime = { sandboxes, containers: built }
-  const worker = { ...IDLE_WORKER, syncedAt: more ? more.syncedAt : compact.startedAt }
-  const probes = more ? more.probes : NONE
-  return { ...newRecord(pod), worker, runtime, seen: runtime, processes, mounted: true, probes }
+  const worker = { ...IDLE_WORKER, syncedAt: extras ? extras.syncedAt : compact.startedAt }
+  const probes = extras ? extras.probes : NONE
+  return { ...newRecord(pod), worker, runtime, observed: runtime, processes, mounted: true, probes }
 }
 
 export const recordFrom = (stored: StoredPod): PodRecord => ('worker' in stored ? stored : expandPod(stored))

@@ -6,7 +6,7 @@
  */
 import type { Pod } from '../../api/types.generated.ts'
 import { unmodelledPodFields } from '../../kinds/core/pod/unmodelled-fields.ts'
-import { type NodeContext, record as recordEvent } from '../node-context.ts'
+import { type NodeContext, recordEvent } from '../node-context.ts'
 import { fieldPathOf } from './kuberuntime/container-kind.ts'
 
 /** The Pod runs regardless. */

@@ -11,7 +11,7 @@ import {
   deleteRecord,
   scheduleAfter as later,
   type NodeContext,
-  record as recordEvent,
+  recordEvent,
   recordOf,
   storeRecord,
 } from '../node-context.ts'
@@ -25,7 +25,7 @@ import { withStoredReadiness } from './status/reconcile-readiness.ts'
 import { deleteIfTerminated, setPodStatus } from './status/status-manager.ts'
 
 export function handlePodAddition(ctx: NodeContext, pod: Pod, initial = newRecord(pod)): PodRecord {
-  if (isTerminalPhase(pod.status?.phase)) return deleteIfTerminated(ctx, withWorker(initial, { phase: 'ended' }))
+  if (isTerminalPhase(pod.status?.phase)) return deleteIfTerminated(ctx, withWorker(initial, { phase: 'finished' }))
   const rejection = isDeleting(pod) ? undefined : admissionFailure(ctx, pod)
   if (!rejection) {
     warnUnmodelledFields(ctx, pod)
@@ -85,7 +85,7 @@ function beginDeletion(ctx: NodeContext, record: PodRecord): PodRecord {
   if (isFinished(record)) return deleteIfTerminated(ctx, record)
   const { phase } = record.worker
   if (phase === 'terminated') return record
-  const step = record.worker.step?.is === 'mounting' ? null : record.worker.step
+  const step = record.worker.step?.kind === 'mounting' ? null : record.worker.step
   const limited = withGracePeriod(record, record.pod.metadata.deletionGracePeriodSeconds)
   const ending = withWorker(resumeProbes(ctx, limited), { step, phase: 'terminating' })
   return phase === 'terminating' ? ending : requestSync(ctx, ending)

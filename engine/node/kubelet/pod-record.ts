@@ -22,7 +22,7 @@ export interface Failure {
 
 export interface Eviction extends Failure {
   /** The Pod is Failed regardless of its containers' exit codes. */
-  readonly fails?: true
+  readonly failsPod?: true
   /** The cause is node pressure, so the Pod gets the DisruptionTarget condition. */
   readonly isDisruption?: true
 }
@@ -35,29 +35,29 @@ export interface StartResult {
 
 export type Step =
   /** Waiting for volumes. */
-  | { readonly is: 'mounting'; readonly volume: string; readonly tries: number; readonly retryAt: Millis }
-  | { readonly is: 'sandbox'; readonly attempt: number }
+  | { readonly kind: 'mounting'; readonly volume: string; readonly retries: number; readonly retryAt: Millis }
+  | { readonly kind: 'creatingSandbox'; readonly attempt: number }
   /** Killing containers, before starting those in `start`. */
-  | { readonly is: 'killing'; readonly start: readonly string[] }
+  | { readonly kind: 'killingContainers'; readonly start: readonly string[] }
   | {
-      readonly is: 'starting'
+      readonly kind: 'starting'
       readonly queue: readonly string[]
       readonly results: readonly StartResult[]
       /** Set while the head of the queue is being killed because its postStart hook failed. */
       readonly failing?: Failure
     }
   /** A RestartAllContainers rule is in progress. */
-  | { readonly is: 'restarting' }
+  | { readonly kind: 'restartingAll' }
   /** Stopping all containers and then the sandbox, during a sync or during termination. */
-  | { readonly is: 'ending'; readonly during: 'sync' | 'end' }
+  | { readonly kind: 'killingPod'; readonly during: 'sync' | 'termination' }
 
-export interface PodWorker {
-  /** `ended` means that cleanup is complete; `rejected` means that the Pod failed admission. */
-  readonly phase: 'syncing' | 'terminating' | 'terminated' | 'ended' | 'rejected'
+export interface PodWorkerState {
+  /** `finished` means that cleanup is complete; `rejected` means that the Pod failed admission. */
+  readonly phase: 'syncing' | 'terminating' | 'terminated' | 'finished' | 'rejected'
   /** The step in progress, or null when idle. */
   readonly step: Step | null
   /** An update arrived while the worker was busy. */
-  readonly again: boolean
+  readonly hasPendingUpdate: boolean
   /** When the last sync finished. */
   readonly syncedAt: Millis | null
   /** When the next sync is scheduled. */
@@ -81,26 +81,26 @@ export interface Stopping {
 
 export interface PodRecord {
   readonly pod: Pod
-  readonly worker: PodWorker
+  readonly worker: PodWorkerState
   readonly runtime: PodRuntime
   /** The runtime state as of the last PLEG relist. */
-  readonly seen: PodRuntime
+  readonly observed: PodRuntime
   /** When the next PLEG relist will detect a change, or null if there is none. */
   readonly relistAt: Millis | null
   /** The kubelet's current status for the Pod. */
   readonly status: PodStatus
   /** The reported status: the last one sent to the API server. */
-  readonly told: PodStatus
+  readonly reportedStatus: PodStatus
   /** Whether a status update is in flight. */
-  readonly telling: boolean
+  readonly isStatusInFlight: boolean
   /** A deferred resize and its reason. */
-  readonly wanted: { readonly pod: Pod; readonly why: Failure } | null
+  readonly deferredResize: { readonly pod: Pod; readonly failure: Failure } | null
   /** The actual resources of containers with a resize in progress, by name. */
-  readonly had: Readonly<Record<string, ResourceRequirements>>
+  readonly actuatedResources: Readonly<Record<string, ResourceRequirements>>
   /** The API object is gone. */
   readonly removed: boolean
   /** For a static Pod, the UID of its mirror Pod, or null if there is none. */
-  readonly mirror?: string | null
+  readonly mirrorUid?: string | null
   readonly processes: Processes
   /** The writable layers, by container ID. */
   readonly layers: Layers
@@ -126,10 +126,10 @@ export function isEmpty(map: object): boolean {
   return true
 }
 
-export const IDLE_WORKER: PodWorker = {
+export const IDLE_WORKER: PodWorkerState = {
   phase: 'syncing',
   step: null,
-  again: false,
+  hasPendingUpdate: false,
   syncedAt: null,
   dueAt: null,
   graceSeconds: null,
@@ -140,13 +140,13 @@ export const newRecord = (pod: Pod): PodRecord => ({
   pod,
   worker: IDLE_WORKER,
   runtime: NO_RUNTIME,
-  seen: NO_RUNTIME,
+  observed: NO_RUNTIME,
   relistAt: null,
   status: pod.status ?? {},
-  told: pod.status ?? {},
-  telling: false,
-  wanted: null,
-  had: NONE,
+  reportedStatus: pod.status ?? {},
+  isStatusInFlight: false,
+  deferredResize: null,
+  actuatedResources: NONE,
   removed: false,
   processes: NO_PROCESSES,
   layers: NONE,
@@ -159,10 +159,10 @@ export const newRecord = (pod: Pod): PodRecord => ({
   stopping: NONE,
 })
 
-const isSame = (one: PodWorker, other: PodWorker): boolean =>
+const isSame = (one: PodWorkerState, other: PodWorkerState): boolean =>
   one.phase === other.phase &&
   one.step === other.step &&
-  one.again === other.again &&
+  one.hasPendingUpdate === other.hasPendingUpdate &&
   one.syncedAt === other.syncedAt &&
   one.dueAt === other.dueAt &&
   one.graceSeconds === other.graceSeconds &&
@@ -171,12 +171,12 @@ const isSame = (one: PodWorker, other: PodWorker): boolean =>
 const valueOr = <T>(now: T | undefined, before: T): T => (now === undefined ? before : now)
 
 /** Updates the worker. Returns the same record if nothing changes. */
-export function withWorker(record: PodRecord, change: Partial<PodWorker>): PodRecord {
+export function withWorker(record: PodRecord, change: Partial<PodWorkerState>): PodRecord {
   const { worker: old } = record
-  const worker: PodWorker = {
+  const worker: PodWorkerState = {
     phase: valueOr(change.phase, old.phase),
     step: valueOr(change.step, old.step),
-    again: valueOr(change.again, old.again),
+    hasPendingUpdate: valueOr(change.hasPendingUpdate, old.hasPendingUpdate),
     syncedAt: valueOr(change.syncedAt, old.syncedAt),
     dueAt: valueOr(change.dueAt, old.dueAt),
     graceSeconds: valueOr(change.graceSeconds, old.graceSeconds),
@@ -193,4 +193,4 @@ export function withEntry<T>(map: Readonly<Record<string, T>>, key: string, valu
   return rest
 }
 
-export const isFinished = ({ worker }: PodRecord): boolean => worker.phase === 'ended' || worker.phase === 'rejected'
+export const isFinished = ({ worker }: PodRecord): boolean => worker.phase === 'finished' || worker.phase === 'rejected'

@@ -20,37 +20,37 @@ function scheduleSync(ctx: NodeContext, record: PodRecord, when: Millis): PodRec
 /** Requests a sync. `fresh` means that the runtime state was just relisted. */
 export function requestSync(ctx: NodeContext, record: PodRecord, fresh = false): PodRecord {
   const { step, syncedAt } = record.worker
-  if (step) return record.worker.again ? record : withWorker(record, { again: true })
+  if (step) return record.worker.hasPendingUpdate ? record : withWorker(record, { hasPendingUpdate: true })
   if (!fresh && syncedAt !== null && lastRelist(ctx) <= syncedAt) return scheduleSync(ctx, record, nextRelist(ctx))
   return ctx.podWorker.run(ctx, record)
 }
 
 /** Ends the current operation. `requeueAfter` schedules the next sync. */
 export function completeWork(ctx: NodeContext, record: PodRecord, requeueAfter?: Millis): PodRecord {
-  const hasPendingUpdate = record.worker.again
-  const idle = withWorker(record, { step: null, again: false, syncedAt: ctx.at.now, dueAt: null })
+  const hasPendingUpdate = record.worker.hasPendingUpdate
+  const idle = withWorker(record, { step: null, hasPendingUpdate: false, syncedAt: ctx.at.now, dueAt: null })
   if (hasPendingUpdate) return requestSync(ctx, idle)
   return requeueAfter === undefined ? idle : scheduleSync(ctx, idle, ctx.at.now + requeueAfter)
 }
 
 /** Ends the current operation and immediately syncs again with the new runtime state. */
 export function completeAndRelist(ctx: NodeContext, record: PodRecord): PodRecord {
-  const { worker, runtime, seen } = record
-  if (worker.again || isSameRuntimeState(runtime, seen)) return relistNow(ctx, completeWork(ctx, record))
+  const { worker, runtime, observed } = record
+  if (worker.hasPendingUpdate || isSameRuntimeState(runtime, observed)) return relistNow(ctx, completeWork(ctx, record))
   const idle = { ...worker, step: null, syncedAt: ctx.at.now, dueAt: null }
-  return ctx.podWorker.run(ctx, { ...record, worker: idle, seen: runtime })
+  return ctx.podWorker.run(ctx, { ...record, worker: idle, observed: runtime })
 }
 
 export function onSyncDue(ctx: NodeContext, record: PodRecord, when: Millis): PodRecord {
   if (record.worker.dueAt !== when || record.worker.step) return record
   // A container that was last seen before it started would be started twice. The pending relist syncs instead.
-  if (record.relistAt !== null && record.seen.containers.some(({ state }) => state === 'created')) return record
+  if (record.relistAt !== null && record.observed.containers.some(({ state }) => state === 'created')) return record
   return ctx.podWorker.run(ctx, record)
 }
 
 /** Schedules the PLEG relist that will detect a runtime change. */
 export function scheduleRelist(ctx: NodeContext, record: PodRecord): PodRecord {
-  if (record.relistAt !== null || isSameRuntimeState(record.runtime, record.seen)) return record
+  if (record.relistAt !== null || isSameRuntimeState(record.runtime, record.observed)) return record
   const when = nextRelist(ctx)
   scheduleAt(ctx, when, { type: 'pod/relisted', pod: record.pod.metadata.uid })
   return { ...record, relistAt: when }
@@ -58,14 +58,14 @@ export function scheduleRelist(ctx: NodeContext, record: PodRecord): PodRecord {
 
 /** Relists immediately, after a change that the kubelet made itself. */
 export function relistNow(ctx: NodeContext, record: PodRecord): PodRecord {
-  if (isSameRuntimeState(record.runtime, record.seen)) return record
-  return requestSync(ctx, { ...record, seen: record.runtime }, true)
+  if (isSameRuntimeState(record.runtime, record.observed)) return record
+  return requestSync(ctx, { ...record, observed: record.runtime }, true)
 }
 
 export function onRelisted(ctx: NodeContext, record: PodRecord): PodRecord {
   const listed = { ...record, relistAt: null }
-  if (isSameRuntimeState(record.runtime, record.seen)) return listed
-  const pruned = pruneDeadContainers({ ...listed, seen: record.runtime })
+  if (isSameRuntimeState(record.runtime, record.observed)) return listed
+  const pruned = pruneDeadContainers({ ...listed, observed: record.runtime })
   return requestSync(ctx, pruned, true)
 }
 
@@ -84,7 +84,7 @@ function pruneDeadContainers(record: PodRecord): PodRecord {
   return {
     ...record,
     runtime,
-    seen: runtime,
+    observed: runtime,
     processes: record.processes.filter(({ container }) => kept.has(container)),
     layers: Object.fromEntries(Object.entries(record.layers).filter(([id]) => kept.has(id))),
   }

@@ -10,7 +10,7 @@ import { hasSorted } from '../../std/sorted.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { host } from '../host-part.ts'
 import { cniAdd } from '../network/cni/host-local.ts'
-import { type NodeContext, randomLatency, record as recordEvent, scheduleAfter } from '../node-context.ts'
+import { type NodeContext, randomLatency, recordEvent, scheduleAfter } from '../node-context.ts'
 import { withSandbox } from '../runtime/cri.ts'
 import { actuateResize } from './allocation/resize.ts'
 import { warnMissingPullSecrets } from './images/pull-credentials.ts'
@@ -18,7 +18,7 @@ import { hasRestartRules } from './kuberuntime/container-kind.ts'
 import { hostPortsOf } from './kuberuntime/container-ports.ts'
 import { computePodActions, containersToStart, NO_ACTIONS, type PodActions } from './kuberuntime/pod-actions.ts'
 import { restartAll } from './kuberuntime/restart-all.ts'
-import { startNext } from './kuberuntime/start-containers.ts'
+import { startNextContainer } from './kuberuntime/start-containers.ts'
 import { stopContainers } from './kuberuntime/stop-container.ts'
 import { enforceActiveDeadline, scheduleActiveDeadline } from './lifecycle/active-deadline.ts'
 import { hostResolver, NODE_RESOLV_CONF } from './network/pod-dns.ts'
@@ -41,10 +41,11 @@ export function syncPod(ctx: NodeContext, record: PodRecord): PodRecord {
   const checked = enforceActiveDeadline(ctx, record)
   const { status, phase } = generatePodStatus(ctx, checked, false)
   const reported = syncProbeWorkers(ctx, setPodStatus(ctx, checked, status))
-  if (isTerminalPhase(phase)) return completeWork(ctx, withWorker(reported, { phase: 'terminating', again: true }))
+  if (isTerminalPhase(phase))
+    return completeWork(ctx, withWorker(reported, { phase: 'terminating', hasPendingUpdate: true }))
   if (reported.worker.syncedAt === null) scheduleActiveDeadline(ctx, reported)
-  const { trouble } = ctx.machine.kubelet
-  if (trouble && !reported.pod.spec.hostNetwork) return host().waitForNetwork(ctx, reported, trouble.message)
+  const { notReady } = ctx.machine.kubelet
+  if (notReady && !reported.pod.spec.hostNetwork) return host().waitForNetwork(ctx, reported, notReady.message)
   return waitForVolumes(ctx, reported, 0)
 }
 
@@ -52,17 +53,19 @@ const INITIAL_MOUNT_BACKOFF: Millis = 500
 const MAX_MOUNT_BACKOFF: Millis = seconds(122)
 
 /** Waits until every volume can be mounted, retrying with exponential backoff. */
-export function waitForVolumes(ctx: NodeContext, record: PodRecord, tries: number): PodRecord {
+export function waitForVolumes(ctx: NodeContext, record: PodRecord, retries: number): PodRecord {
   if (record.mounted) return syncRuntime(ctx, record, 0)
   const problem = findMountFailure(ctx, record.pod)
   if (!problem) return syncRuntime(ctx, mountVolumes(ctx, record), MOUNT_TIME)
   // A volume that is still being attached has no message and produces no Event.
   if (problem.message) recordEvent(ctx, record.pod, 'Warning', 'FailedMount', problem.message)
-  const wait = problem.message ? Math.min(INITIAL_MOUNT_BACKOFF * 2 ** tries, MAX_MOUNT_BACKOFF) : INITIAL_MOUNT_BACKOFF
+  const wait = problem.message
+    ? Math.min(INITIAL_MOUNT_BACKOFF * 2 ** retries, MAX_MOUNT_BACKOFF)
+    : INITIAL_MOUNT_BACKOFF
   const retryAt = ctx.at.now + wait
   const { uid } = record.pod.metadata
   scheduleAfter(ctx, wait, { type: 'mount/retried', pod: uid, at: retryAt })
-  return inStep(record, { is: 'mounting', volume: problem.volume, tries, retryAt })
+  return inStep(record, { kind: 'mounting', volume: problem.volume, retries, retryAt })
 }
 
 const inStep = (record: PodRecord, step: Step): PodRecord => withWorker(record, { step })
@@ -85,7 +88,7 @@ function resize(ctx: NodeContext, record: PodRecord): PodRecord {
 
 function createSandbox(ctx: NodeContext, record: PodRecord, delay: Millis): PodRecord {
   const { uid } = record.pod.metadata
-  const old = record.seen.sandboxes[0]
+  const old = record.observed.sandboxes[0]
   const attempt = old ? old.attempt + 1 : 0
   if (old)
     recordEvent(ctx, record.pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.')
@@ -93,12 +96,12 @@ function createSandbox(ctx: NodeContext, record: PodRecord, delay: Millis): PodR
     type: 'sandbox/created',
     pod: uid,
   })
-  return inStep(record, { is: 'sandbox', attempt })
+  return inStep(record, { kind: 'creatingSandbox', attempt })
 }
 
 export function onSandboxCreated(ctx: NodeContext, record: PodRecord): PodRecord {
   const { step } = record.worker
-  if (step?.is !== 'sandbox') return record
+  if (step?.kind !== 'creatingSandbox') return record
   const problem = record.pod.spec.runtimeClassName && host().runtimeHandlerError(ctx, record.pod, step.attempt)
   if (problem) return sandboxFailed(ctx, record, problem)
   const { kubelet, files, identity } = ctx.machine
@@ -114,7 +117,7 @@ export function onSandboxCreated(ctx: NodeContext, record: PodRecord): PodRecord
   const sandbox = { attempt: step.attempt, ready: true, createdAt: ctx.at.now, ip, ...(resolver && { resolver }) }
   const updated = { ...record, runtime: withSandbox(record.runtime, sandbox) }
   const reported = setPodStatus(ctx, updated, withReadyToStart(ctx, updated))
-  return startNext(ctx, reported, withImageVolumes(reported.pod, containersToStart(reported)), [])
+  return startNextContainer(ctx, reported, withImageVolumes(reported.pod, containersToStart(reported)), [])
 }
 
 function setUpPodNetwork(ctx: NodeContext, { pod }: PodRecord): string | undefined {
@@ -152,6 +155,6 @@ function executeActions(ctx: NodeContext, record: PodRecord, actions: PodActions
   if (actions.killPod) return killPod(ctx, record, 'sync')
   const start = withImageVolumes(record.pod, actions.start)
   if (actions === NO_ACTIONS && start.length === 0) return completeAndRelist(ctx, record)
-  if (actions.kill.length === 0) return startNext(ctx, record, start, [])
-  return stopContainers(ctx, inStep(record, { is: 'killing', start }), actions.kill)
+  if (actions.kill.length === 0) return startNextContainer(ctx, record, start, [])
+  return stopContainers(ctx, inStep(record, { kind: 'killingContainers', start }), actions.kill)
 }

@@ -27,11 +27,11 @@ const SANDBOX_STOP_TIME: Millis = 100
 
 export function syncTerminatingPod(ctx: NodeContext, record: PodRecord): PodRecord {
   const checked = enforceActiveDeadline(ctx, record)
-  return killPod(ctx, setPodStatus(ctx, checked, generatePodStatus(ctx, checked, false).status), 'end')
+  return killPod(ctx, setPodStatus(ctx, checked, generatePodStatus(ctx, checked, false).status), 'termination')
 }
 
-export function killPod(ctx: NodeContext, record: PodRecord, during: 'sync' | 'end'): PodRecord {
-  const waiting = withWorker(record, { step: { is: 'ending', during } })
+export function killPod(ctx: NodeContext, record: PodRecord, during: 'sync' | 'termination'): PodRecord {
+  const waiting = withWorker(record, { step: { kind: 'killingPod', during } })
   const running = record.runtime.containers.filter(({ state }) => state === 'running')
   const kills = running.map((container) => ({ container, message: `Stopping container ${container.name}` }))
   return kills.length === 0 ? ctx.podWorker.continueAfterStop(ctx, waiting) : stopContainers(ctx, waiting, kills)
@@ -53,15 +53,15 @@ function withoutSandbox(ctx: NodeContext, record: PodRecord): PodRecord {
 
 export function onSandboxStopped(ctx: NodeContext, record: PodRecord): PodRecord {
   const { step } = record.worker
-  if (step?.is !== 'ending') return record
+  if (step?.kind !== 'killingPod') return record
   const stopped = withoutSandbox(ctx, record)
   if (step.during === 'sync') return relistNow(ctx, completeWork(ctx, stopped))
-  const checked = enforceActiveDeadline(ctx, { ...stopped, seen: stopped.runtime, relistAt: null })
+  const checked = enforceActiveDeadline(ctx, { ...stopped, observed: stopped.runtime, relistAt: null })
   const reported = setPodStatus(ctx, checked, generatePodStatus(ctx, checked, true).status)
   // Release the resources now, because the scheduler reuses them as soon as it sees the terminal phase.
   accountRequests(ctx, record.pod, -1)
   retryDeferredResizes(ctx)
-  return completeWork(ctx, withWorker(reported, { phase: 'terminated', again: true }))
+  return completeWork(ctx, withWorker(reported, { phase: 'terminated', hasPendingUpdate: true }))
 }
 
 /** Cleans up after all containers have stopped. */
@@ -69,8 +69,8 @@ export function syncTerminatedPod(ctx: NodeContext, record: PodRecord): PodRecor
   const checked = enforceActiveDeadline(ctx, record)
   const last = setPodStatus(ctx, checked, withFinalPhase(checked, generatePodStatus(ctx, checked, true).status))
   const { eviction } = record.worker
-  const left = eviction && !eviction.fails ? withoutContainers(last) : last
-  const cleared = withWorker({ ...left, volumes: NONE, probes: NONE }, { phase: 'ended', step: null })
+  const left = eviction && !eviction.failsPod ? withoutContainers(last) : last
+  const cleared = withWorker({ ...left, volumes: NONE, probes: NONE }, { phase: 'finished', step: null })
   return record.removed ? scheduleForget(ctx, cleared) : deleteIfTerminated(ctx, cleared)
 }
 

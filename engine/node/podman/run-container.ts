@@ -14,19 +14,19 @@ import type { ImageContent } from '../../images/registry/image-content.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
 import type { At } from '../../std/at.ts'
 import { type Millis, minutes } from '../../std/time.ts'
-import { deliverInput, execute } from '../kubelet/kuberuntime/container-process.ts'
+import { deliverInput, execInContainer } from '../kubelet/kuberuntime/container-process.ts'
 import { userOf } from '../kubelet/kuberuntime/container-user.ts'
 import { newRecord, type PodRecord } from '../kubelet/pod-record.ts'
 import { newMachine } from '../machine-state.ts'
-import { newTurn } from '../new-turn.ts'
+import { newNodeContext } from '../new-context.ts'
 import type { ClusterAccess, NodeContext } from '../node-context.ts'
 import { type ContainerRecord, processById } from '../runtime/cri.ts'
 import { withImage } from '../runtime/image-store.ts'
-import type { OutputPiece } from '../runtime/output.ts'
-import { allPieces } from '../runtime/output.ts'
+import type { OutputChunk } from '../runtime/output.ts'
+import { allChunks } from '../runtime/output.ts'
 
 export interface RunResult {
-  readonly printed: readonly OutputPiece[]
+  readonly printed: readonly OutputChunk[]
   /** Undefined if the command never exits. */
   readonly code: number | undefined
   readonly files: Files
@@ -72,7 +72,7 @@ function initialRecord(
   }
   const sandbox = { attempt: 0, ready: true, createdAt: ctx.at.now, ip: ADDRESS }
   const runtime = { sandboxes: [sandbox], containers: [running] }
-  return [{ ...newRecord(pod), runtime, seen: runtime }, running]
+  return [{ ...newRecord(pod), runtime, observed: runtime }, running]
 }
 
 /** A network in which every name resolves and every connection times out. */
@@ -99,17 +99,17 @@ export function runInContainer(
     view: viewOf(emptyStore(), { now: time, draw }),
     outside: () => NETWORK,
   })
-  let ctx = newTurn({ ...machine, images: withImage(machine.images, image, id) }, at(now))
+  let ctx = newNodeContext({ ...machine, images: withImage(machine.images, image, id) }, at(now))
   const [record, running] = initialRecord(ctx, podFor(id, environment), content, id)
-  const execution = execute(ctx, record, running, id, { is: 'session', session: id }, argv)
+  const execution = execInContainer(ctx, record, running, id, { kind: 'session', session: id }, argv)
   if ('problem' in execution) return execution.problem
   let next = execution
   for (;;) {
     const process = processById(next.processes, id)!
-    const { exiting, wakeAt, output } = process
-    if (exiting !== undefined || wakeAt === undefined || wakeAt > now + MAX_RUN_TIME) {
+    const { exitCode, wakeAt, output } = process
+    if (exitCode !== undefined || wakeAt === undefined || wakeAt > now + MAX_RUN_TIME) {
       const files = next.layers[id] ?? imageFiles(content)
-      return { printed: allPieces(output), code: exiting, files, duration: ctx.at.now - now }
+      return { printed: allChunks(output), code: exitCode, files, duration: ctx.at.now - now }
     }
     ctx = { ...ctx, at: at(wakeAt) }
     next = deliverInput(ctx, next, id, { type: 'woke' })

@@ -13,7 +13,7 @@ import { klogLine } from '../../std/klog.ts'
 import { own } from '../../std/own.ts'
 import { part } from '../../std/part.ts'
 import { EPOCH } from '../../std/time.ts'
-import { record as recordEvent } from '../node-context.ts'
+import { recordEvent } from '../node-context.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
 const knownFlags = part<typeof import('./known-flags.ts')>('control-plane')

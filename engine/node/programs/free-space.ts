@@ -10,7 +10,7 @@ import { ERRNO_MESSAGES } from '../../images/shell-files-adapter.ts'
 import type { FileFailure } from '../../shell/command.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { sizeOf } from '../kubelet/eviction/local-storage.ts'
-import { MEBIBYTE, noteUsage } from '../kubelet/eviction/state.ts'
+import { MEBIBYTE, requestUsageCheck } from '../kubelet/eviction/state.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import { persistMount } from '../kubelet/volumes/persist-mount.ts'
 import type { Machine } from '../machine-state.ts'
@@ -80,7 +80,7 @@ export function writeIfRoom(host: NodeHost, path: string, text: string, origin?:
   const source = origin === undefined ? undefined : host.files().stat(origin)
   const unstored = source?.size === undefined ? 0 : Math.max(0, source.size - source.text.length)
   const size = text.length + unstored
-  if (size >= MEBIBYTE) noteUsage(host.kernel().ctx)
+  if (size >= MEBIBYTE) requestUsageCheck(host.kernel().ctx)
   const room = mayBeFull(host, path) ? roomFor(host, path) : undefined
   if (room && Math.max(1, size) > room.bytes) return { failure: NO_SPACE }
   const failed = host.files().write(path, text, undefined, unstored > 0 ? size : undefined)

@@ -79,9 +79,9 @@ const IDLE_MILLI_CPU = 2
 
 /** The millicores that a container gets in the metrics period that starts at `since`. */
 export function cpuUsage(machine: Machine, running: RunningContainer, since: Millis): number {
-  const wanted = Math.min(cpuDemand(running, since), cpuLimitOf(running), machine.capacity.milliCpu)
-  if (wanted <= IDLE_MILLI_CPU) return wanted
-  return sharesInPeriod(machine, since).granted?.get(running.container.id) ?? wanted
+  const demand = Math.min(cpuDemand(running, since), cpuLimitOf(running), machine.capacity.milliCpu)
+  if (demand <= IDLE_MILLI_CPU) return demand
+  return sharesInPeriod(machine, since).granted?.get(running.container.id) ?? demand
 }
 
 /** The shares from each start of a busy container on, so that a new neighbour does not change the past. */
@@ -111,7 +111,7 @@ const PERIOD: Millis = PERIOD_MICROSECONDS / 1000
 function requestTime({ processes }: RunningContainer, limit: number): CpuTime {
   const quota = (limit * PERIOD) / 1000
   const total = (each: (cost: Millis) => number): number =>
-    sumOf(processes, ({ program, answered }) => (answered?.all ?? 0) * each(cpuTimePerRequest(program)))
+    sumOf(processes, ({ program, requestCounts }) => (requestCounts?.total ?? 0) * each(cpuTimePerRequest(program)))
   const throttledPeriods = total((cost) => Math.max(0, Math.ceil(cost / quota) - 1))
   return {
     used: total((cost) => cost),

@@ -11,7 +11,7 @@ import { type Millis, seconds } from '../../std/time.ts'
 
 type Stream = 'stdout' | 'stderr'
 
-export interface OutputPiece {
+export interface OutputChunk {
   readonly at: Millis
   readonly stream: Stream
   readonly text: string
@@ -27,14 +27,14 @@ export interface OutputBlock {
 
 export interface Output {
   /** The latest chunks, oldest first. */
-  readonly pieces: readonly OutputPiece[]
+  readonly chunks: readonly OutputChunk[]
   /** The chunks before those, and the size that they have in the log file. */
-  readonly earlier?: { readonly blocks: readonly OutputBlock[]; readonly size: number }
+  readonly packed?: { readonly blocks: readonly OutputBlock[]; readonly size: number }
   /** The number of characters ever written. */
   readonly length: number
 }
 
-export const NO_OUTPUT: Output = { pieces: [], length: 0 }
+export const NO_OUTPUT: Output = { chunks: [], length: 0 }
 
 export const LOG_SIZE: Limit = { what: 'bytes in a container log before the kubelet rotates it', max: 10_485_760 }
 
@@ -44,31 +44,31 @@ const MONITOR_INTERVAL = seconds(10)
 /** The timestamp, stream and tag that precede each line in a log file. */
 const LINE_PREFIX_SIZE = 40
 
-const BLOCK_PIECES = 128
+const BLOCK_CHUNKS = 128
 
-function sizeInFile({ text }: OutputPiece): number {
+function sizeInFile({ text }: OutputChunk): number {
   let lines = 0
   for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1)) lines++
   return text.length + Math.max(1, lines) * LINE_PREFIX_SIZE
 }
 
-export const fileSize = ({ pieces, earlier }: Output): number =>
-  pieces.reduce((size, piece) => size + sizeInFile(piece), earlier?.size ?? 0)
+export const fileSize = ({ chunks, packed }: Output): number =>
+  chunks.reduce((size, chunk) => size + sizeInFile(chunk), packed?.size ?? 0)
 
 /** Whether the kubelet has found the file too large since the last write. */
 function isRotated(output: Output, now: Millis): boolean {
-  const last = output.pieces.at(-1)
+  const last = output.chunks.at(-1)
   const wasChecked = last !== undefined && Math.floor(last.at / MONITOR_INTERVAL) < Math.floor(now / MONITOR_INTERVAL)
   return wasChecked && fileSize(output) >= LOG_SIZE.max
 }
 
-const pack = (pieces: readonly OutputPiece[]): OutputBlock => ({
-  text: pieces.map(({ text }) => text).join(''),
-  times: pieces.map(({ at }) => at),
-  lengths: pieces.map(({ stream, text }) => (stream === 'stderr' ? -text.length : text.length)),
+const pack = (chunks: readonly OutputChunk[]): OutputBlock => ({
+  text: chunks.map(({ text }) => text).join(''),
+  times: chunks.map(({ at }) => at),
+  lengths: chunks.map(({ stream, text }) => (stream === 'stderr' ? -text.length : text.length)),
 })
 
-export function unpack({ text, times, lengths }: OutputBlock): readonly OutputPiece[] {
+export function unpack({ text, times, lengths }: OutputBlock): readonly OutputChunk[] {
   let end = 0
   return lengths.map((length, index) => {
     const start = end
@@ -79,41 +79,41 @@ export function unpack({ text, times, lengths }: OutputBlock): readonly OutputPi
 
 export function appendOutput(output: Output, at: Millis, stream: Stream, text: string | undefined): Output {
   if (!text) return output
-  const { pieces, earlier } = output
-  const piece = { at, stream, text }
+  const { chunks, packed } = output
+  const chunk = { at, stream, text }
   const length = output.length + text.length
-  if (isRotated(output, at)) return { pieces: [piece], length }
-  if (pieces.length < BLOCK_PIECES) return { ...output, pieces: [...pieces, piece], length }
-  const blocks = [...(earlier?.blocks ?? []), pack(pieces)]
-  return { pieces: [piece], length, earlier: { blocks, size: fileSize(output) } }
+  if (isRotated(output, at)) return { chunks: [chunk], length }
+  if (chunks.length < BLOCK_CHUNKS) return { ...output, chunks: [...chunks, chunk], length }
+  const blocks = [...(packed?.blocks ?? []), pack(chunks)]
+  return { chunks: [chunk], length, packed: { blocks, size: fileSize(output) } }
 }
 
-export const allPieces = ({ pieces, earlier }: Output): readonly OutputPiece[] =>
-  earlier ? [...earlier.blocks.flatMap(unpack), ...pieces] : pieces
+export const allChunks = ({ chunks, packed }: Output): readonly OutputChunk[] =>
+  packed ? [...packed.blocks.flatMap(unpack), ...chunks] : chunks
 
 /** Sets the timestamp of every chunk. */
 export const withTime = (output: Output, at: Millis): Output =>
-  output.pieces.length === 0
+  output.chunks.length === 0
     ? NO_OUTPUT
-    : { pieces: allPieces(output).map((piece) => ({ ...piece, at })), length: output.length }
+    : { chunks: allChunks(output).map((chunk) => ({ ...chunk, at })), length: output.length }
 
-function textOf(pieces: readonly OutputPiece[], stream?: Stream): string {
+function textOf(chunks: readonly OutputChunk[], stream?: Stream): string {
   let text = ''
-  for (const piece of pieces) if (!stream || piece.stream === stream) text += piece.text
+  for (const chunk of chunks) if (!stream || chunk.stream === stream) text += chunk.text
   return text
 }
 
 /** Makes a reader that formats each block once, because clients that follow the output read all of it at every poll. */
-export function outputReader(format: (pieces: readonly OutputPiece[]) => string): (output: Output) => string {
+export function outputReader(format: (chunks: readonly OutputChunk[]) => string): (output: Output) => string {
   const ofBlock = memoize((block: OutputBlock) => format(unpack(block)))
   const ofBlocks = memoize((blocks: readonly OutputBlock[]) => blocks.map((block) => ofBlock(block)).join(''))
-  return ({ pieces, earlier }) => (earlier ? ofBlocks(earlier.blocks) : '') + format(pieces)
+  return ({ chunks, packed }) => (packed ? ofBlocks(packed.blocks) : '') + format(chunks)
 }
 
 const READERS = {
-  both: outputReader((pieces) => textOf(pieces)),
-  stdout: outputReader((pieces) => textOf(pieces, 'stdout')),
-  stderr: outputReader((pieces) => textOf(pieces, 'stderr')),
+  both: outputReader((chunks) => textOf(chunks)),
+  stdout: outputReader((chunks) => textOf(chunks, 'stdout')),
+  stderr: outputReader((chunks) => textOf(chunks, 'stderr')),
 }
 
 export const outputText = (output: Output, stream?: Stream): string => READERS[stream ?? 'both'](output)

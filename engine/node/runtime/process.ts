@@ -8,19 +8,19 @@ import type { Files } from '../../images/file-tree.ts'
 import type { SignalName } from '../../images/program.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Output } from './output.ts'
-import type { ProbeLoad } from './pace.ts'
+import type { ProbeLoad } from './step-throttle.ts'
 
 export type ProcessPurpose =
-  | { readonly is: 'main' }
-  | { readonly is: 'probe'; readonly probe: 'liveness' | 'readiness' | 'startup'; readonly deadline: Millis }
-  | { readonly is: 'hook'; readonly hook: 'postStart' | 'preStop' }
-  | { readonly is: 'session'; readonly session: string; readonly terminal?: true }
+  | { readonly kind: 'main' }
+  | { readonly kind: 'probe'; readonly probe: 'liveness' | 'readiness' | 'startup'; readonly deadline: Millis }
+  | { readonly kind: 'hook'; readonly hook: 'postStart' | 'preStop' }
+  | { readonly kind: 'session'; readonly session: string; readonly terminal?: true }
 
 export type Environment = readonly (readonly [name: string, value: string])[]
 
 /** A container's initial environment: the variables from its spec and the Services that existed when it started. */
 export interface InitialEnvironment {
-  readonly own: Environment
+  readonly fromSpec: Environment
   readonly services: readonly Service[]
 }
 
@@ -33,11 +33,11 @@ export interface Process {
   readonly argv: readonly string[]
   readonly environment: Environment
   /** The initial environment, set on the main process and reused by later ones. */
-  readonly inheritance?: InitialEnvironment
+  readonly initialEnvironment?: InitialEnvironment
   readonly workingDirectory: string
   readonly state: unknown
   readonly wakeAt?: Millis
-  /** The steps that its sleeps have not paid for. See `pace.ts`. */
+  /** The steps that its sleeps have not paid for. See `step-throttle.ts`. */
   readonly load?: number
   /** Set on the main process if the container's exec probes are expensive. */
   readonly probeLoad?: ProbeLoad
@@ -50,20 +50,20 @@ export interface Process {
   /** The output so far. For the main process, this is the container log. */
   readonly output: Output
   /** Whether the program has read the clock. */
-  readonly askedTime?: boolean
+  readonly hasReadClock?: boolean
   /** Counts of requests served, excluding the kubelet's. */
-  readonly answered?: RequestCounts
+  readonly requestCounts?: RequestCounts
   /** The exit code, set shortly before the exit takes effect. */
-  readonly exiting?: number
+  readonly exitCode?: number
   readonly killedBy?: SignalName | 'OOM'
 }
 
 /** Request counts: `now` in the period starting at `since`, `before` in the previous period, and `all` in total. */
 export interface RequestCounts {
   readonly since: Millis
-  readonly now: number
-  readonly before: number
-  readonly all: number
+  readonly current: number
+  readonly previous: number
+  readonly total: number
 }
 
 /** The writable layers of containers, by container ID. */

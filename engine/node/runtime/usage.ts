@@ -35,7 +35,7 @@ export const runningContainers = (record: PodRecord): readonly RunningContainer[
   record.runtime.containers.flatMap((container) => {
     const spec = container.state === 'running' ? containerNamed(record.pod, container.name) : undefined
     if (!spec) return []
-    const processes = record.processes.filter((one) => one.container === container.id && one.exiting === undefined)
+    const processes = record.processes.filter((one) => one.container === container.id && one.exitCode === undefined)
     return { record, container, spec, processes }
   })
 
@@ -48,10 +48,10 @@ function busyCores({ program, argv, state }: Process): number {
 }
 
 /** The requests served in the period that starts at `since`. */
-function requestsIn({ answered }: Process, since: Millis): number {
-  if (!answered) return 0
-  const ago = answered.since - since
-  return ago === 0 ? answered.now : ago === METRICS_PERIOD ? answered.before : 0
+function requestsIn({ requestCounts }: Process, since: Millis): number {
+  if (!requestCounts) return 0
+  const ago = requestCounts.since - since
+  return ago === 0 ? requestCounts.current : ago === METRICS_PERIOD ? requestCounts.previous : 0
 }
 
 /** CPU demand in millicores, excluding the cost of requests. */

@@ -14,7 +14,7 @@ import type { Machine } from '../../machine-state.ts'
 import { recordOf, storeRecord } from '../../node-context.ts'
 import type { NodeHost } from '../../programs/node-host.ts'
 import { RUNTIMES, type RuntimeName, reportedVersion, runtimeOf } from '../../runtime/runtimes.ts'
-import { onSessionOpened, onSessionTyped } from '../../session.ts'
+import { onSessionInput, onSessionOpened } from '../../session.ts'
 import { type Attachment, type AttachmentStep, beginAttachment, continueAttachment } from '../attachment.ts'
 import { runningRuntimes, runtimeAt } from '../cri-sockets.ts'
 import { CRI_SOCKET, criConnectionError } from '../kubelet-startup.ts'
@@ -57,7 +57,7 @@ function exec(invocation: Invocation): AttachmentStep {
   const terminal = flags.has('tty') && invocation.host.isAtTerminal
   const fact = { container: container.name, session, argv: operands.slice(1), ...(terminal && { terminal }) }
   storeRecord(ctx, onSessionOpened(ctx, record, fact))
-  if (!flags.has('interactive')) storeRecord(ctx, onSessionTyped(ctx, recordOf(ctx, pod)!, session, END_OF_INPUT))
+  if (!flags.has('interactive')) storeRecord(ctx, onSessionInput(ctx, recordOf(ctx, pod)!, session, END_OF_INPUT))
   return beginAttachment(ctx, pod, session, terminal)
 }
 

@@ -11,27 +11,36 @@ import { isEmpty, type PodRecord } from '../pod-record.ts'
 import type { ConditionDraft } from '../status/pod-conditions.ts'
 
 /** Whether any container's actual resources differ from its allocated resources. */
-export const isResizing = ({ had }: PodRecord): boolean => !isEmpty(had)
+export const isResizing = ({ actuatedResources }: PodRecord): boolean => !isEmpty(actuatedResources)
 
 const NO_RESOURCES: ResourceRequirements = {}
 
 export const resourcesOf = ({ resources }: Container): ResourceRequirements => resources ?? NO_RESOURCES
 
 /** The latest Pod from the API server, including a deferred resize. */
-export const latestPodOf = (stored: StoredPod): Pod => ('wanted' in stored && stored.wanted?.pod) || stored.pod
+export const latestPodOf = (stored: StoredPod): Pod =>
+  ('deferredResize' in stored && stored.deferredResize?.pod) || stored.pod
 
 /** Retries the deferred resizes after a Pod has released its resources. */
 export function retryDeferredResizes(ctx: NodeContext): void {
-  const { waitingForRoom } = ctx.machine
-  if (waitingForRoom.length === 0) return
-  for (const pod of waitingForRoom) scheduleAfter(ctx, 0, { type: 'resize/retried', pod })
-  ctx.machine = { ...ctx.machine, waitingForRoom: [] }
+  const { podsAwaitingResize } = ctx.machine
+  if (podsAwaitingResize.length === 0) return
+  for (const pod of podsAwaitingResize) scheduleAfter(ctx, 0, { type: 'resize/retried', pod })
+  ctx.machine = { ...ctx.machine, podsAwaitingResize: [] }
 }
 
 /** The PodResizePending or PodResizeInProgress condition, if either applies. */
 export function resizeConditions(record: PodRecord): readonly ConditionDraft[] {
-  const { wanted } = record
-  if (wanted)
-    return [{ type: 'PodResizePending', status: 'True', reason: 'Deferred', message: wanted.why.message, probed: true }]
+  const { deferredResize } = record
+  if (deferredResize)
+    return [
+      {
+        type: 'PodResizePending',
+        status: 'True',
+        reason: 'Deferred',
+        message: deferredResize.failure.message,
+        probed: true,
+      },
+    ]
   return isResizing(record) ? [{ type: 'PodResizeInProgress', status: 'True', probed: true }] : []
 }

@@ -2,8 +2,7 @@
  * In-place Pod resize. The kubelet allocates the new resources, or defers the resize until they fit, and then applies
  * them to each container directly or by a restart, per its resizePolicy.
  *
- * `record.pod` has the allocated resources, `record.wanted` a deferred resize, and `record.had` the actual resources
- * not yet changed.
+ * `record.pod` has the allocated resources, and `record.actuatedResources` those that containers still have.
  *
  * Upstream: pkg/kubelet/allocation, pkg/kubelet/kuberuntime/kuberuntime_manager.go (doPodResizeAction)
  * Left out: resizing pod-level resources; priority among deferred resizes.
@@ -12,7 +11,7 @@
 import { equalJson } from '../../../api/equal.ts'
 import type { Container, Pod } from '../../../api/types.generated.ts'
 import { own } from '../../../std/own.ts'
-import { type NodeContext, record as recordEvent } from '../../node-context.ts'
+import { type NodeContext, recordEvent } from '../../node-context.ts'
 import { containersOf, initContainersOf } from '../kuberuntime/container-kind.ts'
 import { scheduleActiveDeadline } from '../lifecycle/active-deadline.ts'
 import { accountRequests, resourceFitFailure } from '../lifecycle/admission.ts'
@@ -68,30 +67,31 @@ function allocateResize(ctx: NodeContext, record: PodRecord, pod: Pod): PodRecor
   const changed = before.filter(({ name, resources }) =>
     now.some((container) => container.name === name && !equalJson(container.resources, resources)),
   )
-  const had = Object.fromEntries(changed.map((container) => [container.name, resourcesOf(container)]))
-  return { ...record, pod, wanted: null, had: { ...had, ...record.had } }
+  const previous = Object.fromEntries(changed.map((container) => [container.name, resourcesOf(container)]))
+  return { ...record, pod, deferredResize: null, actuatedResources: { ...previous, ...record.actuatedResources } }
 }
 
-function deferResize(ctx: NodeContext, record: PodRecord, pod: Pod, why: Failure): PodRecord {
+function deferResize(ctx: NodeContext, record: PodRecord, pod: Pod, failure: Failure): PodRecord {
   const allocated = withResourcesOf(pod, record.pod)
-  if (record.wanted?.why.message === why.message) return { ...record, pod: allocated, wanted: { pod, why } }
-  if (!record.wanted) {
-    const { reason } = why
-    recordEvent(ctx, pod, 'Warning', 'ResizeDeferred', `Pod resize ${reason}: ${resizeSummary(pod, why.message)}`)
-    ctx.machine = { ...ctx.machine, waitingForRoom: [...ctx.machine.waitingForRoom, pod.metadata.uid] }
+  if (record.deferredResize?.failure.message === failure.message)
+    return { ...record, pod: allocated, deferredResize: { pod, failure } }
+  if (!record.deferredResize) {
+    const { reason } = failure
+    recordEvent(ctx, pod, 'Warning', 'ResizeDeferred', `Pod resize ${reason}: ${resizeSummary(pod, failure.message)}`)
+    ctx.machine = { ...ctx.machine, podsAwaitingResize: [...ctx.machine.podsAwaitingResize, pod.metadata.uid] }
   }
-  return { ...record, pod: allocated, wanted: { pod, why } }
+  return { ...record, pod: allocated, deferredResize: { pod, failure } }
 }
 
 /** Handles a Pod update that changed container resources. */
 export function handleResize(ctx: NodeContext, record: PodRecord, pod: Pod): PodRecord {
-  const why = resizeFitFailure(ctx, record.pod, pod)
-  return why ? deferResize(ctx, record, pod, why) : allocateResize(ctx, record, pod)
+  const failure = resizeFitFailure(ctx, record.pod, pod)
+  return failure ? deferResize(ctx, record, pod, failure) : allocateResize(ctx, record, pod)
 }
 
 /** Whether the container's resizePolicy requires a restart for this resize. */
-export function needsRestart({ had }: PodRecord, container: Container): boolean {
-  const old = own(had, container.name)
+export function needsRestart({ actuatedResources }: PodRecord, container: Container): boolean {
+  const old = own(actuatedResources, container.name)
   if (!old) return false
   const hasChanged = (name: string) =>
     own(old.limits, name) !== own(container.resources?.limits, name) ||
@@ -103,8 +103,8 @@ export function needsRestart({ had }: PodRecord, container: Container): boolean 
 
 /** Marks a container's resize as applied. */
 export function completeResize(ctx: NodeContext, record: PodRecord, name: string): PodRecord {
-  if (!own(record.had, name)) return record
-  const updated = { ...record, had: withEntry(record.had, name, undefined) }
+  if (!own(record.actuatedResources, name)) return record
+  const updated = { ...record, actuatedResources: withEntry(record.actuatedResources, name, undefined) }
   if (!isResizing(updated))
     recordEvent(ctx, record.pod, 'Normal', 'ResizeCompleted', `Pod resize completed: ${resizeSummary(record.pod)}`)
   return updated
@@ -114,15 +114,18 @@ export function completeResize(ctx: NodeContext, record: PodRecord, name: string
 export function actuateResize(ctx: NodeContext, record: PodRecord): PodRecord {
   if (!isResizing(record)) return record
   return [...containersOf(record.pod), ...initContainersOf(record.pod)]
-    .filter((container) => own(record.had, container.name) && !needsRestart(record, container))
+    .filter((container) => own(record.actuatedResources, container.name) && !needsRestart(record, container))
     .reduce((next, { name }) => completeResize(ctx, next, name), record)
 }
 
 /** Returns the Pod with its containers' actual resources. */
-export const actualPod = ({ pod, had }: PodRecord): Pod =>
+export const actualPod = ({ pod, actuatedResources }: PodRecord): Pod =>
   withResourcesOf(pod, {
     ...pod,
-    spec: { ...pod.spec, containers: Object.entries(had).map(([name, resources]) => ({ name, resources })) },
+    spec: {
+      ...pod.spec,
+      containers: Object.entries(actuatedResources).map(([name, resources]) => ({ name, resources })),
+    },
   } as Pod)
 
 const sameResources = (containerSummary: readonly Container[], other: readonly Container[]): boolean =>
@@ -137,10 +140,12 @@ const hasSameResources = (containerSummary: Pod, other: Pod): boolean =>
 
 /** Stores an updated Pod in the record, starting a resize if its resources changed. */
 export function withUpdatedPod(ctx: NodeContext, record: PodRecord, pod: Pod): PodRecord {
-  const updated = hasSameResources(record.pod, pod) ? { ...record, pod, wanted: null } : handleResize(ctx, record, pod)
+  const updated = hasSameResources(record.pod, pod)
+    ? { ...record, pod, deferredResize: null }
+    : handleResize(ctx, record, pod)
   if (pod.spec.activeDeadlineSeconds !== record.pod.spec.activeDeadlineSeconds) scheduleActiveDeadline(ctx, updated)
   return updated
 }
 
 export const onResizeRetried = (ctx: NodeContext, record: PodRecord): PodRecord =>
-  record.wanted ? withUpdatedPod(ctx, { ...record, wanted: null }, record.wanted.pod) : record
+  record.deferredResize ? withUpdatedPod(ctx, { ...record, deferredResize: null }, record.deferredResize.pod) : record

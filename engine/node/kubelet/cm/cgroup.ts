@@ -37,8 +37,8 @@ export const quotaOf = ({ limits }: Resources): number | undefined =>
   limits?.cpu === undefined ? undefined : Math.max(MIN_QUOTA, (milliOf(limits.cpu) * PERIOD_MICROSECONDS) / 1000)
 
 /** The container's actual resources, which lag the spec during a resize. */
-export const resourcesOf = ({ had }: PodRecord, container: Container): Resources =>
-  own(had, container.name) ?? container.resources ?? {}
+export const resourcesOf = ({ actuatedResources }: PodRecord, container: Container): Resources =>
+  own(actuatedResources, container.name) ?? container.resources ?? {}
 
 export function cgroupMount(record: PodRecord, container: Container): Mount {
   const resources = resourcesOf(record, container)

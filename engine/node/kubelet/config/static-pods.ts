@@ -18,7 +18,7 @@ import { manifestsOf } from './static-pod-manifest.ts'
 
 const nameOf = ({ metadata }: Pod): string => keyFor(metadata.namespace, metadata.name)
 
-const manifestsIn = ({ machine }: NodeContext): readonly Pod[] => machine.manifests ?? []
+const manifestsIn = ({ machine }: NodeContext): readonly Pod[] => machine.staticPods ?? []
 
 /** The Pods that the kubelet should run: bound Pods other than mirrors, and static Pods that it has already started. */
 export const withStaticPods = (ctx: NodeContext, bound: readonly Pod[]): readonly Pod[] => [
@@ -35,7 +35,7 @@ export function readManifests(ctx: NodeContext): void {
   const desired = [...byName.values()].map(
     (pod) => previous.find(({ metadata }) => metadata.uid === pod.metadata.uid) ?? pod,
   )
-  ctx.machine = { ...ctx.machine, manifests: desired }
+  ctx.machine = { ...ctx.machine, staticPods: desired }
   const gone = previous.filter((pod) => !desired.includes(pod))
   for (const pod of gone) handlePodRemoval(ctx, pod)
   for (const pod of desired) startStaticPod(ctx, pod)
@@ -49,16 +49,16 @@ const HOUSEKEEPING = seconds(2)
 function newStaticPodRecord(ctx: NodeContext, pod: Pod): PodRecord {
   const { conditions, startTime } = mirrorOf(ctx, pod)?.status ?? {}
   const status = { ...pod.status, ...(conditions && { conditions }), ...(startTime && { startTime }) }
-  return { ...newRecord(pod), mirror: null, status }
+  return { ...newRecord(pod), mirrorUid: null, status }
 }
 
 /** Starts a static Pod, retrying until any previous version has terminated. */
 function startStaticPod(ctx: NodeContext, pod: Pod): void {
-  const holder = recordsIn(ctx.machine).find((record) => nameOf(record.pod) === nameOf(pod))
-  const isSame = holder?.pod.metadata.uid === pod.metadata.uid
-  if (!holder) storeRecord(ctx, ensureMirror(ctx, handlePodAddition(ctx, pod, newStaticPodRecord(ctx, pod))))
-  else if (isSame && !holder.removed) storeRecord(ctx, ensureMirror(ctx, holder))
-  else scheduleAfter(ctx, isSame ? HOUSEKEEPING : errorDelay(ctx, holder), { type: 'files/changed' })
+  const existing = recordsIn(ctx.machine).find((record) => nameOf(record.pod) === nameOf(pod))
+  const isSame = existing?.pod.metadata.uid === pod.metadata.uid
+  if (!existing) storeRecord(ctx, ensureMirror(ctx, handlePodAddition(ctx, pod, newStaticPodRecord(ctx, pod))))
+  else if (isSame && !existing.removed) storeRecord(ctx, ensureMirror(ctx, existing))
+  else scheduleAfter(ctx, isSame ? HOUSEKEEPING : errorDelay(ctx, existing), { type: 'files/changed' })
 }
 
 /** Deletes the mirror of a cleaned-up static Pod, unless a new version exists. */
@@ -67,8 +67,8 @@ export function onStaticPodForgotten(ctx: NodeContext, pod: Pod): void {
 }
 
 function mirrorOf(ctx: NodeContext, pod: Pod): Pod | undefined {
-  const seen = ctx.at.view.get<Pod>('pods', nameOf(pod))
-  return seen?.metadata.annotations?.[MIRROR] ? seen : undefined
+  const mirror = ctx.at.view.get<Pod>('pods', nameOf(pod))
+  return mirror?.metadata.annotations?.[MIRROR] ? mirror : undefined
 }
 
 function deleteMirror(ctx: NodeContext, mirror: Pod | undefined): void {
@@ -100,14 +100,14 @@ const isMirrorOf = (mirror: Pod, { metadata }: Pod): boolean =>
 /** Ensures that the Pod has an up-to-date mirror, creating or replacing it as needed. */
 export function ensureMirror(ctx: NodeContext, record: PodRecord): PodRecord {
   const { pod } = record
-  if (record.removed || record.mirror === undefined) return record
-  const seen = mirrorOf(ctx, pod)
-  if (seen && isMirrorOf(seen, pod)) return adoptMirror(ctx, record, seen)
-  deleteMirror(ctx, seen)
+  if (record.removed || record.mirrorUid === undefined) return record
+  const mirror = mirrorOf(ctx, pod)
+  if (mirror && isMirrorOf(mirror, pod)) return adoptMirror(ctx, record, mirror)
+  deleteMirror(ctx, mirror)
   const node = ctx.at.view.get<Node>('nodes', ctx.machine.name)
   if (node) createMirror(ctx, pod, node)
   else retryMirrorLater(ctx, pod.metadata.uid)
-  return { ...record, mirror: null }
+  return { ...record, mirrorUid: null }
 }
 
 /** The status manager's sync period. */
@@ -115,10 +115,10 @@ const STATUS_SYNC_PERIOD = seconds(10)
 
 /** Adopts a mirror. A new mirror gets its status at the next change or periodic sync. */
 function adoptMirror(ctx: NodeContext, record: PodRecord, { metadata, status }: Pod): PodRecord {
-  if (record.mirror === metadata.uid) return record
+  if (record.mirrorUid === metadata.uid) return record
   const wait = STATUS_SYNC_PERIOD - ((ctx.at.now - ctx.machine.kubelet.startedAt) % STATUS_SYNC_PERIOD)
   scheduleAfter(ctx, wait, { type: 'status/retried', pod: record.pod.metadata.uid })
-  return { ...record, mirror: metadata.uid, told: status ?? {}, telling: false }
+  return { ...record, mirrorUid: metadata.uid, reportedStatus: status ?? {}, isStatusInFlight: false }
 }
 
 /** Approximates the next sync, which a probe result change soon triggers for a new container. */

@@ -10,13 +10,13 @@ import { own } from '../../../std/own.ts'
 import type { NodeContext } from '../../node-context.ts'
 import { containerNamed } from '../kuberuntime/container-kind.ts'
 import { type FieldContext, fieldValue, resourceValue } from './downward-api.ts'
-import type { DataHolder, ResolvedValue } from './environment.ts'
+import type { ConfigMapOrSecret, ResolvedValue } from './environment.ts'
 import { resolveFileKeyRef } from './environment-file.ts'
 import { missing } from './missing-reference.ts'
 
 function fromConfigMap(ctx: NodeContext, pod: Pod, variable: EnvVar): ResolvedValue {
   const { name = '', key, optional } = variable.valueFrom!.configMapKeyRef!
-  const map = ctx.at.view.get<DataHolder>('configmaps', `${pod.metadata.namespace}/${name}`)
+  const map = ctx.at.view.get<ConfigMapOrSecret>('configmaps', `${pod.metadata.namespace}/${name}`)
   const value = own(map?.data, key)
   if (value !== undefined || optional) return value
   return missing(
@@ -26,7 +26,7 @@ function fromConfigMap(ctx: NodeContext, pod: Pod, variable: EnvVar): ResolvedVa
 
 function fromSecret(ctx: NodeContext, pod: Pod, variable: EnvVar): ResolvedValue {
   const { name = '', key, optional } = variable.valueFrom!.secretKeyRef!
-  const secret = ctx.at.view.get<DataHolder>('secrets', `${pod.metadata.namespace}/${name}`)
+  const secret = ctx.at.view.get<ConfigMapOrSecret>('secrets', `${pod.metadata.namespace}/${name}`)
   const value = own(secret?.data, key)
   if (value !== undefined) return textOfBase64(value)
   if (optional) return undefined

@@ -16,7 +16,7 @@ import { resolveValueFrom } from './environment-reference.ts'
 import { isMissing, type MissingReference, missing } from './missing-reference.ts'
 import { linkedServices, serviceVariables } from './service-environment.ts'
 
-export interface DataHolder extends KubeObject {
+export interface ConfigMapOrSecret extends KubeObject {
   readonly data?: Readonly<Record<string, string>>
   readonly binaryData?: Readonly<Record<string, string>>
 }
@@ -74,7 +74,7 @@ function resolveEnvFrom(
   const { configMapRef, secretRef } = source
   const reference = configMapRef ?? secretRef
   const resource = configMapRef ? 'configmaps' : 'secrets'
-  const object = ctx.at.view.get<DataHolder>(resource, `${pod.metadata.namespace}/${reference?.name}`)
+  const object = ctx.at.view.get<ConfigMapOrSecret>(resource, `${pod.metadata.namespace}/${reference?.name}`)
   if (object) return (configMapRef ? object.data : decodeData(object.data)) ?? {}
   if (reference?.optional) return {}
   return missing(`${configMapRef ? 'configmap' : 'secret'} "${reference?.name}" not found`)
@@ -136,9 +136,9 @@ export const hasReferences = (container: Container): boolean =>
   expandedTexts(container).some((text) => text.includes('$('))
 
 /** Variables from the spec come first and override Service variables. */
-export function variablesOf({ own, services }: InitialEnvironment): ReadonlyMap<string, string> {
+export function variablesOf({ fromSpec, services }: InitialEnvironment): ReadonlyMap<string, string> {
   const ofServices = serviceVariables(services)
-  return own.length === 0 ? ofServices : new Map([...own, ...ofServices, ...own])
+  return fromSpec.length === 0 ? ofServices : new Map([...fromSpec, ...ofServices, ...fromSpec])
 }
 
 /** The complete environment of a process: runtime defaults, the image's variables and the spec's. */

@@ -8,7 +8,7 @@
 
 import { amountOf, byteQuantity } from '../../../api/quantity-units.ts'
 import type { Machine } from '../../machine-state.ts'
-import { type NodeContext, record as recordEvent, storeRecord } from '../../node-context.ts'
+import { type NodeContext, recordEvent, storeRecord } from '../../node-context.ts'
 import { podDiskBytes } from '../../runtime/node-usage.ts'
 import { containerMemory, podMemory, runningContainers } from '../../runtime/usage.ts'
 import { podRequests } from '../cm/pod-resources.ts'
@@ -40,10 +40,10 @@ const PAGE = 4096
 
 const inPages = (bytes: number): number => Math.max(1, Math.ceil(bytes / PAGE)) * PAGE
 
-function evictionMessage(machine: Machine, record: PodRecord, threshold: Threshold, seen: Observation): string {
+function evictionMessage(machine: Machine, record: PodRecord, threshold: Threshold, observation: Observation): string {
   const resource = resourceOf(threshold)
-  const consumer = (who: string, bytes: number, request: string | number | undefined): string =>
-    `${who} was using ${byteQuantity(inPages(bytes))}, request is ${request ?? 0}, has larger consumption of ${resource}. `
+  const consumer = (subject: string, bytes: number, request: string | number | undefined): string =>
+    `${subject} was using ${byteQuantity(inPages(bytes))}, request is ${request ?? 0}, has larger consumption of ${resource}. `
   const podRequest = isMemory(threshold) ? record.pod.spec.resources?.requests?.memory : undefined
   const containers = runningContainers(record).map((running) => {
     const bytes = isMemory(threshold)
@@ -54,7 +54,7 @@ function evictionMessage(machine: Machine, record: PodRecord, threshold: Thresho
   })
   return [
     `The node was low on resource: ${resource}. `,
-    `Threshold quantity: ${byteQuantity(bytesOf(threshold.value, seen.capacity))}, available: ${byteQuantity(seen.available)}. `,
+    `Threshold quantity: ${byteQuantity(bytesOf(threshold.value, observation.capacity))}, available: ${byteQuantity(observation.available)}. `,
     podRequest === undefined ? '' : consumer(`Pod ${record.pod.metadata.name}`, podMemory(record), podRequest),
     ...containers.toReversed(),
   ].join('')
@@ -63,10 +63,10 @@ function evictionMessage(machine: Machine, record: PodRecord, threshold: Thresho
 const HARD_EVICTION_GRACE_SECONDS = 1
 
 /** Evicts at most one Pod. PodDisruptionBudgets do not apply. */
-export function evictOnePod(ctx: NodeContext, threshold: Threshold, seen: Observation): void {
+export function evictOnePod(ctx: NodeContext, threshold: Threshold, observation: Observation): void {
   const record = firstInOrder(ctx.machine, threshold)
   if (!record) return
-  const message = evictionMessage(ctx.machine, record, threshold, seen)
+  const message = evictionMessage(ctx.machine, record, threshold, observation)
   recordEvent(ctx, record.pod, 'Warning', 'Evicted', message)
   const softGrace = Math.min(
     settingsOf(ctx.machine).maxPodGraceSeconds,
@@ -74,7 +74,7 @@ export function evictOnePod(ctx: NodeContext, threshold: Threshold, seen: Observ
   )
   const ending = withWorker(record, {
     phase: 'terminating',
-    step: record.worker.step?.is === 'mounting' ? null : record.worker.step,
+    step: record.worker.step?.kind === 'mounting' ? null : record.worker.step,
     graceSeconds: Math.max(HARD_EVICTION_GRACE_SECONDS, threshold.gracePeriod === undefined ? 0 : softGrace),
     eviction: { reason: 'Evicted', message, isDisruption: true },
   })

@@ -12,7 +12,7 @@ import { own } from '../../../std/own.ts'
 import { deleteSorted, sortedValues } from '../../../std/sorted.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
 import type { Machine } from '../../machine-state.ts'
-import { type NodeContext, record as recordEvent, storeRecord } from '../../node-context.ts'
+import { type NodeContext, recordEvent, storeRecord } from '../../node-context.ts'
 import { nodeReference, scheduleNodeStatusUpdate } from '../../node-registration.ts'
 import { type ImageOnDisk, imageOf, imageOnDisk } from '../../runtime/image-store.ts'
 import { freeDisk } from '../../runtime/node-usage.ts'
@@ -122,9 +122,9 @@ export function collectImages(ctx: NodeContext, { images, imageGcFailures }: Evi
   if (maxAge > 0) removeImages(ctx, expired)
   if (!isAboveHighThreshold(ctx.machine)) return 0
   const [percent, capacity] = [usagePercent(ctx.machine), ctx.machine.capacity.ephemeralBytes]
-  const wanted = (capacity * (100 - low)) / 100 - freeDisk(ctx.machine)
-  const freed = removeImages(ctx, removableImages(ctx.machine, images, now), wanted)
-  if (freed >= wanted) return 0
+  const bytesToFree = (capacity * (100 - low)) / 100 - freeDisk(ctx.machine)
+  const freed = removeImages(ctx, removableImages(ctx.machine, images, now), bytesToFree)
+  if (freed >= bytesToFree) return 0
   const message = `Insufficient free disk space on the node's image filesystem (${percent}% of ${formatSize(capacity)} used). Failed to free sufficient space by deleting unused images (freed ${freed} bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.`
   recordEvent(ctx, nodeReference(ctx), 'Warning', 'FreeDiskSpaceFailed', message)
   if (imageGcFailures > 0) recordEvent(ctx, nodeReference(ctx), 'Warning', 'ImageGCFailed', message)

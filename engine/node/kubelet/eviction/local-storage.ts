@@ -15,7 +15,7 @@ import { own } from '../../../std/own.ts'
 import { visitDifferences } from '../../../std/sorted-differences.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import type { Machine } from '../../machine-state.ts'
-import { type NodeContext, randomLatency, record as recordEvent, scheduleAfter } from '../../node-context.ts'
+import { type NodeContext, randomLatency, recordEvent, scheduleAfter } from '../../node-context.ts'
 import { type ContainerRecord, NO_PROCESSES, processById } from '../../runtime/cri.ts'
 import { imageOf } from '../../runtime/image-store.ts'
 import { fileSize } from '../../runtime/output.ts'
@@ -30,8 +30,8 @@ const GRACE_SECONDS = 1
 const CRITICAL_PRIORITY = 2_000_000_000
 
 /** Static Pods and Pods with a system PriorityClass are never evicted. */
-export const isCritical = ({ pod, mirror }: Pick<PodRecord, 'pod' | 'mirror'>): boolean =>
-  mirror !== undefined ||
+export const isCritical = ({ pod, mirrorUid }: Pick<PodRecord, 'pod' | 'mirrorUid'>): boolean =>
+  mirrorUid !== undefined ||
   pod.metadata.annotations?.['kubernetes.io/config.source'] === 'file' ||
   (pod.spec.priority ?? 0) >= CRITICAL_PRIORITY
 
@@ -125,5 +125,5 @@ export function onDiskMeasured(ctx: NodeContext, record: PodRecord): PodRecord {
 /** Removes all of a Pod's containers with their logs and writable layers. */
 export const withoutContainers = (record: PodRecord): PodRecord => {
   const runtime = { ...record.runtime, containers: [] }
-  return { ...record, runtime, seen: runtime, processes: NO_PROCESSES, layers: NONE }
+  return { ...record, runtime, observed: runtime, processes: NO_PROCESSES, layers: NONE }
 }

@@ -15,7 +15,7 @@ import { own } from '../../../std/own.ts'
 import { hasSorted } from '../../../std/sorted.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import type { Machine } from '../../machine-state.ts'
-import { type NodeContext, record as recordEvent, scheduleAt } from '../../node-context.ts'
+import { type NodeContext, recordEvent, scheduleAt } from '../../node-context.ts'
 import { nodeReference, updateNodeStatus } from '../../node-registration.ts'
 import { freeDisk, isFiniteNode } from '../../runtime/node-usage.ts'
 import { recordsIn } from '../compact-pod.ts'
@@ -66,9 +66,9 @@ function nextRun({ machine, at }: NodeContext, period: Millis, from: Millis): Mi
 }
 
 /** The next time at which a measurement would change something, or infinity. */
-function nextMeasurement(ctx: NodeContext, state: EvictionState, seen: Observations): Millis {
+function nextMeasurement(ctx: NodeContext, state: EvictionState, observations: Observations): Millis {
   const { machine, at } = ctx
-  const met = thresholdsMet(machine, state, seen)
+  const met = thresholdsMet(machine, state, observations)
   const times = state.conditions.flatMap(({ endsAt }) => endsAt ?? [])
   if (!equalJson(met.map(keyOf).sort(), Object.keys(state.observed).sort())) times.push(at.now)
   const canAct = (threshold: Threshold): boolean =>
@@ -85,23 +85,25 @@ function nextMeasurement(ctx: NodeContext, state: EvictionState, seen: Observati
 }
 
 /** On a machine that is more than half full, small changes count too. */
-const isHalfFull = (seen: Observations): boolean =>
-  Object.values(seen).some(({ available, capacity }) => available < capacity / 2)
+const isHalfFull = (observations: Observations): boolean =>
+  Object.values(observations).some(({ available, capacity }) => available < capacity / 2)
 
 /** Runs after a fact that may have changed the machine's usage. */
-export function reviewUsage(ctx: NodeContext): void {
+export function checkUsage(ctx: NodeContext): void {
   runOomKiller(ctx)
   if (!isFiniteNode(ctx.machine)) return
   const { kubelet } = ctx.machine
   const state = stateOf(ctx)
-  const seen = observe(ctx.machine)
-  const next = kubelet.running && ctx.machine.runtimeUp ? nextMeasurement(ctx, state, seen) : Number.POSITIVE_INFINITY
+  const observations = observe(ctx.machine)
+  const next =
+    kubelet.running && ctx.machine.runtimeUp ? nextMeasurement(ctx, state, observations) : Number.POSITIVE_INFINITY
   if (next < (state.dueAt ?? Number.POSITIVE_INFINITY)) {
     scheduleAt(ctx, next, { type: 'resources/measured', at: next })
     storeState(ctx, { ...state, dueAt: next })
     return
   }
-  const isNeeded = kubelet.resources || state.dueAt !== undefined || state.conditions.length > 0 || isHalfFull(seen)
+  const isNeeded =
+    kubelet.resources || state.dueAt !== undefined || state.conditions.length > 0 || isHalfFull(observations)
   storeState(ctx, isNeeded ? state : undefined)
 }
 
@@ -117,12 +119,13 @@ function conditionsAfter(ctx: NodeContext, old: readonly Pressure[], met: readon
 }
 
 /** Frees what the node itself can, and evicts a Pod if that is not enough. */
-function reclaim(ctx: NodeContext, state: EvictionState, threshold: Threshold, seen: Observations): void {
+function reclaim(ctx: NodeContext, state: EvictionState, threshold: Threshold, observations: Observations): void {
   const message = `Attempting to reclaim ${resourceOf(threshold)}`
   recordEvent(ctx, nodeReference(ctx), 'Warning', 'EvictionThresholdMet', message)
   if (!isMemory(threshold)) reclaimDisk(ctx, state)
   const stillMet = thresholdsMet(ctx.machine, state, observe(ctx.machine))
-  if (stillMet.some((one) => keyOf(one) === keyOf(threshold))) evictOnePod(ctx, threshold, seen[threshold.signal])
+  if (stillMet.some((one) => keyOf(one) === keyOf(threshold)))
+    evictOnePod(ctx, threshold, observations[threshold.signal])
 }
 
 export function onResourcesMeasured(ctx: NodeContext, when: Millis): void {
@@ -133,13 +136,13 @@ export function onResourcesMeasured(ctx: NodeContext, when: Millis): void {
   if (!kubelet.running || !runtimeUp) return
   const isImageGcDue = (when - kubelet.startedAt) % IMAGE_GC_PERIOD === 0
   const imageGcFailures = isImageGcDue ? collectImages(ctx, old) : old.imageGcFailures
-  const seen = observe(ctx.machine)
-  const met = thresholdsMet(ctx.machine, old, seen)
+  const observations = observe(ctx.machine)
+  const met = thresholdsMet(ctx.machine, old, observations)
   const observed = Object.fromEntries(met.map(keyOf).map((key) => [key, own(old.observed, key) ?? when]))
   const state = { ...old, observed, imageGcFailures, conditions: conditionsAfter(ctx, old.conditions, met) }
   storeState(ctx, state)
   const due = met.find((threshold) => graceEndsAt(state, threshold) <= when)
-  if (due && !isEvicting(ctx.machine)) reclaim(ctx, state, due, seen)
+  if (due && !isEvicting(ctx.machine)) reclaim(ctx, state, due, observations)
   if (typesOf(state.conditions) !== typesOf(old.conditions)) updateNodeStatus(ctx)
 }
 

@@ -8,7 +8,7 @@
 
 import { amountOf } from '../../../api/quantity-units.ts'
 import { baseName } from '../../../images/file-tree.ts'
-import { type NodeContext, record as recordEvent, recordOf, storeRecord } from '../../node-context.ts'
+import { type NodeContext, recordEvent, recordOf, storeRecord } from '../../node-context.ts'
 import { nodeReference } from '../../node-registration.ts'
 import { isFiniteNode, podsMemory, systemMemory } from '../../runtime/node-usage.ts'
 import {

@@ -14,16 +14,16 @@ export const evictionManager = part<typeof import('./manager.ts')>('programs')
 export const MEBIBYTE = 2 ** 20
 
 /** A number of bytes, or a fraction of the capacity. */
-export type Amount = { readonly bytes: number } | { readonly fraction: number }
+export type ThresholdValue = { readonly bytes: number } | { readonly fraction: number }
 
 export type Signal = 'memory.available' | 'allocatableMemory.available' | 'nodefs.available' | 'imagefs.available'
 
 export interface Threshold {
   readonly signal: Signal
-  readonly value: Amount
+  readonly value: ThresholdValue
   /** Set for a soft threshold. */
   readonly gracePeriod?: Millis
-  readonly minimumReclaim?: Amount
+  readonly minimumReclaim?: ThresholdValue
 }
 
 export interface ResourceSettings {
@@ -50,7 +50,7 @@ export const DEFAULT_SETTINGS: ResourceSettings = {
 export const settingsOf = ({ kubelet }: Machine): ResourceSettings => kubelet.resources ?? DEFAULT_SETTINGS
 
 /** Upstream stores a percentage as a float32. */
-export const bytesOf = (amount: Amount, capacity: number): number =>
+export const bytesOf = (amount: ThresholdValue, capacity: number): number =>
   'bytes' in amount ? amount.bytes : Math.floor(capacity * Math.fround(amount.fraction))
 
 export type PressureType = 'MemoryPressure' | 'DiskPressure'
@@ -87,13 +87,13 @@ export const pressureOn = ({ eviction, kubelet }: Machine): readonly Pressure[] 
   eviction?.startedAt === kubelet.startedAt ? eviction.conditions : NO_PRESSURE
 
 /** Asks for the machine's usage to be compared with its thresholds when the current fact has been handled. */
-export function noteUsage(ctx: NodeContext): void {
+export function requestUsageCheck(ctx: NodeContext): void {
   ctx.hasUsageGrown = true
 }
 
 /** Ordinary Pods are too small to fill a node, so starting one costs no measurement. */
-export function noteProgramStart(ctx: NodeContext, program: string): void {
-  if (usageProfileOf(program).mebibytes >= 100) noteUsage(ctx)
+export function checkUsageAfterStart(ctx: NodeContext, program: string): void {
+  if (usageProfileOf(program).mebibytes >= 100) requestUsageCheck(ctx)
 }
 
 /** An image takes its compressed size plus its unpacked snapshot. */
@@ -103,6 +103,6 @@ export const UNPACKED_RATIO = 2.5
 export const imageBytes = ({ images, isStandIn }: Machine): number =>
   isStandIn ? 0 : sortedValues(images).reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) * UNPACKED_RATIO
 
-export function noteImagePull(ctx: NodeContext): void {
-  if (imageBytes(ctx.machine) > ctx.machine.capacity.ephemeralBytes / 4) noteUsage(ctx)
+export function checkUsageAfterPull(ctx: NodeContext): void {
+  if (imageBytes(ctx.machine) > ctx.machine.capacity.ephemeralBytes / 4) requestUsageCheck(ctx)
 }

@@ -47,10 +47,14 @@ const thresholdsOf = (machine: Machine): readonly Threshold[] =>
   )
 
 /** Memory comes first. A threshold that was met stays met until its minimum reclaim is free as well. */
-export const thresholdsMet = (machine: Machine, state: EvictionState, seen: Observations): readonly Threshold[] =>
+export const thresholdsMet = (
+  machine: Machine,
+  state: EvictionState,
+  observations: Observations,
+): readonly Threshold[] =>
   thresholdsOf(machine)
     .filter((threshold) => {
-      const { capacity, available } = seen[threshold.signal]
+      const { capacity, available } = observations[threshold.signal]
       const extra = own(state.observed, keyOf(threshold)) === undefined ? undefined : threshold.minimumReclaim
       return available < bytesOf(threshold.value, capacity) + (extra ? bytesOf(extra, capacity) : 0)
     })

@@ -13,7 +13,7 @@ import { own } from '../../../std/own.ts'
 import { replaced } from '../../../std/sorted.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { ImagePull } from '../../machine-state.ts'
-import { type NodeContext, randomLatency, record as recordEvent, recordOf, scheduleAfter } from '../../node-context.ts'
+import { type NodeContext, randomLatency, recordEvent, recordOf, scheduleAfter } from '../../node-context.ts'
 import { standInOf } from '../../programs/program-registry.ts'
 import { type ImageOnDisk, imageOnDisk, withImage } from '../../runtime/image-store.ts'
 import { timeLeft } from '../kuberuntime/back-off.ts'
@@ -22,9 +22,9 @@ import type { Failure, PodRecord } from '../pod-record.ts'
 import { pullCredentials } from './pull-credentials.ts'
 
 export type EnsureImageResult =
-  | { readonly is: 'here'; readonly image: ImageOnDisk }
-  | { readonly is: 'waiting'; readonly record: PodRecord }
-  | { readonly is: 'failed'; readonly record: PodRecord; readonly failure: Failure }
+  | { readonly kind: 'present'; readonly image: ImageOnDisk }
+  | { readonly kind: 'waiting'; readonly record: PodRecord }
+  | { readonly kind: 'failed'; readonly record: PodRecord; readonly failure: Failure }
 
 type EventRecorder = (type: 'Normal' | 'Warning', reason: string, message: string, argument?: string) => void
 
@@ -45,19 +45,19 @@ export function ensureImage(ctx: NodeContext, record: PodRecord, container: Cont
   if (isInvalidReference(reference)) {
     const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${reference.problem}`
     emit('Warning', 'InspectFailed', message)
-    return { is: 'failed', record, failure: { reason: 'InvalidImageName', message } }
+    return { kind: 'failed', record, failure: { reason: 'InvalidImageName', message } }
   }
   const policy = container.imagePullPolicy ?? 'IfNotPresent'
   if (policy === 'Never') preload(ctx, record.pod, reference, container)
   const present = imageOnDisk(ctx.machine.images, reference)
   if (present && policy !== 'Always') {
     emit('Normal', 'Pulled', alreadyPresentMessage(image))
-    return { is: 'here', image: present }
+    return { kind: 'present', image: present }
   }
   if (policy === 'Never') {
     const message = `Container image "${image}" is not present with pull policy of Never`
     emit('Warning', 'ErrImageNeverPull', message)
-    return { is: 'failed', record, failure: { reason: 'ErrImageNeverPull', message } }
+    return { kind: 'failed', record, failure: { reason: 'ErrImageNeverPull', message } }
   }
   return pull(ctx, record, container, image, emit)
 }
@@ -83,19 +83,19 @@ function pull(
     const text = `Back-off pulling image "${image}"`
     emit('Normal', 'BackOff', text)
     const message = `${text}: ErrImagePull: ${entry.cause ?? ''}`
-    return { is: 'failed', record, failure: { reason: 'ImagePullBackOff', message } }
+    return { kind: 'failed', record, failure: { reason: 'ImagePullBackOff', message } }
   }
   emit('Normal', 'Pulling', `Pulling image "${image}"`)
   const queued: ImagePull = {
     image,
     pod: record.pod.metadata.uid,
     container: container.name,
-    askedAt: ctx.at.now,
+    queuedAt: ctx.at.now,
     startedAt: null,
   }
   ctx.machine = { ...ctx.machine, pulls: [...ctx.machine.pulls, queued] }
   startNextPull(ctx, record)
-  return { is: 'waiting', record }
+  return { kind: 'waiting', record }
 }
 
 /** The duration of a pull that the registry rejects. */
@@ -107,7 +107,7 @@ const CACHED_PULL_TIME: Millis = 20
 const credentialsOf = (ctx: NodeContext, requester: PodRecord | undefined, reference: ImageReference) =>
   requester?.pod.spec.imagePullSecrets && pullCredentials(ctx, requester.pod, reference)
 
-export function fetchFor(
+export function fetchFromRegistry(
   ctx: NodeContext,
   requester: PodRecord | undefined,
   { image, container }: ImagePull,
@@ -129,7 +129,7 @@ export function startNextPull(ctx: NodeContext, record?: PodRecord): void {
   const requester = record?.pod.metadata.uid === first.pod ? record : recordOf(ctx, first.pod)
   const reference = parseImage(first.image) as ImageReference
   const { images } = ctx.machine
-  const fetched = fetchFor(ctx, requester, first)
+  const fetched = fetchFromRegistry(ctx, requester, first)
   const purpose = ['pull', first.image, first.pod, ctx.at.now] as const
   if ('problem' in fetched) {
     const delay = randomLatency(ctx, REJECTED_PULL_TIME, ...purpose)

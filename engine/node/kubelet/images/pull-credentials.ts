@@ -12,7 +12,7 @@ import type { Credentials } from '../../../images/registry/registry.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { strings, typeErrorIn } from '../../../std/go-struct.ts'
 import { isMap, type JsonObject } from '../../../std/json-value.ts'
-import { type NodeContext, record as recordEvent } from '../../node-context.ts'
+import { type NodeContext, recordEvent } from '../../node-context.ts'
 
 interface PullSecret extends KubeObject {
   readonly data?: Readonly<Record<string, string>>

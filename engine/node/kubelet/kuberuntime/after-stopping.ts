@@ -4,7 +4,7 @@ import type { NodeContext } from '../../node-context.ts'
 import type { PodRecord } from '../pod-record.ts'
 import { stopSandbox } from '../terminate-pod.ts'
 import { restartAll } from './restart-all.ts'
-import { failCurrentStart, startNext } from './start-containers.ts'
+import { failCurrentStart, startNextContainer } from './start-containers.ts'
 import { signalWaiting } from './stop-container.ts'
 
 const isStopping = (record: PodRecord): boolean => {
@@ -16,8 +16,8 @@ export function resumeAfterStopping(ctx: NodeContext, record: PodRecord): PodRec
   const signalled = signalWaiting(ctx, record)
   if (isStopping(signalled)) return signalled
   const { step } = signalled.worker
-  if (step?.is === 'starting' && step.failing) return failCurrentStart(ctx, signalled, step.failing)
-  if (step?.is === 'killing') return startNext(ctx, signalled, step.start, [])
-  if (step?.is === 'restarting') return restartAll(ctx, signalled) || signalled
-  return step?.is === 'ending' ? stopSandbox(ctx, signalled) : signalled
+  if (step?.kind === 'starting' && step.failing) return failCurrentStart(ctx, signalled, step.failing)
+  if (step?.kind === 'killingContainers') return startNextContainer(ctx, signalled, step.start, [])
+  if (step?.kind === 'restartingAll') return restartAll(ctx, signalled) || signalled
+  return step?.kind === 'killingPod' ? stopSandbox(ctx, signalled) : signalled
 }

@@ -29,8 +29,8 @@ export function validateContainerConfig(
     const context = fieldContextFor(ctx, record.pod, readySandbox(record.runtime)?.ip ?? '')
     const environment = containerEnvironment(ctx, container, context)
     if (isMissing(environment)) return configError(environment.problem)
-    const inheritance = { own: [...environment], services: linkedServices(ctx, record.pod) }
-    const variables = variablesOf(inheritance)
+    const initialEnvironment = { fromSpec: [...environment], services: linkedServices(ctx, record.pod) }
+    const variables = variablesOf(initialEnvironment)
     const invalid = expansionProblem(container, variables) ?? validateSubPaths(container, variables)
     if (invalid) return configError(invalid)
   }

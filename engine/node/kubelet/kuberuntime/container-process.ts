@@ -25,7 +25,7 @@ import type { HttpRequest } from '../../../std/http.ts'
 import { isImageError } from '../../../std/image-error.ts'
 import { isMissingPart } from '../../../std/part.ts'
 import type { Millis } from '../../../std/time.ts'
-import { type NodeContext, record as recordEvent, scheduleAt } from '../../node-context.ts'
+import { type NodeContext, recordEvent, scheduleAt } from '../../node-context.ts'
 import type { NodeHost, NodeProgram } from '../../programs/node-host.ts'
 import { getProgram, standInOf } from '../../programs/program-registry.ts'
 import {
@@ -41,7 +41,7 @@ import type { ImageOnDisk } from '../../runtime/image-store.ts'
 import { appendOutput, withTime } from '../../runtime/output.ts'
 import { type InitialEnvironment, isStandIn, type Process } from '../../runtime/process.ts'
 import { scheduleDiskCheck } from '../eviction/local-storage.ts'
-import { MEBIBYTE, noteProgramStart, noteUsage } from '../eviction/state.ts'
+import { checkUsageAfterStart, MEBIBYTE, requestUsageCheck } from '../eviction/state.ts'
 import { failRunningHooks } from '../lifecycle/hook-outcome.ts'
 import { type PodRecord, withEntry } from '../pod-record.ts'
 import { scheduleRelist } from '../pod-worker.ts'
@@ -50,7 +50,6 @@ import { resumeProbes } from '../prober/schedule.ts'
 import { hasSubPaths } from './container-files.ts'
 import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container-kind.ts'
 import { userOf } from './container-user.ts'
-import { chargeProbe, paced } from './process-budget.ts'
 import {
   argumentsOf,
   type ContainerContext,
@@ -63,6 +62,7 @@ import {
   treeOf,
 } from './process-context.ts'
 import { terminationMessage } from './termination-message.ts'
+import { chargeProbe, throttleProcess } from './throttle-process.ts'
 
 /**
  * Derives the attempt from the Pod status when the runtime has no record. A restart by RestartAllContainers is already
@@ -121,7 +121,7 @@ export function containerStartError(context: ContainerContext): string | undefin
   return 'problem' in found ? found.problem : undefined
 }
 
-const MAIN_PURPOSE: Process['purpose'] = { is: 'main' }
+const MAIN_PURPOSE: Process['purpose'] = { kind: 'main' }
 
 const isMounted = ({ volumeMounts }: Container, below: string | undefined): boolean =>
   below !== undefined && volumeMounts?.some(({ mountPath }) => mountPath.startsWith(below)) === true
@@ -133,21 +133,21 @@ export function startProcess(context: ContainerContext): PodRecord {
     makeDirectories(treeOf(context).as(ROOT_USER), container.workingDir)
   // Accessing the filesystem creates missing subPaths in the shared volume.
   if (hasSubPaths(container)) treeOf(context).stat('')
-  const first = {
+  const mainProcess = {
     ...processOf(context, argumentsOf(context), created.id, MAIN_PURPOSE),
-    inheritance: initialEnvironmentOf(context),
+    initialEnvironment: initialEnvironmentOf(context),
   }
-  noteProgramStart(ctx, first.program)
-  const { beginning, configDir } = getProgram(first.program)
+  checkUsageAfterStart(ctx, mainProcess.program)
+  const { beginning, configDir } = getProgram(mainProcess.program)
   const { readOnlyRootFilesystem, capabilities } = container.securityContext ?? {}
   const isConfined = created.uid !== 0 || readOnlyRootFilesystem || capabilities?.drop
-  const needsFullStart = isConfined || isControlCommand(first.argv) || isMounted(container, configDir)
+  const needsFullStart = isConfined || isControlCommand(mainProcess.argv) || isMounted(container, configDir)
   if (beginning && !needsFullStart && arePortsFree(record, beginning[1].listens))
     return persistChanges(
       context,
-      cacheStart(context, applyOutput(ctx, markRunning(context), first, ...beginning, false)),
+      cacheStart(context, applyOutput(ctx, markRunning(context), mainProcess, ...beginning, false)),
     )
-  const waiting = { ...markRunning(context), processes: withProcess(record.processes, first) }
+  const waiting = { ...markRunning(context), processes: withProcess(record.processes, mainProcess) }
   return deliverInput(ctx, persistChanges(context, waiting), created.id, { type: 'start' })
 }
 
@@ -158,19 +158,19 @@ function markRunning({ ctx, record, running: created }: ContainerContext, proces
 
 /** The initial state of the last main process started from a container template. */
 interface StartSnapshot {
-  readonly first: Process
+  readonly mainProcess: Process
   readonly content: ImageContent
-  readonly inheritance: InitialEnvironment
+  readonly initialEnvironment: InitialEnvironment
 }
 
 const startCache = boundedWeakCache<Container, StartSnapshot>()
 
 /** Caches the initial process state, if it does not depend on the individual Pod. */
 function cacheStart({ container, content, running }: ContainerContext, record: PodRecord): PodRecord {
-  const first = processById(record.processes, running.id)!
-  const { inheritance, environment } = first
-  if (inheritance && environment.length === 0 && !container.workingDir && !hasSubPaths(container))
-    startCache.set(container, { first, content, inheritance })
+  const mainProcess = processById(record.processes, running.id)!
+  const { initialEnvironment, environment } = mainProcess
+  if (initialEnvironment && environment.length === 0 && !container.workingDir && !hasSubPaths(container))
+    startCache.set(container, { mainProcess, content, initialEnvironment })
   return record
 }
 
@@ -178,12 +178,12 @@ function cacheStart({ container, content, running }: ContainerContext, record: P
 export function startFromCache(context: ContainerContext): PodRecord | undefined {
   const { ctx, record, container, content, running } = context
   const last = running.standIn ? undefined : startCache.get(container)
-  if (last?.content !== content || last.inheritance !== initialEnvironmentOf(context)) return undefined
-  if (!arePortsFree(record, last.first.ports)) return undefined
-  noteProgramStart(ctx, last.first.program)
+  if (last?.content !== content || last.initialEnvironment !== initialEnvironmentOf(context)) return undefined
+  if (!arePortsFree(record, last.mainProcess.ports)) return undefined
+  checkUsageAfterStart(ctx, last.mainProcess.program)
   const { id } = running
-  const first = { ...last.first, id, container: id, output: withTime(last.first.output, ctx.at.now) }
-  return resumeProbes(ctx, markRunning(context, withProcess(record.processes, first)))
+  const mainProcess = { ...last.mainProcess, id, container: id, output: withTime(last.mainProcess.output, ctx.at.now) }
+  return resumeProbes(ctx, markRunning(context, withProcess(record.processes, mainProcess)))
 }
 
 /** A stand-in's ports are guesses, so they never keep a modelled server from binding. */
@@ -230,8 +230,8 @@ export function deliverWithOutput(
   const running = instance && containerById(record.runtime, instance.container)
   const container = running && containerNamed(record.pod, running.name)
   const dead = { record, output: EMPTY_OUTPUT, steady: true }
-  if (!instance || !running || !container || instance.exiting !== undefined || running.state !== 'running') return dead
-  let askedTime = false
+  if (!instance || !running || !container || instance.exitCode !== undefined || running.state !== 'running') return dead
+  let hasReadClock = false
   let current = record
   let mainStdout = ''
   const context = contextOf(ctx, record, container, running)
@@ -243,22 +243,22 @@ export function deliverWithOutput(
     hostname: hostnameIn(context),
     files: () => treeOf(context),
     now: () => {
-      askedTime = true
+      hasReadClock = true
       return ctx.at.now
     },
     draw: ctx.at.draw,
     hostKeys: ctx.at.hostKeys,
-    isFirst: instance.purpose.is === 'main',
-    hasInput: instance.purpose.is === 'main' ? container.stdin === true : instance.purpose.is === 'session',
+    isFirst: instance.purpose.kind === 'main',
+    hasInput: instance.purpose.kind === 'main' ? container.stdin === true : instance.purpose.kind === 'session',
     isAtTerminal:
-      instance.purpose.is === 'main'
+      instance.purpose.kind === 'main'
         ? container.tty === true
-        : instance.purpose.is === 'session' && instance.purpose.terminal === true,
+        : instance.purpose.kind === 'session' && instance.purpose.terminal === true,
     writeToInitStdout: (text) => {
       mainStdout += text
     },
     fetch: (name, port, request) => {
-      const [next, response] = fetchFromPod(ctx, current, name, port, request, askPod)
+      const [next, response] = fetchFromPod(ctx, current, name, port, request, sendToPod)
       current = next
       return response
     },
@@ -271,17 +271,17 @@ export function deliverWithOutput(
     nodeView: () => ctx.at.view,
     watchedView: () => ctx.at.outside!().view(),
     kernel: () => ({ ctx, pod: current, container, running }),
-    onFailure: instance.purpose.is === 'session' ? failureLogger(ctx) : undefined,
+    onFailure: instance.purpose.kind === 'session' ? failureLogger(ctx) : undefined,
   }
   const [state, produced] = runProgram(instance, input, host)
-  const [loaded, output] = paced(instance, produced, ctx.at.now)
+  const [loaded, output] = throttleProcess(instance, produced, ctx.at.now)
   let next = persistChanges(
     context,
-    applyOutput(ctx, current, loaded, state, withPendingTimer(instance, input, output), askedTime),
+    applyOutput(ctx, current, loaded, state, withPendingTimer(instance, input, output), hasReadClock),
   )
   if (mainStdout) next = writeToMainProcess(ctx, next, running.id, mainStdout)
   if (output.steps) next = chargeProbe(next, instance, output.steps, ctx.at.now)
-  return { record: next, output, steady: !askedTime && state === instance.state }
+  return { record: next, output, steady: !hasReadClock && state === instance.state }
 }
 
 /**
@@ -304,9 +304,9 @@ function runProgram(
 }
 
 function writeToMainProcess(ctx: NodeContext, record: PodRecord, id: string, text: string): PodRecord {
-  const first = processById(record.processes, id)
-  if (!first) return record
-  const logged = { ...first, output: appendOutput(first.output, ctx.at.now, 'stdout', text) }
+  const mainProcess = processById(record.processes, id)
+  if (!mainProcess) return record
+  const logged = { ...mainProcess, output: appendOutput(mainProcess.output, ctx.at.now, 'stdout', text) }
   return { ...record, processes: withProcess(record.processes, logged) }
 }
 
@@ -329,7 +329,7 @@ function applyOutput(
   instance: Process,
   state: unknown,
   output: ProgramOutput,
-  askedTime: boolean,
+  hasReadClock: boolean,
 ): PodRecord {
   const killed = output.memory !== undefined && exceedsMemoryLimit(record, instance, output.memory)
   const silent =
@@ -351,22 +351,22 @@ function applyOutput(
   if (output.unmetNeed !== undefined) next = { ...next, unmetNeed: output.unmetNeed }
   if (output.unmetNeed && output.unmetNeed !== instance.unmetNeed)
     reportUnmetNeed(ctx, record, instance, output.unmetNeed)
-  if (askedTime) next = { ...next, askedTime }
+  if (hasReadClock) next = { ...next, hasReadClock }
   const exit = killed ? 137 : output.exit
   const wakeAt = exit === undefined ? output.wakeAt : now + EXIT_DELAY
-  if (exit !== undefined) next = { ...next, exiting: exit, ...(killed && { killedBy: 'OOM' as const }) }
+  if (exit !== undefined) next = { ...next, exitCode: exit, ...(killed && { killedBy: 'OOM' as const }) }
   if (wakeAt !== undefined) next = { ...next, wakeAt }
   if (wakeAt !== undefined && wakeAt !== instance.wakeAt) {
     scheduleAt(ctx, wakeAt, { type: 'process/woke', pod: record.pod.metadata.uid, process: instance.id, at: wakeAt })
   }
   const changed = { ...record, processes: withProcess(record.processes, next) }
   noteGrowth(ctx, changed, instance, next)
-  return instance.purpose.is === 'probe' ? changed : resumeProbes(ctx, changed)
+  return instance.purpose.kind === 'probe' ? changed : resumeProbes(ctx, changed)
 }
 
 /** Has usage measured after a process allocated memory, or logged another mebibyte. */
 function noteGrowth(ctx: NodeContext, record: PodRecord, before: Process, after: Process): void {
-  if (after.memory > before.memory) noteUsage(ctx)
+  if (after.memory > before.memory) requestUsageCheck(ctx)
   if (Math.floor(after.output.length / MEBIBYTE) > Math.floor(before.output.length / MEBIBYTE))
     scheduleDiskCheck(ctx, record)
 }
@@ -412,7 +412,7 @@ export function signalContainer(
 export const logsOnly = (processes: Processes, container?: string): Processes =>
   processes.flatMap((instance) => {
     if (container !== undefined && instance.container !== container) return instance
-    return instance.id === instance.container ? { ...instance, state: null, ports: [], memory: 0, exiting: 0 } : []
+    return instance.id === instance.container ? { ...instance, state: null, ports: [], memory: 0, exitCode: 0 } : []
   })
 
 export function containerExited(
@@ -433,12 +433,12 @@ export function containerExited(
     processes: logsOnly(record.processes, container.id),
     stopping: isStopped ? withEntry(record.stopping, container.id, undefined) : record.stopping,
   }
-  const noticed = scheduleRelist(ctx, record.worker.step?.is === 'ending' ? resumeProbes(ctx, exited) : exited)
+  const noticed = scheduleRelist(ctx, record.worker.step?.kind === 'killingPod' ? resumeProbes(ctx, exited) : exited)
   return isStopped ? ctx.podWorker.continueAfterStop(ctx, noticed) : noticed
 }
 
 /** Runs an additional process in a container: an exec probe, a lifecycle hook or a session. */
-export function execute(
+export function execInContainer(
   ctx: NodeContext,
   record: PodRecord,
   running: ContainerRecord,
@@ -449,7 +449,7 @@ export function execute(
   const container = containerNamed(record.pod, running.name)
   if (!container) return { problem: 'container not found' }
   const context = contextOf(ctx, record, container, running)
-  const found = programFor(context, argv, purpose.is)
+  const found = programFor(context, argv, purpose.kind)
   if ('problem' in found) return { problem: found.problem }
   const instance = processOf(context, argv, id, purpose)
   const markRunning = { ...record, processes: withProcess(record.processes, instance) }
@@ -459,7 +459,7 @@ export function execute(
 const REFUSED: FetchFailure = { error: 'refused' }
 
 /** Sends a request to the process that listens on the port. */
-export function askPod(ctx: NodeContext, record: PodRecord, port: number, request: HttpRequest): PodResponse {
+export function sendToPod(ctx: NodeContext, record: PodRecord, port: number, request: HttpRequest): PodResponse {
   const server = listenerOn(record, port)
   if (!server) return { record, response: REFUSED, steady: true }
   const given = deliverWithOutput(ctx, record, server.id, { type: 'http', port, request })

@@ -40,17 +40,17 @@ export interface PodActions {
 export const NO_ACTIONS: PodActions = { sandbox: 'none', kill: [], start: [], killPod: false }
 
 const hasRegular = (record: PodRecord): boolean =>
-  record.seen.containers.some(({ kind, state }) => kind === 'regular' && state !== 'created')
+  record.observed.containers.some(({ kind, state }) => kind === 'regular' && state !== 'created')
 
 const restartable = (container: Container, record: PodRecord): boolean => {
-  const latest = latestContainer(record.seen, container.name)
+  const latest = latestContainer(record.observed, container.name)
   return latest?.state !== 'exited' || restartsAfter(record.pod, container, latest.exitCode)
 }
 
 /** Creates a sandbox, unless no container will be restarted. */
 function newSandboxActions(record: PodRecord): PodActions {
-  const { pod, seen } = record
-  if (pod.spec.restartPolicy === 'Never' && seen.sandboxes.length > 0 && seen.containers.length > 0)
+  const { pod, observed } = record
+  if (pod.spec.restartPolicy === 'Never' && observed.sandboxes.length > 0 && observed.containers.length > 0)
     return { ...NO_ACTIONS, killPod: true }
   const regular = containersOf(pod).filter((container) => restartable(container, record))
   if (regular.length === 0) return NO_ACTIONS
@@ -68,7 +68,7 @@ interface InitActions {
 
 /** Adds the actions for a sidecar, and returns whether it has started. */
 function checkSidecar(record: PodRecord, container: Container, actions: InitActions): boolean {
-  const latest = latestContainer(record.seen, container.name)
+  const latest = latestContainer(record.observed, container.name)
   const isRunning = latest?.state === 'running'
   const toKill = isRunning ? killOf(record, container, latest) : undefined
   if (toKill) actions.kill.push(toKill)
@@ -78,10 +78,10 @@ function checkSidecar(record: PodRecord, container: Container, actions: InitActi
 
 /** Adds the actions for an init container, and returns whether it has completed. */
 function checkInit(record: PodRecord, container: Container, actions: InitActions): boolean {
-  const latest = latestContainer(record.seen, container.name)
+  const latest = latestContainer(record.observed, container.name)
   if (succeeded(latest)) return true
   if (latest?.state === 'running') return false
-  if (shouldRestart(record.pod, container, record.seen)) actions.start.push(container.name)
+  if (shouldRestart(record.pod, container, record.observed)) actions.start.push(container.name)
   else actions.progress = 'failed'
   return false
 }
@@ -90,13 +90,13 @@ function checkInit(record: PodRecord, container: Container, actions: InitActions
  * Only the last init container that was created decides whether the next one starts. Earlier sidecars are kept running
  * without holding it back. A new sandbox is initialized from the start.
  */
-function initActions(whole: PodRecord): InitActions {
-  const record = { ...whole, seen: inCurrentSandbox(whole.seen) }
-  const { pod, seen } = record
+function initActions(podRecord: PodRecord): InitActions {
+  const record = { ...podRecord, observed: inCurrentSandbox(podRecord.observed) }
+  const { pod, observed } = record
   const inits = initContainersOf(pod)
   const actions: InitActions = { start: [], kill: [], progress: 'pending' }
   const wasInitialized = hasRegular(record)
-  const current = wasInitialized ? inits.length - 1 : inits.findLastIndex(({ name }) => latestContainer(seen, name))
+  const current = wasInitialized ? inits.length - 1 : inits.findLastIndex(({ name }) => latestContainer(observed, name))
   let isPassed = true
   for (const [i, container] of inits.slice(0, current + 1).entries()) {
     if (isSidecar(container)) isPassed = checkSidecar(record, container, actions)
@@ -104,7 +104,7 @@ function initActions(whole: PodRecord): InitActions {
   }
   const next = inits[current + 1]
   if (isPassed && next) actions.start.push(next.name)
-  else if (isPassed || seen.containers.some(({ kind, state }) => kind === 'regular' && state === 'running'))
+  else if (isPassed || observed.containers.some(({ kind, state }) => kind === 'regular' && state === 'running'))
     actions.progress = 'done'
   return actions
 }
@@ -129,17 +129,17 @@ const isRestarted = (record: PodRecord, container: Container, kill: ContainerToK
   kill.probe === undefined || restartsAfter(record.pod, container, 1)
 
 /** Ephemeral containers that have never been started. */
-const newEphemeralContainers = ({ pod, seen }: PodRecord): readonly string[] =>
+const newEphemeralContainers = ({ pod, observed }: PodRecord): readonly string[] =>
   ephemeralContainersOf(pod)
-    .filter(({ name }) => !latestContainer(seen, name))
+    .filter(({ name }) => !latestContainer(observed, name))
     .map(({ name }) => name)
 
 /** Fast path: all containers are running as desired. */
 function isInDesiredState(record: PodRecord): boolean {
-  const { pod, seen } = record
-  if (pod.spec.initContainers || pod.spec.ephemeralContainers || !readySandbox(seen)) return false
+  const { pod, observed } = record
+  if (pod.spec.initContainers || pod.spec.ephemeralContainers || !readySandbox(observed)) return false
   for (const container of containersOf(pod)) {
-    const latest = latestContainer(seen, container.name)
+    const latest = latestContainer(observed, container.name)
     if (latest?.state !== 'running' || killOf(record, container, latest)) return false
   }
   return true
@@ -153,22 +153,22 @@ export function computePodActions(record: PodRecord): PodActions {
 }
 
 /** Whether the Pod has no containers yet and no init containers. */
-const isNew = ({ pod: { spec, metadata }, seen }: PodRecord): boolean =>
-  seen.containers.length === 0 && !spec.initContainers && metadata.deletionTimestamp === undefined
+const isNew = ({ pod: { spec, metadata }, observed }: PodRecord): boolean =>
+  observed.containers.length === 0 && !spec.initContainers && metadata.deletionTimestamp === undefined
 
 const namesOf = memoize((containers: readonly Container[]): readonly string[] => containers.map(({ name }) => name))
 
 /** The containers to start in a newly created sandbox. */
 export function containersToStart(record: PodRecord): readonly string[] {
-  const { pod, seen, runtime } = record
+  const { pod, observed, runtime } = record
   if (optimizationsEnabled() && isNew(record) && !pod.spec.ephemeralContainers) return namesOf(containersOf(pod))
-  return computePodActions({ ...record, seen: { ...seen, sandboxes: runtime.sandboxes } }).start
+  return computePodActions({ ...record, observed: { ...observed, sandboxes: runtime.sandboxes } }).start
 }
 
 /** The actions for init and regular containers. */
 function containerActions(record: PodRecord): PodActions {
-  const { pod, seen } = record
-  const sandbox = readySandbox(seen) ? 'none' : 'create'
+  const { pod, observed } = record
+  const sandbox = readySandbox(observed) ? 'none' : 'create'
   if (isNew(record)) return { ...NO_ACTIONS, sandbox, start: namesOf(containersOf(pod)) }
   if (sandbox === 'create') return newSandboxActions(record)
   const { start, kill, progress } = initActions(record)
@@ -176,9 +176,9 @@ function containerActions(record: PodRecord): PodActions {
   if (progress === 'pending') return { ...NO_ACTIONS, kill, start }
   let keepCount = 0
   for (const container of containersOf(pod)) {
-    const latest = latestContainer(seen, container.name)
+    const latest = latestContainer(observed, container.name)
     if (latest?.state !== 'running') {
-      if (shouldRestart(pod, container, seen)) start.push(container.name)
+      if (shouldRestart(pod, container, observed)) start.push(container.name)
       continue
     }
     const toKill = killOf(record, container, latest)

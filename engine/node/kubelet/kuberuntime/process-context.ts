@@ -29,7 +29,7 @@ export interface ContainerContext {
   readonly running: ContainerRecord
   readonly content: ImageContent
   /** This and the following fields are lazily computed caches. */
-  inheritance: InitialEnvironment | undefined
+  initialEnvironment: InitialEnvironment | undefined
   variables: ReadonlyMap<string, string> | undefined
   files: ContainerTree | undefined
 }
@@ -50,7 +50,7 @@ export const contextOf = (
   container,
   running,
   content: contentOf(ctx, running),
-  inheritance: undefined,
+  initialEnvironment: undefined,
   variables: undefined,
   files: undefined,
 })
@@ -59,22 +59,22 @@ const NO_ENVIRONMENT: Environment = []
 
 /** Containers without variables of their own share one initial environment per Service list. */
 const ofServicesOnly = memoize(
-  (services: InitialEnvironment['services']): InitialEnvironment => ({ own: NO_ENVIRONMENT, services }),
+  (services: InitialEnvironment['services']): InitialEnvironment => ({ fromSpec: NO_ENVIRONMENT, services }),
 )
 
 function computeInitialEnvironment({ ctx, record, container, running }: ContainerContext): InitialEnvironment {
-  const stored = processById(record.processes, running.id)?.inheritance
+  const stored = processById(record.processes, running.id)?.initialEnvironment
   if (stored) return stored
   const services = linkedServices(ctx, record.pod)
   if (!container.env && !container.envFrom) return ofServicesOnly(services)
   const podIp = readySandbox(record.runtime)?.ip || ctx.machine.identity.address
   const own = containerEnvironment(ctx, container, fieldContextFor(ctx, record.pod, podIp))
-  return isMissing(own) ? ofServicesOnly(services) : { own: [...own], services }
+  return isMissing(own) ? ofServicesOnly(services) : { fromSpec: [...own], services }
 }
 
 /** The initial environment from the spec and the Services, fixed when the container started. */
 export const initialEnvironmentOf = (context: ContainerContext): InitialEnvironment =>
-  (context.inheritance ??= computeInitialEnvironment(context))
+  (context.initialEnvironment ??= computeInitialEnvironment(context))
 
 const variablesIn = (context: ContainerContext): ReadonlyMap<string, string> =>
   (context.variables ??= variablesOf(initialEnvironmentOf(context)))
@@ -131,7 +131,7 @@ export function argumentsOf(context: ContainerContext): readonly string[] {
 export function programFor(
   context: ContainerContext,
   argv: readonly string[],
-  purpose: Process['purpose']['is'],
+  purpose: Process['purpose']['kind'],
 ): Executable {
   const { standIn } = context.running
   const defined = standIn?.rule?.defined
@@ -150,7 +150,7 @@ export function processOf(
   purpose: Process['purpose'],
 ): Process {
   const { container, content, running } = context
-  const found = programFor(context, argv, purpose.is)
+  const found = programFor(context, argv, purpose.kind)
   const program = 'program' in found ? found.program : 'shell'
   return {
     id,
@@ -160,7 +160,7 @@ export function processOf(
     argv,
     environment: getProgram(program).ignoresEnvironment
       ? NO_ENVIRONMENT
-      : environmentIn(context, purpose.is === 'session' ? purpose.terminal : container.tty),
+      : environmentIn(context, purpose.kind === 'session' ? purpose.terminal : container.tty),
     workingDirectory: container.workingDir || content.workingDirectory || '/',
     state: null,
     ports: NO_PORTS,

@@ -13,13 +13,13 @@ import { containerExited, deliverInput } from './container-process.ts'
 
 export function onExecFinished(ctx: NodeContext, record: PodRecord, instance: Process): PodRecord {
   const { purpose } = instance
-  const code = instance.exiting ?? 0
-  if (purpose.is === 'session') return record
+  const code = instance.exitCode ?? 0
+  if (purpose.kind === 'session') return record
   const reaped = { ...record, processes: withoutProcess(record.processes, instance.id) }
   const container = containerById(reaped.runtime, instance.container)
   if (!container) return reaped
   const output = outputText(instance.output)
-  if (purpose.is === 'probe') return onProbeProcessEnded(ctx, reaped, container, instance, code, output)
+  if (purpose.kind === 'probe') return onProbeProcessEnded(ctx, reaped, container, instance, code, output)
   finishExecHook(ctx, reaped, container, instance)
   return reaped
 }
@@ -35,10 +35,10 @@ function resumeProcess(ctx: NodeContext, record: PodRecord, { id, unmetNeed }: P
 export function onProcessWoke(ctx: NodeContext, record: PodRecord, id: string, when: Millis): PodRecord {
   const instance = processById(record.processes, id)
   if (instance?.wakeAt !== when) return record
-  if (instance.exiting === undefined) return resumeProcess(ctx, record, instance)
+  if (instance.exitCode === undefined) return resumeProcess(ctx, record, instance)
   const container = containerById(record.runtime, instance.container)
-  if (instance.purpose.is !== 'main') return onExecFinished(ctx, record, instance)
+  if (instance.purpose.kind !== 'main') return onExecFinished(ctx, record, instance)
   if (container?.state !== 'running') return record
-  const reason = instance.killedBy === 'OOM' ? 'OOMKilled' : instance.exiting === 0 ? 'Completed' : 'Error'
-  return containerExited(ctx, record, container, instance.exiting, reason)
+  const reason = instance.killedBy === 'OOM' ? 'OOMKilled' : instance.exitCode === 0 ? 'Completed' : 'Error'
+  return containerExited(ctx, record, container, instance.exitCode, reason)
 }

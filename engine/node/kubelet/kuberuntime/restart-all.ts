@@ -32,7 +32,7 @@ const isInProgress = ({ status }: PodRecord): boolean => conditionOf(status.cond
 const isTriggered = (record: PodRecord): boolean =>
   isInProgress(record) ||
   allOf(record.pod).some((container) => {
-    const latest = latestContainer(record.seen, container.name)
+    const latest = latestContainer(record.observed, container.name)
     return latest?.state === 'exited' && restartsAll(matchingRestartRule(container, latest.exitCode))
   })
 
@@ -41,7 +41,7 @@ const TERMINAL_REASONS: Readonly<Record<string, string>> = { Succeeded: 'PodComp
 function draftOf(record: PodRecord, phase: string): ConditionDraft {
   const reason = TERMINAL_REASONS[phase]
   if (reason) return { type: TYPE, status: 'False', reason }
-  if (!isTriggered(record) || record.seen.containers.length === 0) return { type: TYPE, status: 'False' }
+  if (!isTriggered(record) || record.observed.containers.length === 0) return { type: TYPE, status: 'False' }
   const message = 'container exited with restart policy rule'
   return { type: TYPE, status: 'True', reason: 'RestartAllContainersStarted', message }
 }
@@ -87,7 +87,7 @@ export function withRestartAllCondition(
   generated: GeneratedStatus,
 ): GeneratedStatus {
   if (!allOf(record.pod).some((container) => rulesOf(container).some(restartsAll))) return generated
-  const isCleared = isInProgress(record) && record.seen.containers.length === 0
+  const isCleared = isInProgress(record) && record.observed.containers.length === 0
   const { status, phase } = isCleared ? withRemoved(record, generated) : generated
   const old = conditionOf(record.status.conditions ?? [], TYPE)
   const condition = mergedCondition(old, draftOf(record, phase), undefined, timestamp(ctx.at.now))
@@ -106,9 +106,9 @@ export function restartAll(ctx: NodeContext, record: PodRecord): PodRecord | und
   const running = record.runtime.containers.filter(({ state }) => state === 'running')
   const container = running.find(({ kind }) => kind === 'regular') ?? running[0]
   if (!container) return relistNow(ctx, completeWork(ctx, withWorker(removeContainers(record), { graceSeconds: null })))
-  const withoutGrace = withWorker(record, { step: { is: 'restarting' }, graceSeconds: 0 })
+  const withoutGrace = withWorker(record, { step: { kind: 'restartingAll' }, graceSeconds: 0 })
   return stopContainers(ctx, withoutGrace, [{ container, message: 'killing' }])
 }
 
 /** Keeps the observed state, so that the next relist detects the removal. */
-const removeContainers = (record: PodRecord): PodRecord => ({ ...withoutContainers(record), seen: record.seen })
+const removeContainers = (record: PodRecord): PodRecord => ({ ...withoutContainers(record), observed: record.observed })

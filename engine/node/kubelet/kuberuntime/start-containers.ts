@@ -9,7 +9,7 @@ import type { Container, Pod } from '../../../api/types.generated.ts'
 import { formatDuration } from '../../../std/duration.ts'
 import { own } from '../../../std/own.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
-import { type NodeContext, randomLatency, record as recordEvent, scheduleAfter } from '../../node-context.ts'
+import { type NodeContext, randomLatency, recordEvent, scheduleAfter } from '../../node-context.ts'
 import { type ContainerRecord, withContainer } from '../../runtime/cri.ts'
 import type { ImageOnDisk } from '../../runtime/image-store.ts'
 import { completeResize } from '../allocation/resize.ts'
@@ -31,14 +31,14 @@ const CONTAINER_START_TIME: Millis = 90
 type Queue = readonly string[]
 
 const waitFor = (record: PodRecord, queue: Queue, results: readonly StartResult[]): PodRecord =>
-  withWorker(record, { step: { is: 'starting', queue, results } })
+  withWorker(record, { step: { kind: 'starting', queue, results } })
 
 /** Resolves a queue entry, which is a container or an image volume. */
 const imageUserNamed = (pod: Pod, name: string): Container | undefined =>
   isImageVolume(name) ? volumeAsContainer(pod, name) : containerNamed(pod, name)
 
 /** Starts the head of the queue, which stays there until it has started or failed. */
-export function startNext(
+export function startNextContainer(
   ctx: NodeContext,
   record: PodRecord,
   queue: Queue,
@@ -47,7 +47,7 @@ export function startNext(
   const name = queue[0]
   if (name === undefined) return finishStarts(ctx, record, results)
   const container = imageUserNamed(record.pod, name)
-  if (!container) return startNext(ctx, record, queue.slice(1), results)
+  if (!container) return startNextContainer(ctx, record, queue.slice(1), results)
   const waiting = waitFor(record, queue, results)
   const volumeError = results[0] && isImageVolume(results[0].container) && volumeFailure(container, results)
   if (volumeError) return reportStartFailure(ctx, waiting, container, volumeError, volumeError.reason)
@@ -59,20 +59,20 @@ export function startNext(
 /** The current container failed; the next one is tried. */
 export function failCurrentStart(ctx: NodeContext, record: PodRecord, failure: Failure): PodRecord {
   const { step } = record.worker
-  if (step?.is !== 'starting') return record
+  if (step?.kind !== 'starting') return record
   const container = step.queue[0]!
-  return startNext(ctx, record, step.queue.slice(1), [...step.results, { container, failure }])
+  return startNextContainer(ctx, record, step.queue.slice(1), [...step.results, { container, failure }])
 }
 
 function completeCurrentStart(ctx: NodeContext, record: PodRecord): PodRecord {
   const { step } = record.worker
-  if (step?.is !== 'starting') return record
-  return startNext(ctx, record, step.queue.slice(1), [...step.results, { container: step.queue[0]! }])
+  if (step?.kind !== 'starting') return record
+  return startNextContainer(ctx, record, step.queue.slice(1), [...step.results, { container: step.queue[0]! }])
 }
 
 /** The latest exited instance as of the last relist. A container that a probe just killed does not count yet. */
-const lastExited = ({ seen }: PodRecord, name: string): ContainerRecord | undefined =>
-  seen.containers.find((container) => container.name === name && container.state === 'exited')
+const lastExited = ({ observed }: PodRecord, name: string): ContainerRecord | undefined =>
+  observed.containers.find((container) => container.name === name && container.state === 'exited')
 
 /** Applies CrashLoopBackOff to a container that keeps exiting. */
 function doBackOff(
@@ -97,21 +97,21 @@ function doBackOff(
 /** Ensures the image and creates the container. A pull completes asynchronously. */
 function pullAndCreate(ctx: NodeContext, record: PodRecord, container: Container): PodRecord {
   const found = ensureImage(ctx, record, container)
-  if (found.is === 'waiting') return found.record
-  if (found.is === 'failed') return handleImageFailure(ctx, found.record, container, found.failure)
+  if (found.kind === 'waiting') return found.record
+  if (found.kind === 'failed') return handleImageFailure(ctx, found.record, container, found.failure)
   return createContainer(ctx, record, container, found.image)
 }
 
 /** Continues after a successful pull. */
-export function imageArrived(ctx: NodeContext, record: PodRecord, image: ImageOnDisk): PodRecord {
+export function continueAfterPull(ctx: NodeContext, record: PodRecord, image: ImageOnDisk): PodRecord {
   const { step } = record.worker
-  const container = step?.is === 'starting' ? imageUserNamed(record.pod, step.queue[0]!) : undefined
+  const container = step?.kind === 'starting' ? imageUserNamed(record.pod, step.queue[0]!) : undefined
   return container ? createContainer(ctx, record, container, image) : record
 }
 
-export function imageFailed(ctx: NodeContext, record: PodRecord, failure: Failure): PodRecord {
+export function continueAfterFailedPull(ctx: NodeContext, record: PodRecord, failure: Failure): PodRecord {
   const { step } = record.worker
-  const container = step?.is === 'starting' ? imageUserNamed(record.pod, step.queue[0]!) : undefined
+  const container = step?.kind === 'starting' ? imageUserNamed(record.pod, step.queue[0]!) : undefined
   return container ? handleImageFailure(ctx, record, container, failure) : record
 }
 
@@ -194,7 +194,7 @@ export function postStartFailed(
   message: string,
 ): PodRecord {
   const { step } = record.worker
-  if (step?.is !== 'starting') return record
+  if (step?.kind !== 'starting') return record
   const path = fieldPathOf(record.pod, container.name)
   recordEvent(ctx, record.pod, 'Warning', 'FailedPostStartHook', 'PostStartHook failed', path)
   const failing = { reason: HOOK_ERROR, message }
@@ -214,7 +214,7 @@ function finishStarts(ctx: NodeContext, record: PodRecord, results: readonly Sta
     return scheduleRelist(ctx, completeWork(ctx, updated, errorDelay(ctx, updated)))
   // A container that its postStart hook failed produces two PLEG events, started and died, so one more sync follows.
   if (results.some((result) => isBackOff(result) && own(record.failures, result.container)?.reason === HOOK_ERROR))
-    return scheduleRelist(ctx, completeWork(ctx, withWorker(updated, { again: true })))
+    return scheduleRelist(ctx, completeWork(ctx, withWorker(updated, { hasPendingUpdate: true })))
   if (results.some(isBackOff))
     return scheduleRelist(ctx, completeWork(ctx, updated, backOffDelay(ctx, updated, results)))
   return completeAndRelist(ctx, updated)

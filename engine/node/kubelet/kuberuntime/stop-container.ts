@@ -7,7 +7,7 @@
 
 import type { Container, Pod } from '../../../api/types.generated.ts'
 import { type Millis, seconds, wrappedSeconds } from '../../../std/time.ts'
-import { type NodeContext, record as recordEvent, scheduleAt } from '../../node-context.ts'
+import { type NodeContext, recordEvent, scheduleAt } from '../../node-context.ts'
 import { type ContainerRecord, containerById } from '../../runtime/cri.ts'
 import { runHook } from '../lifecycle/hooks.ts'
 import { type PodRecord, type Stopping, withEntry } from '../pod-record.ts'
@@ -59,7 +59,7 @@ const scheduleStageDeadline = (ctx: NodeContext, record: PodRecord, container: s
 
 /** A sidecar may stop once the regular containers and all later sidecars have stopped, and their hooks have ended. */
 function mayStop(record: PodRecord, { name, kind }: ContainerRecord): boolean {
-  if (kind === 'regular' || record.worker.step?.is !== 'ending') return true
+  if (kind === 'regular' || record.worker.step?.kind !== 'killingPod') return true
   const sidecars = initContainersOf(record.pod).filter(isSidecar)
   const index = sidecars.findIndex((sidecar) => sidecar.name === name)
   if (index < 0) return true

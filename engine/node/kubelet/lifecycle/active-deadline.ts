@@ -4,7 +4,7 @@
  * Upstream: pkg/kubelet/active_deadline.go
  */
 import { instantOf } from '../../../std/time.ts'
-import { type NodeContext, record as recordEvent, scheduleAt } from '../../node-context.ts'
+import { type NodeContext, recordEvent, scheduleAt } from '../../node-context.ts'
 import { type PodRecord, withWorker } from '../pod-record.ts'
 
 const MESSAGE = 'Pod was active on the node longer than the specified deadline'
@@ -28,5 +28,5 @@ export function enforceActiveDeadline(ctx: NodeContext, record: PodRecord): PodR
   const when = deadline(record)
   if (when === undefined || ctx.at.now < when) return record
   recordEvent(ctx, record.pod, 'Normal', 'DeadlineExceeded', MESSAGE)
-  return withWorker(record, { eviction: { reason: 'DeadlineExceeded', message: MESSAGE, fails: true } })
+  return withWorker(record, { eviction: { reason: 'DeadlineExceeded', message: MESSAGE, failsPod: true } })
 }

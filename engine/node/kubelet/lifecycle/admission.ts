@@ -38,27 +38,27 @@ const insufficient = (resource: string, requested: number, used: number, capacit
 
 /** Checks the Pod count and then each resource, in upstream's order. */
 export function resourceFitFailure({ machine }: NodeContext, pod: Pod): Failure | undefined {
-  const { held, capacity } = machine
+  const { allocated, capacity } = machine
   const requests = podRequests(pod)
   return (
-    insufficient('pods', 1, held.pods, capacity.pods) ??
-    insufficient('cpu', requests.milliCpu, held.milliCpu, allocatableMilliCpu(machine)) ??
-    insufficient('memory', requests.memoryBytes, held.memoryBytes, allocatableMemory(machine)) ??
-    insufficient('ephemeral-storage', requests.ephemeralBytes, held.ephemeralBytes, allocatableEphemeral(machine))
+    insufficient('pods', 1, allocated.pods, capacity.pods) ??
+    insufficient('cpu', requests.milliCpu, allocated.milliCpu, allocatableMilliCpu(machine)) ??
+    insufficient('memory', requests.memoryBytes, allocated.memoryBytes, allocatableMemory(machine)) ??
+    insufficient('ephemeral-storage', requests.ephemeralBytes, allocated.ephemeralBytes, allocatableEphemeral(machine))
   )
 }
 
 /** Adds the Pod's requests to the node's allocated resources (`sign` 1), or releases them (-1). */
 export function accountRequests(ctx: NodeContext, pod: Pod, sign: 1 | -1): void {
-  const { held } = ctx.machine
+  const { allocated } = ctx.machine
   const claim = podRequests(pod)
   ctx.machine = {
     ...ctx.machine,
-    held: {
-      milliCpu: held.milliCpu + sign * claim.milliCpu,
-      memoryBytes: held.memoryBytes + sign * claim.memoryBytes,
-      ephemeralBytes: held.ephemeralBytes + sign * claim.ephemeralBytes,
-      pods: held.pods + sign,
+    allocated: {
+      milliCpu: allocated.milliCpu + sign * claim.milliCpu,
+      memoryBytes: allocated.memoryBytes + sign * claim.memoryBytes,
+      ephemeralBytes: allocated.ephemeralBytes + sign * claim.ephemeralBytes,
+      pods: allocated.pods + sign,
     },
   }
 }

@@ -37,8 +37,8 @@ export function finishExecHook(
   container: ContainerRecord,
   instance: Process,
 ): void {
-  const { purpose, argv, output, exiting: code = 137 } = instance
-  if (purpose.is !== 'hook') return
+  const { purpose, argv, output, exitCode: code = 137 } = instance
+  if (purpose.kind !== 'hook') return
   const stderr = outputText(output, 'stderr')
   const error = code === 0 ? undefined : `command '${argv.join(' ')}' exited with ${code}: ${stderr}`
   hookFinisher(ctx, record, container, purpose.hook)(0, error, outputText(output, 'stdout') + stderr)

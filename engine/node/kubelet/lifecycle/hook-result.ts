@@ -19,7 +19,7 @@ export function onHookFinished(
   }
   const { step } = record.worker
   // A kubelet that has restarted no longer waits for this hook.
-  if (step?.is !== 'starting' || step.queue[0] !== container.name) return record
+  if (step?.kind !== 'starting' || step.queue[0] !== container.name) return record
   if (problem !== undefined) return postStartFailed(ctx, record, container, problem)
   return onPostStartFinished(ctx, record)
 }

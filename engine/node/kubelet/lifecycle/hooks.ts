@@ -12,7 +12,7 @@ import type { NodeContext } from '../../node-context.ts'
 import { type ContainerRecord, readySandbox } from '../../runtime/cri.ts'
 import { containerNamed } from '../kuberuntime/container-kind.ts'
 import { portNumber } from '../kuberuntime/container-ports.ts'
-import { askPod, execute } from '../kuberuntime/container-process.ts'
+import { execInContainer, sendToPod } from '../kuberuntime/container-process.ts'
 import { type PodRecord, withEntry } from '../pod-record.ts'
 import { listenerOn } from '../prober/local-request.ts'
 import { EXEC_IN_EXITED, execStartError, requestHeaders, sourceAddressOf } from '../prober/results.ts'
@@ -58,7 +58,7 @@ function runExecHandler(
     finish(0, EXEC_IN_EXITED)
     return record
   }
-  const result = execute(ctx, record, container, hookProcess(container, hook), { is: 'hook', hook }, command)
+  const result = execInContainer(ctx, record, container, hookProcess(container, hook), { kind: 'hook', hook }, command)
   if (!('problem' in result)) return result
   finish(50, execStartError(ctx, container.id, result.problem))
   return record
@@ -88,7 +88,7 @@ function runHttpHandler(
     remote: `${sourceAddressOf(ctx, record)}:40000`,
     local: `${ip}:${number}`,
   }
-  const { record: updated, response } = askPod(ctx, record, number, request)
+  const { record: updated, response } = sendToPod(ctx, record, number, request)
   const url = `${(scheme ?? 'HTTP').toLowerCase()}://${host || ip}:${number}${path ?? '/'}`
   if (isFetchFailure(response)) finish(5, `Get "${url}": dial tcp ${ip}:${number}: connect: connection refused`)
   else finish(response.after ?? 5)

@@ -12,8 +12,8 @@ import { formatDuration } from '../../../std/duration.ts'
 import type { NodeContext } from '../../node-context.ts'
 import type { ContainerRecord } from '../../runtime/cri.ts'
 import { portNumber } from '../kuberuntime/container-ports.ts'
-import { askPod, execute } from '../kuberuntime/container-process.ts'
-import { probeOverload } from '../kuberuntime/process-budget.ts'
+import { execInContainer, sendToPod } from '../kuberuntime/container-process.ts'
+import { probeOverload } from '../kuberuntime/throttle-process.ts'
 import type { PodRecord } from '../pod-record.ts'
 import { listenerOn } from './local-request.ts'
 import {
@@ -51,8 +51,8 @@ export function runExecProbe(
   const command = probe.exec?.command ?? []
   const { now } = ctx.at
   const deadline = now + timeoutOf(probe)
-  const purpose = { is: 'probe', probe: kind, deadline } as const
-  const execution = execute(ctx, record, running, probeProcess(running.id, kind), purpose, command)
+  const purpose = { kind: 'probe', probe: kind, deadline } as const
+  const execution = execInContainer(ctx, record, running, probeProcess(running.id, kind), purpose, command)
   if ('problem' in execution)
     return { record, result: unknownResult(execStartError(ctx, running.id, execution.problem)), steady: false }
   const timeoutMessage = `command timed out: "${command.join(' ')}" timed out after ${formatDuration(timeoutOf(probe))}`
@@ -86,7 +86,7 @@ function runGrpcProbe(ctx: NodeContext, record: PodRecord, name: string, kind: P
     record: updated,
     response,
     steady,
-  } = askPod(ctx, record, port, {
+  } = sendToPod(ctx, record, port, {
     method: 'POST',
     path: HEALTH_CHECK,
     headers: [USER_AGENT, ['Content-Type', 'application/grpc']],

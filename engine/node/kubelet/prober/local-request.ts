@@ -13,7 +13,7 @@ import type { PodRecord } from '../pod-record.ts'
 export function listenerOn(record: PodRecord, port: number): Process | undefined {
   let standIn: Process | undefined
   for (const instance of record.processes) {
-    if (!instance.ports.includes(port) || instance.exiting !== undefined) continue
+    if (!instance.ports.includes(port) || instance.exitCode !== undefined) continue
     if (containerById(record.runtime, instance.container)?.state !== 'running') continue
     if (!isStandIn(instance)) return instance
     standIn ??= instance

@@ -10,12 +10,12 @@ import type { Container, ContainerStatus, Probe } from '../../../api/types.gener
 import { isFetchFailure } from '../../../images/program.ts'
 import { containerIdIn, statusOfContainer } from '../../../kinds/core/pod/derived-names.ts'
 import { instantOf, type Millis, timestamp } from '../../../std/time.ts'
-import { type NodeContext, record as recordEvent } from '../../node-context.ts'
+import { type NodeContext, recordEvent } from '../../node-context.ts'
 import { type ContainerRecord, containerById, latestContainer, withoutProcess } from '../../runtime/cri.ts'
 import type { Process } from '../../runtime/process.ts'
 import { containerNamed, fieldPathOf, kindOf } from '../kuberuntime/container-kind.ts'
 import { portNumber } from '../kuberuntime/container-ports.ts'
-import { askPod } from '../kuberuntime/container-process.ts'
+import { sendToPod } from '../kuberuntime/container-process.ts'
 import type { PodRecord } from '../pod-record.ts'
 import { requestSync } from '../pod-worker.ts'
 import type { Phase } from '../status/phase.ts'
@@ -35,7 +35,7 @@ import {
   timeoutOf,
   USER_AGENT,
 } from './results.ts'
-import { schedule, withWorker } from './schedule.ts'
+import { scheduleProbe, withProbeWorker } from './schedule.ts'
 import { isReady, nextTick, type ProbeKind, type ProbeResult, probeKey, probeOf, recordResult } from './worker.ts'
 
 export function onProbeDue(
@@ -50,11 +50,11 @@ export function onProbeDue(
   const container = containerNamed(record.pod, name)
   const probe = container && probeOf(container, kind)
   if (!worker || !probe || worker.dueAt !== when) return record
-  const idle = withWorker(record, key, { ...worker, dueAt: null })
+  const idle = withProbeWorker(record, key, { ...worker, dueAt: null })
   const decision = shouldProbe(ctx, idle, kind, name, probe)
   if (decision === 'stop') return idle
   const nextAt = nextTick(worker, probe, ctx.at.now)
-  if (decision === 'later') return schedule(ctx, idle, kind, name, nextAt)
+  if (decision === 'later') return scheduleProbe(ctx, idle, kind, name, nextAt)
   return runProbe(ctx, idle, container, kind, probe)
 }
 
@@ -64,18 +64,18 @@ function shouldProbe(
   kind: ProbeKind,
   name: string,
   probe: Probe,
-): 'ask' | 'later' | 'stop' {
+): 'probe' | 'later' | 'stop' {
   const status = statusOfContainer(record.status, name)
   const startedAt = status?.state?.running?.startedAt
   if (!status || startedAt === undefined || startedAt === null || record.removed) return 'stop'
   const { phase } = record.worker
-  if (phase === 'terminated' || phase === 'ended') return 'stop'
+  if (phase === 'terminated' || phase === 'finished') return 'stop'
   // Termination stops the liveness and startup probes of regular containers, but not those of sidecars.
   const isTerminating = phase === 'terminating' || isDeleting(record)
   if (kind !== 'readiness' && isTerminating && kindOf(record.pod, name) === 'regular') return 'stop'
   const age = Math.floor((ctx.at.now - (instantOf(startedAt as string) ?? 0)) / 1000)
   if (age < (probe.initialDelaySeconds ?? 0)) return 'later'
-  return (kind === 'startup') === (status.started ?? false) ? 'stop' : 'ask'
+  return (kind === 'startup') === (status.started ?? false) ? 'stop' : 'probe'
 }
 
 const isDeleting = ({ pod }: PodRecord): boolean => pod.metadata.deletionTimestamp !== undefined
@@ -83,7 +83,7 @@ const isDeleting = ({ pod }: PodRecord): boolean => pod.metadata.deletionTimesta
 function runProbe(ctx: NodeContext, record: PodRecord, container: Container, kind: ProbeKind, probe: Probe): PodRecord {
   const running = latestContainer(record.runtime, container.name)
   // The status is not updated while the Pod's containers stop, so those that have exited are still probed.
-  if (!running || (running.state !== 'running' && record.worker.step?.is !== 'ending')) return record
+  if (!running || (running.state !== 'running' && record.worker.step?.kind !== 'killingPod')) return record
   const unmetNeed = kind === 'readiness' && unmetNeedOf(record, container.name)
   if (unmetNeed) return handleProbeResult(ctx, record, container, kind, failureResult(unmetNeed), false)
   const attempt = probe.exec
@@ -97,7 +97,7 @@ function runProbe(ctx: NodeContext, record: PodRecord, container: Container, kin
 
 function markInFlight(ctx: NodeContext, record: PodRecord, name: string, kind: ProbeKind): PodRecord {
   const key = probeKey(kind, name)
-  return withWorker(record, key, { ...record.probes[key]!, askedAt: ctx.at.now })
+  return withProbeWorker(record, key, { ...record.probes[key]!, probeStartedAt: ctx.at.now })
 }
 
 function runHttpProbe(
@@ -119,7 +119,7 @@ function runHttpProbe(
     remote: `${sourceAddressOf(ctx, record)}:${40_000 + (ctx.at.now % 20_000)}`,
     local: `${ip}:${port}`,
   }
-  const { record: attempt, response, steady } = askPod(ctx, record, port, request)
+  const { record: attempt, response, steady } = sendToPod(ctx, record, port, request)
   const url = `${scheme.toLowerCase()}://${ip}:${port}${path}`
   if (isFetchFailure(response))
     return {
@@ -177,12 +177,12 @@ export function handleProbeResult(
   if (response.result !== 'success') recordUnhealthy(ctx, record, name, kind, response)
   const worker =
     response.result === 'unknown'
-      ? { ...before, askedAt: null }
+      ? { ...before, probeStartedAt: null }
       : recordResult(before, probe, kind, response.result === 'success')
   const canSuspend = steady && response.result === 'success' && worker.result === 'success'
-  const updated = withWorker(record, key, worker)
+  const updated = withProbeWorker(record, key, worker)
   const scheduled =
-    canSuspend || worker.onHold ? updated : schedule(ctx, updated, kind, name, nextTick(worker, probe, ctx.at.now))
+    canSuspend || worker.onHold ? updated : scheduleProbe(ctx, updated, kind, name, nextTick(worker, probe, ctx.at.now))
   return worker.result === before.result ? scheduled : resultChanged(ctx, scheduled, container, kind)
 }
 
@@ -229,18 +229,18 @@ export function onProbeProcessEnded(
   code: number,
   output: string,
 ): PodRecord {
-  if (instance.purpose.is !== 'probe') return record
+  if (instance.purpose.kind !== 'probe') return record
   const kind = instance.purpose.probe
   const worker = record.probes[probeKey(kind, running.name)]
   const container = containerNamed(record.pod, running.name)
-  if (!container || !worker || worker.askedAt === null) return record
+  if (!container || !worker || worker.probeStartedAt === null) return record
   return handleProbeResult(
     ctx,
     record,
     container,
     kind,
     code === 0 ? SUCCESS : failureResult(output),
-    !instance.askedTime,
+    !instance.hasReadClock,
   )
 }
 
@@ -249,12 +249,12 @@ export function onProbeResult(
   record: PodRecord,
   name: string,
   kind: ProbeKind,
-  askedAt: Millis,
+  startedAt: Millis,
   response: ProbeResult,
 ): PodRecord {
   const worker = record.probes[probeKey(kind, name)]
   const container = containerNamed(record.pod, name)
-  if (!container || worker?.askedAt !== askedAt) return record
+  if (!container || worker?.probeStartedAt !== startedAt) return record
   const id = containerIdIn(record.pod, name, worker.containerId)
   const running = containerById(record.runtime, id)
   const given = running ? { ...record, processes: withoutProcess(record.processes, probeProcess(id, kind)) } : record

@@ -42,26 +42,32 @@ function probesIn({ pod }: PodRecord): readonly ContainerProbe[] {
   return initContainers ? [...probesOf(initContainers.filter(isSidecar)), ...regular] : regular
 }
 
-export const withWorker = (record: PodRecord, key: string, worker: ProbeWorker): PodRecord =>
+export const withProbeWorker = (record: PodRecord, key: string, worker: ProbeWorker): PodRecord =>
   record.probes[key] === worker ? record : { ...record, probes: { ...record.probes, [key]: worker } }
 
 /** Starts the probe workers, once the Pod's volumes are mounted. */
 export function addProbeWorkers(ctx: NodeContext, record: PodRecord, delay: Millis): PodRecord {
   let next = record
   for (const { key } of probesIn(record))
-    if (!next.probes[key]) next = withWorker(next, key, newProbeWorker(ctx.at.now + delay))
+    if (!next.probes[key]) next = withProbeWorker(next, key, newProbeWorker(ctx.at.now + delay))
   return next
 }
 
 /** Upstream probes an unready container right after a status update. */
 const IMMEDIATE_PROBE_DELAY: Millis = 20
 
-export function schedule(ctx: NodeContext, record: PodRecord, kind: ProbeKind, name: string, when: Millis): PodRecord {
+export function scheduleProbe(
+  ctx: NodeContext,
+  record: PodRecord,
+  kind: ProbeKind,
+  name: string,
+  when: Millis,
+): PodRecord {
   const key = probeKey(kind, name)
   const worker = record.probes[key]!
   if (worker.dueAt === when) return record
   scheduleAt(ctx, when, { type: 'probe/due', pod: record.pod.metadata.uid, container: name, probe: kind, at: when })
-  return withWorker(record, key, { ...worker, dueAt: when })
+  return withProbeWorker(record, key, { ...worker, dueAt: when })
 }
 
 /** After a status update, points the workers at new containers and probes unready ones immediately. */
@@ -84,12 +90,12 @@ function syncProbeWorker(
   const old = record.probes[key]
   if (!old || !status?.state?.running || status.containerID === undefined) return record
   const worker = forContainer(old, kind, status.containerID)
-  const next = withWorker(record, key, worker)
-  if (worker.askedAt !== null || worker.onHold) return next
+  const next = withProbeWorker(record, key, worker)
+  if (worker.probeStartedAt !== null || worker.onHold) return next
   if (kind === 'readiness' && status.started && worker.result !== 'success')
-    return schedule(ctx, next, kind, container.name, ctx.at.now + IMMEDIATE_PROBE_DELAY)
+    return scheduleProbe(ctx, next, kind, container.name, ctx.at.now + IMMEDIATE_PROBE_DELAY)
   if (worker.dueAt !== null) return next
-  return schedule(ctx, next, kind, container.name, nextTick(worker, probeOf(container, kind)!, ctx.at.now))
+  return scheduleProbe(ctx, next, kind, container.name, nextTick(worker, probeOf(container, kind)!, ctx.at.now))
 }
 
 /** Resumes suspended probes at their next tick, because something changed in the Pod. */
@@ -98,8 +104,9 @@ export function resumeProbes(ctx: NodeContext, record: PodRecord): PodRecord {
   let next = record
   for (const { container, kind, key, probe } of probesIn(record)) {
     const worker = record.probes[key]
-    const sleeps = worker && worker.containerId !== '' && worker.dueAt === null && worker.askedAt === null
-    if (sleeps && !worker.onHold) next = schedule(ctx, next, kind, container.name, nextTick(worker, probe, ctx.at.now))
+    const sleeps = worker && worker.containerId !== '' && worker.dueAt === null && worker.probeStartedAt === null
+    if (sleeps && !worker.onHold)
+      next = scheduleProbe(ctx, next, kind, container.name, nextTick(worker, probe, ctx.at.now))
   }
   return next
 }

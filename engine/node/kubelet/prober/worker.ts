@@ -14,19 +14,19 @@ export const PROBE_KINDS: readonly ProbeKind[] = ['startup', 'liveness', 'readin
 
 export interface ProbeWorker {
   /** The time of the first tick. */
-  readonly from: Millis
+  readonly firstTickAt: Millis
   /** The probed container's ID as it appears in the status, or '' if there is none yet. */
   readonly containerId: string
   readonly result: 'success' | 'failure' | 'unknown'
-  readonly lastAnswer: boolean | null
+  readonly lastSucceeded: boolean | null
   /** The number of consecutive identical results. */
-  readonly run: number
+  readonly resultRun: number
   /** Set after a liveness or startup failure, until the container is replaced. */
   readonly onHold: boolean
   /** The next probe time. Null if the result cannot change or a probe is in flight. */
   readonly dueAt: Millis | null
   /** The start time of the probe in flight. */
-  readonly askedAt: Millis | null
+  readonly probeStartedAt: Millis | null
 }
 
 /** `unknown` means that the probe could not be run. */
@@ -51,15 +51,15 @@ const INITIAL_RESULT: Readonly<Record<ProbeKind, ProbeWorker['result']>> = {
   startup: 'unknown',
 }
 
-export const newProbeWorker = (from: Millis): ProbeWorker => ({
-  from,
+export const newProbeWorker = (firstTickAt: Millis): ProbeWorker => ({
+  firstTickAt,
   containerId: '',
   result: 'unknown',
-  lastAnswer: null,
-  run: 0,
+  lastSucceeded: null,
+  resultRun: 0,
   onHold: false,
   dueAt: null,
-  askedAt: null,
+  probeStartedAt: null,
 })
 
 /** Resets the workers after a kubelet restart. A ready container stays ready until a probe fails. */
@@ -80,18 +80,20 @@ export const periodOf = (probe: Probe): Millis => (probe.periodSeconds ?? 10) * 
 /** The first tick after `now`. */
 export function nextTick(worker: ProbeWorker, probe: Probe, now: Millis): Millis {
   const period = periodOf(probe)
-  return now < worker.from ? worker.from : worker.from + (Math.floor((now - worker.from) / period) + 1) * period
+  return now < worker.firstTickAt
+    ? worker.firstTickAt
+    : worker.firstTickAt + (Math.floor((now - worker.firstTickAt) / period) + 1) * period
 }
 
 /** Records one probe result and applies the thresholds. */
 export function recordResult(worker: ProbeWorker, probe: Probe, kind: ProbeKind, success: boolean): ProbeWorker {
-  const run = worker.lastAnswer === success ? worker.run + 1 : 1
+  const resultRun = worker.lastSucceeded === success ? worker.resultRun + 1 : 1
   const threshold = success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3)
-  const counted = { ...worker, lastAnswer: success, run, askedAt: null }
-  if (run < threshold) return counted
+  const counted = { ...worker, lastSucceeded: success, resultRun, probeStartedAt: null }
+  if (resultRun < threshold) return counted
   const isFatal = kind !== 'readiness' && !success
   const result = success ? 'success' : 'failure'
-  return isFatal ? { ...counted, result, onHold: true, run: 0 } : { ...counted, result }
+  return isFatal ? { ...counted, result, onHold: true, resultRun: 0 } : { ...counted, result }
 }
 
 const resultFor = (

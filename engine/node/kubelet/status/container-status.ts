@@ -84,11 +84,11 @@ const NO_RESOURCES: NonNullable<ContainerStatus['resources']> = {}
 
 type Amounts = Readonly<Record<string, string>>
 
-/** Sets the allocated and actual resources. `had` holds the old values during a resize. */
-function addResources(status: StatusDraft, { resources }: Container, had: ContainerStatus['resources']): void {
+/** Sets the allocated and actual resources. `actuated` holds the old values during a resize. */
+function addResources(status: StatusDraft, { resources }: Container, actuated: ContainerStatus['resources']): void {
   const hasResources = resources?.limits !== undefined || resources?.requests !== undefined
   if (hasResources && resources.requests) status.allocatedResources = resources.requests as Amounts
-  status.resources = had ?? (hasResources ? resources : NO_RESOURCES)
+  status.resources = actuated ?? (hasResources ? resources : NO_RESOURCES)
 }
 
 const ROOT_USER: NonNullable<ContainerStatus['user']> = { linux: { uid: 0, gid: 0, supplementalGroups: [0] } }
@@ -130,7 +130,7 @@ function observedStatus(
   previous: ContainerRecord | undefined,
   old: ContainerStatus | undefined,
   waiting: ContainerState,
-  had: ContainerStatus['resources'],
+  actuated: ContainerStatus['resources'],
 ): StatusDraft {
   const isDocker = latest.runtime === 'docker'
   const status: StatusDraft = {
@@ -144,7 +144,7 @@ function observedStatus(
     containerID: statusContainerId(latest),
     started: false,
   }
-  addResources(status, container, had)
+  addResources(status, container, actuated)
   addMounts(status, container)
   status.user = userOf(latest)
   return status
@@ -162,21 +162,21 @@ function statusOf(
   old: ContainerStatus | undefined,
   isInit: boolean,
 ): ContainerStatus {
-  const { pod, seen } = record
+  const { pod, observed } = record
   const waiting = initContainersOf(pod).length > 0 ? INITIALIZING : CREATING
-  const latest = latestContainer(seen, container.name)
-  const had = own(record.had, container.name)
-  const isPlain = latest && !latest.runtime && !isInit && !had && !latest.standIn?.rule?.needs
+  const latest = latestContainer(observed, container.name)
+  const actuated = own(record.actuatedResources, container.name)
+  const isPlain = latest && !latest.runtime && !isInit && !actuated && !latest.standIn?.rule?.needs
   if (isPlain && optimizationsEnabled() && isUnprobedFirstRun(container, latest, old))
     return firstRunStatus(container, latest)
-  const previous = seen.containers.find((other) => other.name === container.name && other !== latest)
+  const previous = observed.containers.find((other) => other.name === container.name && other !== latest)
   const status = latest
-    ? observedStatus(container, latest, previous, old, waiting, had)
+    ? observedStatus(container, latest, previous, old, waiting, actuated)
     : defaultStatus(container, old, waiting, isInit)
   const failure = own(record.failures, container.name)
   // This includes a sidecar that exited with 0: it stays Completed during its backoff.
   const isDone = isInit && succeeded(latest)
-  if (failure && !isDone && shouldRestart(pod, container, seen)) setWaiting(status, failure)
+  if (failure && !isDone && shouldRestart(pod, container, observed)) setWaiting(status, failure)
   applyProbeResults(status, record, container, isInit)
   return status
 }
@@ -242,8 +242,8 @@ const initialStatuses = memoize((containers: readonly Container[]) =>
 )
 
 export function regularStatuses(record: PodRecord): readonly ContainerStatus[] {
-  const { pod, status, seen } = record
-  if (!status.containerStatuses && !pod.spec.initContainers && seen.containers.length === 0)
+  const { pod, status, observed } = record
+  if (!status.containerStatuses && !pod.spec.initContainers && observed.containers.length === 0)
     return initialStatuses(containersOf(pod))
   return sortByName(
     containersOf(pod).map((container) =>

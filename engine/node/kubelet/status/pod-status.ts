@@ -127,7 +127,7 @@ type StatusDraft = { -readonly [Key in keyof PodStatus]: PodStatus[Key] }
 /** The Pod IP stays in the status after the sandbox is gone. */
 function addAddress(status: StatusDraft, record: PodRecord, hostAddress: string): void {
   const old = record.status.podIP
-  const sandbox = readySandbox(record.seen)
+  const sandbox = readySandbox(record.observed)
   const ip = sandbox ? sandbox.ip || hostAddress : old
   if (ip === undefined || ip === old) return
   status.podIP = ip
@@ -147,7 +147,7 @@ export function generatePodStatus(ctx: NodeContext, record: PodRecord, ended: bo
   const inits = reuseStatuses(old.initContainerStatuses, initStatuses(record))
   const regular = sharedStatuses(pod.spec.containers, reuseStatuses(old.containerStatuses, regularStatuses(record)))
   const { eviction } = record.worker
-  const phase: Phase = eviction?.fails
+  const phase: Phase = eviction?.failsPod
     ? 'Failed'
     : phaseOf(pod, inits, regular, ended || record.worker.phase !== 'syncing')
   const { address } = ctx.machine.identity
@@ -163,7 +163,7 @@ export function generatePodStatus(ctx: NodeContext, record: PodRecord, ended: bo
     resources: resources!,
   }
   // Static Pods have no generation.
-  if (record.mirror !== undefined) delete status.observedGeneration
+  if (record.mirrorUid !== undefined) delete status.observedGeneration
   if (allocatedResources) status.allocatedResources = allocatedResources
   if (initContainersOf(pod).length > 0) status.initContainerStatuses = inits
   if (pod.spec.ephemeralContainers)
@@ -205,10 +205,10 @@ interface ConditionsCacheEntry {
 const lastConditions = boundedWeakCache<Statuses, ConditionsCacheEntry>()
 
 function conditionsOf(record: PodRecord, inits: Statuses, statuses: Statuses, phase: Phase, now: string): Conditions {
-  const { pod, seen, wanted } = record
+  const { pod, observed, deferredResize } = record
   const { generation } = pod.metadata
   const current = currentConditions(record)
-  const hasSandbox = readySandbox(seen) !== undefined
+  const hasSandbox = readySandbox(observed) !== undefined
   const last = lastConditions.get(statuses)
   const isSame =
     last?.before === current &&
@@ -216,7 +216,7 @@ function conditionsOf(record: PodRecord, inits: Statuses, statuses: Statuses, ph
     last.phase === phase &&
     last.generation === generation &&
     last.now === now
-  const isPlain = !pod.spec.initContainers && !pod.spec.readinessGates && !wanted && !isResizing(record)
+  const isPlain = !pod.spec.initContainers && !pod.spec.readinessGates && !deferredResize && !isResizing(record)
   if (isSame && isPlain) return last.conditions
   const containers = containersReadyCondition(pod, inits, statuses, phase)
   const drafts = [

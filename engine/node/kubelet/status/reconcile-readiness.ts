@@ -29,5 +29,9 @@ const withReady = (status: PodStatus, ready: PodCondition): PodStatus => ({
 export function withStoredReadiness(record: PodRecord, stored: Pod): PodRecord {
   const ready = readyConditionOf(stored)
   if (!isOverridden(ready)) return record
-  return { ...record, status: withReady(record.status, ready!), told: withReady(record.told, ready!) }
+  return {
+    ...record,
+    status: withReady(record.status, ready!),
+    reportedStatus: withReady(record.reportedStatus, ready!),
+  }
 }

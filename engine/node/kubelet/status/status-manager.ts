@@ -24,9 +24,9 @@ const withStatus = (record: PodRecord, status: PodStatus): PodRecord =>
 
 /** Sends the status if it changed and no request is in flight. */
 function syncPodStatus(ctx: NodeContext, record: PodRecord, status = record.status): PodRecord {
-  const { told, mirror } = record
-  if (record.telling || record.removed || mirror === null) return withStatus(record, status)
-  if (!hasStatusChanged(told, status)) return deleteIfTerminated(ctx, withStatus(record, status))
+  const { reportedStatus, mirrorUid } = record
+  if (record.isStatusInFlight || record.removed || mirrorUid === null) return withStatus(record, status)
+  if (!hasStatusChanged(reportedStatus, status)) return deleteIfTerminated(ctx, withStatus(record, status))
   const { namespace = '', name, uid } = record.pod.metadata
   const ask: ApiRequest = {
     verb: 'patch',
@@ -35,10 +35,10 @@ function syncPodStatus(ctx: NodeContext, record: PodRecord, status = record.stat
     subresource: 'status',
     namespace,
     name,
-    foreseen: { uid: mirror ?? uid, of: told, status },
+    foreseen: { uid: mirrorUid ?? uid, of: reportedStatus, status },
   }
   ctx.effects.push({ do: 'ask', ask, tag: uid })
-  return { ...record, status, told: status, telling: true }
+  return { ...record, status, reportedStatus: status, isStatusInFlight: true }
 }
 
 /**
@@ -54,27 +54,27 @@ export function withStatusPatch({ foreseen, ...ask }: ApiRequest): ApiRequest {
 /** Deletes the API object with a zero grace period, once the Pod is cleaned up. */
 export function deleteIfTerminated(ctx: NodeContext, record: PodRecord): PodRecord {
   const { namespace, name, uid, deletionTimestamp } = record.pod.metadata
-  if (!isFinished(record) || record.telling || record.removed || deletionTimestamp === undefined) return record
+  if (!isFinished(record) || record.isStatusInFlight || record.removed || deletionTimestamp === undefined) return record
   const options = { gracePeriodSeconds: 0, preconditions: { uid } }
   ctx.effects.push({
     do: 'ask',
     ask: { verb: 'delete', resource: 'pods', namespace: namespace!, name, options },
     tag: uid,
   })
-  return { ...record, telling: true }
+  return { ...record, isStatusInFlight: true }
 }
 
 /** Whether the kubelet and the API server agree on the Pod, with nothing pending. */
-const isSettled = ({ pod, status, told, wanted, worker }: PodRecord, stored: Pod): boolean =>
-  worker.phase === 'syncing' && wanted === null && status === told && !isRelevantUpdate(pod, stored)
+const isSettled = ({ pod, status, reportedStatus, deferredResize, worker }: PodRecord, stored: Pod): boolean =>
+  worker.phase === 'syncing' && deferredResize === null && status === reportedStatus && !isRelevantUpdate(pod, stored)
 
 /**
  * Adopts the Pod from the response, so that the kubelet shares objects with the store instead of keeping equal copies.
  */
 function withStored(record: PodRecord, stored: Pod | undefined): PodRecord {
-  if (!stored?.status || !isSettled(record, stored)) return { ...record, telling: false }
+  if (!stored?.status || !isSettled(record, stored)) return { ...record, isStatusInFlight: false }
   const { status } = stored
-  return { ...record, telling: false, pod: stored, status, told: status }
+  return { ...record, isStatusInFlight: false, pod: stored, status, reportedStatus: status }
 }
 
 type ResponseFact = Extract<ClientFact, { type: 'response/arrived' }>
@@ -86,11 +86,11 @@ export function onStatusResponse(
   { status: error, object }: ResponseFact,
 ): PodRecord {
   if (!error) return syncPodStatus(ctx, withStored(record, object as Pod | undefined))
-  const idle = { ...record, telling: false }
+  const idle = { ...record, isStatusInFlight: false }
   if (error.reason === 'NotFound') return idle
   scheduleAfter(ctx, seconds(10), { type: 'status/retried', pod: record.pod.metadata.uid })
-  return { ...idle, told: record.pod.status ?? {}, telling: true }
+  return { ...idle, reportedStatus: record.pod.status ?? {}, isStatusInFlight: true }
 }
 
 export const retryStatusUpdate = (ctx: NodeContext, record: PodRecord): PodRecord =>
-  syncPodStatus(ctx, { ...record, telling: false })
+  syncPodStatus(ctx, { ...record, isStatusInFlight: false })

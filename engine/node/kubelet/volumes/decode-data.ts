@@ -1,6 +1,6 @@
 /** Decodes the base64 data of Secrets and the binaryData of ConfigMaps. */
 import { textOfBase64 } from '../../../std/base64.ts'
-import type { DataHolder } from '../envvars/environment.ts'
+import type { ConfigMapOrSecret } from '../envvars/environment.ts'
 
 type Texts = Readonly<Record<string, string>>
 
@@ -8,5 +8,5 @@ export const decodeData = (data: Texts = {}): Texts =>
   Object.fromEntries(Object.entries(data).map(([key, value]) => [key, textOfBase64(value)]))
 
 /** The volume files of a ConfigMap or Secret. */
-export const dataFilesOf = ({ kind, data, binaryData }: DataHolder): Texts =>
+export const dataFilesOf = ({ kind, data, binaryData }: ConfigMapOrSecret): Texts =>
   kind === 'Secret' ? decodeData(data) : { ...data, ...decodeData(binaryData) }

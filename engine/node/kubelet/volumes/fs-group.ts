@@ -58,7 +58,8 @@ export function applyFsGroup(ctx: NodeContext, pod: Pod, volume: Volume, path: s
   if (!(bound.spec.csi ? driverAllows(ctx, bound.spec) : bound.spec.local && !isMountedAlready(ctx, pod, claim))) return
   const files = hostFiles(ctx, path)
   const root = getSorted(files, '')
-  const wanted = READ_WRITE | DIRECTORY_BITS
-  if (fsGroupChangePolicy === 'OnRootMismatch' && root?.gid === fsGroup && (root.mode & wanted) === wanted) return
+  const requiredBits = READ_WRITE | DIRECTORY_BITS
+  if (fsGroupChangePolicy === 'OnRootMismatch' && root?.gid === fsGroup && (root.mode & requiredBits) === requiredBits)
+    return
   persistHostFiles(ctx, normalizePath(path), withGroup(files, fsGroup, READ_WRITE))
 }

@@ -12,7 +12,7 @@ import { instantOf, seconds } from '../../../std/time.ts'
 import type { NodeContext } from '../../node-context.ts'
 import { allocatableEphemeral, allocatableMemory } from '../../node-status.ts'
 import { type FieldContext, fieldValue, resourceValue } from '../envvars/downward-api.ts'
-import type { DataHolder } from '../envvars/environment.ts'
+import type { ConfigMapOrSecret } from '../envvars/environment.ts'
 import { isMissing, type MissingReference } from '../envvars/missing-reference.ts'
 import { containerNamed } from '../kuberuntime/container-kind.ts'
 import { dataFilesOf } from './decode-data.ts'
@@ -68,7 +68,7 @@ function objectSourceOf({ configMap, secret }: Volume | VolumeProjection): Objec
   return { kind: configMap ? 'configmap' : 'secret', name, optional: source.optional ?? false, items: source.items }
 }
 
-const filesOf = (object: DataHolder): Readonly<Record<string, string>> =>
+const filesOf = (object: ConfigMapOrSecret): Readonly<Record<string, string>> =>
   object.kind === 'Secret' || object.binaryData ? dataFilesOf(object) : (object.data ?? {})
 
 const MISSING_KEY = {
@@ -82,7 +82,7 @@ function objectContent(
   { kind, name, optional, items }: ObjectSource,
   mode: number,
 ): ContentResult {
-  const object = ctx.at.view.get<DataHolder>(`${kind}s`, `${pod.metadata.namespace}/${name}`)
+  const object = ctx.at.view.get<ConfigMapOrSecret>(`${kind}s`, `${pod.metadata.namespace}/${name}`)
   if (!object) return optional ? new Map() : { problem: `${kind} "${name}" not found` }
   const content = itemsOf(filesOf(object), items, mode)
   if (typeof content !== 'string') return content

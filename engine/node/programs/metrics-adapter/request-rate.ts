@@ -18,9 +18,9 @@ function podRate(host: NodeHost, pod: Pod): number | undefined {
   if (!record) return undefined
   const current = metricsPeriodStart(host.now())
   let requests = 0
-  for (const { answered } of record.processes) {
-    if (answered?.since === current) requests += answered.before
-    else if (answered?.since === current - METRICS_PERIOD) requests += answered.now
+  for (const { requestCounts } of record.processes) {
+    if (requestCounts?.since === current) requests += requestCounts.previous
+    else if (requestCounts?.since === current - METRICS_PERIOD) requests += requestCounts.current
   }
   return (requests * seconds(1)) / METRICS_PERIOD
 }

@@ -17,7 +17,7 @@ import {
 import { parseArguments } from '../../../shell/commands/arguments.ts'
 import type { Millis } from '../../../std/time.ts'
 import { sizeOf } from '../../kubelet/eviction/local-storage.ts'
-import { noteUsage } from '../../kubelet/eviction/state.ts'
+import { requestUsageCheck } from '../../kubelet/eviction/state.ts'
 import { killForMemory, NO_SPACE, roomFor } from '../free-space.ts'
 import type { NodeHost } from '../node-host.ts'
 
@@ -34,7 +34,7 @@ export const largeWrite =
     run: (state, input, command) => {
       if (state === OOM_KILLED) return [state, { wakeAt: host.now() + KILL_WAIT }]
       const result = run(host, command)
-      noteUsage(host.kernel().ctx)
+      requestUsageCheck(host.kernel().ctx)
       if (result !== OOM_KILLED) return simpleCommand(() => result).run(state, input, command)
       killForMemory(host)
       return [OOM_KILLED, { wakeAt: host.now() + KILL_WAIT }]

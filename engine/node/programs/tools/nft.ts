@@ -15,7 +15,7 @@ import { hasCapability, isHostNetwork, rulesOf } from './kernel-view.ts'
 
 /** The supported nft commands. Each returns undefined if its table does not exist. */
 const NFT_TABLES: Readonly<Record<string, (rules: KernelRules) => string | undefined>> = {
-  [`list table inet ${POLICY_TABLE}`]: ({ policed }) => policed && policyTable(policed),
+  [`list table inet ${POLICY_TABLE}`]: ({ policySelectedIps }) => policySelectedIps && policyTable(policySelectedIps),
   'list table ip kube-proxy': ({ proxy }) =>
     proxy.mode === 'nftables' ? nftList(nftablesRules(proxy.view, proxy.node).table) : undefined,
 }

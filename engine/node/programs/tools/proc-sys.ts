@@ -19,7 +19,7 @@ import {
   sysctlName,
   sysctlPath,
 } from '../../network/sysctls.ts'
-import { record } from '../../node-context.ts'
+import { recordEvent } from '../../node-context.ts'
 import type { NodeHost } from '../node-host.ts'
 import { changeKernel, kernelSettingsOf, namespaceOf, packetLogOf } from './kernel-state.ts'
 
@@ -72,7 +72,7 @@ function writeFile(host: NodeHost, name: string, text: string): FileFailure | un
   if (result === undefined || isFileFailure(result)) return result
   if (isLogin(host)) return { failure: result }
   const { ctx, pod } = host.kernel()
-  record(ctx, pod.pod, 'Warning', 'NotModelled', result)
+  recordEvent(ctx, pod.pod, 'Warning', 'NotModelled', result)
   return undefined
 }
 

@@ -71,7 +71,7 @@ function processesOf(
 ): readonly ProcessInfo[] {
   return record.processes.flatMap((running) => {
     const container = containerById(record.runtime, running.container)
-    if (container?.state !== 'running' || running.exiting !== undefined || !accept(container.name)) return []
+    if (container?.state !== 'running' || running.exitCode !== undefined || !accept(container.name)) return []
     if (running.program.startsWith('nginx')) return nginxProcesses(running, machine)
     const own = processInfo(userName(container.uid), running.argv, running.id)
     const child = WRAPPED_PROCESSES.find(([script]) => own.command.includes(script))?.[1]

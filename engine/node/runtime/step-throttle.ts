@@ -25,14 +25,14 @@ export const isOverloaded = (load = 0): boolean => load > STEP_BURST.max
 
 export const OVERLOAD_MESSAGE = limitMessage(STEP_RATE)
 
-export interface Pace {
+export interface ThrottledSleep {
   readonly load: number
   /** How long the process sleeps. */
   readonly sleep: Millis
 }
 
 /** The pace of a process that took `steps` and now asks to sleep. Only the sleep that it asks for lowers its load. */
-export function paceAfter(before: number, steps: number, sleep: Millis): Pace {
+export function throttleSleep(before: number, steps: number, sleep: Millis): ThrottledSleep {
   const load = loadAfter(before, steps, sleep)
   if (!isOverloaded(load)) return { load, sleep }
   const delay = Math.ceil((steps + STEPS_PER_WAKE) / SLOWED_STEPS_PER_MILLISECOND)

@@ -1,19 +1,23 @@
-/** Applies the limits of `runtime/pace.ts` to the processes of a Pod. */
+/** Applies the limits of `runtime/step-throttle.ts` to the processes of a Pod. */
 import type { ProgramOutput } from '../../../images/program.ts'
 import type { Millis } from '../../../std/time.ts'
 import { processById, withProcess } from '../../runtime/cri.ts'
-import { isOverloaded, OVERLOAD_MESSAGE, paceAfter, probeLoadAfter } from '../../runtime/pace.ts'
 import type { Process } from '../../runtime/process.ts'
+import { isOverloaded, OVERLOAD_MESSAGE, probeLoadAfter, throttleSleep } from '../../runtime/step-throttle.ts'
 import type { PodRecord } from '../pod-record.ts'
 
 const SLOWED = `${OVERLOAD_MESSAGE}, so this process now sleeps longer than it asks to. Use longer sleeps in its loops\n`
 
 /** Updates the load of a process that is about to sleep, and delays its timer if it is overloaded. */
-export function paced(instance: Process, output: ProgramOutput, now: Millis): readonly [Process, ProgramOutput] {
+export function throttleProcess(
+  instance: Process,
+  output: ProgramOutput,
+  now: Millis,
+): readonly [Process, ProgramOutput] {
   const { steps, wakeAt, printed = [] } = output
   if (steps === undefined || wakeAt === undefined) return [instance, output]
   const { load: before = 0, ...rest } = instance
-  const { load, sleep } = paceAfter(before, steps, Math.max(0, wakeAt - now))
+  const { load, sleep } = throttleSleep(before, steps, Math.max(0, wakeAt - now))
   const next = load === before ? instance : load === 0 ? rest : { ...rest, load }
   if (!isOverloaded(load)) return [next, output]
   const notice = isOverloaded(before) ? [] : [{ stream: 'stderr', text: SLOWED } as const]
@@ -22,7 +26,7 @@ export function paced(instance: Process, output: ProgramOutput, now: Millis): re
 
 /** Each exec probe is a new process, so its work is charged to the container's main process. */
 export function chargeProbe(record: PodRecord, { purpose, container }: Process, steps: number, now: Millis): PodRecord {
-  const main = purpose.is === 'probe' ? processById(record.processes, container) : undefined
+  const main = purpose.kind === 'probe' ? processById(record.processes, container) : undefined
   const probeLoad = main && probeLoadAfter(main.probeLoad, steps, now)
   return probeLoad ? { ...record, processes: withProcess(record.processes, { ...main, probeLoad }) } : record
 }

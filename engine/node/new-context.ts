@@ -5,10 +5,10 @@ import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
 import { syncPod } from './kubelet/sync-pod.ts'
 import { syncTerminatedPod, syncTerminatingPod } from './kubelet/terminate-pod.ts'
 import type { Machine } from './machine-state.ts'
-import type { AtMachine, NodeContext, PodWorker } from './node-context.ts'
+import type { MachineEnvironment, NodeContext, PodWorker } from './node-context.ts'
 
 function runWorker(ctx: NodeContext, record: PodRecord): PodRecord {
-  const started = withWorker(record, { dueAt: null, again: false })
+  const started = withWorker(record, { dueAt: null, hasPendingUpdate: false })
   switch (record.worker.phase) {
     case 'syncing':
       return syncPod(ctx, started)
@@ -16,7 +16,7 @@ function runWorker(ctx: NodeContext, record: PodRecord): PodRecord {
       return syncTerminatingPod(ctx, started)
     case 'terminated':
       return syncTerminatedPod(ctx, started)
-    case 'ended':
+    case 'finished':
     case 'rejected':
       return record
   }
@@ -24,4 +24,9 @@ function runWorker(ctx: NodeContext, record: PodRecord): PodRecord {
 
 const podWorker: PodWorker = { run: runWorker, continueAfterStop: resumeAfterStopping }
 
-export const newTurn = (machine: Machine, at: AtMachine): NodeContext => ({ machine, at, effects: [], podWorker })
+export const newNodeContext = (machine: Machine, at: MachineEnvironment): NodeContext => ({
+  machine,
+  at,
+  effects: [],
+  podWorker,
+})
