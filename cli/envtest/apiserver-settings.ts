@@ -69,5 +69,5 @@ function withAlwaysAllow(world: World, isOn: boolean): World {
 /** Applies the authorization mode and the admission plugins. */
 export function withAccessFlags(initial: World, { isAlwaysAllow, admissionPlugins }: ApiServerFlags): World {
   const world = withAlwaysAllow(initial, isAlwaysAllow)
-  return { ...world, server: { ...world.server, isGuarded: true, admissionPlugins } }
+  return { ...world, server: { ...world.server, hasDynamicAdmission: true, admissionPlugins } }
 }

@@ -204,11 +204,11 @@ function buildAuditEvent(request: Request, response: Response, level: AuditLevel
 }
 
 function appendAuditEvent(server: ApiServer, request: Request, response: Response, at: ServerContext): ApiServer {
-  const config = server.told!
+  const config = server.auditAndEncryption!
   const rule = ruleFor(config, request)
   if (!rule || rule.level === 'None' || rule.omitStages?.includes('ResponseComplete')) return server
   const line = escapeHtml(stringifyJson(buildAuditEvent(request, response, rule.level, at)))
-  return { ...server, told: { ...config, said: [...config.said, `${line}\n`] } }
+  return { ...server, auditAndEncryption: { ...config, said: [...config.said, `${line}\n`] } }
 }
 
 type Handled = readonly [ApiServer, Response]
@@ -218,7 +218,7 @@ const WRITES: readonly string[] = ['update', 'patch']
 /** A no-op update still rewrites an object whose encryption is stale. */
 function reencryptIfStale(before: ApiServer, [server, response]: Handled, { verb, resource }: Request): Handled {
   const { metadata } = response.body as KubeObject
-  const isStale = Number(metadata?.resourceVersion) <= server.told!.sealedSince
+  const isStale = Number(metadata?.resourceVersion) <= server.auditAndEncryption!.sealedSince
   if (server.store !== before.store || response.code !== 200 || !WRITES.includes(verb) || !isStale)
     return [server, response]
   const key = keyFor(metadata.namespace, metadata.name)
@@ -238,7 +238,7 @@ export function applyAuditAndEncryption(
   request: Request,
   at: ServerContext,
 ): Handled {
-  if (!before.told) return handled
+  if (!before.auditAndEncryption) return handled
   const [server, response] = reencryptIfStale(before, handled, request)
   if (isStreamRunning(request, response)) return [server, response]
   return [appendAuditEvent(server, ...asUpgradeRequest(request, response), at), response]

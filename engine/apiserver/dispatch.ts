@@ -27,30 +27,33 @@ function newRequestContext(server: ApiServer, request: Request, resource: Resour
     old: undefined,
     object: undefined,
     body: undefined,
-    owners: undefined,
+    managedFields: undefined,
     warnings: NO_WARNINGS,
     store: server.store,
     response: undefined,
-    refused: undefined,
+    rejection: undefined,
   }
 }
 
 const errorResponse = (status: Status): Response => ({ code: status.code ?? 500, body: status })
 
 function responseOf(ctx: RequestContext): Response {
-  const response = ctx.refused ? errorResponse(ctx.refused) : ctx.response!
+  const response = ctx.rejection ? errorResponse(ctx.rejection) : ctx.response!
   return ctx.warnings.length > 0 ? { ...response, warnings: ctx.warnings } : response
 }
 
 const isList = (body: Response['body']): body is ObjectList => 'items' in body
 
 /** Adds the fields that are computed on read. */
-function withComputedFields(response: Response, request: Request, { present }: ServerContext): Response {
+function withComputedFields(response: Response, request: Request, { addComputedFields }: ServerContext): Response {
   const { body } = response
-  if (!present || request.trusted || request.subresource || isStatus(body)) return response
-  if (request.verb === 'get') return { ...response, body: present(request.resource, body as KubeObject) }
+  if (!addComputedFields || request.trusted || request.subresource || isStatus(body)) return response
+  if (request.verb === 'get') return { ...response, body: addComputedFields(request.resource, body as KubeObject) }
   if (request.verb !== 'list' || !isList(body)) return response
-  return { ...response, body: { ...body, items: body.items.map((object) => present(request.resource, object)) } }
+  return {
+    ...response,
+    body: { ...body, items: body.items.map((object) => addComputedFields(request.resource, object)) },
+  }
 }
 
 const isAdmissionConfiguration = ({ group }: Resource): boolean => group === 'admissionregistration.k8s.io'
@@ -65,7 +68,9 @@ function commitWrite(server: ApiServer, ctx: RequestContext): ApiServer {
   const changed = withStore(server, ctx.store)
   if (changed === server) return server
   return advanceNameCounter(
-    isAdmissionConfiguration(ctx.resource) && !changed.isGuarded ? { ...changed, isGuarded: true } : changed,
+    isAdmissionConfiguration(ctx.resource) && !changed.hasDynamicAdmission
+      ? { ...changed, hasDynamicAdmission: true }
+      : changed,
     ctx,
   )
 }
@@ -76,7 +81,10 @@ export function dispatch(server: ApiServer, request: Request, at: ServerContext)
   if (!found) return [server, errorResponse(noSuchResource())]
   const resource = at.conversion ? withConversion(found, at.conversion) : found
   const answer =
-    request.trusted && !server.isGuarded && optimizationsEnabled() && tryFastPath(server, request, resource, at)
+    request.trusted &&
+    !server.hasDynamicAdmission &&
+    optimizationsEnabled() &&
+    tryFastPath(server, request, resource, at)
   if (answer) return answer
   const ctx = newRequestContext(server, request, resource)
   if (isStatus(ctx)) return [server, errorResponse(ctx)]
@@ -84,7 +92,7 @@ export function dispatch(server: ApiServer, request: Request, at: ServerContext)
   if (!plan) return [server, errorResponse(methodNotAllowed())]
   const result = runPipeline(plan, ctx, server, at)
   return [
-    result.refused ? advanceNameCounter(server, result) : commitWrite(server, result),
+    result.rejection ? advanceNameCounter(server, result) : commitWrite(server, result),
     withComputedFields(responseOf(result), request, at),
   ]
 }

@@ -104,8 +104,12 @@ function applySoleManagerUpdate(old: Stored, now: Stored, write: WriteContext): 
 const PLAIN_STATUS_RESOURCES: readonly ResourceName[] = ['pods', 'deployments.apps', 'replicasets.apps']
 
 /** The updated object, or undefined if the full pipeline is needed. */
-function updatedObjectOf(old: Stored, { foreseen, resource, subresource, body }: Request, write: WriteContext) {
-  if (foreseen) return applyPrecomputedStatus(old, foreseen, write)
+function updatedObjectOf(
+  old: Stored,
+  { precomputedStatus, resource, subresource, body }: Request,
+  write: WriteContext,
+) {
+  if (precomputedStatus) return applyPrecomputedStatus(old, precomputedStatus, write)
   const now = body as Stored
   if (subresource === 'status')
     return PLAIN_STATUS_RESOURCES.includes(resource) ? applyStatusUpdate(old, now, write) : undefined
@@ -145,7 +149,7 @@ export function tryFastPath(
 ): FastPathResult {
   const isBinding = request.subresource === 'binding'
   const isEventWrite = isEventWriteRequest(request)
-  const isEligible = isBinding || isEventWrite || request.foreseen || request.isComplete
+  const isEligible = isBinding || isEventWrite || request.precomputedStatus || request.isNormalized
   if (!isEligible || !skipsAuthorization(request, server.store)) return undefined
   if (isEventWrite) return recordEvent(server, request)
   return isBinding ? bindFastPath(server, request, resource, at) : updateFastPath(server, request, resource, at)

@@ -126,9 +126,9 @@ export function runPipeline(
   for (const stage of stages) {
     const next = stage(current, server, at)
     if (next === current) continue
-    if (isStatus(next)) return { ...current, refused: next }
+    if (isStatus(next)) return { ...current, rejection: next }
     current = next
-    if (current.refused) return current
+    if (current.rejection) return current
   }
   return current
 }

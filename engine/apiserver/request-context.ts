@@ -26,13 +26,13 @@ export interface RequestContext {
   /** A body that is not an object of the resource: options, a Binding, an Eviction, a Scale. */
   readonly body: Draft | undefined
   /** The managedFields computed by server-side apply. */
-  readonly owners: readonly ManagedFieldsEntry[] | undefined
+  readonly managedFields: readonly ManagedFieldsEntry[] | undefined
   readonly warnings: readonly string[]
   /** The store after the write. */
   readonly store: Store
   readonly response: Response | undefined
   /** Set when a stage has rejected the request. */
-  readonly refused: Status | undefined
+  readonly rejection: Status | undefined
 }
 
 export type Stage = (ctx: RequestContext, server: ApiServer, at: ServerContext) => RequestContext | Status

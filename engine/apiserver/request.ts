@@ -66,16 +66,16 @@ export interface Request {
   readonly name?: string
   readonly body?: Draft | readonly Draft[]
   readonly patchType?: PatchType
-  readonly foreseen?: PrecomputedStatus
+  readonly precomputedStatus?: PrecomputedStatus
   /** The body already has all always-present fields. Only trusted requests set this. */
-  readonly isComplete?: true
+  readonly isNormalized?: true
   readonly options?: Options
   /** The raw JSON, instead of `body`. Some errors, such as duplicate keys, are visible only in the text. */
   readonly text?: string
   /** Strict decoding errors found by the HTTP layer. */
-  readonly mistakes?: readonly string[]
+  readonly strictErrors?: readonly string[]
   /** An error from parsing the options or body. It is reported after authorization. */
-  readonly unreadable?: Status
+  readonly parseError?: Status
   /** Why the patch cannot be decoded. It is reported only if the object exists. */
   readonly patchError?: Status
   readonly user: User

@@ -21,7 +21,7 @@ import { storedName, type WebhookConversion } from './resources.ts'
 export interface Bootstrap {
   readonly at: Millis
   /** Resources whose bootstrap objects exist. */
-  readonly written: readonly ResourceName[]
+  readonly materialized: readonly ResourceName[]
   /** The components that never start, and so send no startup requests. */
   readonly disabled?: readonly string[]
 }
@@ -29,15 +29,15 @@ export interface Bootstrap {
 export interface ApiServer {
   readonly store: Store
   /** The number of generated names per prefix, such as `pods default/web-`. */
-  readonly named: Sorted<number>
+  readonly generatedNameCounts: Sorted<number>
   /** Undefined for a server that began without a control plane. */
   readonly bootstrap: Bootstrap | undefined
   /** Set once an admission policy or webhook has been written, which enables dynamic admission. */
-  readonly isGuarded?: true
-  /** Whether each plugin that the admission flags name is enabled. Requires `isGuarded`, which turns off the fast paths. */
+  readonly hasDynamicAdmission?: true
+  /** Whether each plugin that the admission flags name is enabled. Requires `hasDynamicAdmission`, which turns off the fast paths. */
   readonly admissionPlugins?: Readonly<Record<string, boolean>>
   /** The audit and encryption configuration, read from files at startup. */
-  readonly told?: AuditAndEncryptionState
+  readonly auditAndEncryption?: AuditAndEncryptionState
 }
 
 /** A request to an aggregated API server. */
@@ -73,20 +73,20 @@ export interface ServerContext extends At {
   /** The time that this request has spent waiting for webhooks. */
   readonly timer?: RequestTimer
   /** Serves aggregated APIs and component endpoints. */
-  readonly behind?: (request: AggregatedRequest | ComponentRequest) => AggregatedResponse
+  readonly serveEndpoint?: (request: AggregatedRequest | ComponentRequest) => AggregatedResponse
   /** Whether a control plane component is running. */
-  readonly runs?: (program: string) => boolean
+  readonly isRunning?: (program: string) => boolean
   /** The conversion webhook of the custom resource that the request addresses. */
   readonly conversion?: WebhookConversion
   /** Without it, the columns of built-in Tables have empty descriptions. */
   readonly describeColumn?: DescribeColumn
   /** Adds fields that are computed on read. Not applied to trusted requests. */
-  readonly present?: (resource: ResourceName, object: KubeObject) => KubeObject
+  readonly addComputedFields?: (resource: ResourceName, object: KubeObject) => KubeObject
 }
 
 export const newApiServer = (store: Store = emptyStore(), bootstrap?: Bootstrap): ApiServer => ({
   store,
-  named: emptySorted(),
+  generatedNameCounts: emptySorted(),
   bootstrap,
 })
 
@@ -94,7 +94,7 @@ interface NameCounter {
   readonly resource: string
   readonly namespace: string
   readonly prefix: string
-  /** The counter's key in `named`. */
+  /** The counter's key in `generatedNameCounts`. */
   readonly key: string
   readonly named: Sorted<number>
   readonly count: number
@@ -103,12 +103,24 @@ interface NameCounter {
 const latestCounter = cacheSlot<NameCounter>()
 
 /** Caches the last lookup, because a ReplicaSet creates its Pods consecutively. */
-function nameCounterOf({ named }: ApiServer, resource: string, namespace = '', prefix: string): NameCounter {
+function nameCounterOf(
+  { generatedNameCounts }: ApiServer,
+  resource: string,
+  namespace = '',
+  prefix: string,
+): NameCounter {
   const cached = latestCounter.get()
   const isSame = cached?.prefix === prefix && cached.resource === resource && cached.namespace === namespace
-  if (isSame && cached.named === named) return cached
+  if (isSame && cached.named === generatedNameCounts) return cached
   const key = isSame ? cached.key : `${resource} ${namespace}/${prefix}`
-  return latestCounter.set({ resource, namespace, prefix, key, named, count: getSorted(named, key) ?? 0 })
+  return latestCounter.set({
+    resource,
+    namespace,
+    prefix,
+    key,
+    named: generatedNameCounts,
+    count: getSorted(generatedNameCounts, key) ?? 0,
+  })
 }
 
 export const generatedNameCount = (...of: Parameters<typeof nameCounterOf>): number => nameCounterOf(...of).count
@@ -117,9 +129,9 @@ export function incrementNameCounter(...of: Parameters<typeof nameCounterOf>): A
   const [server] = of
   const before = nameCounterOf(...of)
   const count = before.count + 1
-  const named = setSorted(server.named, before.key, count)
-  latestCounter.set({ ...before, named, count })
-  return { ...server, named }
+  const generatedNameCounts = setSorted(server.generatedNameCounts, before.key, count)
+  latestCounter.set({ ...before, named: generatedNameCounts, count })
+  return { ...server, generatedNameCounts }
 }
 
 export const withStore = (server: ApiServer, store: Store): ApiServer =>

@@ -19,9 +19,9 @@ export type ClientFact =
   | { readonly type: 'response/arrived'; readonly tag: string; readonly object?: KubeObject; readonly status?: Status }
 
 export type Effect<Fact> =
-  | { readonly do: 'ask'; readonly ask: ApiRequest; readonly tag?: string }
-  | ({ readonly do: 'record' } & EventSpec)
-  | { readonly do: 'after'; readonly delay: Millis; readonly fact: Fact }
+  | { readonly kind: 'request'; readonly request: ApiRequest; readonly tag?: string }
+  | ({ readonly kind: 'record' } & EventSpec)
+  | { readonly kind: 'after'; readonly delay: Millis; readonly fact: Fact }
 
 export type Component<Slice, Fact> = (
   slice: Slice,

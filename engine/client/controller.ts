@@ -22,7 +22,7 @@ export interface View {
   readonly draw: Draw
   readonly hostKeys?: HostKeys | undefined
   /** The cache without own writes that the watch has not yet confirmed. Used to report observed status. */
-  readonly heard?: (this: View) => View
+  readonly observed?: (this: View) => View
   /**
    * Performs a GET on an aggregated API, such as the metrics API. Set only for controllers that declare they need it.
    */
@@ -30,11 +30,16 @@ export interface View {
   readonly get: <T extends KubeObject>(this: View, resource: ResourceName, key: Key) => T | undefined
   readonly list: <T extends KubeObject>(this: View, resource: ResourceName, namespace?: string) => readonly T[]
   /** All objects of a resource, reference-equal until one changes. Use only as a memoization key. */
-  readonly version?: (this: View, resource: ResourceName) => Sorted<KubeObject>
+  readonly snapshot?: (this: View, resource: ResourceName) => Sorted<KubeObject>
   /** The subtrees of that map that `by` would read, also for memoization. */
-  readonly parts?: (this: View, resource: ResourceName, index: IndexName, value: string) => Subtrees<KubeObject>
+  readonly subtreesByIndex?: (
+    this: View,
+    resource: ResourceName,
+    index: IndexName,
+    value: string,
+  ) => Subtrees<KubeObject>
   /** By an index that the store keeps: `owner` (uid of any owner), `node` (name), `label` (`ns/key=value`), `service` (`ns/name`, for slices), `selector` (`ns/key=value`, for Services: their selector's first label), `orphan` (namespace, for what no controller owns and one may adopt). */
-  readonly by: <T extends KubeObject>(
+  readonly byIndex: <T extends KubeObject>(
     this: View,
     resource: ResourceName,
     index: IndexName,
@@ -55,8 +60,8 @@ export interface ApiRequest {
   readonly name?: string
   readonly body?: Draft | KubeObject
   readonly patchType?: PatchType
-  readonly foreseen?: PrecomputedStatus
-  readonly isComplete?: true
+  readonly precomputedStatus?: PrecomputedStatus
+  readonly isNormalized?: true
   readonly options?: Options
   /** For a request from a machine, the `namespace/name` of the ServiceAccount to use instead of the kubelet's identity. */
   readonly serviceAccount?: string
@@ -65,46 +70,46 @@ export interface ApiRequest {
 export type Command =
   /**
    * Requests are sent in order. An error ends the plan and requeues the key with backoff, unless its reason is in
-   * `tolerate`. Adjacent requests with the same `batch` may be sent together; an error stops only the commands after
+   * `ignoredErrors`. Adjacent requests with the same `batch` may be sent together; an error stops only the commands after
    * the batch.
    */
   | {
-      readonly do: 'ask'
-      readonly ask: ApiRequest
+      readonly kind: 'request'
+      readonly request: ApiRequest
       /** The ServiceAccount to use, when one controller models several upstream controllers. */
       readonly as?: string
-      readonly tolerate?: readonly Reason[]
+      readonly ignoredErrors?: readonly Reason[]
       readonly batch?: number
-      readonly onRefusal?: EventSpec
+      readonly onError?: EventSpec
       /**
        * Recorded on success. `%s` in the message is replaced by the object's name, which the server may have generated.
        */
       readonly onSuccess?: EventSpec
       /**
        * Replaces the rest of the plan if this request or its batch fails. `%s` is replaced by the first error message.
-       * End with `retry` to requeue the key.
+       * End with `requeue` to requeue the key.
        */
-      readonly otherwise?: readonly Command[]
+      readonly fallback?: readonly Command[]
       /** The request goes to the cloud provider instead of the API server. */
-      readonly beyond?: true
+      readonly toCloudProvider?: true
       /** If this status update fails, it is retried once on the latest object and the plan continues. */
-      readonly insists?: true
+      readonly retriesOnConflict?: true
     }
-  | ({ readonly do: 'record' } & EventSpec)
-  | { readonly do: 'lookAgain'; readonly after: Millis }
+  | ({ readonly kind: 'record' } & EventSpec)
+  | { readonly kind: 'requeueAfter'; readonly after: Millis }
   /** Requeues the key with backoff. */
-  | { readonly do: 'retry' }
+  | { readonly kind: 'requeue' }
   /** Stores plain data for this key until the next sync; undefined clears it. */
-  | { readonly do: 'remember'; readonly value: unknown }
+  | { readonly kind: 'saveState'; readonly value: unknown }
 
 /** An Event to record. In an error Event, `%s` is replaced by the Status message. */
 export interface EventSpec {
-  readonly about: KubeObject
+  readonly involvedObject: KubeObject
   readonly type: 'Normal' | 'Warning'
   readonly reason: string
-  /** With `filling` set, this is a shared template: `%s` is that argument and `%k` is the involved object's key. */
+  /** With `argument` set, this is a shared template: `%s` is that argument and `%k` is the involved object's key. */
   readonly message: string
-  readonly filling?: string
+  readonly argument?: string
   /** The involved field, such as `spec.containers{main}`. */
   readonly fieldPath?: string
   /** Overrides the reporting component. */

@@ -18,14 +18,14 @@ import { type Millis, minutes } from '../std/time.ts'
 
 /** One component's Events about an object, as offsets into the object's compact Event list. */
 export interface EventHistory {
-  readonly sayings: PackedEvents
-  readonly places: readonly number[]
+  readonly records: PackedEvents
+  readonly offsets: readonly number[]
 }
 
 /** An Event template and its `%s` argument. */
 export interface EventMessage {
-  readonly words: EventTemplate
-  readonly filling: string | null
+  readonly template: EventTemplate
+  readonly argument: string | null
 }
 
 const COMBINED = '(combined from similar events): '
@@ -52,11 +52,7 @@ export function isFirstOfReason(records: PackedEvents, reason: string): boolean 
   return records.length < HEADER_SLOTS + BURST * SLOTS_PER_EVENT
 }
 
-const hasSameMessage = (
-  records: PackedEvents,
-  at: number,
-  { words: template, filling: argument }: EventMessage,
-): boolean =>
+const hasSameMessage = (records: PackedEvents, at: number, { template, argument }: EventMessage): boolean =>
   isSimilar(templateAt(records, at), template) &&
   templateAt(records, at).message === template.message &&
   records[at + 2] === argument
@@ -64,42 +60,40 @@ const hasSameMessage = (
 /** Returns the message to record: the original or the combined one. */
 export function aggregateEvent(
   eventMessage: EventMessage,
-  { sayings: records, places: offsets }: EventHistory,
+  { records, offsets }: EventHistory,
   now: Millis,
 ): EventMessage {
-  const { words: template, filling: argument } = eventMessage
+  const { template, argument } = eventMessage
   let singles = 0
   for (const offset of offsets) {
     const existing = templateAt(records, offset)
     if (!isSimilar(existing, template) || isCombined(existing)) continue
     if (hasSameMessage(records, offset, eventMessage)) return eventMessage
     const time = timeAt(records, offset)
-    if (now - (typeof time === 'number' ? time : time.last) <= SIMILAR_WITHIN) singles++
+    if (now - (typeof time === 'number' ? time : time.lastTime) <= SIMILAR_WITHIN) singles++
   }
-  return singles < MAX_SIMILAR_EVENTS ? eventMessage : { words: combined(template), filling: argument }
+  return singles < MAX_SIMILAR_EVENTS ? eventMessage : { template: combined(template), argument }
 }
 
 /** The offset of an existing Event whose count should be incremented. */
-export const findDuplicateOffset = (
-  aggregated: EventMessage,
-  { sayings: records, places: offsets }: EventHistory,
-): number | undefined =>
+export const findDuplicateOffset = (aggregated: EventMessage, { records, offsets }: EventHistory): number | undefined =>
   offsets.find((offset) => {
     const existing = templateAt(records, offset)
-    const isCounted = isSimilar(existing, aggregated.words) && isCombined(existing) && isCombined(aggregated.words)
+    const isCounted =
+      isSimilar(existing, aggregated.template) && isCombined(existing) && isCombined(aggregated.template)
     return (
-      existing.fieldPath === aggregated.words.fieldPath && (isCounted || hasSameMessage(records, offset, aggregated))
+      existing.fieldPath === aggregated.template.fieldPath && (isCounted || hasSameMessage(records, offset, aggregated))
     )
   })
 
-export function isSpam({ sayings: records, places: offsets }: EventHistory, type: string, now: Millis): boolean {
+export function isSpam({ records, offsets }: EventHistory, type: string, now: Millis): boolean {
   let spent = 0
   let earliest = now
   for (const offset of offsets) {
     if (templateAt(records, offset).type !== type) continue
     const time = timeAt(records, offset)
     spent += typeof time === 'number' ? 1 : time.count
-    earliest = Math.min(earliest, typeof time === 'number' ? time : time.at)
+    earliest = Math.min(earliest, typeof time === 'number' ? time : time.firstTime)
   }
   return spent - Math.floor((now - earliest) / REFILL) >= BURST
 }

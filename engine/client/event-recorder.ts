@@ -32,8 +32,8 @@ export interface RecordContext {
 
 /** A pending write to the event store. */
 export interface EventWrite {
-  readonly about: KubeObject
-  readonly brief: CompactEvent
+  readonly involvedObject: KubeObject
+  readonly event: CompactEvent
   /** The earlier Event that this one repeats. */
   readonly before: CompactEvent | undefined
 }
@@ -42,7 +42,7 @@ const templateCache = boundedCache<string, EventTemplate>()
 
 const matchesTemplate = (
   template: EventTemplate,
-  { about, type, reason, action = '', fieldPath = '' }: EventSpec,
+  { involvedObject, type, reason, action = '', fieldPath = '' }: EventSpec,
   seed: number,
 ): boolean =>
   template.reason === reason &&
@@ -50,46 +50,38 @@ const matchesTemplate = (
   template.seed === seed &&
   template.type === type &&
   template.action === action &&
-  template.kind === about.kind &&
-  template.apiVersion === about.apiVersion &&
-  template.isNamespaced === (about.metadata.namespace !== undefined)
+  template.kind === involvedObject.kind &&
+  template.apiVersion === involvedObject.apiVersion &&
+  template.isNamespaced === (involvedObject.metadata.namespace !== undefined)
 
 /** Interns Event templates, so that all Pods share one object per message. */
 function internTemplate(event: EventSpec, seed: number): EventTemplate {
-  const { about, type, reason, message, action = '', fieldPath = '' } = event
+  const { involvedObject, type, reason, message, action = '', fieldPath = '' } = event
   const cached = templateCache.get(message)
   if (cached && matchesTemplate(cached, event, seed)) return cached
-  const { apiVersion, kind } = about
-  const isNamespaced = about.metadata.namespace !== undefined
+  const { apiVersion, kind } = involvedObject
+  const isNamespaced = involvedObject.metadata.namespace !== undefined
   const template = { type, reason, message, action, apiVersion, kind, isNamespaced, fieldPath, seed }
   templateCache.set(message, template)
   return template
 }
 
 /** A repeated Event carries the latest message. */
-const incrementEvent = (
-  compact: CompactEvent,
-  { words: template, filling }: EventMessage,
-  now: Millis,
-): CompactEvent => ({
+const incrementEvent = (compact: CompactEvent, { template, argument }: EventMessage, now: Millis): CompactEvent => ({
   ...compact,
-  words: template,
-  filling,
+  template,
+  argument,
   count: compact.count + 1,
-  last: now,
+  lastTime: now,
 })
 
 /** A series keeps its first message and continues while the object's resourceVersion is unchanged. */
-function buildSeriesWrite(
-  { sayings: records, places: offsets }: EventHistory,
-  first: EventWrite,
-  now: Millis,
-): EventWrite {
-  const { words: template, version } = first.brief
+function buildSeriesWrite({ records, offsets }: EventHistory, first: EventWrite, now: Millis): EventWrite {
+  const { template, resourceVersion } = first.event
   const before = offsets
     .map((offset) => compactEventAt(records, offset))
-    .find((history) => history.version === version && isSimilar(history.words, template))
-  return before ? { about: first.about, brief: incrementEvent(before, before, now), before } : first
+    .find((history) => history.resourceVersion === resourceVersion && isSimilar(history.template, template))
+  return before ? { involvedObject: first.involvedObject, event: incrementEvent(before, before, now), before } : first
 }
 
 /** Correlates an Event with earlier ones. Returns undefined if the spam filter drops it. */
@@ -99,43 +91,44 @@ function correlateEvent(
   { type }: EventSpec,
   { now }: RecordContext,
 ): EventWrite | undefined {
-  const { about, brief: compact } = first
+  const { involvedObject, event: compact } = first
   const { source } = compact
-  const history = { sayings: records, places: offsetsOfSource(source, records) }
+  const history = { records, offsets: offsetsOfSource(source, records) }
   if (source.series) return buildSeriesWrite(history, first, now)
   if (isSpam(history, type, now)) return undefined
   const aggregated = aggregateEvent(compact, history, now)
   const offset = findDuplicateOffset(aggregated, history)
-  if (offset === undefined) return { about, brief: { ...compact, words: aggregated.words }, before: undefined }
+  if (offset === undefined)
+    return { involvedObject, event: { ...compact, template: aggregated.template }, before: undefined }
   const before = compactEventAt(records, offset)
-  return { about, brief: incrementEvent(before, aggregated, now), before }
+  return { involvedObject, event: incrementEvent(before, aggregated, now), before }
 }
 
 /** Builds the write for a new or repeated Event. Returns undefined if the spam filter drops it. */
 export function buildEventWrite(
-  { diary, revision }: Store,
+  { events, revision }: Store,
   event: EventSpec,
   source: EventSource,
   ctx: RecordContext,
 ): EventWrite | undefined {
-  const { about, filling = null } = event
+  const { involvedObject, argument = null } = event
   const { now, seed } = ctx
-  const records = eventRecordsFor(diary, about)
-  const version = Number(about.metadata.resourceVersion ?? 0)
+  const records = eventRecordsFor(events, involvedObject)
+  const version = Number(involvedObject.metadata.resourceVersion ?? 0)
   const nextRevision = revision + 1
   const template = internTemplate(event, seed)
   const compact = {
     source,
-    words: template,
-    filling,
-    version,
-    at: now,
+    template,
+    argument,
+    resourceVersion: version,
+    firstTime: now,
     revision: nextRevision,
     count: 1,
-    last: now,
-    made: nextRevision,
+    lastTime: now,
+    createRevision: nextRevision,
   }
-  const first: EventWrite = { about, brief: compact, before: undefined }
+  const first: EventWrite = { involvedObject, event: compact, before: undefined }
   return optimizationsEnabled() && isFirstOfReason(records, event.reason)
     ? first
     : correlateEvent(records, first, event, ctx)

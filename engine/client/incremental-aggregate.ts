@@ -39,18 +39,18 @@ export function incrementalAggregate<Subject extends SelectingObject, T extends 
   const cache = boundedWeakCache<object, CachedAggregate<Sum>>()
   const fromScratch = (view: View, subject: Subject, basis: unknown): Sum => {
     const lookup = found(subject)
-    const objects = view.by<T>(resource, ...lookup).filter((object) => belongsTo(subject, object))
+    const objects = view.byIndex<T>(resource, ...lookup).filter((object) => belongsTo(subject, object))
     const sum = begin(view, subject, objects)
-    const parts = view.parts?.(resource, ...lookup)
+    const parts = view.subtreesByIndex?.(resource, ...lookup)
     if (parts) cache.set(subject.spec, { uid: subject.metadata.uid, place: lookup, parts, basis, sum })
     return sum
   }
   return (view, subject) => {
     const basis = spec.basis?.(view)
     const cached = cache.get(subject.spec)
-    if (cached?.uid !== subject.metadata.uid || cached.basis !== basis || !view.parts)
+    if (cached?.uid !== subject.metadata.uid || cached.basis !== basis || !view.subtreesByIndex)
       return fromScratch(view, subject, basis)
-    const parts = view.parts(resource, ...cached.place)
+    const parts = view.subtreesByIndex(resource, ...cached.place)
     visitSubtreeDifferences(cached.parts, parts, (_, before, after) => {
       const was = before && belongsTo(subject, before as T) ? (before as T) : undefined
       const is = after && belongsTo(subject, after as T) ? (after as T) : undefined
@@ -71,7 +71,7 @@ export function resourceAggregate<T extends KubeObject, Tally>(
 ): (view: View) => Tally {
   const cache = cacheSlot<{ objects: Sorted<KubeObject>; readonly aggregate: Tally }>()
   return (view) => {
-    const objects = view.version?.(resource)
+    const objects = view.snapshot?.(resource)
     if (!objects) {
       const fromScratch = begin()
       for (const object of view.list<T>(resource)) change(fromScratch, undefined, object)

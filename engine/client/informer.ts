@@ -46,11 +46,11 @@ import {
 /** The informer cache while watch events are in flight. */
 export interface StaleCache {
   /** The store as of the first undelivered event. */
-  readonly seen: Store
+  readonly store: Store
   /** The client's own writes since then, by revision. They are visible immediately. */
-  readonly own: Sorted<LoggedChange, number>
+  readonly ownWrites: Sorted<LoggedChange, number>
   /** The store as observed through the watch, without own writes. */
-  readonly heard: Store
+  readonly observed: Store
 }
 
 /** A reconcile result being executed. `next` is the index of the next command. */
@@ -61,35 +61,35 @@ export interface Plan {
 
 export interface ControllerState {
   /** Null when the cache is up to date. */
-  readonly behind: StaleCache | null
+  readonly staleCache: StaleCache | null
   readonly queue: WorkQueue
   /** Keys to enqueue when the batch period ends. */
-  readonly gathering: Sorted<true>
+  readonly batchedKeys: Sorted<true>
   /** The plan in progress for each key that a worker holds. */
   readonly plans: Sorted<Plan>
-  readonly memory: Sorted<unknown>
-  readonly bucket: TokenBucket
+  readonly savedStates: Sorted<unknown>
+  readonly rateLimiter: TokenBucket
   /** A watch delivery is scheduled. */
-  readonly delivering: boolean
+  readonly isDeliveryScheduled: boolean
   /** The number of scheduled worker wake-ups, each of which takes a key. */
-  readonly wakening: number
+  readonly pendingWorkers: number
 }
 
 /** The cache drops the change log, because events are read from the server's log. */
 export function staleCacheAt(store: Store): StaleCache {
   const seen = withoutHistory(store)
-  return { seen, own: emptySorted(), heard: seen }
+  return { store: seen, ownWrites: emptySorted(), observed: seen }
 }
 
 export const newControllerState = (cache = emptyStore()): ControllerState => ({
-  behind: staleCacheAt(cache),
+  staleCache: staleCacheAt(cache),
   queue: EMPTY_QUEUE,
-  gathering: emptySorted(),
+  batchedKeys: emptySorted(),
   plans: emptySorted(),
-  memory: emptySorted(),
-  bucket: INITIAL_BUCKET,
-  delivering: false,
-  wakening: 0,
+  savedStates: emptySorted(),
+  rateLimiter: INITIAL_BUCKET,
+  isDeliveryScheduled: false,
+  pendingWorkers: 0,
 })
 
 /** The changes since the last delivery. Falls back to a relist if the log has been compacted. */
@@ -115,9 +115,13 @@ function splitRecreation(change: LoggedChange): readonly LoggedChange[] {
 }
 
 /** Whether the event is for an own write that the controller ignores. */
-const isIgnored = ({ seen, own }: StaleCache, { ignoresOwnWrites }: Controller, change: LoggedChange): boolean =>
+const isIgnored = (
+  { store: seen, ownWrites }: StaleCache,
+  { ignoresOwnWrites }: Controller,
+  change: LoggedChange,
+): boolean =>
   ignoresOwnWrites?.includes(change.resource) === true &&
-  (hasSorted(own, change.revision) ||
+  (hasSorted(ownWrites, change.revision) ||
     getObject(seen, change.resource, change.key)?.metadata.resourceVersion === change.after?.metadata.resourceVersion)
 
 /** Whether the change mask passes the controller's predicate for the watched resource. */
@@ -129,7 +133,7 @@ export const matchesPredicate = (
 
 /** Whether a change needs a delivery: it is urgent and maps to a key that is not already queued. */
 export function needsDelivery(
-  { queue, gathering }: ControllerState,
+  { queue, batchedKeys }: ControllerState,
   { watches, ignoresOwnWrites, canWait, batchedResource }: Controller,
   resource: ResourceName,
   change: LoggedChange,
@@ -138,7 +142,7 @@ export function needsDelivery(
 ): boolean {
   if ((isOwn && ignoresOwnWrites?.includes(change.resource)) || canWait?.(change)) return false
   for (const key of watches[resource]!(change, view))
-    if (!isKeyPending(queue, key) && (resource !== batchedResource || !hasSorted(gathering, key))) return true
+    if (!isKeyPending(queue, key) && (resource !== batchedResource || !hasSorted(batchedKeys, key))) return true
   return false
 }
 
@@ -150,28 +154,28 @@ export function deliverWatchEvents(
   store: Store,
   at: At,
 ): ControllerState {
-  const { behind: stale } = client
+  const { staleCache: stale } = client
   const { watches } = controller
-  if (!stale) return { ...client, delivering: false }
+  if (!stale) return { ...client, isDeliveryScheduled: false }
   const view = viewOf(store, at)
-  let { queue, gathering } = client
-  for (const change of controllerEventsFor(stale.seen, store)) {
+  let { queue, batchedKeys } = client
+  for (const change of controllerEventsFor(stale.store, store)) {
     const resource = watches[change.resource] || !watches[CUSTOM] ? change.resource : watchKeyOf(change.resource)
     const keysOf = watches[resource]
     if (!keysOf || !matchesPredicate(controller, resource, changeMaskOf(change))) continue
     if (controller.skipsWhileIdle?.(change, view) || isIgnored(stale, controller, change)) continue
     const waits = gathers && resource === controller.batchedResource
     for (const key of keysOf(change, view))
-      if (waits) gathering = setSorted(gathering, key, true as const)
+      if (waits) batchedKeys = setSorted(batchedKeys, key, true as const)
       else queue = addKey(queue, key)
   }
-  return { ...client, behind: null, queue, gathering, delivering: false }
+  return { ...client, staleCache: null, queue, batchedKeys, isDeliveryScheduled: false }
 }
 
 function applyOwnWrites(stale: StaleCache, rules: IndexRules): StaleCache {
-  if (stale.own.size === 0) return stale
-  const seen = sortedValues(stale.own).reduce((store, change) => withOwnWrite(store, rules, change), stale.seen)
-  return { seen, own: emptySorted(), heard: stale.heard }
+  if (stale.ownWrites.size === 0) return stale
+  const seen = sortedValues(stale.ownWrites).reduce((store, change) => withOwnWrite(store, rules, change), stale.store)
+  return { store: seen, ownWrites: emptySorted(), observed: stale.observed }
 }
 
 export interface StartedWork {
@@ -191,50 +195,54 @@ export function beginWork(
   const taken = takeKey(client.queue)
   if (!taken) return undefined
   const [queue, key] = taken
-  const stale = client.behind && applyOwnWrites(client.behind, rules)
-  const cache = stale && !controller.readsLive ? stale.seen : store
-  const plan = controller.reconcile(viewOf(cache, at, stale?.heard), key, getSorted(client.memory, key))
-  const memory = plan.reduce((kept, command) => applyRememberCommand(kept, key, command), client.memory)
-  return { client: { ...client, behind: stale, queue, memory, wakening: client.wakening - 1 }, key, plan }
+  const stale = client.staleCache && applyOwnWrites(client.staleCache, rules)
+  const cache = stale && !controller.readsLive ? stale.store : store
+  const plan = controller.reconcile(viewOf(cache, at, stale?.observed), key, getSorted(client.savedStates, key))
+  const savedStates = plan.reduce((kept, command) => applyRememberCommand(kept, key, command), client.savedStates)
+  return {
+    client: { ...client, staleCache: stale, queue, savedStates, pendingWorkers: client.pendingWorkers - 1 },
+    key,
+    plan,
+  }
 }
 
 function applyRememberCommand(
-  memory: ControllerState['memory'],
+  memory: ControllerState['savedStates'],
   key: Key,
   command: Command,
-): ControllerState['memory'] {
-  if (command.do !== 'remember') return memory
+): ControllerState['savedStates'] {
+  if (command.kind !== 'saveState') return memory
   return command.value === undefined ? deleteSorted(memory, key) : setSorted(memory, key, command.value)
 }
 
-type RequestCommand = Extract<Command, { do: 'ask' }>
+type RequestCommand = Extract<Command, { kind: 'request' }>
 
 /** One worker step: the commands that need no request, and the next request or batch. */
 export interface Step {
-  readonly records: readonly EventSpec[]
+  readonly events: readonly EventSpec[]
   readonly requests: readonly RequestCommand[]
   readonly requeueAfter: Millis | undefined
 }
 
 /** Splits the next step off a plan, within the rate limit. */
 export function nextStep({ commands, next }: Plan, maxRequests: number): readonly [Step, Plan] {
-  const records: EventSpec[] = []
+  const events: EventSpec[] = []
   const requests: RequestCommand[] = []
   let requeueAfter: Millis | undefined
   let index = next
   for (; index < commands.length; index++) {
     const command = commands[index]!
-    if (command.do === 'ask') {
+    if (command.kind === 'request') {
       if (requests.length >= maxRequests) break
       if (requests.length > 0 && (command.batch === undefined || command.batch !== requests[0]!.batch)) break
       requests.push(command)
     } else if (requests.length > 0) break
-    else if (command.do === 'record') records.push(command)
-    else if (command.do === 'lookAgain')
+    else if (command.kind === 'record') events.push(command)
+    else if (command.kind === 'requeueAfter')
       requeueAfter = Math.min(command.after, requeueAfter ?? Number.POSITIVE_INFINITY)
   }
   return [
-    { records, requests: requests, requeueAfter: requeueAfter },
+    { events, requests: requests, requeueAfter: requeueAfter },
     { commands, next: index },
   ]
 }
@@ -242,14 +250,14 @@ export function nextStep({ commands, next }: Plan, maxRequests: number): readonl
 /** The error in a response, unless the command tolerates it. */
 export function untoleratedErrorOf(command: RequestCommand, body: unknown): Status | undefined {
   if (!isFailure(body)) return undefined
-  return command.tolerate?.includes(body.reason as Reason) ? undefined : body
+  return command.ignoredErrors?.includes(body.reason as Reason) ? undefined : body
 }
 
 /** Builds a retry of a status update on the latest object, if it still exists. */
-export function buildStatusRetry({ ask }: RequestCommand, store: Store): readonly RequestCommand[] {
-  const current = getObject(store, ask.resource, keyFor(ask.namespace, ask.name ?? ''))
-  const { status } = ask.body as { readonly status?: unknown }
-  return current ? [{ do: 'ask', ask: { ...ask, body: { ...current, status } as KubeObject } }] : []
+export function buildStatusRetry({ request }: RequestCommand, store: Store): readonly RequestCommand[] {
+  const current = getObject(store, request.resource, keyFor(request.namespace, request.name ?? ''))
+  const { status } = request.body as { readonly status?: unknown }
+  return current ? [{ kind: 'request', request: { ...request, body: { ...current, status } as KubeObject } }] : []
 }
 
 /** Replaces `%s` in every string of a value. Returns the same reference if nothing changes. */
@@ -263,7 +271,7 @@ export function substitute<T>(value: T, text: string): T {
 }
 
 export const withEventArgument = (event: EventSpec, argument: string): EventSpec =>
-  event.message.includes('%s') ? { ...event, filling: argument } : event
+  event.message.includes('%s') ? { ...event, argument } : event
 
 function substituteInList(list: readonly unknown[], text: string): readonly unknown[] {
   const filled = list.map((item) => substitute(item, text))
@@ -271,9 +279,12 @@ function substituteInList(list: readonly unknown[], text: string): readonly unkn
 }
 
 export function recordOwnWrites(client: ControllerState, changes: readonly LoggedChange[]): ControllerState {
-  if (!client.behind) return client
-  const own = changes.reduce((cache, change) => setSorted(cache, change.revision, change), client.behind.own)
-  return { ...client, behind: { ...client.behind, own } }
+  if (!client.staleCache) return client
+  const ownWrites = changes.reduce(
+    (cache, change) => setSorted(cache, change.revision, change),
+    client.staleCache.ownWrites,
+  )
+  return { ...client, staleCache: { ...client.staleCache, ownWrites } }
 }
 
 export function finishWork(client: ControllerState, key: Key): ControllerState {
@@ -290,19 +301,23 @@ export function failWork(client: ControllerState, key: Key): readonly [Controlle
 export const addWork = (client: ControllerState, key: Key): ControllerState => ({
   ...client,
   queue: addKey(client.queue, key),
-  gathering: deleteSorted(client.gathering, key),
+  batchedKeys: deleteSorted(client.batchedKeys, key),
 })
 
 export const idleWorkers = (client: ControllerState, controller: Controller): number =>
-  Math.min(controller.workers - client.queue.working - client.wakening, client.queue.line.size - client.wakening)
+  Math.min(
+    controller.workers - client.queue.processing - client.pendingWorkers,
+    client.queue.queued.size - client.pendingWorkers,
+  )
 
 /** A restarted controller has no state and relists. */
 export const restartedControllerState = (): ControllerState => newControllerState()
 
 /** Adds the client's identity. Requests from built-in components are trusted to be well-formed. */
-export function requestOf(ask: ApiRequest, user: User, userAgent: string): Request {
-  const { verb, resource, subresource, namespace, name, body, patchType, foreseen, isComplete, options } = ask
-  const request: AllFields<Omit<ApiRequest, 'serviceAccount'>> & Pick<Request, 'user' | 'userAgent' | 'trusted'> = {
+export function requestOf(request: ApiRequest, user: User, userAgent: string): Request {
+  const { verb, resource, subresource, namespace, name, body, patchType, precomputedStatus, isNormalized, options } =
+    request
+  const full: AllFields<Omit<ApiRequest, 'serviceAccount'>> & Pick<Request, 'user' | 'userAgent' | 'trusted'> = {
     verb,
     resource,
     subresource,
@@ -310,14 +325,14 @@ export function requestOf(ask: ApiRequest, user: User, userAgent: string): Reque
     name,
     body,
     patchType,
-    foreseen,
-    isComplete,
+    precomputedStatus,
+    isNormalized,
     options,
     user,
     userAgent,
     trusted: true,
   }
-  return request as Request
+  return full as Request
 }
 
 /** Lists every field, so that all requests share one hidden class. */

@@ -31,7 +31,7 @@ interface StoreView extends View {
 export const storeOf = (view: View): Store => (view as StoreView).store
 
 /** A view is created for every fact, so views share their methods and read state from `this`. */
-function heard(this: View): View {
+function observed(this: View): View {
   return viewOf((this as StoreView).observedStore, this)
 }
 
@@ -39,11 +39,11 @@ function get<T extends KubeObject>(this: View, resource: ResourceName, key: Key)
   return getObject(storeOf(this), resource, key) as T | undefined
 }
 
-function version(this: View, resource: ResourceName) {
+function snapshot(this: View, resource: ResourceName) {
   return collectionOf(storeOf(this), resource).objects
 }
 
-function parts(this: View, resource: ResourceName, index: string, value: string) {
+function subtreesByIndex(this: View, resource: ResourceName, index: string, value: string) {
   return partsByIndex(storeOf(this), resource, index, value)
 }
 
@@ -51,24 +51,24 @@ function list<T extends KubeObject>(this: View, resource: ResourceName, namespac
   return listObjects(storeOf(this), resource, namespace) as readonly T[]
 }
 
-function by<T extends KubeObject>(this: View, resource: ResourceName, index: string, value: string): readonly T[] {
+function byIndex<T extends KubeObject>(this: View, resource: ResourceName, index: string, value: string): readonly T[] {
   return objectsByIndex(storeOf(this), resource, index, value) as readonly T[]
 }
 
-export function viewOf(store: Store, { now, draw, hostKeys, getAggregated }: ViewContext, observed = store): View {
+export function viewOf(store: Store, { now, draw, hostKeys, getAggregated }: ViewContext, observedStore = store): View {
   const view: StoreView = {
     now,
     draw,
     hostKeys,
     getAggregated,
     store,
-    observedStore: observed,
-    heard,
+    observedStore,
+    observed,
     get,
-    version,
-    parts,
+    snapshot,
+    subtreesByIndex,
     list,
-    by,
+    byIndex,
   }
   return view
 }

@@ -14,37 +14,37 @@ type KeyState = 'waits' | 'taken' | 'wanted'
 
 export interface WorkQueue {
   /** Queued keys by sequence number. */
-  readonly line: Sorted<Key, number>
-  readonly lastNumber: number
+  readonly queued: Sorted<Key, number>
+  readonly lastSequence: number
   readonly states: Sorted<KeyState>
   /** The number of keys being processed. */
-  readonly working: number
+  readonly processing: number
   /** Consecutive failures per key. */
   readonly failures: Sorted<number>
 }
 
 export const EMPTY_QUEUE: WorkQueue = {
-  line: emptySorted(),
-  lastNumber: 0,
+  queued: emptySorted(),
+  lastSequence: 0,
   states: emptySorted(),
-  working: 0,
+  processing: 0,
   failures: emptySorted(),
 }
 
-function enqueue({ line, lastNumber, states, failures }: WorkQueue, key: Key, working: number): WorkQueue {
-  const number = lastNumber + 1
+function enqueue({ queued, lastSequence, states, failures }: WorkQueue, key: Key, processing: number): WorkQueue {
+  const number = lastSequence + 1
   return {
-    line: setSorted(line, number, key),
-    lastNumber: number,
+    queued: setSorted(queued, number, key),
+    lastSequence: number,
     states: setSorted(states, key, 'waits'),
-    working,
+    processing,
     failures,
   }
 }
 
 export function addKey(queue: WorkQueue, key: Key): WorkQueue {
   const state = getSorted(queue.states, key)
-  if (state === undefined) return enqueue(queue, key, queue.working)
+  if (state === undefined) return enqueue(queue, key, queue.processing)
   return state === 'taken' ? { ...queue, states: setSorted(queue.states, key, 'wanted') } : queue
 }
 
@@ -55,23 +55,26 @@ export function isKeyPending({ states }: WorkQueue, key: Key): boolean {
 }
 
 export function takeKey({
-  line,
-  lastNumber,
+  queued,
+  lastSequence,
   states,
-  working,
+  processing,
   failures,
 }: WorkQueue): readonly [WorkQueue, Key] | undefined {
-  const first = firstSorted(line)
+  const first = firstSorted(queued)
   if (!first) return undefined
   const [number, key] = first
   const taken = setSorted(states, key, 'taken')
-  return [{ line: deleteSorted(line, number), lastNumber, states: taken, working: working + 1, failures }, key]
+  return [
+    { queued: deleteSorted(queued, number), lastSequence, states: taken, processing: processing + 1, failures },
+    key,
+  ]
 }
 
 export function finishKey(queue: WorkQueue, key: Key): WorkQueue {
-  const working = queue.working - 1
-  if (getSorted(queue.states, key) === 'wanted') return enqueue(queue, key, working)
-  return { ...queue, states: deleteSorted(queue.states, key), working }
+  const processing = queue.processing - 1
+  if (getSorted(queue.states, key) === 'wanted') return enqueue(queue, key, processing)
+  return { ...queue, states: deleteSorted(queue.states, key), processing }
 }
 
 const BASE_DELAY: Millis = 5

@@ -88,7 +88,7 @@ function adopt(world: World, node: Node): World {
   const { name } = node.metadata
   if (isComponent(world, name)) {
     const message = `No kubelet is simulated for Node ${name}, because a component has that name. Rename the Node.`
-    return recordEvent(world, IDENTITY, { about: node, type: 'Warning', reason: 'NotAdopted', message })
+    return recordEvent(world, IDENTITY, { involvedObject: node, type: 'Warning', reason: 'NotAdopted', message })
   }
   const previous = getSorted(world.machines, name)
   if (previous && getSorted(world.faults.down, name) !== 'for good') return world

@@ -74,7 +74,7 @@ function handleRequestWithFaults(world: World, { from, ask: request, tag }: Requ
 function executeRequest(world: World, from: string, request: ApiRequest): readonly [World, Response] {
   if (request.serviceAccount) return sendAs(world, serviceAccountIdentity(request.serviceAccount), request)
   const result = sendAs(world, clientIdentityOf(from), request)
-  return request.foreseen && result[1].code === 409
+  return request.precomputedStatus && result[1].code === 409
     ? sendAs(world, clientIdentityOf(from), withStatusPatch(request))
     : result
 }

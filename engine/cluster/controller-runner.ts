@@ -74,14 +74,14 @@ function wakeWorkers(world: World, client: string, controllerState: ControllerSt
   if (idle <= 0) return withController(world, client, controllerState)
   let { agenda } = world
   for (let worker = 0; worker < idle; worker++) agenda = schedule(agenda, world.now, { type: 'key/taken', client })
-  const woken = { ...controllerState, wakening: controllerState.wakening + idle }
+  const woken = { ...controllerState, pendingWorkers: controllerState.pendingWorkers + idle }
   return { ...world, agenda, controllers: setSorted(world.controllers, client, woken) }
 }
 
 function onDelivered(world: World, client: string): World {
   const controllerState = controllerStateOf(world, client)
   if (hasSorted(world.faults.stalled, client))
-    return withController(world, client, { ...controllerState, delivering: false })
+    return withController(world, client, { ...controllerState, isDeliveryScheduled: false })
   const { endpointBatch } = world.controllerSettings
   const delivered = deliverWatchEvents(
     controllerState,
@@ -97,7 +97,7 @@ function onDelivered(world: World, client: string): World {
 function scheduleBatchedKeys(world: World, client: string, before: ControllerState, after: ControllerState): World {
   let next = world
   const { endpointBatch } = world.controllerSettings
-  visitDifferences(before.gathering, after.gathering, (key) => {
+  visitDifferences(before.batchedKeys, after.batchedKeys, (key) => {
     next = scheduleFact(next, endpointBatch, { type: 'key/due', client, key })
   })
   return next
@@ -112,24 +112,24 @@ function onKeyTaken(world: World, client: string): World {
     : plain
   const started = beginWork(controllerState, definition, storeOf(world), indexRules, at)
   if (started) return advancePlan(world, client, started.client, started.key, { commands: started.plan, next: 0 })
-  return withController(world, client, { ...controllerState, wakening: controllerState.wakening - 1 })
+  return withController(world, client, { ...controllerState, pendingWorkers: controllerState.pendingWorkers - 1 })
 }
 
 function hasRequests({ commands, next }: Plan): boolean {
-  for (let index = next; index < commands.length; index++) if (commands[index]!.do === 'ask') return true
+  for (let index = next; index < commands.length; index++) if (commands[index]!.kind === 'request') return true
   return false
 }
 
 /** Sends the plan's next requests. Their rate limiter tokens are reserved now, so later requests wait behind them. */
 function sendNextRequests(world: World, client: string, controllerState: ControllerState, key: Key, plan: Plan): World {
   const { rate } = world.controllerSettings
-  const bucket = refillBucket(controllerState.bucket, rate, world.now)
+  const bucket = refillBucket(controllerState.rateLimiter, rate, world.now)
   const asks = nextStep(plan, maxBatchSize(bucket, rate, timeQuantumOf(world.machines.size)))[0].requests.length
   const due = world.now + delayForTokens(bucket, rate, asks) + requestLatency(atOf(world), client)
   const agenda = schedule(world.agenda, due, { type: 'request/arrived', client, key, asks })
   const reserved = {
     ...controllerState,
-    bucket: takeTokens(bucket, asks),
+    rateLimiter: takeTokens(bucket, asks),
     plans: setSorted(controllerState.plans, key, plan),
   }
   return { ...world, agenda, controllers: setSorted(world.controllers, client, reserved) }
@@ -142,13 +142,13 @@ function advancePlan(world: World, client: string, controllerState: ControllerSt
   if (remaining.length === 0) return wakeWorkers(world, client, finishWork(controllerState, key))
   const start = withController(world, client, controllerState)
   const done = remaining.reduce((state, command) => runLocalCommand(state, client, key, command), start)
-  if (remaining.some((command) => command.do === 'retry')) return requeueWithBackoff(done, client, key)
+  if (remaining.some((command) => command.kind === 'requeue')) return requeueWithBackoff(done, client, key)
   return wakeWorkers(done, client, finishWork(controllerStateOf(done, client), key))
 }
 
 function runLocalCommand(world: World, client: string, key: Key, command: Command): World {
-  if (command.do === 'record') return recordEvent(world, identityForCommand(client, command), command)
-  return command.do === 'lookAgain' ? requeueAfter(world, client, key, command.after) : world
+  if (command.kind === 'record') return recordEvent(world, identityForCommand(client, command), command)
+  return command.kind === 'requeueAfter' ? requeueAfter(world, client, key, command.after) : world
 }
 
 const requeueAfter = (world: World, client: string, key: Key, after: Millis): World =>
@@ -165,7 +165,7 @@ type RequestArrived = Extract<ControllerFact, { type: 'request/arrived' }>
 /** While watch events are in flight, a controller still sees the results of its own writes. */
 function observeOwnWrites(before: World, after: World, client: string): World {
   const controllerState = controllerStateOf(after, client)
-  if (!controllerState.behind || after.server === before.server) return after
+  if (!controllerState.staleCache || after.server === before.server) return after
   return withController(
     after,
     client,
@@ -185,15 +185,15 @@ function executeRequest(
   const lost = loseRequest(world, client)
   if (lost && !lost.answer) return [lost.world, LOST]
   const start = lost?.world ?? world
-  const [responded, response]: readonly [World, Response] = command.beyond
-    ? network().callCloudProvider(start, command.ask)
-    : sendAs(start, clientIdentity, command.ask)
+  const [responded, response]: readonly [World, Response] = command.toCloudProvider
+    ? network().callCloudProvider(start, command.request)
+    : sendAs(start, clientIdentity, command.request)
   if (response.after) latencies.push(response.after)
   const counted = countWriteTowardCrash(responded, client)
   if (lost) return [sendWatchEvents(counted, client, storeOf(start)), LOST]
   const error = untoleratedErrorOf(command, response.body)
   if (isFailure(response.body)) {
-    const event = error && command.onRefusal && withEventArgument(command.onRefusal, error.message ?? '')
+    const event = error && command.onError && withEventArgument(command.onError, error.message ?? '')
     return [event ? recordEvent(counted, clientIdentity, event) : counted, error]
   }
   const next = observeOwnWrites(start, counted, client)
@@ -217,9 +217,9 @@ const LOST: Status = {
 
 /** The plan that remains after an error; undefined if the key must be requeued. */
 function planAfterError(world: World, command: RequestCommand, { message = '' }: Status, rest: Plan): Plan | undefined {
-  if (command.insists)
+  if (command.retriesOnConflict)
     return { commands: [...buildStatusRetry(command, storeOf(world)), ...rest.commands.slice(rest.next)], next: 0 }
-  return command.otherwise && { commands: substitute(command.otherwise, message), next: 0 }
+  return command.fallback && { commands: substitute(command.fallback, message), next: 0 }
 }
 
 /** Requests that wait for webhooks have no effect now. They arrive again when that time has passed. */
@@ -228,7 +228,7 @@ function onRequestsArrived(world: World, fact: RequestArrived): World {
   const plan = getSorted(controllerStateOf(world, client).plans, key)
   if (!plan) return world
   const [step, rest] = nextStep(plan, asks)
-  let state = step.records.reduce(
+  let state = step.events.reduce(
     (reached, event) => recordEvent(reached, identityForCommand(client, event), event),
     world,
   )

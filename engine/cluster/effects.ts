@@ -63,7 +63,7 @@ export function recordEventVia(
 ): World {
   const recording = buildEventWrite(storeOf(world), event, event.source ?? source, world)
   if (!recording) return world
-  const { namespace = 'default', name } = event.about.metadata
+  const { namespace = 'default', name } = event.involvedObject.metadata
   const verb = recording.before ? 'patch' : 'create'
   const request: ApiRequest = { verb, resource: 'events', namespace, name, body: { ...recording } }
   return send(world, requestOf(request, user, userAgent))[0]
@@ -75,7 +75,7 @@ type ComponentFact = SchedulerFact | MachineFact
 const withRecipient = (fact: ComponentFact, to: string) =>
   (to === 'kube-scheduler' ? { ...fact, client: to } : { ...fact, machine: to }) as Fact
 
-function requestFact(from: string, { ask: request, tag }: Extract<Effect<never>, { do: 'ask' }>): RequestFact {
+function requestFact(from: string, { request, tag }: Extract<Effect<never>, { kind: 'request' }>): RequestFact {
   return tag === undefined
     ? { type: 'ask/arrived', from, ask: request }
     : { type: 'ask/arrived', from, ask: request, tag }
@@ -92,8 +92,8 @@ export function applyEffects(
   let { agenda } = world
   let next = world
   for (const effect of effects)
-    if (effect.do === 'record') next = recordEventVia(routes.send, next, clientIdentityOf(from), effect)
-    else if (effect.do === 'after') agenda = schedule(agenda, now + effect.delay, withRecipient(effect.fact, from))
+    if (effect.kind === 'record') next = recordEventVia(routes.send, next, clientIdentityOf(from), effect)
+    else if (effect.kind === 'after') agenda = schedule(agenda, now + effect.delay, withRecipient(effect.fact, from))
     else agenda = schedule(agenda, now + requestLatency(atOf(world), from), requestFact(from, effect))
   return agenda === world.agenda ? next : { ...next, agenda }
 }

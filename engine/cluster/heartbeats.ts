@@ -21,10 +21,13 @@ const controlPlane = part<typeof import('./control-plane/index.ts')>('control-pl
 const NODE_LEASES = 'kube-node-lease'
 
 /** The hooks through which the API server accesses the rest of the world. */
-export const serverHooksOf = (routes: Routes, world: World): Pick<ServerContext, 'present' | 'behind' | 'runs'> => ({
-  present: withCurrentHeartbeats(world),
-  runs: (program) => isRunning(world, program),
-  behind: (query) =>
+export const serverHooksOf = (
+  routes: Routes,
+  world: World,
+): Pick<ServerContext, 'addComputedFields' | 'serveEndpoint' | 'isRunning'> => ({
+  addComputedFields: withCurrentHeartbeats(world),
+  isRunning: (program) => isRunning(world, program),
+  serveEndpoint: (query) =>
     'program' in query ? routes.serveForApiServer(world, query) : aggregation().proxyToApiService(routes, world, query),
 })
 
@@ -33,7 +36,7 @@ const isRunning = ({ controlPlane: plane, faults }: World, program: string): boo
   plane ? sortedValues(plane.running).some((running) => program in running) : !hasSorted(faults.down, program)
 
 const withCurrentHeartbeats =
-  (world: World): NonNullable<ServerContext['present']> =>
+  (world: World): NonNullable<ServerContext['addComputedFields']> =>
   (resource, object): KubeObject => {
     const { name, namespace } = object.metadata
     if (world.controlPlane && resource === 'leases.coordination.k8s.io' && namespace === 'kube-system')

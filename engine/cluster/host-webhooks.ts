@@ -91,11 +91,11 @@ export function attemptWith<Result>(
   apply: (world: World) => readonly [World, Result],
 ): Attempted<Result> {
   // Other requests advance the generateName counters between attempts.
-  const server = { ...world.server, named: emptySorted<number>() }
+  const server = { ...world.server, generatedNameCounts: emptySorted<number>() }
   const [after, result] = apply(withAttempt({ ...world, server }, { progress, used: [], missing: [] }))
   const calls = after.hostWebhooks?.attempt?.missing ?? []
   if (calls.length > 0) return { calls }
-  const restored = { ...after, server: { ...after.server, named: world.server.named } }
+  const restored = { ...after, server: { ...after.server, generatedNameCounts: world.server.generatedNameCounts } }
   return { world: withAttempt(restored, undefined), result }
 }
 

@@ -4,7 +4,7 @@ import type { Request, Response } from '../apiserver/request.ts'
 import { atOf, type World } from './world.ts'
 
 /** Whether requests must go through guarded-request.ts. */
-export const isGuarded = (world: World): boolean => Boolean(world.server.isGuarded || world.controlPlane)
+export const isGuarded = (world: World): boolean => Boolean(world.server.hasDynamicAdmission || world.controlPlane)
 
 export function sendUnguarded(world: World, request: Request): readonly [World, Response] {
   const [server, response] = handle(world.server, request, atOf(world))

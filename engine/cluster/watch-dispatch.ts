@@ -94,8 +94,8 @@ const scheduleDelivery = (world: World, client: string, restsUntil: Millis = 0):
   })
 
 function sendToController(world: World, client: string, state: ControllerState, cached: Store): World {
-  if (state.delivering || !isReachable(world, client)) return world
-  const waiting = { ...state, behind: state.behind ?? staleCacheAt(cached), delivering: true }
+  if (state.isDeliveryScheduled || !isReachable(world, client)) return world
+  const waiting = { ...state, staleCache: state.staleCache ?? staleCacheAt(cached), isDeliveryScheduled: true }
   return {
     ...world,
     controllers: setSorted(world.controllers, client, waiting),
@@ -127,7 +127,7 @@ function withOwnWrites(
   changes: readonly LoggedChange[],
 ): World {
   const state = writer === undefined ? undefined : getNamed(world.controllers, writer)
-  if (!state?.behind || getNamed(after.controllers, writer!)?.behind) return world
+  if (!state?.staleCache || getNamed(after.controllers, writer!)?.staleCache) return world
   return withController(world, writer!, recordOwnWrites(state, changes))
 }
 
@@ -144,7 +144,7 @@ function dispatchChange(
     if (controller.skipsWhileIdle?.(change, view)) continue
     const state = getNamed(next.controllers, controller.name)
     if (
-      state?.delivering === false &&
+      state?.isDeliveryScheduled === false &&
       concerns(state, controller, watchers.resource, change, controller.name === writer, view)
     )
       next = sendToController(next, controller.name, state, cached)

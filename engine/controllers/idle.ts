@@ -12,7 +12,7 @@ function ownerOf({ before, after }: Change): OwnerReference | undefined {
 }
 
 const hasAny = (view: View, resource: ResourceName): boolean =>
-  (view.version ? view.version(resource).size : view.list(resource).length) > 0
+  (view.snapshot ? view.snapshot(resource).size : view.list(resource).length) > 0
 
 /** The watch events that the controller handles. */
 interface WatchFilter {

@@ -3,13 +3,13 @@ import { controllerReference, type Draft, type KubeObject, type ResourceName } f
 import type { Reason } from '../api/status.ts'
 import type { ApiRequest, Command, EventSpec } from '../client/controller.ts'
 
-export type RequestCommand = Extract<Command, { do: 'ask' }>
+export type RequestCommand = Extract<Command, { kind: 'request' }>
 
 /** Options of a request command: batching, tolerated errors and Events. */
-export type RequestOptions = Omit<RequestCommand, 'do' | 'ask'>
+export type RequestOptions = Omit<RequestCommand, 'kind' | 'request'>
 
-export const requestCommand = (ask: ApiRequest, terms?: RequestOptions): RequestCommand =>
-  terms ? { ...terms, do: 'ask', ask } : { do: 'ask', ask }
+export const requestCommand = (request: ApiRequest, terms?: RequestOptions): RequestCommand =>
+  terms ? { ...terms, kind: 'request', request: request } : { kind: 'request', request }
 
 const objectRef = ({ metadata }: KubeObject) =>
   metadata.namespace === undefined ? { name: metadata.name } : { namespace: metadata.namespace, name: metadata.name }
@@ -21,20 +21,20 @@ export const update = (resource: ResourceName, object: KubeObject, terms?: Reque
  * For large, frequently written namespaced objects. The body must already be in stored form, because defaulting is
  * skipped.
  */
-export function updateComplete(resource: ResourceName, body: KubeObject, terms?: RequestOptions): RequestCommand {
+export function updateNormalized(resource: ResourceName, body: KubeObject, terms?: RequestOptions): RequestCommand {
   const { namespace, name } = body.metadata
-  return requestCommand({ verb: 'update', resource, namespace: namespace!, name, body, isComplete: true }, terms)
+  return requestCommand({ verb: 'update', resource, namespace: namespace!, name, body, isNormalized: true }, terms)
 }
 
 /** Updates the status subresource. The body must be the cached object with a status in stored form. */
 export function updateStatus(resource: ResourceName, body: KubeObject, terms?: RequestOptions): RequestCommand {
   const { namespace, name } = body.metadata
   const subresource = 'status'
-  const ask: ApiRequest =
+  const request: ApiRequest =
     namespace === undefined
-      ? { verb: 'update', resource, subresource, name, body, isComplete: true }
-      : { verb: 'update', resource, subresource, namespace, name, body, isComplete: true }
-  return requestCommand(ask, terms)
+      ? { verb: 'update', resource, subresource, name, body, isNormalized: true }
+      : { verb: 'update', resource, subresource, namespace, name, body, isNormalized: true }
+  return requestCommand(request, terms)
 }
 
 export const create = (
@@ -58,7 +58,7 @@ export const remove = (
 ) =>
   requestCommand(
     { verb: 'delete', resource, ...objectRef(object), ...(options && { options }) },
-    { tolerate: NOT_FOUND, ...terms },
+    { ignoredErrors: NOT_FOUND, ...terms },
   )
 
 export const patch = (
@@ -103,19 +103,29 @@ export function release(
   const freed = finalizers && { '$deleteFromPrimitiveList/finalizers': finalizers }
   const ownerReferences = [{ $patch: 'delete', uid: ownerUid }]
   const metadata = { uid: object.metadata.uid, ownerReferences, ...freed }
-  return patch(resource, object, 'strategic', { metadata }, { tolerate: NOT_FOUND_OR_REPLACED, batch })
+  return patch(resource, object, 'strategic', { metadata }, { ignoredErrors: NOT_FOUND_OR_REPLACED, batch })
 }
 
-export const eventNote = (about: KubeObject, type: EventSpec['type'], reason: string, message: string): EventSpec => ({
-  about,
+export const eventSpec = (
+  involvedObject: KubeObject,
+  type: EventSpec['type'],
+  reason: string,
+  message: string,
+): EventSpec => ({
+  involvedObject,
   type,
   reason,
   message,
 })
 
-export const record = (about: KubeObject, type: EventSpec['type'], reason: string, message: string): Command => ({
-  do: 'record',
-  about,
+export const record = (
+  involvedObject: KubeObject,
+  type: EventSpec['type'],
+  reason: string,
+  message: string,
+): Command => ({
+  kind: 'record',
+  involvedObject,
   type,
   reason,
   message,

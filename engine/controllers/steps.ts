@@ -2,7 +2,7 @@
 import type { KubeObject } from '../api/object.ts'
 import type { Command } from '../client/controller.ts'
 
-const REQUEUE_NOW: Command = { do: 'lookAgain', after: 0 }
+const REQUEUE_NOW: Command = { kind: 'requeueAfter', after: 0 }
 
 /** Makes one write and requeues, so that the next write is based on its result. */
 export const writeAndRequeue = (command: Command): readonly Command[] => [command, REQUEUE_NOW]

@@ -76,14 +76,17 @@ function keyIndexOf(eventStore: EventStore): Sorted<IndexEntry> {
   const drop = (key: Key) => {
     entries = deleteSorted(entries, key)
   }
-  visitDifferences(previous.eventStore.pages, eventStore.pages, (second, old = NO_BUCKETS, now = NO_BUCKETS) =>
-    visitDifferences(old, now, (id, before, after) => {
-      for (const { brief, subject } of recordsOnlyIn(before, after, second, id)) drop(eventKeyOf(brief, subject))
-      for (const compact of recordsOnlyIn(after, before, second, id))
-        added.push([eventKeyOf(compact.brief, compact.subject), compact])
-    }),
+  visitDifferences(
+    previous.eventStore.bucketsBySecond,
+    eventStore.bucketsBySecond,
+    (second, old = NO_BUCKETS, now = NO_BUCKETS) =>
+      visitDifferences(old, now, (id, before, after) => {
+        for (const { brief, subject } of recordsOnlyIn(before, after, second, id)) drop(eventKeyOf(brief, subject))
+        for (const compact of recordsOnlyIn(after, before, second, id))
+          added.push([eventKeyOf(compact.brief, compact.subject), compact])
+      }),
   )
-  visitDifferences(previous.eventStore.written, eventStore.written, (key, _, event) =>
+  visitDifferences(previous.eventStore.fullEvents, eventStore.fullEvents, (key, _, event) =>
     event ? added.push([key, event]) : drop(key),
   )
   for (const [key, entry] of added) entries = setSorted(entries, key, entry)
@@ -108,12 +111,16 @@ export function withEvent(eventStore: EventStore, key: Key, event: KubeObject | 
   const entry = getSorted(keyIndexOf(eventStore), key)
   return {
     ...eventStore,
-    pages: entry && isCompact(entry) ? removeRecord(eventStore.pages, entry) : eventStore.pages,
-    written: event ? setSorted(eventStore.written, key, event) : deleteSorted(eventStore.written, key),
+    bucketsBySecond:
+      entry && isCompact(entry) ? removeRecord(eventStore.bucketsBySecond, entry) : eventStore.bucketsBySecond,
+    fullEvents: event ? setSorted(eventStore.fullEvents, key, event) : deleteSorted(eventStore.fullEvents, key),
   }
 }
 
-function removeRecord(pages: EventStore['pages'], { second, id, brief }: CompactEntry): EventStore['pages'] {
+function removeRecord(
+  pages: EventStore['bucketsBySecond'],
+  { second, id, brief }: CompactEntry,
+): EventStore['bucketsBySecond'] {
   const ofSecond = getSorted(pages, second)!
   const page = getSorted(ofSecond, id)!
   const rest = page.toSpliced(offsetOfRevision(page, brief.revision), SLOTS_PER_EVENT)

@@ -18,19 +18,19 @@ export type EventBuckets = Sorted<PackedEvents>
 
 export interface EventStore {
   /** Grouped by the object's creation second. Most Events concern new objects, so writes cluster at the end. */
-  readonly pages: Sorted<EventBuckets, number>
+  readonly bucketsBySecond: Sorted<EventBuckets, number>
   /** Events that users created or edited, by key. */
-  readonly written: Sorted<KubeObject>
+  readonly fullEvents: Sorted<KubeObject>
   /** No Event expires before this time. Absent until the first check. */
   readonly nextExpiry?: Millis
 }
 
-export const EMPTY_EVENT_STORE: EventStore = { pages: emptySorted(), written: emptySorted() }
+export const EMPTY_EVENT_STORE: EventStore = { bucketsBySecond: emptySorted(), fullEvents: emptySorted() }
 
 /** A change log entry for a compact Event. */
 export interface CompactEventChange {
   readonly revision: number
-  readonly about: KubeObject
+  readonly involvedObject: KubeObject
   /** Absent on the first occurrence. */
   readonly before?: CompactEvent
   readonly after: CompactEvent
@@ -43,8 +43,8 @@ const secondOf = memoizeByString((time) => Math.floor((instantOf(time) ?? 0) / 1
 
 const idOf = ({ metadata: { uid, namespace = 'default', name } }: KubeObject): string => uid || `${namespace}/${name}`
 
-const bucketsOfSecond = ({ pages }: EventStore, { metadata }: KubeObject): EventBuckets =>
-  getSorted(pages, secondOf(metadata.creationTimestamp ?? '')) ?? NO_BUCKETS
+const bucketsOfSecond = ({ bucketsBySecond }: EventStore, { metadata }: KubeObject): EventBuckets =>
+  getSorted(bucketsBySecond, secondOf(metadata.creationTimestamp ?? '')) ?? NO_BUCKETS
 
 export function eventRecordsFor(eventStore: EventStore, about: KubeObject): PackedEvents {
   const { namespace = 'default', name } = about.metadata
@@ -61,5 +61,5 @@ export function putCompactEvent(
   const records = withPackedEvent(eventRecordsFor(eventStore, about), event, before?.revision)
   const ofSecond = setSorted(bucketsOfSecond(eventStore, about), idOf(about), records)
   const second = secondOf(about.metadata.creationTimestamp ?? '')
-  return { ...eventStore, pages: setSorted(eventStore.pages, second, ofSecond) }
+  return { ...eventStore, bucketsBySecond: setSorted(eventStore.bucketsBySecond, second, ofSecond) }
 }

@@ -34,7 +34,7 @@ function survivingRecords(records: PackedEvents, survives: Survives): PackedEven
   let kept = records
   for (let at = records.length - SLOTS_PER_EVENT; at >= HEADER_SLOTS; at -= SLOTS_PER_EVENT) {
     const time = timeAt(records, at)
-    if (!survives(typeof time === 'number' ? time : time.last)) kept = kept.toSpliced(at, SLOTS_PER_EVENT)
+    if (!survives(typeof time === 'number' ? time : time.lastTime)) kept = kept.toSpliced(at, SLOTS_PER_EVENT)
   }
   return kept.length > HEADER_SLOTS ? kept : undefined
 }
@@ -53,22 +53,22 @@ function sweep(events: EventStore, due: Millis, now: Millis): Required<EventStor
     oldest = Math.min(oldest, written)
     return true
   }
-  const pages = prune(events.pages, (buckets) => {
+  const bucketsBySecond = prune(events.bucketsBySecond, (buckets) => {
     const kept = prune(buckets, (records) => survivingRecords(records, survives))
     return kept.size > 0 ? kept : undefined
   })
-  const written = prune(events.written, (event) => (survives(lastWriteOf(event)) ? event : undefined))
+  const fullEvents = prune(events.fullEvents, (event) => (survives(lastWriteOf(event)) ? event : undefined))
   const nextExpiry = Number.isFinite(oldest)
     ? Math.ceil((Math.min(oldest, due) + EVENT_TTL) / RESOLUTION) * RESOLUTION
     : due + (Math.floor((now - due) / EVENT_TTL) + 1) * EVENT_TTL
-  return { pages, written, nextExpiry }
+  return { bucketsBySecond, fullEvents, nextExpiry }
 }
 
 /** A CronJob names each Job after its scheduled minute. */
 const SCHEDULED_JOB = /-(\d{8})$/
 
 /** Stops counting the deletions of Jobs that were scheduled long ago, because their names are not used again. */
-function withoutPastJobs(removals: Store['removals'], due: Millis): Store['removals'] {
+function withoutPastJobs(removals: Store['deletionCounts'], due: Millis): Store['deletionCounts'] {
   let kept = removals
   const forget = (_count: number, name: string): boolean => {
     const scheduled = minutes(Number(SCHEDULED_JOB.exec(name)?.[1])) - EPOCH
@@ -81,10 +81,14 @@ function withoutPastJobs(removals: Store['removals'], due: Millis): Store['remov
 
 /** Returns the same store if no check is due. */
 export function expire(store: Store, now: Millis): Store {
-  for (let due = store.diary.nextExpiry ?? EVENT_TTL; due <= now; due = store.diary.nextExpiry!) {
-    const diary = sweep(store.diary, due, now)
-    const hasExpired = diary.pages !== store.diary.pages
-    store = { ...store, diary, removals: hasExpired ? withoutPastJobs(store.removals, due) : store.removals }
+  for (let due = store.events.nextExpiry ?? EVENT_TTL; due <= now; due = store.events.nextExpiry!) {
+    const events = sweep(store.events, due, now)
+    const hasExpired = events.bucketsBySecond !== store.events.bucketsBySecond
+    store = {
+      ...store,
+      events: events,
+      deletionCounts: hasExpired ? withoutPastJobs(store.deletionCounts, due) : store.deletionCounts,
+    }
   }
   return store
 }

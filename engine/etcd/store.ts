@@ -57,13 +57,13 @@ export interface Collection {
 export interface Store {
   /** The revision of the latest write. */
   readonly revision: number
-  /** All resources except Events, which are in the event store (`diary`). */
+  /** All resources except Events, which are in the event store. */
   readonly collections: Sorted<Collection>
-  readonly diary: EventStore
+  readonly events: EventStore
   /** Watchers that fall behind this log must relist. */
-  readonly history: ChangeLog<LoggedChange | CompactEventChange>
+  readonly changeLog: ChangeLog<LoggedChange | CompactEventChange>
   /** Deletion counts by name, such as `deployments.apps default/web`. Generated names are not tracked. */
-  readonly removals: Sorted<number>
+  readonly deletionCounts: Sorted<number>
 }
 
 export interface IndexRule {
@@ -81,16 +81,16 @@ const EMPTY_COLLECTION: Collection = { objects: emptySorted(), indexes: {} }
 export const emptyStore = (): Store => ({
   revision: 0,
   collections: emptySorted(),
-  diary: EMPTY_EVENT_STORE,
-  history: EMPTY_LOG,
-  removals: emptySorted(),
+  events: EMPTY_EVENT_STORE,
+  changeLog: EMPTY_LOG,
+  deletionCounts: emptySorted(),
 })
 
 export const collectionOf = (store: Store, resource: ResourceName): Collection =>
   getNamed(store.collections, resource) ?? EMPTY_COLLECTION
 
 export const getObject = <R extends ResourceName>(store: Store, resource: R, key: Key): StoredObject<R> | undefined =>
-  (resource === EVENTS ? eventAt(store.diary, key) : getSorted(collectionOf(store, resource).objects, key)) as
+  (resource === EVENTS ? eventAt(store.events, key) : getSorted(collectionOf(store, resource).objects, key)) as
     | StoredObject<R>
     | undefined
 
@@ -102,7 +102,7 @@ type Visit = (object: KubeObject, key: Key) => boolean
 /** Visits objects with `from <= key < to` in the order of their keys, as etcd lists them, until `visit` returns false. */
 const visitObjects = (store: Store, resource: ResourceName, visit: Visit, from?: Key, to?: Key): boolean =>
   resource === EVENTS
-    ? visitEvents(store.diary, visit, from, to)
+    ? visitEvents(store.events, visit, from, to)
     : visitSorted(collectionOf(store, resource).objects, visit, from, to)
 
 export function objectsBetween(store: Store, resource: ResourceName, from?: Key, to?: Key): readonly KubeObject[] {
@@ -278,12 +278,12 @@ function changeOf(
 
 type Change = LoggedChange | CompactEventChange
 
-const after = (store: Store, change: Change, collections: Sorted<Collection>, diary: EventStore): Store => ({
+const after = (store: Store, change: Change, collections: Sorted<Collection>, events: EventStore): Store => ({
   revision: change.revision,
   collections,
-  diary,
-  history: withChange(store.history, change),
-  removals: store.removals,
+  events,
+  changeLog: withChange(store.changeLog, change),
+  deletionCounts: store.deletionCounts,
 })
 
 function writeChange(
@@ -293,17 +293,17 @@ function writeChange(
   requestedKey: Key,
   object: KubeObject | undefined,
 ): Store {
-  const { revision, collections, diary } = store
+  const { revision, collections, events } = store
   if (resource === EVENTS) {
-    const change = changeOf(revision + 1, resource, requestedKey, eventAt(diary, requestedKey), object)
-    return after(store, change, collections, withEvent(diary, requestedKey, object))
+    const change = changeOf(revision + 1, resource, requestedKey, eventAt(events, requestedKey), object)
+    return after(store, change, collections, withEvent(events, requestedKey, object))
   }
   const collection = collectionOf(store, resource)
   const key = keyInSorted(collection.objects, requestedKey)
   const before = getSorted(collection.objects, key)
   const next = withObject(collection, rules(resource), key, before, object)
   const change = changeOf(revision + 1, resource, key, before, object)
-  return after(store, change, setSorted(collections, resource, next), diary)
+  return after(store, change, setSorted(collections, resource, next), events)
 }
 
 /** The resourceVersion of the next write. */
@@ -329,26 +329,28 @@ export function put(
 /** Stores a new or repeated compact Event. */
 export function storeEvent(
   store: Store,
-  about: KubeObject,
+  involvedObject: KubeObject,
   before: CompactEvent | undefined,
   brief: CompactEvent,
 ): Store {
   const revision = store.revision + 1
   const event = brief.revision === revision ? brief : { ...brief, revision }
-  const change = before ? { revision, about, before, after: event } : { revision, about, after: event }
-  return after(store, change, store.collections, putCompactEvent(store.diary, about, before, event))
+  const change = before
+    ? { revision, involvedObject, before, after: event }
+    : { revision, involvedObject, after: event }
+  return after(store, change, store.collections, putCompactEvent(store.events, involvedObject, before, event))
 }
 
 const nameOf = (resource: ResourceName, key: Key): string => `${resource} ${key}`
 
 /** How many objects have had this name before. */
 export const timesRemoved = (store: Store, resource: ResourceName, key: Key): number =>
-  getSorted(store.removals, nameOf(resource, key)) ?? 0
+  getSorted(store.deletionCounts, nameOf(resource, key)) ?? 0
 
 function withRemoval(store: Store, resource: ResourceName, key: Key, { metadata }: KubeObject): Store {
   if (metadata.generateName || resource === EVENTS) return store
-  const removals = setSorted(store.removals, nameOf(resource, key), timesRemoved(store, resource, key) + 1)
-  return { ...store, removals }
+  const deletionCounts = setSorted(store.deletionCounts, nameOf(resource, key), timesRemoved(store, resource, key) + 1)
+  return { ...store, deletionCounts }
 }
 
 /** Removes an object under the next revision. The history keeps it as it last was. */
@@ -358,18 +360,20 @@ export function remove(store: Store, rules: IndexRules, resource: ResourceName, 
 }
 
 /** Memoized, so that every reader gets a reference-equal change. */
-const expandEventChange = memoize(({ revision, about, before, after: now }: CompactEventChange): LoggedChange => {
-  const subject = involvedObjectOf(about)
-  const event = expandEvent(now, subject)
-  return changeOf(revision, EVENTS, keyOf(event), before && expandEvent(before, subject), event)
-})
+const expandEventChange = memoize(
+  ({ revision, involvedObject, before, after: now }: CompactEventChange): LoggedChange => {
+    const subject = involvedObjectOf(involvedObject)
+    const event = expandEvent(now, subject)
+    return changeOf(revision, EVENTS, keyOf(event), before && expandEvent(before, subject), event)
+  },
+)
 
 /** The key that kube-apiserver's compactor writes. It is no API object. */
 const COMPACTION_KEY = 'compact_rev_key'
 
 /** Takes a revision without changing any object, as a compaction does. */
 export const recordCompaction = (store: Store): Store =>
-  after(store, { revision: store.revision + 1, resource: COMPACTION_KEY, key: '' }, store.collections, store.diary)
+  after(store, { revision: store.revision + 1, resource: COMPACTION_KEY, key: '' }, store.collections, store.events)
 
 const isObjectChange = (change: Change): change is LoggedChange =>
   'resource' in change && change.resource !== EVENTS && change.resource !== COMPACTION_KEY
@@ -382,15 +386,15 @@ export function changesSince(
 ): readonly LoggedChange[] | undefined {
   const matches = (change: Change): change is Change =>
     onlyResource === undefined
-      ? 'about' in change || change.resource !== COMPACTION_KEY
-      : onlyResource === ('about' in change ? EVENTS : change.resource)
-  const changes = latestChanges(store.history, store.revision - revision, matches)
-  return changes?.map((change) => ('about' in change ? expandEventChange(change) : change))
+      ? 'involvedObject' in change || change.resource !== COMPACTION_KEY
+      : onlyResource === ('involvedObject' in change ? EVENTS : change.resource)
+  const changes = latestChanges(store.changeLog, store.revision - revision, matches)
+  return changes?.map((change) => ('involvedObject' in change ? expandEventChange(change) : change))
 }
 
 /** Like `changesSince`, without Events, which no built-in component watches. */
 export const objectChangesSince = (store: Store, revision: number): readonly LoggedChange[] | undefined =>
-  latestChanges(store.history, store.revision - revision, isObjectChange)
+  latestChanges(store.changeLog, store.revision - revision, isObjectChange)
 
 /** One resource at an earlier revision, without indexes. Undefined if that revision has been compacted. */
 export function storeAt(store: Store, resource: ResourceName, revision: number): Store | undefined {
@@ -400,7 +404,7 @@ export function storeAt(store: Store, resource: ResourceName, revision: number):
     return {
       ...store,
       revision,
-      diary: changes.reduce((diary, { key, before }) => withEvent(diary, key, before), store.diary),
+      events: changes.reduce((events, { key, before }) => withEvent(events, key, before), store.events),
     }
   let { objects } = collectionOf(store, resource)
   for (const { key, before } of changes) objects = before ? setSorted(objects, key, before) : deleteSorted(objects, key)
@@ -408,9 +412,9 @@ export function storeAt(store: Store, resource: ResourceName, revision: number):
 }
 
 /** Changes up to and including this revision are no longer in the history. */
-export const compactedTo = ({ revision, history }: Store): number => revision - logSize(history)
+export const compactedTo = ({ revision, changeLog }: Store): number => revision - logSize(changeLog)
 
-export const withoutHistory = (store: Store): Store => ({ ...store, history: EMPTY_LOG })
+export const withoutHistory = (store: Store): Store => ({ ...store, changeLog: EMPTY_LOG })
 
 /** Derives changes by comparing two stores, as an informer does when it relists. */
 export function changesByListing(before: Store, after: Store): readonly LoggedChange[] {

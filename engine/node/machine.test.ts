@@ -55,15 +55,15 @@ function singleMachine(objects: Readonly<Record<string, object>> = {}) {
     draw,
     get: (resource: string, key: string) => objects[`${resource} ${key}`],
     list: () => [],
-    by: () => Object.entries(objects).flatMap(([key, object]) => (key.startsWith('pods ') ? [object] : [])),
+    byIndex: () => Object.entries(objects).flatMap(([key, object]) => (key.startsWith('pods ') ? [object] : [])),
   } as View
   const applyEffect = (effect: Effect<MachineFact>) => {
-    if (effect.do === 'record') events.push(`${effect.reason}: ${effect.message}`)
-    else if (effect.do === 'after') agenda = schedule(agenda, Math.round(now + effect.delay), effect.fact)
+    if (effect.kind === 'record') events.push(`${effect.reason}: ${effect.message}`)
+    else if (effect.kind === 'after') agenda = schedule(agenda, Math.round(now + effect.delay), effect.fact)
     else {
-      if (effect.ask.resource === 'pods' && effect.ask.verb === 'delete') deleted = true
-      if (effect.ask.resource === 'pods' && effect.ask.verb === 'patch')
-        status = effect.ask.foreseen!.status as PodStatus
+      if (effect.request.resource === 'pods' && effect.request.verb === 'delete') deleted = true
+      if (effect.request.resource === 'pods' && effect.request.verb === 'patch')
+        status = effect.request.precomputedStatus!.status as PodStatus
       if (effect.tag) agenda = schedule(agenda, now + 1, { type: 'response/arrived', tag: effect.tag })
     }
   }

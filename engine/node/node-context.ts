@@ -121,7 +121,7 @@ export function deleteRecord(ctx: NodeContext, uid: string): void {
 }
 
 export const scheduleAfter = (ctx: NodeContext, delay: Millis, fact: MachineFact): void =>
-  void ctx.effects.push({ do: 'after', delay, fact })
+  void ctx.effects.push({ kind: 'after', delay, fact })
 
 export const scheduleAt = (ctx: NodeContext, due: Millis, fact: MachineFact): void =>
   scheduleAfter(ctx, Math.max(0, due - ctx.at.now), fact)
@@ -129,7 +129,7 @@ export const scheduleAt = (ctx: NodeContext, due: Millis, fact: MachineFact): vo
 /** Records an Event. `argument` replaces `%s` in the message. */
 export const recordEvent = (
   ctx: NodeContext,
-  about: KubeObject,
+  involvedObject: KubeObject,
   type: 'Normal' | 'Warning',
   reason: string,
   message: string,
@@ -138,8 +138,8 @@ export const recordEvent = (
 ): void =>
   void ctx.effects.push(
     argument === undefined
-      ? { do: 'record', about, type, reason, message, fieldPath }
-      : { do: 'record', about, type, reason, message, fieldPath, filling: argument },
+      ? { kind: 'record', involvedObject, type, reason, message, fieldPath }
+      : { kind: 'record', involvedObject, type, reason, message, fieldPath, argument },
   )
 
 const RELIST_PERIOD: Millis = 1000
@@ -156,6 +156,6 @@ export const lastRelist = (ctx: NodeContext): Millis => nextRelist(ctx) - RELIST
 /** A duration within 25% of `middle`, rounded up so that it ends on the cluster's time quantum. */
 export function randomLatency({ at }: NodeContext, middle: Millis, ...purpose: readonly (string | number)[]): Millis {
   const end = at.now + Math.round(middle * (0.75 + 0.5 * at.draw('latency', ...purpose)))
-  const quantum = timeQuantumOf(at.view.version?.('nodes').size ?? 0)
+  const quantum = timeQuantumOf(at.view.snapshot?.('nodes').size ?? 0)
   return Math.ceil(end / quantum) * quantum - at.now
 }

@@ -4,15 +4,20 @@ import type { PrecomputedStatus } from '../apiserver/request.ts'
 import type { ApiRequest } from '../client/controller.ts'
 import type { NodeContext } from './node-context.ts'
 
-export function patchNode(ctx: NodeContext, subresource: string, body: Draft, foreseen?: PrecomputedStatus): void {
+export function patchNode(
+  ctx: NodeContext,
+  subresource: string,
+  body: Draft,
+  precomputedStatus?: PrecomputedStatus,
+): void {
   const { name } = ctx.machine
-  const ask: ApiRequest = {
+  const request: ApiRequest = {
     verb: 'patch',
     patchType: 'strategic',
     resource: 'nodes',
     name,
     body,
-    ...(foreseen && { foreseen }),
+    ...(precomputedStatus && { precomputedStatus }),
   }
-  ctx.effects.push({ do: 'ask', ask: subresource ? { ...ask, subresource } : ask })
+  ctx.effects.push({ kind: 'request', request: subresource ? { ...request, subresource } : request })
 }

@@ -94,14 +94,14 @@ export function kubeletReconnected(ctx: NodeContext): void {
 function register(ctx: NodeContext): void {
   const { name } = ctx.machine
   ctx.effects.push({
-    do: 'ask',
-    ask: { verb: 'create', resource: 'nodes', name, body: nodeBody(ctx) },
+    kind: 'request',
+    request: { verb: 'create', resource: 'nodes', name, body: nodeBody(ctx) },
     tag: NODE_CREATED,
   })
 }
 
 export function kubeletStopped(ctx: NodeContext): void {
-  ctx.effects.push({ do: 'ask', ask: leasePatch(ctx.machine.name, leaseRenewTime(ctx.machine, ctx.at.now)) })
+  ctx.effects.push({ kind: 'request', request: leasePatch(ctx.machine.name, leaseRenewTime(ctx.machine, ctx.at.now)) })
   updateKubelet(ctx, { running: false, stoppedAt: ctx.at.now })
 }
 
@@ -136,7 +136,7 @@ function nodeBody(ctx: NodeContext): Draft {
 export function resumePods(ctx: NodeContext): void {
   // Pulls end with the kubelet that asked for them. Otherwise both the old and the new one would create a container.
   if (ctx.machine.pulls.length > 0) ctx.machine = { ...ctx.machine, pulls: [] }
-  const bound = ctx.at.view.by<Pod>('pods', 'node', ctx.machine.name)
+  const bound = ctx.at.view.byIndex<Pod>('pods', 'node', ctx.machine.name)
   const pods = ctx.machine.staticPods ? withStaticPods(ctx, bound) : bound
   const desired = new Map(pods.map((pod) => [pod.metadata.uid, pod]))
   const uids: string[] = []
@@ -219,7 +219,7 @@ export function leaseCreation(node: KubeObject): ApiRequest {
 export function ensureLease({ machine, at, effects }: NodeContext): void {
   const node = at.view.get<Node>('nodes', machine.name)
   if (node && machine.kubelet.running && !at.view.get(LEASES, `${LEASE_NAMESPACE}/${machine.name}`))
-    effects.push({ do: 'ask', ask: leaseCreation(node) })
+    effects.push({ kind: 'request', request: leaseCreation(node) })
 }
 
 /** The tag of the request that creates the Node. */
@@ -234,9 +234,9 @@ export function onNodeCreateResponse(
     return
   }
   updateKubelet(ctx, { registered: true })
-  if (object) ctx.effects.push({ do: 'ask', ask: leaseCreation(object) })
+  if (object) ctx.effects.push({ kind: 'request', request: leaseCreation(object) })
   else {
-    ctx.effects.push({ do: 'ask', ask: leasePatch(ctx.machine.name, undefined) })
+    ctx.effects.push({ kind: 'request', request: leasePatch(ctx.machine.name, undefined) })
     ensureLease(ctx)
     recordReboot(ctx)
     updateNodeStatus(ctx)

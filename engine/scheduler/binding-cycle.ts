@@ -74,7 +74,7 @@ const schedulePoll = (
   now: Millis,
 ): readonly [Scheduler, Effects[number]] => [
   { ...slice, reservations: setSorted(slice.reservations, pod, { ...reservation, next: now + delay }) },
-  { do: 'after', delay, fact: { type: 'reservation/checked', pod } },
+  { kind: 'after', delay, fact: { type: 'reservation/checked', pod } },
 ]
 
 const volumeWrites = ({ bound, provisions: created }: PodVolumes, node: string): readonly AssumedObject[] => [
@@ -100,13 +100,17 @@ const write =
     const { namespace, name } = object.metadata
     if (isNew(entry)) {
       const body = unnamed(object as ResourceClaim)
-      return { do: 'ask', tag: reservationTag(key), ask: { verb: 'create', resource, namespace: namespace!, body } }
+      return {
+        kind: 'request',
+        tag: reservationTag(key),
+        request: { verb: 'create', resource, namespace: namespace!, body },
+      }
     }
     const where = namespace === undefined ? { name } : { namespace, name }
     return {
-      do: 'ask',
+      kind: 'request',
       tag: reservationTag(key),
-      ask: { verb: 'update', resource, ...(subresource && { subresource }), ...where, body: object },
+      request: { verb: 'update', resource, ...(subresource && { subresource }), ...where, body: object },
     }
   }
 
@@ -213,9 +217,9 @@ export function pollReservation(slice: Scheduler, key: Key, view: View): readonl
   return [waiting, [timer]]
 }
 
-const recordPending = (about: Pod, node: string): Effects[number] => ({
-  do: 'record',
-  about,
+const recordPending = (involvedObject: Pod, node: string): Effects[number] => ({
+  kind: 'record',
+  involvedObject,
   type: 'Normal',
   reason: 'BindingConditionsPending',
   action: 'Scheduling',
@@ -289,8 +293,8 @@ const claimAt = ({ metadata: { namespace = '', name } }: KubeObject) => ({ resou
 function deleteClaim(claim: ResourceClaim): Effects {
   const body = { ...claim, metadata: { ...claim.metadata, finalizers: [] } }
   return [
-    { do: 'ask', ask: { verb: 'update', ...claimAt(claim), body } },
-    { do: 'ask', ask: { verb: 'delete', ...claimAt(claim) } },
+    { kind: 'request', request: { verb: 'update', ...claimAt(claim), body } },
+    { kind: 'request', request: { verb: 'delete', ...claimAt(claim) } },
   ]
 }
 
@@ -308,7 +312,7 @@ export function deallocateClaims(
   const blocking = findClaimToDeallocate(state, pod, fitError)
   if (!blocking) return { message: 'still not schedulable', effects: [] }
   const ask = { verb: 'update', ...claimAt(blocking), subresource: 'status' } as const
-  const effects: Effects = [{ do: 'ask', ask: { ...ask, body: deallocate(blocking) } }]
+  const effects: Effects = [{ kind: 'request', request: { ...ask, body: deallocate(blocking) } }]
   return { message: 'deallocation of ResourceClaim completed', effects }
 }
 

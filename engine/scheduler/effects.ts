@@ -35,15 +35,15 @@ export function bind({ metadata }: Pod, key: string, node: string): SchedulerEff
     target: { kind: 'Node', name: node },
   }
   const ask = { verb: 'create', resource: 'pods', subresource: 'binding', namespace, name, body } as const
-  return { do: 'ask', tag: key, ask }
+  return { kind: 'request', tag: key, request: ask }
 }
 
 export function patchStatus({ metadata }: KubeObject, status: Readonly<Record<string, unknown>>): SchedulerEffect {
   const { name, namespace = '', uid } = metadata
   const body = { metadata: { uid }, status }
   return {
-    do: 'ask',
-    ask: { verb: 'patch', resource: 'pods', subresource: 'status', patchType: 'strategic', namespace, name, body },
+    kind: 'request',
+    request: { verb: 'patch', resource: 'pods', subresource: 'status', patchType: 'strategic', namespace, name, body },
   }
 }
 
@@ -90,17 +90,17 @@ export const nominate = (pod: Pod, node: string): SchedulerEffect => patchStatus
 export function deletePod({ metadata }: KubeObject, tag: string): SchedulerEffect {
   const { name, namespace = '', uid } = metadata
   const options = { preconditions: { uid } }
-  return { do: 'ask', tag, ask: { verb: 'delete', resource: 'pods', namespace, name, options } }
+  return { kind: 'request', tag, request: { verb: 'delete', resource: 'pods', namespace, name, options } }
 }
 
-export const recordScheduled = (about: Pod, node: string): SchedulerEffect => ({
-  do: 'record',
-  about,
+export const recordScheduled = (involvedObject: Pod, node: string): SchedulerEffect => ({
+  kind: 'record',
+  involvedObject,
   type: 'Normal',
   reason: 'Scheduled',
   action: 'Binding',
   message: 'Successfully assigned %k to %s',
-  filling: node,
+  argument: node,
 })
 
 const NOTE_LENGTH_LIMIT = 1024
@@ -109,18 +109,18 @@ const ELLIPSIS = ' ...'
 const truncateMessage = (text: string): string =>
   text.length > NOTE_LENGTH_LIMIT ? text.slice(0, NOTE_LENGTH_LIMIT - ELLIPSIS.length) + ELLIPSIS : text
 
-export const recordFailed = (about: Pod, message: string): SchedulerEffect => ({
-  do: 'record',
-  about,
+export const recordFailed = (involvedObject: Pod, message: string): SchedulerEffect => ({
+  kind: 'record',
+  involvedObject,
   type: 'Warning',
   reason: 'FailedScheduling',
   action: 'Scheduling',
   message: truncateMessage(message),
 })
 
-export const recordPreempted = (about: Pod, preemptor: Pod, node: string): SchedulerEffect => ({
-  do: 'record',
-  about,
+export const recordPreempted = (involvedObject: Pod, preemptor: Pod, node: string): SchedulerEffect => ({
+  kind: 'record',
+  involvedObject,
   type: 'Normal',
   reason: 'Preempted',
   action: 'Preempting',

@@ -14,7 +14,7 @@ import { cycleStateOf } from './schedule-one.ts'
 import { type CycleState, type ScheduleResult, schedulePod } from './schedule-pod.ts'
 import { newScheduler } from './scheduler.ts'
 
-const view: View = { now: 0, draw: drawForSeed(1), get: () => undefined, list: () => [], by: () => [] }
+const view: View = { now: 0, draw: drawForSeed(1), get: () => undefined, list: () => [], byIndex: () => [] }
 
 const metadata = (name: string) => ({ name, uid: name, resourceVersion: '1', creationTimestamp: '' })
 

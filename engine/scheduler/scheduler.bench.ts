@@ -96,7 +96,7 @@ const view: View = {
   draw: drawForSeed(1),
   get: <T extends KubeObject>(resource: string, key: Key) => objects.get(resource)?.get(key) as T | undefined,
   list: <T extends KubeObject>(resource: string) => [...(objects.get(resource)?.values() ?? [])] as T[],
-  by: () => [],
+  byIndex: () => [],
 }
 
 const at = { now: 0, draw: view.draw, view }
@@ -117,9 +117,9 @@ let slice: Scheduler = newScheduler()
 
 const cpu = (): number => process.cpuUsage().user + process.cpuUsage().system
 
-type RequestEffect = Extract<Effects[number], { readonly do: 'ask' }>
+type RequestEffect = Extract<Effects[number], { readonly kind: 'request' }>
 
-const isCycleTimer = (effect: Effects[number]): boolean => effect.do === 'after' && effect.fact.type === 'cycle/due'
+const isCycleTimer = (effect: Effects[number]): boolean => effect.kind === 'after' && effect.fact.type === 'cycle/due'
 
 function deliver(changes: readonly Change[]): boolean {
   const [next, effects] = scheduler(slice, { type: 'changes/delivered', changes }, at)
@@ -134,14 +134,17 @@ function drainQueue(due: boolean): readonly RequestEffect[] {
     const [next, effects] = scheduler(slice, { type: 'cycle/due' }, at)
     slice = next
     due = effects.some(isCycleTimer)
-    for (const effect of effects) if (effect.do === 'ask') requests.push(effect)
+    for (const effect of effects) if (effect.kind === 'request') requests.push(effect)
   }
   return requests
 }
 
 /** Applies a binding and delivers the response. */
-function respond({ ask, tag = '' }: RequestEffect): Change {
-  const event = bound(`default/${ask.name}`, (ask.body as { readonly target: { readonly name: string } }).target.name)
+function respond({ request, tag = '' }: RequestEffect): Change {
+  const event = bound(
+    `default/${request.name}`,
+    (request.body as { readonly target: { readonly name: string } }).target.name,
+  )
   slice = scheduler(slice, { type: 'response/arrived', tag }, at)[0]
   return event
 }

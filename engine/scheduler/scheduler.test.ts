@@ -40,7 +40,7 @@ class World {
       get: <T extends KubeObject>(resource: string, key: Key) =>
         this.objects.get(`${resource} ${key}`) as T | undefined,
       list: <T extends KubeObject>(resource: string) => inside(resource) as T[],
-      by: () => [],
+      byIndex: () => [],
     }
   }
 
@@ -54,16 +54,16 @@ class World {
 
   private obey(effects: Effects): void {
     for (const effect of effects) {
-      if (effect.do === 'after') this.agenda = schedule(this.agenda, this.now + effect.delay, effect.fact)
-      else if (effect.do === 'record') {
-        const { about, message, filling = '' } = effect
-        const text = message.replace('%k', `default/${about.metadata.name}`).replace('%s', filling)
-        this.said.push(`${about.metadata.name}: ${text}`)
+      if (effect.kind === 'after') this.agenda = schedule(this.agenda, this.now + effect.delay, effect.fact)
+      else if (effect.kind === 'record') {
+        const { involvedObject, message, argument = '' } = effect
+        const text = message.replace('%k', `default/${involvedObject.metadata.name}`).replace('%s', argument)
+        this.said.push(`${involvedObject.metadata.name}: ${text}`)
       } else {
         this.carryOut(
-          effect.ask.subresource ?? effect.ask.verb,
-          `${effect.ask.namespace}/${effect.ask.name}`,
-          effect.ask.body,
+          effect.request.subresource ?? effect.request.verb,
+          `${effect.request.namespace}/${effect.request.name}`,
+          effect.request.body,
         )
         if (effect.tag) this.agenda = schedule(this.agenda, this.now, { type: 'response/arrived', tag: effect.tag })
       }
@@ -349,5 +349,5 @@ test('a failed binding forgets the assumed Pod and requeues it', () => {
   const [failed, effects] = scheduler(assumed, { type: 'response/arrived', tag: 'default/a', status }, at)
   expect(failed.snapshot.assumed.size).toBe(0)
   expect(failed.queue.lines.errors.size).toBe(1)
-  expect(effects.map((effect) => effect.do)).toContain('record')
+  expect(effects.map((effect) => effect.kind)).toContain('record')
 })

@@ -122,7 +122,7 @@ export function withTimers(step: Step, fired: string, now: Millis): Step {
   const effects = step[1].slice()
   const runs = (type: Clock, isNeeded: boolean, delay: Millis): boolean => {
     const isSet = slice.coming[type] && type !== fired
-    if (isNeeded && !isSet) effects.push({ do: 'after', delay, fact: { type } })
+    if (isNeeded && !isSet) effects.push({ kind: 'after', delay, fact: { type } })
     return isSet || isNeeded
   }
   const { active, backoff, errors, unschedulable } = slice.queue.lines

@@ -188,7 +188,7 @@ function tokenOf(version: object): symbol {
 /** Whether the owner's selector is unchanged. The lookup is skipped if its whole collection is unchanged. */
 function isStillValid(entry: CacheEntry, view: View): boolean {
   const { owner, checkedVersion, ownerSelector } = entry
-  const version = owner && view.version?.(owner.resource)
+  const version = owner && view.snapshot?.(owner.resource)
   entry.checkedVersion = version && tokenOf(version)
   if (version && entry.checkedVersion === checkedVersion) return true
   return ownerSelectorOf(owner, view) === ownerSelector

@@ -7,13 +7,13 @@ export const CLIENT_BUGS: readonly SeededBug[] = [
     patches: [
       {
         file: 'client/informer.ts',
-        replace: 'client.behind && applyOwnWrites(client.behind, rules)',
-        with: 'client.behind',
+        replace: 'client.staleCache && applyOwnWrites(client.staleCache, rules)',
+        with: 'client.staleCache',
       },
       {
         file: 'controllers/replicaset/controller.ts',
         replace: '[...scaling, ...statusUpdate]',
-        with: "[...scaling, { do: 'lookAgain', after: 0 }]",
+        with: "[...scaling, { kind: 'requeueAfter', after: 0 }]",
       },
     ],
     violates: 'a ReplicaSet never has more Pods',
@@ -24,7 +24,7 @@ export const CLIENT_BUGS: readonly SeededBug[] = [
       {
         file: 'client/informer.ts',
         replace: 'newControllerState()',
-        with: '{ ...newControllerState(), behind: null }',
+        with: '{ ...newControllerState(), staleCache: null }',
       },
     ],
     violates: 'no object outlives its owners',

@@ -18,7 +18,7 @@ export const CONTROLLER_BUGS: readonly SeededBug[] = [
     patches: [
       {
         file: 'controllers/replicaset/controller.ts',
-        replace: "[{ do: 'retry' }]",
+        replace: "[{ kind: 'requeue' }]",
         with: '[]',
       },
     ],

@@ -39,7 +39,7 @@ test('a CronJob leaves no more behind after four hours than after two', () => {
   run("kubectl create cronjob a --image=busybox --schedule='*/10 * * * *' -- true")
   const [early, late] = [1, 2].map(() => {
     advance('2h')
-    return [events().length, world().server.store.removals.size]
+    return [events().length, world().server.store.deletionCounts.size]
   })
   expect(late![0]).toBeLessThanOrEqual(early![0]!)
   expect(late![1]).toBe(early![1])

@@ -133,7 +133,7 @@ const dynamicValidation: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   operations: ['create', 'update'],
   subresources: 'any',
-  validate: (ctx, server, at) => (server.isGuarded ? runValidatingAdmission(ctx, at) : ctx),
+  validate: (ctx, server, at) => (server.hasDynamicAdmission ? runValidatingAdmission(ctx, at) : ctx),
 }
 
 const resourceQuota: AdmissionPlugin = {

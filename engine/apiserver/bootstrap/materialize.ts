@@ -42,17 +42,17 @@ export function withBootstrapObjects(
   { draw }: Pick<ServerContext, 'draw'>,
   serviceRange?: string,
 ): ApiServer {
-  const { isGuarded, ...unguarded } = server
+  const { hasDynamicAdmission, ...unguarded } = server
   const { store, bootstrap } = server
   const kinds = relatedResources(resource)
   const at = { now: bootstrap!.at, draw }
   let next: ApiServer = {
     ...unguarded,
-    bootstrap: { ...bootstrap!, written: [...bootstrap!.written, ...kinds].sort() },
+    bootstrap: { ...bootstrap!, materialized: [...bootstrap!.materialized, ...kinds].sort() },
   }
   for (const [index, startup] of startupRequests(at, serviceRange).entries())
     if (kinds.includes(startup.resource) && !bootstrap!.disabled?.includes(senderOf(startup)))
       next = replayRequest(next, startup, index + 1, at)
-  const { revision, history } = store
-  return { ...next, ...(isGuarded && { isGuarded }), store: { ...next.store, revision, history } }
+  const { revision, changeLog } = store
+  return { ...next, ...(hasDynamicAdmission && { hasDynamicAdmission }), store: { ...next.store, revision, changeLog } }
 }

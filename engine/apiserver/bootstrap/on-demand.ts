@@ -27,7 +27,7 @@ export const BOOTSTRAP_RESOURCES: readonly ResourceName[] = [
 
 /** Creates a resource's bootstrap objects if they do not exist yet. */
 export const ensureBootstrapped = (server: ApiServer, resource: ResourceName, at: ServerContext): ApiServer =>
-  !server.bootstrap || server.bootstrap.written.includes(resource) || !BOOTSTRAP_RESOURCES.includes(resource)
+  !server.bootstrap || server.bootstrap.materialized.includes(resource) || !BOOTSTRAP_RESOURCES.includes(resource)
     ? server
     : withBootstrapObjects(server, resource, at)
 

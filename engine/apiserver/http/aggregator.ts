@@ -36,7 +36,7 @@ interface ApiResource {
 function kindsOf(api: APIService, at: ServerContext): readonly ServedKind[] {
   const { group = '', version = '' } = api.spec!
   const http = { method: 'GET', path: `/apis/${group}/${version}`, headers: {}, body: '' }
-  const { code, body } = at.behind!({ api, user: AGGREGATOR, http })
+  const { code, body } = at.serveEndpoint!({ api, user: AGGREGATOR, http })
   const resources =
     code === 200 && typeof body === 'object' ? (body.resources as readonly ApiResource[] | undefined) : []
   // A name with a slash, such as `pods/http_requests`, is a subresource.
@@ -56,7 +56,7 @@ const remoteApiServices = (store: Store): readonly APIService[] =>
 
 /** Kinds of aggregated APIs, without schemas. */
 export const aggregatedKinds = (store: Store, at: ServerContext): readonly ServedKind[] =>
-  at.behind ? remoteApiServices(store).flatMap((api) => kindsOf(api, at)) : []
+  at.serveEndpoint ? remoteApiServices(store).flatMap((api) => kindsOf(api, at)) : []
 
 type GroupVersion = Pick<ServedKind, 'group' | 'version'>
 

@@ -33,7 +33,7 @@ export const tooLarge = (): Status =>
 /** Raw JSON text, a parsed value with its strict decoding errors, or a failure. */
 export type ReadBody =
   | { readonly text: string }
-  | { readonly value: unknown; readonly mistakes: readonly string[] }
+  | { readonly value: unknown; readonly strictErrors: readonly string[] }
   | { readonly refused: Status }
 
 const MEDIA_TYPE = /^\s*([\w!#$&^.+-]+\/[\w!#$&^.+-]+)\s*(?:;\s*[^\s;=]+\s*=\s*(?:"[^"]*"|[^\s;"]+)\s*)*;?\s*$/
@@ -65,7 +65,9 @@ function yamlBody(text: string, kind: string): ReadBody {
   const read = readYaml(text)
   if ('value' in read) {
     const typeError = unrecognizedTypeError(read.value, kind, text)
-    return typeError ? { refused: badRequest(typeError) } : { value: read.value, mistakes: duplicateKeyErrors(text) }
+    return typeError
+      ? { refused: badRequest(typeError) }
+      : { value: read.value, strictErrors: duplicateKeyErrors(text) }
   }
   const message = `the object provided is unrecognized (must be of type ${kind}): ${read.problem} (${summaryOf(text)})`
   return { refused: badRequest(message) }
@@ -74,7 +76,7 @@ function yamlBody(text: string, kind: string): ReadBody {
 /** The body is a binary string with one character per byte. */
 function protobufBody(bytes: string, kind: string): ReadBody {
   const read = protobuf().readProtobuf(bytes)
-  if ('value' in read) return { value: read.value, mistakes: [] }
+  if ('value' in read) return { value: read.value, strictErrors: [] }
   const message = read.kind
     ? `${read.kind} in version "${splitGroupVersion(read.apiVersion ?? '')[0]}" cannot be handled as a ${kind}: ${read.problem}`
     : `the object provided is unrecognized (must be of type ${kind}): ${read.problem} (${protobuf().summaryOfBytes(bytes)})`

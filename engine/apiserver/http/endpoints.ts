@@ -248,7 +248,7 @@ export function serveNonResource(
   if (root === 'api' && rest.length === 1) return found(apiResourceList('', rest[0]!))
   if (root === 'apis' && rest.length === 2) return found(apiResourceList(rest[0]!, rest[1]!, listed))
   if (trimmed === '/metrics' || trimmed === '/metrics/slis')
-    return at.behind?.({ program: 'kube-apiserver', path: trimmed })
+    return at.serveEndpoint?.({ program: 'kube-apiserver', path: trimmed })
   if (trimmed === '/flagz' || trimmed === '/statusz') return serveZPage(accept)
   return serveHealth(trimmed, query)
 }

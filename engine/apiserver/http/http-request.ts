@@ -25,7 +25,7 @@ import type { Route } from './route.ts'
 import { firstValue, type Query, type Url } from './url.ts'
 
 type RequestFields = Partial<
-  Pick<Request, 'name' | 'body' | 'text' | 'mistakes' | 'options' | 'patchType' | 'unreadable' | 'patchError'>
+  Pick<Request, 'name' | 'body' | 'text' | 'strictErrors' | 'options' | 'patchType' | 'parseError' | 'patchError'>
 >
 
 const PATCH_TYPES: Readonly<Record<string, PatchType>> = {
@@ -82,20 +82,20 @@ function jsonPatchBody(value: unknown): RequestFields {
   if (value === null) return { body: [] }
   if (!Array.isArray(value))
     return {
-      unreadable: badRequest(
+      parseError: badRequest(
         `error decoding patch: json: cannot unmarshal ${jsonTypeName(value)} into Go value of type []handlers.jsonPatchOp`,
       ),
     }
   const typeError = value.map(operationTypeError).find(Boolean)
-  if (typeError) return { unreadable: badRequest(`error decoding patch: json: cannot unmarshal ${typeError}`) }
-  return { body: value, mistakes: value.flatMap(unknownMembers) }
+  if (typeError) return { parseError: badRequest(`error decoding patch: json: cannot unmarshal ${typeError}`) }
+  return { body: value, strictErrors: value.flatMap(unknownMembers) }
 }
 
 function mapPatchBody(value: unknown, type: 'merge' | 'strategic'): RequestFields {
-  if (value === null) return type === 'merge' ? { unreadable: badRequest('Invalid JSON Patch') } : { body: {} }
+  if (value === null) return type === 'merge' ? { parseError: badRequest('Invalid JSON Patch') } : { body: {} }
   if (isObject(value)) return { body: value }
   return {
-    unreadable: badRequest(
+    parseError: badRequest(
       PATCH_ERROR_FORMATS[type](`json: cannot unmarshal ${jsonTypeName(value)} into Go value of type ${GO_MAP}`),
     ),
   }
@@ -103,15 +103,15 @@ function mapPatchBody(value: unknown, type: 'merge' | 'strategic'): RequestField
 
 function patchBody(text: string, type: 'json' | 'merge' | 'strategic'): RequestFields {
   const parsed = parseJson(text)
-  if ('problem' in parsed) return { unreadable: badRequest(PATCH_ERROR_FORMATS[type](parsed.problem)) }
+  if ('problem' in parsed) return { parseError: badRequest(PATCH_ERROR_FORMATS[type](parsed.problem)) }
   const part = type === 'json' ? jsonPatchBody(parsed.value) : mapPatchBody(parsed.value, type)
   if (!parsed.duplicates) return part
   const heading = type === 'json' ? 'json patch duplicate field' : 'duplicate field'
   return {
     ...part,
-    mistakes: [
+    strictErrors: [
       ...duplicateFieldPaths(parsed.value, parsed.duplicates).map((path) => `${heading} "${path}"`),
-      ...(part.mistakes ?? []),
+      ...(part.strictErrors ?? []),
     ],
   }
 }
@@ -129,53 +129,53 @@ function libraryError(status: Status, type: PatchType): Status {
 function applyBody(text: string): RequestFields {
   const read = readYaml(text)
   if ('problem' in read)
-    return { unreadable: badRequest(`error decoding YAML: error converting YAML to JSON: ${read.problem}`) }
+    return { parseError: badRequest(`error decoding YAML: error converting YAML to JSON: ${read.problem}`) }
   const value = withPlainNumbers(read.value) ?? {}
   if (!isObject(value))
     return {
-      unreadable: badRequest(
+      parseError: badRequest(
         `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${jsonTypeName(value)} into Go value of type ${GO_MAP}`,
       ),
     }
-  return { body: value, mistakes: duplicateKeyErrors(text) }
+  return { body: value, strictErrors: duplicateKeyErrors(text) }
 }
 
-const optionFields = (read: ReadOptions): { readonly options: Options } | { readonly unreadable: Status } =>
-  'refused' in read ? { unreadable: read.refused } : read
+const optionFields = (read: ReadOptions): { readonly options: Options } | { readonly parseError: Status } =>
+  'refused' in read ? { parseError: read.refused } : read
 
 function patchPart(http: HttpRequest, query: Query, { served }: Route): RequestFields {
   const type = header(http, 'content-type') ?? ''
   const patchType = own(PATCH_TYPES, withoutParameters(type))
-  if (!patchType || (patchType === 'strategic' && served.custom)) return { unreadable: unsupportedPatch(served, type) }
-  const unreadable = validateBodySize(http.body)
-  if (unreadable) return { unreadable }
+  if (!patchType || (patchType === 'strategic' && served.custom)) return { parseError: unsupportedPatch(served, type) }
+  const parseError = validateBodySize(http.body)
+  if (parseError) return { parseError }
   const options = optionFields(writeOptions(query, 'patch', patchType))
-  if ('unreadable' in options) return { ...options, patchType }
+  if ('parseError' in options) return { ...options, patchType }
   if (patchType === 'apply') return { patchType, ...options, ...applyBody(http.body) }
-  const { unreadable: patchError, ...patch } = patchBody(http.body, patchType)
+  const { parseError: patchError, ...patch } = patchBody(http.body, patchType)
   if (!patchError) return { patchType, ...options, ...patch }
   const isLenient = options.options.fieldValidation === 'Ignore'
   return { patchType, ...options, patchError: isLenient ? libraryError(patchError, patchType) : patchError }
 }
 
 const bodyFields = (read: ReadBody): RequestFields => {
-  if ('refused' in read) return { unreadable: read.refused }
-  return 'text' in read ? read : { body: read.value as Draft, mistakes: read.mistakes }
+  if ('refused' in read) return { parseError: read.refused }
+  return 'text' in read ? read : { body: read.value as Draft, strictErrors: read.strictErrors }
 }
 
 function writePart(http: HttpRequest, query: Query, verb: Verb, route: Route): RequestFields {
   const type = header(http, 'content-type') ?? ''
-  const unreadable = validateBodyType(type) ?? validateBodySize(http.body)
-  if (unreadable) return { unreadable }
+  const parseError = validateBodyType(type) ?? validateBodySize(http.body)
+  if (parseError) return { parseError }
   const options = optionFields(writeOptions(query, verb, undefined))
-  if ('unreadable' in options) return options
+  if ('parseError' in options) return options
   const kind = route.subresourceKind?.kind ?? route.served.kind
   return { ...options, ...bodyFields(readBody(type, http.body, kind)) }
 }
 
 function deletePart(http: HttpRequest, query: Query, verb: Verb): RequestFields {
-  const unreadable = validateBodySize(http.body)
-  if (unreadable) return { unreadable }
+  const parseError = validateBodySize(http.body)
+  if (parseError) return { parseError }
   const selection = verb === 'deletecollection' ? readOptions(query) : { options: {} }
   if ('refused' in selection) return optionFields(selection)
   const body = readDeleteBody(header(http, 'content-type') ?? '', http.body)
@@ -195,7 +195,7 @@ const NO_EXPORT = 'the export parameter, deprecated since v1.14, is no longer su
 
 function readPart(query: Query, verb: Verb): RequestFields {
   if (verb !== 'get') return optionFields(readOptions(query))
-  if (isTrue(firstValue(query, 'export'))) return { unreadable: badRequest(NO_EXPORT) }
+  if (isTrue(firstValue(query, 'export'))) return { parseError: badRequest(NO_EXPORT) }
   const resourceVersion = firstValue(query, 'resourceVersion')
   return resourceVersion ? { options: { resourceVersion } } : {}
 }
@@ -214,13 +214,13 @@ function validateConnectQuery(query: Query, subresource: string): Status | undef
 function partFor(http: HttpRequest, url: Url, verb: Verb, route: Route): RequestFields {
   const { subresource = '' } = route
   const connectError = CONNECT_SUBRESOURCES.includes(subresource) && validateConnectQuery(url.query, subresource)
-  if (connectError) return { unreadable: connectError }
+  if (connectError) return { parseError: connectError }
   if (route.subresource === 'proxy') {
-    const unreadable = validateBodySize(http.body)
-    return unreadable ? { unreadable } : { body: parseProxyRequest(http, route) }
+    const parseError = validateBodySize(http.body)
+    return parseError ? { parseError } : { body: parseProxyRequest(http, route) }
   }
   const logError = route.subresource === 'log' && validateLogQuery(url.query)
-  if (logError) return { unreadable: logError }
+  if (logError) return { parseError: logError }
   if (KUBELET_SUBRESOURCES.includes(route.subresource ?? ''))
     return { body: parametersOf(url.query), ...(!header(http, 'upgrade') && { withoutUpgrade: true }) }
   if (verb === 'patch') return patchPart(http, url.query, route)

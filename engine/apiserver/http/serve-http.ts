@@ -357,7 +357,7 @@ function proxyToAggregatedApi(
   if (attributes && !isAllowed(server.store, attributes)) return errorResponse(authorizationError(attributes))
   const denial = info ? undefined : authorizePath(server, user, http.method, url.path)
   if (denial) return errorResponse(denial)
-  const { code, body } = at.behind?.({ api, user, http, ...(at.call && { call: at.call }) }) ?? UNAVAILABLE
+  const { code, body } = at.serveEndpoint?.({ api, user, http, ...(at.call && { call: at.call }) }) ?? UNAVAILABLE
   return plainResponse({ code, body, ...(typeof body === 'string' && { contentType: TEXT }) })
 }
 

@@ -90,7 +90,7 @@ export const admit: Stage = (ctx, server, at) => {
   const permitted =
     ctx.request.trusted || server.admissionPlugins?.NodeRestriction === false ? ctx : restrictNode(ctx, server, at)
   const admitted = isStatus(permitted) ? permitted : runPhase('mutate', permitted, server, at)
-  if (!server.isGuarded || isStatus(admitted)) return admitted
+  if (!server.hasDynamicAdmission || isStatus(admitted)) return admitted
   return runMutatingAdmission(admitted, (mutated) => runPhase('mutate', mutated, server, at), at)
 }
 

@@ -131,7 +131,7 @@ const uidMismatch = ({ resource, request }: RequestContext, uid: string): Status
 
 /** Handles duplicate keys according to fieldValidation. */
 function checkDuplicateKeys({ request }: RequestContext): Status | readonly string[] {
-  const { mistakes: strictErrors = [], options } = request
+  const { strictErrors = [], options } = request
   if (options?.fieldValidation !== 'Strict') return options?.fieldValidation === 'Ignore' ? [] : strictErrors
   if (strictErrors.length === 0) return strictErrors
   const heading = 'error strict decoding YAML: error converting YAML to JSON: yaml: unmarshal errors:'
@@ -151,5 +151,5 @@ export const apply: Stage = (ctx, _server, at) => {
   const value = withAnnotation(ctx, result.value as KubeObject, config)
   const { uid } = metadataOf(config)
   if (uid && !ctx.old) return uidMismatch(ctx, text(uid))
-  return { ...withWarnings(ctx, strictErrors), body: value, owners: result.entries }
+  return { ...withWarnings(ctx, strictErrors), body: value, managedFields: result.entries }
 }

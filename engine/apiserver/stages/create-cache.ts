@@ -46,13 +46,13 @@ export const cachePerBody =
   (stage: Stage): Stage =>
   (ctx, server, at) => {
     const { request, served, store } = ctx
-    if (server.isGuarded || !isCacheable(request)) return stage(ctx, server, at)
+    if (server.hasDynamicAdmission || !isCacheable(request)) return stage(ctx, server, at)
     const time = timestamp(at.now)
     const last = cache.get(request.body!)
     const isSame = last?.time === time && last.served === served && isSameClient(last.request, request)
     if (isSame && isCurrent(last, store)) return { ...ctx, object: last.object }
     const result = stage(ctx, server, at)
-    if (isStatus(result) || result.refused) return result
+    if (isStatus(result) || result.rejection) return result
     const inputs = mutatingAdmissionInputs(result)
     const collections = inputs.map((resource) => collectionOf(store, resource))
     cache.set(request.body!, { served, request, time, inputs, collections, object: result.object })

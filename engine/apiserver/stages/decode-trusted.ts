@@ -11,7 +11,7 @@ import { storedObject } from './find.ts'
 export const decodeTrusted: Stage = (ctx) => {
   const { request, served } = ctx
   const body = (ctx.body ?? request.body ?? {}) as Draft
-  if (request.isComplete && optimizationsEnabled()) return { ...ctx, object: body as KubeObject }
+  if (request.isNormalized && optimizationsEnabled()) return { ...ctx, object: body as KubeObject }
   const { kind, type } = served
   const object = body.kind === undefined ? { apiVersion: apiVersionOf(served), kind, ...body } : body
   const before = ctx.old ?? storedObject(ctx)

@@ -52,7 +52,7 @@ function decodeRequestBody(ctx: RequestContext): RequestContext | Status {
   const validation = validationOf(ctx) === 'Ignore' ? 'Ignore' : 'Warn'
   const decoded = decodeBody(body, served, validation)
   if ('problem' in decoded) return badRequest(decoded.problem)
-  return applyFieldValidation(ctx, decoded.object, [...(request.mistakes ?? []), ...decoded.strictErrors])
+  return applyFieldValidation(ctx, decoded.object, [...(request.strictErrors ?? []), ...decoded.strictErrors])
 }
 
 const GO_KINDS: Readonly<Record<string, string>> = { array: 'slice', object: 'map', number: 'int64' }
@@ -132,7 +132,7 @@ function inTextOrder(
  * patch ignores the attempt.
  */
 export function decodePatchResult(ctx: RequestContext, expected: ExpectedKind, draft: Draft): RequestContext | Status {
-  const { patchType, mistakes: errors = [] } = ctx.request
+  const { patchType, strictErrors: errors = [] } = ctx.request
   const change = patchType === 'strategic' ? undefined : kindChange(draft, expected, () => textOf(ctx, expected, draft))
   if (change !== undefined) return patchError(ctx, expected, draft, change)
   const body = ofOwnKind(draft, expected)

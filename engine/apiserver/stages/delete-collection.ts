@@ -18,7 +18,7 @@ function deleteItem(ctx: RequestContext, object: KubeObject, server: ApiServer, 
   for (const stage of DELETE_STAGES) {
     const next = stage(itemCtx, server, at)
     if (isStatus(next)) return next
-    if (next.refused) return next.refused
+    if (next.rejection) return next.rejection
     itemCtx = next
   }
   return { ...ctx, store: itemCtx.store }

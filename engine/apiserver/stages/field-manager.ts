@@ -130,6 +130,6 @@ function entriesAfter(ctx: RequestContext, now: Millis): Entries {
 
 /** For an object without managedFields, only an apply starts tracking. */
 export const updateManagedFields: Stage = (ctx, _server, at) => {
-  const entries = ctx.owners ?? entriesAfter(ctx, at.now)
+  const entries = ctx.managedFields ?? entriesAfter(ctx, at.now)
   return { ...ctx, object: withManagedFields(objectOf(ctx), entries) }
 }

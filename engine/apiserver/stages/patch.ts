@@ -54,7 +54,7 @@ export const patch: Stage = (ctx) => {
   const { request, resource, old } = ctx
   if (!old) return notFound(resource, request.name ?? '')
   if (request.patchError) return request.patchError
-  if (request.foreseen) return conflict(resource, request.name!, MODIFIED)
+  if (request.precomputedStatus) return conflict(resource, request.name!, MODIFIED)
   const patchType = request.patchType as Exclude<PatchType, 'apply'>
   const patched = PATCHES[patchType](old, ctx)
   if (!('draft' in patched)) return patched

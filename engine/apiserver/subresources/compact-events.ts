@@ -20,8 +20,8 @@ import { authorize } from '../stages/authorize.ts'
 import type { SubresourceHandler } from './handler.ts'
 
 type CompactEventBody = {
-  readonly about: KubeObject
-  readonly brief: CompactEvent
+  readonly involvedObject: KubeObject
+  readonly event: CompactEvent
   readonly before: CompactEvent | undefined
 }
 
@@ -31,11 +31,11 @@ const hasQuotas = (store: Store): boolean => collectionOf(store, 'resourcequotas
 
 /** Only quotas and dynamic admission need the full Event. Changes to it are not stored. */
 const admitEvent: Stage = (ctx, server, at) => {
-  if (!server.isGuarded && !hasQuotas(ctx.store)) return admit(ctx, server, at)
-  const { brief, about } = bodyOf(ctx.request)
-  const expanded = { ...ctx, object: expandEvent(brief, involvedObjectOf(about)) }
+  if (!server.hasDynamicAdmission && !hasQuotas(ctx.store)) return admit(ctx, server, at)
+  const { event, involvedObject } = bodyOf(ctx.request)
+  const expanded = { ...ctx, object: expandEvent(event, involvedObjectOf(involvedObject)) }
   const admitted = admit(expanded, server, at)
-  return isStatus(admitted) || admitted.refused ? admitted : admitValidating(admitted, server, at)
+  return isStatus(admitted) || admitted.rejection ? admitted : admitValidating(admitted, server, at)
 }
 
 const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
@@ -43,16 +43,16 @@ const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: '
 const RESPONSE: Response = { code: 201, body: DONE }
 
 const persistEvent: Stage = (ctx) => {
-  const { about, before, brief } = bodyOf(ctx.request)
-  return { ...ctx, store: storeEvent(ctx.store, about, before, brief), response: RESPONSE }
+  const { involvedObject, before, event } = bodyOf(ctx.request)
+  return { ...ctx, store: storeEvent(ctx.store, involvedObject, before, event), response: RESPONSE }
 }
 
 /** Fast path. Returns undefined if admission might reject the Event. */
 export function recordEvent(server: ApiServer, request: Request): readonly [ApiServer, Response] | undefined {
   const { store } = server
-  const { about, before, brief } = bodyOf(request)
+  const { involvedObject, before, event } = bodyOf(request)
   if (!before && (hasQuotas(store) || !isNamespaceActive(store, request.namespace!))) return undefined
-  return [withStore(server, storeEvent(store, about, before, brief)), RESPONSE]
+  return [withStore(server, storeEvent(store, involvedObject, before, event)), RESPONSE]
 }
 
 export const compactEventHandler: SubresourceHandler = {

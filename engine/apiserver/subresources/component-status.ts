@@ -22,9 +22,9 @@ const COMPONENTS = [
 const connectionErrorOf = (port: number): string =>
   `Get "https://127.0.0.1:${port}/healthz": dial tcp 127.0.0.1:${port}: connect: connection refused`
 
-const currentStatuses = ({ runs = () => true }: ServerContext): readonly (VirtualObject & Draft)[] =>
+const currentStatuses = ({ isRunning = () => true }: ServerContext): readonly (VirtualObject & Draft)[] =>
   COMPONENTS.map(({ name, program, port }) => {
-    const condition = runs(program)
+    const condition = isRunning(program)
       ? { type: 'Healthy', status: 'True', message: 'ok' }
       : { type: 'Healthy', status: 'False', message: connectionErrorOf(port) }
     return { apiVersion: 'v1', kind: 'ComponentStatus', metadata: { name }, conditions: [condition] }

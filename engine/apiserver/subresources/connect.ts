@@ -13,7 +13,7 @@ import { forbidden } from '../status-errors.ts'
 
 /** Only policies and webhooks handle the operation CONNECT. */
 export const admitConnect: Stage = (ctx, server, at) =>
-  server.isGuarded ? runMutatingAdmission(ctx, (unchanged) => unchanged, at) : ctx
+  server.hasDynamicAdmission ? runMutatingAdmission(ctx, (unchanged) => unchanged, at) : ctx
 
 /** A WebSocket is opened with GET, but a stream into a container also needs the verb `create`. */
 export const authorizeCreate: Stage = (ctx, { store }) => {

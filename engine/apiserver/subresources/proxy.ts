@@ -145,7 +145,7 @@ const proxyToKubelet: Stage = (ctx, _server, at) => {
   if (request.port !== '' && request.port !== KUBELET_PORT)
     return failure(501, '', `kubefold does not model proxying to node port ${request.port}, only to the kubelet`)
   if (needsSlashRedirect(request)) return { ...ctx, response: slashRedirect(request) as never }
-  const result = at.behind?.({ program: 'kubelet', machine: metadata!.name, path: request.path })
+  const result = at.serveEndpoint?.({ program: 'kubelet', machine: metadata!.name, path: request.path })
   if (!result) return unavailable('error trying to reach service: no response')
   if (isStatus(result.body)) return result.body
   const { code, body, contentType = 'application/json' } = result

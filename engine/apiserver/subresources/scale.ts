@@ -110,7 +110,7 @@ const copyReplicas: Stage = (ctx, _server, at) => {
     uid: uid || old.metadata.uid,
     resourceVersion: resourceVersion || old.metadata.resourceVersion,
   })
-  return { ...ctx, object, owners: ownersAfter(ctx, { from: countAt(old, path), to, path }, at.now) }
+  return { ...ctx, object, managedFields: ownersAfter(ctx, { from: countAt(old, path), to, path }, at.now) }
 }
 
 /** An object without managedFields stays untracked. */
@@ -118,7 +118,7 @@ function ownersAfter(
   { old, request, served }: RequestContext,
   scaling: Scaling,
   now: Millis,
-): RequestContext['owners'] {
+): RequestContext['managedFields'] {
   const { managedFields } = old!.metadata
   const entries = managedFields && expandManagedFields(managedFields, old!, shapeOf(served))
   return entries && ownersAfterScaling(entries, scaling, managerOfWrite(request, served), timestamp(now))

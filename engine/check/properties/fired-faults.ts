@@ -34,7 +34,7 @@ const crashedBetweenWrites: Fired = (before, after, fact) =>
   fact.type === 'component/crashed' &&
   controllerCrashed(before, after, fact) &&
   sortedValues(getSorted(before.controllers, fact.client)!.plans).some(({ commands, next }) =>
-    commands.slice(0, next).some((command) => command.do === 'ask'),
+    commands.slice(0, next).some((command) => command.kind === 'request'),
   )
 
 const isKubeletRunning = (world: World, name: string): boolean =>
@@ -53,7 +53,7 @@ const lost =
   }
 
 const isDelivering = (world: World, client: string): boolean =>
-  (getSorted(world.controllers, client) ?? getSorted(world.cohorts, client))?.delivering === true
+  (getSorted(world.controllers, client)?.isDeliveryScheduled ?? getSorted(world.cohorts, client)?.delivering) === true
 
 /** Dispatches the step's writes again without the stall, to see whether a stalled client would have received one. */
 const eventHeldBack: Fired = (before, after, fact) => {
@@ -66,7 +66,8 @@ const eventHeldBack: Fired = (before, after, fact) => {
 }
 
 const mustRelist = (world: World, client: string): boolean =>
-  ((getSorted(world.controllers, client)?.behind ?? getSorted(world.cohorts, client))?.seen.revision ?? 0) < 0
+  ((getSorted(world.controllers, client)?.staleCache?.store ?? getSorted(world.cohorts, client)?.seen)?.revision ?? 0) <
+  0
 
 const relisted: Fired = (before, after, fact) =>
   fact.type === 'changes/delivered' && mustRelist(before, fact.client) && !mustRelist(after, fact.client)
@@ -90,8 +91,8 @@ const cloudRequestFailed: Fired = (before, after, fact) => {
   if (fact.type !== 'request/arrived' || before.cloud?.failure === undefined) return false
   const controller = getSorted(before.controllers, fact.client)!
   const plan = getSorted(controller.plans, fact.key)
-  const request = plan?.commands.slice(plan.next).find((command) => command.do === 'ask')
-  return Boolean(request?.beyond) && getSorted(after.controllers, fact.client) !== controller
+  const request = plan?.commands.slice(plan.next).find((command) => command.kind === 'request')
+  return Boolean(request?.toCloudProvider) && getSorted(after.controllers, fact.client) !== controller
 }
 
 const loadBalancerDelayed: Fired = ({ cloud: before }, { cloud, now }) =>

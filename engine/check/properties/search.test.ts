@@ -23,10 +23,10 @@ vi.mock('../../controllers/replicaset/controller.ts', async (original) => {
   const actual = await original<typeof import('../../controllers/replicaset/controller.ts')>()
   const real = actual.replicaSetController
   const isVisible = (object: KubeObject) => object.kind !== 'Pod' || (object as Pod).spec.nodeName !== undefined
-  const faultyView = ({ parts: _, ...view }: View): View => ({
+  const faultyView = ({ subtreesByIndex: _, ...view }: View): View => ({
     ...view,
     list: (resource, namespace) => view.list(resource, namespace).filter(isVisible),
-    by: (resource, index, value) => view.by(resource, index, value).filter(isVisible),
+    byIndex: (resource, index, value) => view.byIndex(resource, index, value).filter(isVisible),
   })
   const reconcile: Controller['reconcile'] = (view, key, memory) =>
     real.reconcile(broken.forgets ? faultyView(view) : view, key, memory)

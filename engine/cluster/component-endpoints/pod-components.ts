@@ -42,8 +42,8 @@ const electedComponentMetrics = (
 const queuesOf = ({ controllers }: World): readonly WorkqueueStats[] =>
   sortedEntries(controllers).map(([controller, { queue }]) => ({
     controller,
-    added: queue.lastNumber,
-    waiting: queue.line.size,
+    added: queue.lastSequence,
+    waiting: queue.queued.size,
   }))
 
 const SLIS = '/metrics/slis'

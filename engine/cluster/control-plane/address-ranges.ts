@@ -27,5 +27,8 @@ export function configureNodeIpam(world: World, machine: string): World {
   if (isOn && cidr === '10.244.0.0/16' && maskSize === 24) return world
   const value: IpamMemory = { next: 0, range: isOn ? { cidr, maskSize } : null }
   const state = getSorted(world.controllers, nodeIpamController.name)!
-  return withController(world, nodeIpamController.name, { ...state, memory: setSorted(state.memory, IPAM_KEY, value) })
+  return withController(world, nodeIpamController.name, {
+    ...state,
+    savedStates: setSorted(state.savedStates, IPAM_KEY, value),
+  })
 }

@@ -78,18 +78,18 @@ function withAdmissionPlugins(world: World, machine: Machine): World {
   )
   const { admissionPlugins: before, ...server } = world.server
   if (named.length === 0) return before ? { ...world, server } : world
-  return { ...world, server: { ...server, isGuarded: true, admissionPlugins: Object.fromEntries(named) } }
+  return { ...world, server: { ...server, hasDynamicAdmission: true, admissionPlugins: Object.fromEntries(named) } }
 }
 
 /** Applies the flags of an API server that has just started. */
 export function onApiServerStarted(before: World, name: string): World {
   const machine = getSorted(before.machines, name)!
   const world = withEncryption(withAdmissionPlugins(before, machine), machine)
-  const { told: _, ...server } = world.server
+  const { auditAndEncryption: _, ...server } = world.server
   const rules = rulesOn(machine)
   const sealedSince = controlPlaneOf(world).encryption?.at(-1)?.since ?? 0
-  if (rules.length === 0 && sealedSince === 0) return world.server.told ? { ...world, server } : world
-  return { ...world, server: { ...server, told: { rules, said: [], sealedSince } } }
+  if (rules.length === 0 && sealedSince === 0) return world.server.auditAndEncryption ? { ...world, server } : world
+  return { ...world, server: { ...server, auditAndEncryption: { rules, said: [], sealedSince } } }
 }
 
 /** Maps a path in the container to the host, through its hostPath mounts. */
@@ -109,13 +109,15 @@ function appendAuditLog(machine: Machine, pod: Pod, text: string, now: Millis): 
 
 /** Flushes audit events to `--audit-log-path`; `-` means stdout. */
 export function flushAuditLog(world: World): World {
-  const { told } = world.server
-  if (!told?.said.length) return world
-  const next = { ...world, server: { ...world.server, told: { ...told, said: [] } } }
+  const { auditAndEncryption } = world.server
+  if (!auditAndEncryption?.said.length) return world
+  const next = { ...world, server: { ...world.server, auditAndEncryption: { ...auditAndEncryption, said: [] } } }
   const name = sortedKeys(controlPlaneOf(world).running).find((candidate) => instanceIdOf(world, candidate, SERVER))
   const machine = name === undefined ? undefined : getSorted(world.machines, name)
   const pod = machine && serverOn(machine)
-  return pod ? withMachine(next, name!, appendAuditLog(machine, pod, told.said.join(''), world.now)) : next
+  return pod
+    ? withMachine(next, name!, appendAuditLog(machine, pod, auditAndEncryption.said.join(''), world.now))
+    : next
 }
 
 const CHAR_RANGE = 0x60

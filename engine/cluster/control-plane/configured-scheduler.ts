@@ -82,8 +82,8 @@ function callExtender(ctx: { world: World }, { url, timeout, body }: ExtenderReq
 
 /** Each profile records Events under its own scheduler name. */
 function recordFrom(world: World, effect: Effects[number]): World {
-  if (effect.do !== 'record') return world
-  const { schedulerName: component = DEFAULT_SCHEDULER } = (effect.about as Pod).spec
+  if (effect.kind !== 'record') return world
+  const { schedulerName: component = DEFAULT_SCHEDULER } = (effect.involvedObject as Pod).spec
   return recordEvent(world, { ...SCHEDULER, source: { ...SCHEDULER.source, component } }, effect)
 }
 
@@ -97,6 +97,6 @@ export function onConfiguredScheduler(world: World, fact: SchedulerFact | Client
     LAZY_ROUTES,
     recorded,
     LEASE,
-    effects.filter((effect) => effect.do !== 'record'),
+    effects.filter((effect) => effect.kind !== 'record'),
   )
 }

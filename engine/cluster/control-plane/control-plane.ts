@@ -114,7 +114,7 @@ function logWrites(world: World): World {
     const [members, effects] = propose(etcd, getSorted(etcd, leader)!, { data: ++logged }, network)
     etcd = members
     for (const effect of effects)
-      if (effect.do !== 'apply' || typeof effect.entry.data !== 'number') pending.push(effect)
+      if (effect.kind !== 'apply' || typeof effect.entry.data !== 'number') pending.push(effect)
   }
   return checkQuota(applyRaftEffects(withControlPlane(world, { etcd, logged }), pending), leader)
 }

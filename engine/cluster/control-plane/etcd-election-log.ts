@@ -44,7 +44,7 @@ function voteRequestLines(
   const me = `${name(before.name)} [${positionText(lastPosition(before.log))}, vote: ${name(voted)}]`
   const them = `${voteMessageType(voteRequest)} from ${name(from)} [${positionText(voteRequest.last)}] at term ${after.term}`
   const response = effects.flatMap((effect) =>
-    effect.do === 'send' && effect.message.type === 'vote/answered' ? [effect.message] : [],
+    effect.kind === 'send' && effect.message.type === 'vote/answered' ? [effect.message] : [],
   )[0]
   if (response?.granted) return [['raft.go:1233', `${me} cast ${them.replace(' from ', ' for ')}`]]
   if (response) return [['raft.go:1251', `${me} rejected ${them}`]]
@@ -85,7 +85,7 @@ function pollLines(
 function campaignLines({ after, effects, name }: Transition): readonly Line[] {
   const me = name(after.name)
   const voteRequest = effects.flatMap((effect) =>
-    effect.do === 'send' && effect.message.type === 'vote/asked' ? [{ to: effect.to, message: effect.message }] : [],
+    effect.kind === 'send' && effect.message.type === 'vote/asked' ? [{ to: effect.to, message: effect.message }] : [],
   )
   const isPre = after.role === 'pre-candidate'
   return [

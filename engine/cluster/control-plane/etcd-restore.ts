@@ -29,7 +29,7 @@ export function restoreFromSnapshot(world: World, machine: Machine): World {
   const snapshot = snapshots && getSorted(snapshots, String(hash))
   const mark = `${directory} ${hash}`
   if (!snapshot || restored === mark) return world
-  const store = { ...snapshot.store, revision: storeOf(world).revision + 1, history: EMPTY_LOG }
+  const store = { ...snapshot.store, revision: storeOf(world).revision + 1, changeLog: EMPTY_LOG }
   const { keys: _, space: __, ...plane } = controlPlaneOf(world)
   const controlPlane = { ...plane, ...(snapshot.keys && { keys: snapshot.keys }), restored: mark }
   return { ...world, server: { ...world.server, store }, controlPlane }

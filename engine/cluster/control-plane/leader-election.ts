@@ -129,9 +129,14 @@ function acquireLease(world: World, lease: ElectedComponent, machine: string): W
 const identityOf = (world: World, { machine, life }: Holder, { holderIdentity }: Lease['spec'] = {}) =>
   holderIdentity?.replace(/^[^_]*/, machine) ?? `${machine}_${randomUid(atOf(world).draw, 'identity', life)}`
 
-const recordLeaderEvent = (world: World, lease: ElectedComponent, about: KubeObject, identity: string): World =>
+const recordLeaderEvent = (
+  world: World,
+  lease: ElectedComponent,
+  involvedObject: KubeObject,
+  identity: string,
+): World =>
   recordEvent(world, clientIdentityOf(lease), {
-    about,
+    involvedObject,
     type: 'Normal',
     reason: 'LeaderElection',
     message: `${identity} became leader`,

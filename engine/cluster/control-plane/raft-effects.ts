@@ -16,7 +16,7 @@ const messageLatency = (world: World, { by, to }: { readonly by: string; readonl
 const scheduleEvent = (world: World, event: ControlPlaneEvent, delay: Millis = 0): World =>
   scheduleFact(world, delay, { type: 'control-plane/happened', event })
 
-function sendRaftMessage(world: World, effect: Extract<MemberEffect, { readonly do: 'send' }>): World {
+function sendRaftMessage(world: World, effect: Extract<MemberEffect, { readonly kind: 'send' }>): World {
   const { by, to, message } = effect
   if (!raftNetworkOf(world).canReach(by, to)) return world
   const fact = { type: 'message/arrived', from: by, message } as const
@@ -25,7 +25,7 @@ function sendRaftMessage(world: World, effect: Extract<MemberEffect, { readonly 
 
 function applyRaftEffect(world: World, effect: MemberEffect): World {
   const { by: member } = effect
-  switch (effect.do) {
+  switch (effect.kind) {
     case 'after':
       return scheduleEvent(world, { type: 'etcd/happened', member, fact: effect.fact }, effect.delay)
     case 'send':
@@ -34,7 +34,7 @@ function applyRaftEffect(world: World, effect: MemberEffect): World {
       return applyTimedOutWrite(applyUserWrite(world, member, effect.entry), member, effect.index, effect.entry)
     case 'restore':
       return restoreUserKeys(world, member)
-    case 'tell':
+    case 'transition':
       return scheduleEvent(world, { type: 'etcd/said', member, text: electionLines(world, effect) })
   }
 }

@@ -70,8 +70,8 @@ const startKubelet = (world: World, name: string): World =>
 function stallWatch(world: World, client: string): World {
   const stalled = withFaults(world, { stalled: setSorted(world.faults.stalled, client, true as const) })
   const state = getSorted(world.controllers, client)
-  if (!state || state.behind) return stalled
-  return withController(stalled, client, { ...state, behind: staleCacheAt(storeOf(world)) })
+  if (!state || state.staleCache) return stalled
+  return withController(stalled, client, { ...state, staleCache: staleCacheAt(storeOf(world)) })
 }
 
 const resumeWatch = (world: World, client: string): World =>
@@ -83,9 +83,9 @@ const EXPIRED_REVISION = -1
 function dropWatch(world: World, client: string): World {
   const controller = getSorted(world.controllers, client)
   if (controller) {
-    const behind = controller.behind ?? staleCacheAt(storeOf(world))
-    const lost = { ...behind, seen: { ...behind.seen, revision: EXPIRED_REVISION } }
-    return sendWatchEvents(withController(world, client, { ...controller, behind: lost }), client)
+    const stale = controller.staleCache ?? staleCacheAt(storeOf(world))
+    const lost = { ...stale, store: { ...stale.store, revision: EXPIRED_REVISION } }
+    return sendWatchEvents(withController(world, client, { ...controller, staleCache: lost }), client)
   }
   const informer = sharedInformerOf(world, client)
   return sendWatchEvents(

@@ -68,7 +68,7 @@ const RESERVED_REVISIONS = 250
 export const firstServer = (now: Millis, disabled: readonly string[] = []): ApiServer =>
   newApiServer(
     { ...emptyStore(), revision: RESERVED_REVISIONS },
-    { at: now, written: [], ...(disabled.length > 0 && { disabled }) },
+    { at: now, materialized: [], ...(disabled.length > 0 && { disabled }) },
   )
 
 export function emptyWorld({

@@ -34,7 +34,7 @@ export function syncApiServices(
   )
   return [
     ...missing.map((name) =>
-      create(RESOURCE, undefined, buildApiService(name, group), { tolerate: ['AlreadyExists'] }),
+      create(RESOURCE, undefined, buildApiService(name, group), { ignoredErrors: ['AlreadyExists'] }),
     ),
     ...stale.map((service) => remove(RESOURCE, service)),
   ]

@@ -33,7 +33,7 @@ function withCondition(definition: Definition, desired: ConditionSpec, now: Mill
 }
 
 const write = (definition: Definition): Command =>
-  updateStatus(RESOURCE, definition, { tolerate: ['NotFound', 'Conflict'] })
+  updateStatus(RESOURCE, definition, { ignoredErrors: ['NotFound', 'Conflict'] })
 
 interface UsedNames {
   readonly resources: ReadonlySet<string | undefined>
@@ -172,17 +172,17 @@ function deleteInstances(view: View, definition: Definition, hasWaited: boolean)
   const { name } = definition.metadata
   if (conditionOf(definition, 'Terminating')?.reason !== DELETION_IN_PROGRESS.reason)
     return hasWaited
-      ? [{ do: 'remember', value: undefined }, write(withCondition(definition, DELETION_IN_PROGRESS, view.now))]
+      ? [{ kind: 'saveState', value: undefined }, write(withCondition(definition, DELETION_IN_PROGRESS, view.now))]
       : [
-          { do: 'remember', value: true },
-          { do: 'lookAgain', after: OBSERVATION_DELAY },
+          { kind: 'saveState', value: true },
+          { kind: 'requeueAfter', after: OBSERVATION_DELAY },
         ]
   const instances = view.list<KubeObject>(name)
   if (instances.length === 0) return [removeFinalizer(definition, view.now)]
   const requestedValue = instances.some((instance) => !isDeleting(instance))
-    ? [requestCommand({ verb: 'deletecollection', resource: name }, { tolerate: ['NotFound'] })]
+    ? [requestCommand({ verb: 'deletecollection', resource: name }, { ignoredErrors: ['NotFound'] })]
     : []
-  return [...requestedValue, { do: 'lookAgain', after: requestedValue.length > 0 ? 0 : POLL_INTERVAL }]
+  return [...requestedValue, { kind: 'requeueAfter', after: requestedValue.length > 0 ? 0 : POLL_INTERVAL }]
 }
 
 function reconcile(view: View, key: Key, hasWaited: unknown): readonly Command[] {

@@ -39,7 +39,7 @@ function checkService(view: View, service: Service | undefined, api: APIService)
   if (service.spec?.type !== 'ClusterIP') return undefined
   const servicePort = service.spec.ports?.find((one) => one.port === port)
   if (!servicePort) return { reason: 'ServicePortError', message: `${label} is not listening on port ${port}` }
-  const slices = view.by<EndpointSlice>(SLICES, 'service', `${namespace}/${name}`)
+  const slices = view.byIndex<EndpointSlice>(SLICES, 'service', `${namespace}/${name}`)
   if (slices.length === 0) return { reason: 'EndpointsNotFound', message: `cannot find endpointslices for ${label}` }
   const portName = servicePort.name ?? ''
   if (slices.some((slice) => hasReadyEndpoint(slice, portName))) return undefined
@@ -66,7 +66,7 @@ function reconcile(view: View, name: Key): readonly Command[] {
   const service = view.get<Service>('services', `${namespace}/${serviceName}`)
   const failure = checkService(view, service, api) ?? checkDiscovery(view, service!, api)
   const { reason, message } = failure ?? PASSED
-  const retry: readonly Command[] = reason === 'FailedDiscoveryCheck' ? [{ do: 'retry' }] : []
+  const retry: readonly Command[] = reason === 'FailedDiscoveryCheck' ? [{ kind: 'requeue' }] : []
   const current = api.status?.conditions?.find(({ type }) => type === 'Available')
   const status = failure ? 'False' : 'True'
   if (current?.status === status && current.reason === reason && current.message === message) return retry

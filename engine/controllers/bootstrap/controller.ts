@@ -51,7 +51,7 @@ function syncToken(view: View, key: Key): readonly Command[] {
   const remaining = secret && timeLeft(secret, view.now)
   if (remaining === undefined) return []
   const preconditions = { uid: secret!.metadata.uid }
-  return remaining > 0 ? [{ do: 'lookAgain', after: remaining }] : [remove('secrets', secret!, { preconditions })]
+  return remaining > 0 ? [{ kind: 'requeueAfter', after: remaining }] : [remove('secrets', secret!, { preconditions })]
 }
 
 export const tokenCleaner: Controller = {

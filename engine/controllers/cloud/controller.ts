@@ -30,13 +30,13 @@ const SOURCES: ReadonlyMap<string, EventSource> = new Map(
 )
 
 function withEventSource(command: Command, source: EventSource): Command {
-  if (command.do === 'record') return { ...command, source }
-  if (command.do !== 'ask') return command
-  const { onRefusal, otherwise } = command
+  if (command.kind === 'record') return { ...command, source }
+  if (command.kind !== 'request') return command
+  const { onError, fallback } = command
   return {
     ...command,
-    ...(onRefusal && { onRefusal: { ...onRefusal, source } satisfies EventSpec }),
-    ...(otherwise && { otherwise: otherwise.map((next) => withEventSource(next, source)) }),
+    ...(onError && { onError: { ...onError, source } satisfies EventSpec }),
+    ...(fallback && { fallback: fallback.map((next) => withEventSource(next, source)) }),
   }
 }
 

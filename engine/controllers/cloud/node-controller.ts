@@ -44,7 +44,7 @@ function initializedNode(node: Node, machine: CloudInstance): Node {
 
 function initialize(view: View, node: Node): readonly Command[] {
   const { code, body } = getFromCloud(view, `machines/${node.metadata.name}`)
-  if (code !== 200) return [{ do: 'retry' }]
+  if (code !== 200) return [{ kind: 'requeue' }]
   const machine = body as CloudInstance
   const hostname = node.status?.addresses?.filter(({ type }) => type === 'Hostname') ?? []
   const addresses = [{ type: 'InternalIP', address: machine.address }, ...hostname]

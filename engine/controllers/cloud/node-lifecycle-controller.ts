@@ -36,7 +36,7 @@ function monitorNode(view: View, node: Node): readonly Command[] {
   if (isNodeReady(node)) return hasShutdownTaint ? [withTaints(node, others)] : []
   const { code, body } = getFromCloud(view, `machines/${node.metadata.name}`)
   if (code === 404) return deleteNode(node)
-  if (code !== 200) return [{ do: 'lookAgain', after: PERIOD }]
+  if (code !== 200) return [{ kind: 'requeueAfter', after: PERIOD }]
   if (hasShutdownTaint || !(body as CloudInstance).isOff) return []
   return [withTaints(node, [...taints, { key: SHUT_DOWN, effect: 'NoSchedule' }])]
 }
@@ -46,7 +46,7 @@ function reconcile(view: View, name: Key): readonly Command[] {
   const sinceTick = view.now % PERIOD
   if (!node) return []
   return whenRunning(view, () =>
-    sinceTick > 0 ? [{ do: 'lookAgain', after: PERIOD - sinceTick }] : monitorNode(view, node),
+    sinceTick > 0 ? [{ kind: 'requeueAfter', after: PERIOD - sinceTick }] : monitorNode(view, node),
   )
 }
 

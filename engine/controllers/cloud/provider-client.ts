@@ -26,7 +26,7 @@ const isManagerRunning = (view: View): boolean =>
 export const getFromCloud = (view: View, path: string): CloudResponse =>
   view.getAggregated?.(CLOUD_API + path) ?? { code: 0, body: '' }
 
-const REQUEUE_LATER: Command = { do: 'lookAgain', after: seconds(5) }
+const REQUEUE_LATER: Command = { kind: 'requeueAfter', after: seconds(5) }
 
 /**
  * Runs `plan` if the cloud-controller-manager is running, and otherwise retries later. Does nothing without a cloud
@@ -37,7 +37,7 @@ export function whenRunning(view: View, plan: () => readonly Command[]): readonl
   return isManagerRunning(view) ? plan() : [REQUEUE_LATER]
 }
 
-type RequestOptions = Pick<Extract<Command, { do: 'ask' }>, 'onRefusal' | 'otherwise' | 'batch'>
+type RequestOptions = Pick<Extract<Command, { kind: 'request' }>, 'onError' | 'fallback' | 'batch'>
 
 const cloudRequest = (
   verb: 'update' | 'delete',
@@ -46,9 +46,9 @@ const cloudRequest = (
   body?: Draft,
   options?: RequestOptions,
 ): Command => ({
-  do: 'ask',
-  ask: { verb, resource, name, ...(body && { body }) },
-  beyond: true,
+  kind: 'request',
+  request: { verb, resource, name, ...(body && { body }) },
+  toCloudProvider: true,
   ...options,
 })
 

@@ -9,7 +9,7 @@ import type { Node } from '../../api/types.generated.ts'
 import type { Change, Command, View } from '../../client/controller.ts'
 import { getSorted, type Sorted, sortedKeys } from '../../std/sorted.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
-import { eventNote, patchStatus } from '../requests.ts'
+import { eventSpec, patchStatus } from '../requests.ts'
 import type { CloudController } from './cloud-controller.ts'
 import { deleteInCloud, getFromCloud, putInCloud, whenRunning } from './provider-client.ts'
 
@@ -18,7 +18,7 @@ const ROUTES = 'routes'
 /** All routes are reconciled together, every ten seconds. */
 const PERIOD: Millis = seconds(10)
 
-const REQUEUE_LATER: Command = { do: 'lookAgain', after: PERIOD }
+const REQUEUE_LATER: Command = { kind: 'requeueAfter', after: PERIOD }
 
 const podCidrOf = ({ spec }: Node): string => spec?.podCIDR ?? ''
 
@@ -39,11 +39,11 @@ function updateNetworkingCondition(node: Node, hasRoute: boolean, now: Millis): 
   return [patchStatus('nodes', node, 'strategic', { status: { conditions: [condition] } })]
 }
 
-function createRoute(node: Node, otherwise: readonly Command[]): Command {
+function createRoute(node: Node, fallback: readonly Command[]): Command {
   const { name, uid } = node.metadata
   const message = `Could not create route ${uid} ${podCidrOf(node)} for node ${name} after 0s: %s`
-  const onRefusal = eventNote(node, 'Warning', 'FailedToCreateRoute', message)
-  return putInCloud(ROUTES, routeName(podCidrOf(node)), { machine: name }, { batch: 0, onRefusal, otherwise })
+  const onError = eventSpec(node, 'Warning', 'FailedToCreateRoute', message)
+  return putInCloud(ROUTES, routeName(podCidrOf(node)), { machine: name }, { batch: 0, onError, fallback })
 }
 
 function syncRoutes(view: View): readonly Command[] {
@@ -63,7 +63,9 @@ function syncRoutes(view: View): readonly Command[] {
 
 function reconcile(view: View): readonly Command[] {
   const sinceTick = view.now % PERIOD
-  return whenRunning(view, () => (sinceTick > 0 ? [{ do: 'lookAgain', after: PERIOD - sinceTick }] : syncRoutes(view)))
+  return whenRunning(view, () =>
+    sinceTick > 0 ? [{ kind: 'requeueAfter', after: PERIOD - sinceTick }] : syncRoutes(view),
+  )
 }
 
 const hasCidrChanged = ({ before, after }: Change): boolean =>

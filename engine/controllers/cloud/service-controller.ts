@@ -9,7 +9,7 @@ import { isDeleting, type Key, keyOf } from '../../api/object.ts'
 import type { Node, Service } from '../../api/types.generated.ts'
 import type { Change, Command, View } from '../../client/controller.ts'
 import { minutes, seconds } from '../../std/time.ts'
-import { eventNote, patchStatus, record } from '../requests.ts'
+import { eventSpec, patchStatus, record } from '../requests.ts'
 import { withoutFinalizer } from '../steps.ts'
 import type { CloudController } from './cloud-controller.ts'
 import type { LoadBalancer } from './provider.ts'
@@ -66,18 +66,18 @@ function configKeyOf({ metadata, spec = {} }: Service): string {
 
 const namesOf = (hosts: readonly Node[]): string => hosts.map(({ metadata }) => metadata.name).join(' ')
 
-const remember = (value: Memory | undefined): Command => ({ do: 'remember', value })
+const remember = (value: Memory | undefined): Command => ({ kind: 'saveState', value })
 
 const MAX_RETRY_DELAY = minutes(5)
 
 /** Request options that record an Event on failure and retry with exponential backoff. */
 function onFailure(service: Service, failures: number, what: string) {
-  const onRefusal = eventNote(service, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${what}: %s`)
+  const onError = eventSpec(service, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${what}: %s`)
   const after = Math.min(MAX_RETRY_DELAY, seconds(5) * 2 ** failures)
-  return { onRefusal, otherwise: [{ do: 'lookAgain', after } as const] }
+  return { onError, fallback: [{ kind: 'requeueAfter', after } as const] }
 }
 
-const REQUEUE_NOW: Command = { do: 'lookAgain', after: 0 }
+const REQUEUE_NOW: Command = { kind: 'requeueAfter', after: 0 }
 
 const bodyOf = (service: Service, hosts: readonly Node[]) => ({
   service: keyOf(service),
@@ -128,11 +128,11 @@ function updateHosts(service: Service, hosts: readonly Node[], memory: Memory): 
   const names = namesOf(hosts)
   const why = `[${names}] [node names limited, total number of nodes: ${hosts.length}], error: %s`
   const message = `Error updating load balancer with new hosts ${why}`
-  const onRefusal = eventNote(service, 'Warning', 'UpdateLoadBalancerFailed', message)
+  const onError = eventSpec(service, 'Warning', 'UpdateLoadBalancerFailed', message)
   const updatedEvent = record(service, 'Normal', 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
   return [
     remember({ ...memory, hosts: names, state: 'being updated' }),
-    putInCloud(BALANCERS, loadBalancerName(service), bodyOf(service, hosts), { onRefusal, otherwise: [REQUEUE_NOW] }),
+    putInCloud(BALANCERS, loadBalancerName(service), bodyOf(service, hosts), { onError, fallback: [REQUEUE_NOW] }),
     hosts.length === 0 ? recordNoNodes(service) : updatedEvent,
     REQUEUE_NOW,
   ]
@@ -150,7 +150,7 @@ function pollLoadBalancer(view: View, service: Service, hosts: readonly Node[], 
   const isStale = JSON.stringify(balancer.ports) !== JSON.stringify(bodyOf(service, hosts).ports)
   if (isStale) return ensureLoadBalancer(service, hosts, memory.failures)
   const after = balancer.readyAt - view.now
-  return after > 0 ? [{ do: 'lookAgain', after }] : publishAddress(service, balancer.address, memory)
+  return after > 0 ? [{ kind: 'requeueAfter', after }] : publishAddress(service, balancer.address, memory)
 }
 
 function deleteLoadBalancer(view: View, service: Service, failures: number): readonly Command[] {
@@ -166,7 +166,7 @@ function deleteLoadBalancer(view: View, service: Service, failures: number): rea
     deleteInCloud(BALANCERS, name, onFailure(service, failures, 'failed to delete load balancer')),
     ...(hasFinalizer(service) ? [removeFinalizer] : []),
     record(service, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer'),
-    ...(hasIngress ? [{ ...clearStatus, tolerate: ['NotFound'] as const }] : []),
+    ...(hasIngress ? [{ ...clearStatus, ignoredErrors: ['NotFound'] as const }] : []),
   ]
 }
 

@@ -10,7 +10,7 @@ import type { Change, Command, Controller, View } from '../../client/controller.
 import { EPOCH, instantOf, type Millis, seconds, timestamp, unixTimestamp } from '../../std/time.ts'
 import { isFinishedJob, isTrue, JOBS } from '../job/job.ts'
 import { ownedBy } from '../replicaset/controller-ref.ts'
-import { create, eventNote, record, remove, updateStatus } from '../requests.ts'
+import { create, eventSpec, record, remove, updateStatus } from '../requests.ts'
 import { nextTime } from './next-time.ts'
 
 const CRON_JOBS = 'cronjobs.batch'
@@ -96,8 +96,8 @@ function deleteJob({ cronJob }: SyncState, job: Job): Command {
     job,
     { propagationPolicy: 'Background' },
     {
-      onSuccess: eventNote(cronJob, 'Normal', 'SuccessfulDelete', `Deleted job ${name}`),
-      onRefusal: eventNote(cronJob, 'Warning', 'FailedDelete', 'Deleted job: %s'),
+      onSuccess: eventSpec(cronJob, 'Normal', 'SuccessfulDelete', `Deleted job ${name}`),
+      onError: eventSpec(cronJob, 'Warning', 'FailedDelete', 'Deleted job: %s'),
     },
   )
 }
@@ -208,15 +208,15 @@ function startJob(sync: SyncState, time: Millis): SyncState {
   const replaced = cronJob.spec.concurrencyPolicy === 'Replace' ? jobs.filter(isActive) : []
   const message = `Created job ${jobName(cronJob, time)}`
   const createJob = create(JOBS, cronJob.metadata.namespace, jobFromTemplate(cronJob, time), {
-    onSuccess: eventNote(cronJob, 'Normal', 'SuccessfulCreate', message),
-    onRefusal: eventNote(cronJob, 'Warning', 'FailedCreate', 'Error creating job: %s'),
-    otherwise: [...withStatusUpdate({ ...sync, commands: [] }), { do: 'retry' }],
+    onSuccess: eventSpec(cronJob, 'Normal', 'SuccessfulCreate', message),
+    onError: eventSpec(cronJob, 'Warning', 'FailedCreate', 'Error creating job: %s'),
+    fallback: [...withStatusUpdate({ ...sync, commands: [] }), { kind: 'requeue' }],
   })
   const started: PendingJob = { time, replaced: replaced.map(({ metadata }) => metadata.uid), status }
   const deletions = replaced.map((job) => deleteJob(sync, job))
   const rest: readonly Command[] = [
-    { do: 'remember', value: started },
-    { do: 'lookAgain', after: 0 },
+    { kind: 'saveState', value: started },
+    { kind: 'requeueAfter', after: 0 },
   ]
   return { ...withCommands(sync, ...deletions, createJob, ...rest), starts: true }
 }
@@ -226,7 +226,7 @@ function withStarted(sync: SyncState, { time, replaced, status: before }: Pendin
   const { cronJob, view } = sync
   const status = replaced.reduce(withoutActive, before)
   const job = view.get<Job>(JOBS, keyFor(cronJob.metadata.namespace, jobName(cronJob, time)))
-  const cleared = withCommands(sync, { do: 'remember', value: undefined })
+  const cleared = withCommands(sync, { kind: 'saveState', value: undefined })
   if (!job || controllerOf(job)?.uid !== cronJob.metadata.uid) return { ...cleared, status }
   const active = [...activeOf(status), referenceTo(job)]
   return { ...cleared, status: { ...withActive(status, active), lastScheduleTime: timestamp(time) } }
@@ -242,7 +242,7 @@ function schedule(sync: SyncState): SyncState {
   const skipEvents = last === undefined ? [] : checkSkip(sync, last)
   if (!skipEvents) return startJob(warned, last!)
   const requeue: readonly Command[] =
-    next === undefined ? [] : [{ do: 'lookAgain', after: next + NEXT_SCHEDULE_DELTA - view.now }]
+    next === undefined ? [] : [{ kind: 'requeueAfter', after: next + NEXT_SCHEDULE_DELTA - view.now }]
   return withCommands(warned, ...skipEvents, ...requeue)
 }
 
@@ -255,8 +255,8 @@ const isSameStatus = (one: CronJobStatus, other: CronJobStatus): boolean =>
 /** Inserts the status update after the Job requests and before the requeue. */
 function withStatusUpdate({ cronJob, status, commands, starts }: SyncState): readonly Command[] {
   if (starts || isSameStatus(status, cronJob.status ?? {})) return commands
-  const waits = commands.filter((command) => command.do === 'lookAgain')
-  const actions = commands.filter((command) => command.do !== 'lookAgain')
+  const waits = commands.filter((command) => command.kind === 'requeueAfter')
+  const actions = commands.filter((command) => command.kind !== 'requeueAfter')
   return [...actions, updateStatus(CRON_JOBS, { ...cronJob, status } as CronJob), ...waits]
 }
 

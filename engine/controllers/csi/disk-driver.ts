@@ -84,11 +84,11 @@ export function runOperation(
   if (operation?.what !== what)
     return [
       ...begin,
-      { do: 'remember', value: { what, done: view.now + OPERATION_TIME } },
-      { do: 'lookAgain', after: OPERATION_TIME },
+      { kind: 'saveState', value: { what, done: view.now + OPERATION_TIME } },
+      { kind: 'requeueAfter', after: OPERATION_TIME },
     ]
   const after = operation.done - view.now
-  return after > 0 ? [{ do: 'lookAgain', after }] : [{ do: 'remember', value: undefined }, ...end]
+  return after > 0 ? [{ kind: 'requeueAfter', after }] : [{ kind: 'saveState', value: undefined }, ...end]
 }
 
 const zoneOf = (node: KubeObject | undefined): string | undefined => node?.metadata.labels?.[ZONE]
@@ -151,7 +151,9 @@ const PENDING = 'Waiting for user to (re-)start a pod to finish file system resi
 
 /** Expands the file system on the node, after the disk has been expanded. */
 function expandFileSystem(view: View, claim: PersistentVolumeClaim, volume: PersistentVolume, memory: unknown) {
-  const user = view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`).find((pod) => pod.status?.phase === 'Running')
+  const user = view
+    .byIndex<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)
+    .find((pod) => pod.status?.phase === 'Running')
   if (!user) return [REQUEUE_LATER]
   const { conditions: _, allocatedResourceStatuses: __, ...status } = claim.status ?? {}
   const grown = { ...claim, status: { ...status, capacity: requestedCapacity(claim) } } as PersistentVolumeClaim
@@ -216,10 +218,10 @@ function syncVolume(view: View, name: Key): readonly Command[] {
     return volume.metadata.finalizers?.includes(PROTECTION)
       ? [update(VOLUMES, withoutFinalizer(volume, PROTECTION))]
       : []
-  const [attached] = view.by<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
+  const [attached] = view.byIndex<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
   if (!attached) return [remove(VOLUMES, volume), REQUEUE_SOON]
   const why = `persistentvolume ${name} is still attached to node ${attached.spec.nodeName}`
-  return [record(volume, 'Warning', 'VolumeFailedDelete', why), { do: 'retry' }]
+  return [record(volume, 'Warning', 'VolumeFailedDelete', why), { kind: 'requeue' }]
 }
 
 const ATTACHER_FINALIZER = 'external-attacher/disk-csi-example-com'
@@ -247,7 +249,7 @@ const MAX_VOLUMES_PER_NODE = 25
 /** Lists the driver in the node's CSINode from when its node plugin Pod is ready until that Pod is deleted. */
 function syncCsiNode(view: View, node: Node): readonly Command[] {
   const { name, uid } = node.metadata
-  const pods = view.by<Pod>('pods', 'node', name).filter((pod) => pod.metadata.labels?.app === NODE_PLUGIN_APP)
+  const pods = view.byIndex<Pod>('pods', 'node', name).filter((pod) => pod.metadata.labels?.app === NODE_PLUGIN_APP)
   const current = view.get<CSINode>(NODES, name)
   const others = (current?.spec.drivers ?? []).filter((driver) => driver.name !== NAME)
   if (current && others.length < (current.spec.drivers ?? []).length)
@@ -272,14 +274,14 @@ const VOLUME_NAME_PREFIX = `kubernetes.io/csi/${NAME}^`
 
 /** The volumes that Pods on the node use. */
 function volumesInUseOn(view: View, node: string): readonly string[] {
-  const names = view.by<VolumeAttachment>(ATTACHMENTS, 'node', node).flatMap(({ spec }) => {
+  const names = view.byIndex<VolumeAttachment>(ATTACHMENTS, 'node', node).flatMap(({ spec }) => {
     const volume = view.get<PersistentVolume>(VOLUMES, spec.source.persistentVolumeName ?? '')
     const { claimRef, csi } = volume?.spec ?? {}
     const key = keyFor(claimRef?.namespace, claimRef?.name ?? '')
     const claim = view.get<KubeObject>(CLAIMS, key)
     // The Pods of a recreated claim use its new volume.
     if (claim && claimRef?.uid && claim.metadata.uid !== claimRef.uid) return []
-    const users = view.by<Pod>('pods', 'uses', `${CLAIMS}/${key}`)
+    const users = view.byIndex<Pod>('pods', 'uses', `${CLAIMS}/${key}`)
     return csi?.driver === NAME && users.some((pod) => pod.spec.nodeName === node && !isPodTerminal(pod))
       ? [uniqueVolumeName(csi)]
       : []

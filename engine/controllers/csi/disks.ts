@@ -36,7 +36,7 @@ export interface DiskOperation {
 export const DISKS = 'disks'
 
 const diskRequest = (verb: 'create' | 'delete', operation: DiskOperation): Command =>
-  requestCommand({ verb, resource: DISKS, body: { ...operation } }, { beyond: true })
+  requestCommand({ verb, resource: DISKS, body: { ...operation } }, { toCloudProvider: true })
 
 export const copyDisk = (driver: string, from: string, handle: string): Command =>
   diskRequest('create', { driver, handle, from })

@@ -169,7 +169,7 @@ function syncVolume(view: View, volume: PersistentVolume): readonly Command[] {
   const location: VolumeLocation = { volume: volume.metadata.name, node, path, bytes }
   return runHelperPod(view, 'delete', location, [deleteVolume], (reason) => [
     record(volume, 'Warning', 'VolumeFailedDelete', `failed to delete volume ${location.volume}: ${reason}`),
-    { do: 'retry' },
+    { kind: 'requeue' },
   ])
 }
 

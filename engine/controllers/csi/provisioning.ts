@@ -20,14 +20,14 @@ export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by'
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
 
 /** The poll interval for an operation in progress. */
-export const REQUEUE_SOON: Command = { do: 'lookAgain', after: seconds(1) }
+export const REQUEUE_SOON: Command = { kind: 'requeueAfter', after: seconds(1) }
 
 /** The retry interval while the provisioner is not running. */
-export const REQUEUE_LATER: Command = { do: 'lookAgain', after: seconds(5) }
+export const REQUEUE_LATER: Command = { kind: 'requeueAfter', after: seconds(5) }
 
 /** Whether a Pod with this label is ready: `namespace/label=value`. */
 export const isRunning = (view: View, label: string): boolean =>
-  view.by<Pod>('pods', 'label', label).some((pod) => isPodReady(pod))
+  view.byIndex<Pod>('pods', 'label', label).some((pod) => isPodReady(pod))
 
 export const volumeNameFor = ({ metadata }: PersistentVolumeClaim): string => `pvc-${metadata.uid}`
 
@@ -63,7 +63,7 @@ export const recordProvisioned = (claim: PersistentVolumeClaim): Command =>
 export const provisioningFailed = (claim: PersistentVolumeClaim, reason: string): readonly Command[] => {
   const className = JSON.stringify(claim.spec?.storageClassName ?? '')
   const message = `failed to provision volume with StorageClass ${className}: ${reason}`
-  return [record(claim, 'Warning', 'ProvisioningFailed', message), { do: 'retry' }]
+  return [record(claim, 'Warning', 'ProvisioningFailed', message), { kind: 'requeue' }]
 }
 
 type VolumeSpec = NonNullable<PersistentVolume['spec']>

@@ -26,13 +26,14 @@ const sync = (store: Store, memory?: unknown, observed = store): readonly Comman
 /** Applies the create requests of a plan to the store. */
 const created = (store: Store, plan: readonly Command[]): Store =>
   plan.reduce((state, command, index) => {
-    if (command.do !== 'ask' || command.ask.verb !== 'create') return state
-    const body = command.ask.body as KubeObject
+    if (command.kind !== 'request' || command.request.verb !== 'create') return state
+    const body = command.request.body as KubeObject
     const metadata = { ...body.metadata, name: body.metadata.name ?? `agent-${index}`, uid: `made-${index}` }
-    return write(state, command.ask.resource, `demo/${metadata.name}`, { ...body, metadata })
+    return write(state, command.request.resource, `demo/${metadata.name}`, { ...body, metadata })
   }, store)
 
-const requestsOf = (plan: readonly Command[]) => plan.flatMap((command) => (command.do === 'ask' ? [command.ask] : []))
+const requestsOf = (plan: readonly Command[]) =>
+  plan.flatMap((command) => (command.kind === 'request' ? [command.request] : []))
 
 test('only the status is updated until the informer has observed all created Pods', () => {
   const start = write(write(emptyStore(), 'nodes', 'node', { metadata: { name: 'node' } }), 'daemonsets.apps', KEY, set)

@@ -10,7 +10,7 @@ import type { DaemonSet, Node, Pod } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
 import { claimObjects, ownedBy, selectingOwners } from '../replicaset/controller-ref.ts'
-import { create, eventNote, record, remove, slowStartBatch } from '../requests.ts'
+import { create, eventSpec, record, remove, slowStartBatch } from '../requests.ts'
 import { daemonPod, nodeShouldRunDaemonPod, targetNodeName } from './daemon-pod.ts'
 import { cleanupHistory, constructHistory, hashOf } from './history.ts'
 import { type Failures, failuresAfter, type NodePods, planNodes } from './node-pods.ts'
@@ -63,23 +63,23 @@ const shuffled = ({ view }: SyncState, nodes: readonly string[]): readonly strin
     .map(([, node]) => node)
 
 /** Creates Pods in slow-start batches. */
-function syncNodes(state: SyncState, { start, stop }: PodChanges, otherwise: readonly Command[]): readonly Command[] {
+function syncNodes(state: SyncState, { start, stop }: PodChanges, fallback: readonly Command[]): readonly Command[] {
   const { set, hash } = state
   const { namespace } = set.metadata
   const creations = shuffled(state, start).map((node, index) =>
     create('pods', namespace, daemonPod(set, hash, node), {
       batch: slowStartBatch(index),
-      onSuccess: eventNote(set, 'Normal', 'SuccessfulCreate', 'Created pod: %s'),
-      onRefusal: eventNote(set, 'Warning', 'FailedCreate', 'Error creating: %s'),
-      otherwise,
+      onSuccess: eventSpec(set, 'Normal', 'SuccessfulCreate', 'Created pod: %s'),
+      onError: eventSpec(set, 'Warning', 'FailedCreate', 'Error creating: %s'),
+      fallback,
     }),
   )
   const deletions = stop.map((pod) =>
     remove('pods', pod, undefined, {
       batch: -1,
-      onSuccess: eventNote(set, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
-      onRefusal: eventNote(set, 'Warning', 'FailedDelete', 'Error deleting: %s'),
-      otherwise,
+      onSuccess: eventSpec(set, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
+      onError: eventSpec(set, 'Warning', 'FailedDelete', 'Error deleting: %s'),
+      fallback,
     }),
   )
   return [...creations, ...deletions]
@@ -99,9 +99,9 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const history = constructHistory(view, set)
   const claimed = claimObjects<Pod>(view, 'pods', set, set.spec.selector, () => true)
   const first = [...history.commands, ...claimed.commands]
-  if (first.length > 0) return [...first, { do: 'lookAgain', after: 0 }]
+  if (first.length > 0) return [...first, { kind: 'requeueAfter', after: 0 }]
   const hash = hashOf(history.current!)!
-  const observed = ownedBy<Pod>(view.heard?.() ?? view, 'pods', set.metadata.uid)
+  const observed = ownedBy<Pod>(view.observed?.() ?? view, 'pods', set.metadata.uid)
   const reported = syncStateOf(view, set, hash, observed)
   const { hasActed, ...saved } = (memory as Memory | undefined) ?? {}
   const cleanup = cleanupHistory(set, history.old, claimed.owned)
@@ -132,9 +132,9 @@ interface Memory {
   readonly hasActed?: true
 }
 
-const remember = (value: Memory): Command => ({ do: 'remember', value })
+const remember = (value: Memory): Command => ({ kind: 'saveState', value })
 
-const REQUEUE_NOW: Command = { do: 'lookAgain', after: 0 }
+const REQUEUE_NOW: Command = { kind: 'requeueAfter', after: 0 }
 
 /**
  * Fixes missing and excess Pods first, and continues the rolling update only if there are none. The status is updated
@@ -146,9 +146,9 @@ function manage(state: SyncState, cleanup: readonly Command[], saved: Memory): r
   const changes = isEmpty(found) ? rollingUpdate(state) : found
   const reported = [...cleanup, ...updateDaemonSetStatus(state)]
   if (isEmpty(changes))
-    return found.wait === undefined ? reported : [...reported, { do: 'lookAgain', after: found.wait }]
+    return found.wait === undefined ? reported : [...reported, { kind: 'requeueAfter', after: found.wait }]
   const after = remember({ ...saved, ...failuresAfter(state, found, failures), hasActed: true })
-  return [after, ...found.notes, ...syncNodes(state, changes, [...reported, { do: 'retry' }]), REQUEUE_NOW]
+  return [after, ...found.notes, ...syncNodes(state, changes, [...reported, { kind: 'requeue' }]), REQUEUE_NOW]
 }
 
 const isNodeUnchanged = (before: Node, after: Node): boolean =>
@@ -158,7 +158,7 @@ const isNodeUnchanged = (before: Node, after: Node): boolean =>
 function keysOfNode({ before, after }: Change, view: View): readonly Key[] {
   const node = after as Node | undefined
   if (!node || (before && isNodeUnchanged(before as Node, node))) return []
-  const podsOnNode = view.by<Pod>('pods', 'node', node.metadata.name)
+  const podsOnNode = view.byIndex<Pod>('pods', 'node', node.metadata.name)
   const needsSync = (set: DaemonSet): boolean => {
     const { start, shouldContinueRunning } = nodeShouldRunDaemonPod(set, node)
     const hasPod = podsOnNode.some((pod) => controllerOf(pod)?.uid === set.metadata.uid)

@@ -71,7 +71,7 @@ export function updateDaemonSetStatus(
   const { set } = state
   const status = statusOf(state, observedGeneration ?? 0)
   const after = nextAvailability(state)
-  const requeue: readonly Command[] = after === undefined ? [] : [{ do: 'lookAgain', after }]
+  const requeue: readonly Command[] = after === undefined ? [] : [{ kind: 'requeueAfter', after }]
   return isSameStatus(status, set.status)
     ? requeue
     : [updateStatus('daemonsets.apps', { ...set, status } as DaemonSet), ...requeue]

@@ -10,7 +10,7 @@ import { EXISTENCE } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { claimObjects, isAppsKind, selectingOwners } from '../replicaset/controller-ref.ts'
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
-import { create, eventNote, record, update } from '../requests.ts'
+import { create, eventSpec, record, update } from '../requests.ts'
 import { findCondition, newCondition, withCondition } from './conditions.ts'
 import {
   DEPLOYMENTS,
@@ -79,7 +79,7 @@ function countCollision(sync: DeploymentSync): DeploymentSync {
   const { deployment } = sync
   const collisionCount = (deployment.status.collisionCount ?? 0) + 1
   return withCommands(sync, writeStatus(deployment, { ...deployment.status, collisionCount }), {
-    do: 'lookAgain',
+    kind: 'requeueAfter',
     after: 0,
   })
 }
@@ -88,9 +88,9 @@ function creationFailed(sync: DeploymentSync, name: string): readonly Command[] 
   const { deployment, view } = sync
   const message = `Failed to create new replica set "${name}": %s`
   const event = record(deployment, 'Warning', 'ReplicaSetCreateError', message)
-  if (!hasDeadline(deployment)) return [event, { do: 'retry' }]
+  if (!hasDeadline(deployment)) return [event, { kind: 'requeue' }]
   const failed = withProgress(deployment, 'False', 'ReplicaSetCreateError', message, view.now)
-  return [writeStatus(failed, failed.status), event, { do: 'retry' }]
+  return [writeStatus(failed, failed.status), event, { kind: 'requeue' }]
 }
 
 /** Creates the ReplicaSet for the current template. Returns undefined on a name collision. */
@@ -102,9 +102,14 @@ function createNewReplicaSet(sync: DeploymentSync): DeploymentSync | undefined {
   const { name, namespace } = created.metadata
   if (view.get(REPLICA_SETS, keyFor(namespace, name))) return undefined
   const message = `Scaled up replica set ${name} from 0 to ${replicas}`
-  const event = replicas > 0 ? { onSuccess: eventNote(deployment, 'Normal', 'ScalingReplicaSet', message) } : {}
-  const otherwise = creationFailed(sync, name)
-  const command = create(REPLICA_SETS, namespace, { ...created }, { ...event, otherwise, tolerate: ['AlreadyExists'] })
+  const event = replicas > 0 ? { onSuccess: eventSpec(deployment, 'Normal', 'ScalingReplicaSet', message) } : {}
+  const fallback = creationFailed(sync, name)
+  const command = create(
+    REPLICA_SETS,
+    namespace,
+    { ...created },
+    { ...event, fallback, ignoredErrors: ['AlreadyExists'] },
+  )
   const numbered = withRevision(deployment, revision)
   const updated = hasDeadline(deployment)
     ? withProgress(numbered, 'True', 'NewReplicaSetCreated', `Created new replica set "${name}"`, view.now)
@@ -150,7 +155,7 @@ function syncDeployment(sync: DeploymentSync): DeploymentSync {
   const { deployment } = sync
   const updated = isDeleting(deployment) ? sync : checkPausedConditions(sync)
   const replicaSet = renumbered(updated)
-  if (replicaSet) return withCommands(updated, update(REPLICA_SETS, replicaSet), { do: 'lookAgain', after: 0 })
+  if (replicaSet) return withCommands(updated, update(REPLICA_SETS, replicaSet), { kind: 'requeueAfter', after: 0 })
   if (isDeleting(deployment)) return syncDeploymentStatus(syncRevision(updated))
   if (deployment.spec.paused) return syncPaused(updated)
   if (isScalingEvent(updated)) return syncScaling(updated)

@@ -83,13 +83,13 @@ function reconcileOldReplicaSets(sync: DeploymentSync): DeploymentSync {
   // Upstream's calculation fails if a ReplicaSet has more available Pods than desired, so wait for the next sync.
   if (active.some((replicaSet) => unavailable(replicaSet) < 0)) return sync
   // The status is still updated if scaling fails.
-  const otherwise = syncRolloutStatus({ ...sync, commands: [] }).commands
-  const cleaned = scaleDownOld(sync, limit, unavailable, { otherwise })
+  const fallback = syncRolloutStatus({ ...sync, commands: [] }).commands
+  const cleaned = scaleDownOld(sync, limit, unavailable, { fallback })
   return scaleDownOld(
     cleaned,
     sumOf(allReplicaSets(cleaned), availableReplicasOf) - minAvailable(deployment),
     specReplicas,
-    { otherwise },
+    { fallback },
   )
 }
 

@@ -3,7 +3,7 @@ import { equalJson } from '../../api/equal.ts'
 import { keyOf } from '../../api/object.ts'
 import type { Command, View } from '../../client/controller.ts'
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
-import { eventNote, type RequestOptions, update, updateStatus } from '../requests.ts'
+import { eventSpec, type RequestOptions, update, updateStatus } from '../requests.ts'
 import { DEPLOYMENTS, type Deployment, type DeploymentStatus, isActive, REPLICA_SETS } from './deployment.ts'
 import { hasCurrentReplicasAnnotations, replicasAnnotations } from './revision.ts'
 import { calculateStatus, deadlineIn, rolloutStatus } from './status.ts'
@@ -69,7 +69,7 @@ export function scaleReplicaSet(
   const next = resized(forWriting(replicaSet, sync), replicas, deployment)
   const direction = replicas > before ? 'up' : 'down'
   const message = `Scaled ${direction} replica set ${next.metadata.name} from ${before} to ${replicas}`
-  const event = before === replicas ? {} : { onSuccess: eventNote(deployment, 'Normal', 'ScalingReplicaSet', message) }
+  const event = before === replicas ? {} : { onSuccess: eventSpec(deployment, 'Normal', 'ScalingReplicaSet', message) }
   const command = update(REPLICA_SETS, next, { ...event, ...options })
   return withReplicaSet(withCommands(sync, command), next)
 }
@@ -102,7 +102,7 @@ export function syncRolloutStatus(sync: DeploymentSync, before: DeploymentSync =
   const status = rolloutStatus(deployment, allReplicaSets(before), current, view.now)
   const updated = withStatus(sync, deployment, status)
   const after = deadlineIn(deployment, status, view.now)
-  return after === undefined ? updated : withCommands(updated, { do: 'lookAgain', after })
+  return after === undefined ? updated : withCommands(updated, { kind: 'requeueAfter', after })
 }
 
 /** Updates the status of a Deployment that is paused, being scaled or being deleted. */

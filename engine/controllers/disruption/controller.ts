@@ -55,7 +55,7 @@ function buildDisruptedPodMap(
     else disrupted[pod.metadata.name] = since
     if (remaining > 0) next = Math.min(next, remaining)
   }
-  const requeue: readonly Command[] = Number.isFinite(next) ? [{ do: 'lookAgain', after: next }] : []
+  const requeue: readonly Command[] = Number.isFinite(next) ? [{ kind: 'requeueAfter', after: next }] : []
   return { pods: disrupted, commands: [...commands, ...requeue] }
 }
 
@@ -81,7 +81,7 @@ const failSafe = (view: View, budget: PodDisruptionBudget, reason: string): read
     `Failed to calculate the number of expected pods: ${reason}`,
   ),
   ...updatePdbStatus(view, budget, { ...budget.status, disruptionsAllowed: 0 }, reason),
-  { do: 'retry' },
+  { kind: 'requeue' },
 ]
 
 function recordUnmanagedPods(budget: PodDisruptionBudget): Command {

@@ -18,7 +18,7 @@ import {
   type Trigger,
   withTriggerTimeAnnotation,
 } from '../endpointslice/trigger-time.ts'
-import { create, eventNote, remove, updateComplete } from '../requests.ts'
+import { create, eventSpec, remove, updateNormalized } from '../requests.ts'
 import { type EndpointsState, endpointsStateOf, type Subset, subsetsIn, truncated } from './subsets.ts'
 
 export interface Endpoints extends KubeObject {
@@ -69,13 +69,13 @@ function writeEndpoints(
   const about = (old ?? body) as KubeObject
   if (old) {
     const message = `Failed to update endpoint ${serviceKey}: %s`
-    return updateComplete('endpoints', body as KubeObject, {
-      onRefusal: eventNote(about, 'Warning', 'FailedToUpdateEndpoint', message),
+    return updateNormalized('endpoints', body as KubeObject, {
+      onError: eventSpec(about, 'Warning', 'FailedToUpdateEndpoint', message),
     })
   }
   const message = `Failed to create endpoint for service ${serviceKey}: %s`
   return create('endpoints', namespace, body, {
-    onRefusal: eventNote(about, 'Warning', 'FailedToCreateEndpoint', message),
+    onError: eventSpec(about, 'Warning', 'FailedToCreateEndpoint', message),
   })
 }
 
@@ -87,7 +87,7 @@ const isUpToDate = (old: Endpoints, service: Service, subsets: readonly Subset[]
 function deleteEndpoints(view: View, key: Key, memory: unknown): readonly Command[] {
   const existing = view.get<Endpoints>('endpoints', key)
   const deletion = existing?.metadata.labels?.[ENDPOINTS_MANAGED_BY] ? [remove('endpoints', existing)] : []
-  return memory === undefined ? deletion : [{ do: 'remember', value: undefined }, ...deletion]
+  return memory === undefined ? deletion : [{ kind: 'saveState', value: undefined }, ...deletion]
 }
 
 function computeTrigger(view: View, service: Service, state: EndpointsState, seen: SeenTimes | undefined): Trigger {
@@ -109,7 +109,7 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const all = subsetsIn(state)
   const subsets = truncated(all)
   const old = view.get<Endpoints>('endpoints', key)
-  const saveState: Command = { do: 'remember', value: trigger.seen }
+  const saveState: Command = { kind: 'saveState', value: trigger.seen }
   if (old && isUpToDate(old, service, subsets)) return [saveState]
   return [saveState, writeEndpoints(service, old, all, subsets, trigger.time)]
 }

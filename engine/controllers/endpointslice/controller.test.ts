@@ -113,8 +113,8 @@ function applyAction(store: Store, action: Action): Store {
 }
 
 function applyCommand(store: Store, command: Command): Store {
-  if (command.do !== 'ask') return store
-  const { verb, resource, name, body } = command.ask
+  if (command.kind !== 'request') return store
+  const { verb, resource, name, body } = command.request
   if (verb === 'delete') return remove(store, indexRules, resource, `demo/${name}`)
   const { generateName, ...others } = body!.metadata as Partial<KubeObject['metadata']>
   const created = { name: `${generateName}${store.revision}`, uid: String(store.revision), ...others }
@@ -122,10 +122,10 @@ function applyCommand(store: Store, command: Command): Store {
 }
 
 const memoryAfter = (memory: unknown, commands: readonly Command[]): unknown =>
-  commands.reduce((saved, command) => (command.do === 'remember' ? command.value : saved), memory)
+  commands.reduce((saved, command) => (command.kind === 'saveState' ? command.value : saved), memory)
 
 /** A view without change tracking, which forces a full sync. */
-const withoutChangeTracking = ({ version: _, parts: __, ...view }: View): View => view
+const withoutChangeTracking = ({ snapshot: _, subtreesByIndex: __, ...view }: View): View => view
 
 const CONTROLLERS: readonly Controller[] = [endpointSliceController, endpointsController]
 

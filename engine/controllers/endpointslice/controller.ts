@@ -17,7 +17,7 @@ import {
 } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
-import { create, record, remove, updateComplete } from '../requests.ts'
+import { create, record, remove, updateNormalized } from '../requests.ts'
 import { desiredEndpointsOf } from './desired-endpoints.ts'
 import { podEndpointsChanged, shouldPodBeInEndpoints } from './endpoint.ts'
 import {
@@ -82,7 +82,7 @@ function writeSlices(
   for (const slice of changeSet.update) {
     const changed = withTriggerTime(slice, time)
     written.push(changed)
-    commands.push(updateComplete(ENDPOINT_SLICES, changed as EndpointSlice))
+    commands.push(updateNormalized(ENDPOINT_SLICES, changed as EndpointSlice))
   }
   for (const slice of changeSet.remove) commands.push(remove(ENDPOINT_SLICES, slice))
 }
@@ -98,7 +98,7 @@ function reportMissingNodes(service: Service, lost: readonly Pod[]): readonly Co
     .sort()
   const result = reasons.length === 1 ? reasons[0]! : `[${reasons.join(', ')}]`
   const message = `Error updating Endpoint Slices for Service ${serviceKey}: ${result}`
-  return [record(service, 'Warning', 'FailedToUpdateEndpointSlices', message), { do: 'retry' }]
+  return [record(service, 'Warning', 'FailedToUpdateEndpointSlices', message), { kind: 'requeue' }]
 }
 
 const ADDRESS_TYPES = ['IPv4', 'IPv6']
@@ -108,7 +108,7 @@ const NOT_HINTED: readonly string[] = []
 
 function slicesOf(view: View, key: Key): readonly EndpointSlice[] {
   return view
-    .by<EndpointSlice>(ENDPOINT_SLICES, 'service', key)
+    .byIndex<EndpointSlice>(ENDPOINT_SLICES, 'service', key)
     .filter((slice) => slice.metadata.labels?.[MANAGED_BY] === MANAGER && !isDeleting(slice))
 }
 
@@ -131,7 +131,7 @@ function podsToSync(changes: readonly PodChange[]): PodsToSync {
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const service = view.get<Service>('services', key)
-  if (!service) return memory === undefined ? [] : [{ do: 'remember', value: undefined }]
+  if (!service) return memory === undefined ? [] : [{ kind: 'saveState', value: undefined }]
   if (service.spec.type === 'ExternalName' || !service.spec.selector) return []
   return syncService(view, service, slicesOf(view, key), (memory ?? EMPTY_MEMORY) as Partial<Memory>)
 }
@@ -149,7 +149,7 @@ function syncService(
   const trigger = computeTriggerTime(service, times, changes, pods)
   const stillHinted: string[] = []
   const memory: Memory = { times: trigger.seen, hinted: stillHinted }
-  const commands: Command[] = [{ do: 'remember', value: memory }]
+  const commands: Command[] = [{ kind: 'saveState', value: memory }]
   const unchanged: EndpointSlice[] = []
   const written: SliceDraft[] = []
   for (const type of ADDRESS_TYPES) {
@@ -206,7 +206,7 @@ function keysOfSlice({ before, after }: Change): readonly Key[] {
 /** A node change enqueues only the Services of the Pods on that node. */
 function keysOfNode({ key, before, after }: Change, view: View): readonly Key[] {
   if (before && after && before.metadata.labels === after.metadata.labels) return []
-  const keys = view.by<Pod>('pods', 'node', key).flatMap((pod) => servicesOfPod(view, pod))
+  const keys = view.byIndex<Pod>('pods', 'node', key).flatMap((pod) => servicesOfPod(view, pod))
   return [...new Set(keys)]
 }
 

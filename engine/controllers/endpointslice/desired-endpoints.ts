@@ -17,7 +17,9 @@ export interface DesiredEndpoints {
 
 /** Falls back to listing the nodes if the view has no collection versions. */
 export const nodeTopologyIn = (view: View): ClusterTopology =>
-  clusterTopologyOf(view.version?.('nodes') ?? sortedFrom(view.list('nodes').map((node) => [node.metadata.name, node])))
+  clusterTopologyOf(
+    view.snapshot?.('nodes') ?? sortedFrom(view.list('nodes').map((node) => [node.metadata.name, node])),
+  )
 
 function addEndpoint(
   { ofNodes }: ClusterTopology,

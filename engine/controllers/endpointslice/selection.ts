@@ -26,7 +26,7 @@ export function podIndexQuery({ metadata, spec }: Service): readonly [IndexName,
 }
 
 export const podsOf = (view: View, service: Service): readonly Pod[] =>
-  view.by<Pod>('pods', ...podIndexQuery(service)).filter((pod) => selectsPod(service, pod))
+  view.byIndex<Pod>('pods', ...podIndexQuery(service)).filter((pod) => selectsPod(service, pod))
 
 interface CacheEntry {
   readonly services: unknown
@@ -41,7 +41,7 @@ const NO_LABELS: Labels = {}
 
 export function servicesOfPod(view: View, { metadata }: KubeObject): readonly Key[] {
   const { namespace = '', labels = NO_LABELS } = metadata
-  const services = view.version?.('services')
+  const services = view.snapshot?.('services')
   const cached = cache.get(labels)
   if (services && cached?.services === services && cached.namespace === namespace) return cached.keys
   const keys = servicesSelecting(view, namespace, labels)
@@ -52,7 +52,7 @@ export function servicesOfPod(view: View, { metadata }: KubeObject): readonly Ke
 function servicesSelecting(view: View, namespace: string, labels: Labels): readonly Key[] {
   const keys: Key[] = []
   for (const name in labels)
-    for (const service of view.by<Service>('services', 'selector', `${namespace}/${name}=${labels[name]}`))
+    for (const service of view.byIndex<Service>('services', 'selector', `${namespace}/${name}=${labels[name]}`))
       if (selects(service.spec.selector ?? {}, labels)) keys.push(keyOf(service))
   return keys
 }

@@ -34,7 +34,7 @@ const isMirror = (slice: KubeObject): boolean => slice.metadata.labels?.[MANAGED
 
 function reconcile(view: View, key: Key): readonly Command[] {
   const endpoints = endpointsToMirror(view, key)
-  const mirrors = view.by<EndpointSlice>(ENDPOINT_SLICES, 'service', key).filter(isMirror)
+  const mirrors = view.byIndex<EndpointSlice>(ENDPOINT_SLICES, 'service', key).filter(isMirror)
   return endpoints || mirrors.length > 0 ? mirror(view, endpoints, mirrors) : []
 }
 

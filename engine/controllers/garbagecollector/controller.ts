@@ -91,7 +91,7 @@ function classifyReference(view: View, owner: OwnerReference, namespace: string 
 function* dependentsOf(view: View, uid: string): Generator<readonly [ResourceName, KubeObject]> {
   const custom = customKinds(view)
   for (const resource of custom.length === 0 ? COLLECTED : [...COLLECTED, ...custom.map(resourceNameOf)])
-    for (const object of view.by<KubeObject>(resource, 'owner', uid)) yield [resource, object]
+    for (const object of view.byIndex<KubeObject>(resource, 'owner', uid)) yield [resource, object]
 }
 
 const hasDependents = (view: View, uid: string): boolean => !dependentsOf(view, uid).next().done
@@ -135,7 +135,7 @@ function deleteObject(resource: ResourceName, { metadata }: KubeObject, propagat
   const { namespace, name, uid, resourceVersion } = metadata
   const location = { ...(namespace !== undefined && { namespace }), name }
   const options = { preconditions: { uid, resourceVersion }, propagationPolicy }
-  return requestCommand({ verb: 'delete', resource, ...location, options }, { tolerate: ['NotFound'] })
+  return requestCommand({ verb: 'delete', resource, ...location, options }, { ignoredErrors: ['NotFound'] })
 }
 
 function removeOwnerReferences(resource: ResourceName, object: KubeObject, uids: readonly string[]): Command {

@@ -60,7 +60,9 @@ function syncGateway(view: View, key: Key): readonly Command[] {
   return [
     ...(listeners.length > 0 ? ensureDataPlane(view, gateway, listeners) : []),
     ...updateStatusIfChanged(GATEWAYS, gateway, gatewayStatus(view, gateway, addresses)),
-    ...(listeners.length > 0 && isConditionError(addresses) ? [{ do: 'lookAgain', after: seconds(2) } as const] : []),
+    ...(listeners.length > 0 && isConditionError(addresses)
+      ? [{ kind: 'requeueAfter', after: seconds(2) } as const]
+      : []),
   ]
 }
 
@@ -79,7 +81,7 @@ const SYNC_BY_RESOURCE: Readonly<Record<ResourceName, (view: View, key: Key) => 
 
 /** Queue keys are prefixed with the resource name. */
 function reconcile(view: View, key: Key): readonly Command[] {
-  const isUp = view.by<Pod>('pods', 'label', `kube-system/app=${NAME}`).some((pod) => isPodReady(pod))
+  const isUp = view.byIndex<Pod>('pods', 'label', `kube-system/app=${NAME}`).some((pod) => isPodReady(pod))
   if (!isUp) return []
   const slash = key.indexOf('/')
   return SYNC_BY_RESOURCE[key.slice(0, slash)]!(view, key.slice(slash + 1))

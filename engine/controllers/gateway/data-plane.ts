@@ -52,7 +52,7 @@ export function ensureDataPlane(view: View, gateway: Gateway, listeners: readonl
   const desired = deploymentOf(gateway, listeners)
   const { name, namespace } = desired.metadata
   const found = view.get<Deployment>(DEPLOYMENTS, `${namespace}/${name}`)
-  if (!found) return [create(DEPLOYMENTS, namespace, desired, { tolerate: ['AlreadyExists'] })]
+  if (!found) return [create(DEPLOYMENTS, namespace, desired, { ignoredErrors: ['AlreadyExists'] })]
   const argsOf = ({ spec }: Pick<Deployment, 'spec'> | typeof desired) =>
     String(spec.template.spec!.containers[0]!.args)
   return argsOf(found) === argsOf(desired) ? [] : [update(DEPLOYMENTS, { ...found, spec: desired.spec } as Deployment)]
@@ -60,7 +60,7 @@ export function ensureDataPlane(view: View, gateway: Gateway, listeners: readonl
 
 /** The Gateway's addresses, or the reason it has none. */
 export function addressesOf(view: View, { metadata }: Gateway): readonly string[] | ConditionError {
-  const pods = view.by<Pod>('pods', 'label', `${metadata.namespace}/${NAME_LABEL}=${metadata.name}`)
+  const pods = view.byIndex<Pod>('pods', 'label', `${metadata.namespace}/${NAME_LABEL}=${metadata.name}`)
   const ready = pods.filter((pod) => isPodReady(pod))
   if (ready.length > 0) return [...new Set(ready.flatMap(({ status }) => status?.hostIP ?? []))].sort()
   const unschedulable = pods

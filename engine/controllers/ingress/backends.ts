@@ -56,7 +56,7 @@ export function serversOf(
     port?.name ? candidate.name === port.name : candidate.port === port?.number,
   )
   if (!servicePort) return `the Service ${namespace}/${name} has no port ${port?.name ?? port?.number}`
-  const slices = view.by<EndpointSlice>(SLICES, 'service', `${namespace}/${name}`)
+  const slices = view.byIndex<EndpointSlice>(SLICES, 'service', `${namespace}/${name}`)
   const serversAmong = (known: readonly EndpointSlice[]) =>
     known.flatMap((slice) => serversIn(slice, servicePort.name ?? ''))
   const synced = serversAmong(slices.flatMap((slice) => asSynced(view, slice) ?? []))

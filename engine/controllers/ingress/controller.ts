@@ -46,8 +46,8 @@ function balancerOrNodes(service: Service, pods: readonly Pod[]): readonly Ingre
   return [...new Set(pods.flatMap(({ status }) => status?.hostIP ?? []))].sort().map((ip) => ({ ip }))
 }
 
-const recordEvent = (about: KubeObject, type: EventSpec['type'], reason: string, message: string) =>
-  ({ do: 'record', about, type, reason, message }) as const
+const recordEvent = (involvedObject: KubeObject, type: EventSpec['type'], reason: string, message: string) =>
+  ({ kind: 'record', involvedObject, type, reason, message }) as const
 
 /** The Events for a new generation of an Ingress. */
 function syncEvents(
@@ -74,7 +74,7 @@ const generationIn = (memory: Memory): number | undefined => (typeof memory === 
 
 /** Records the warnings that are new, and remembers them with the generation. */
 function reportWarnings(
-  about: KubeObject,
+  involvedObject: KubeObject,
   found: readonly SettingWarning[],
   memory: Memory,
   { source, account: as }: Implementation,
@@ -84,19 +84,19 @@ function reportWarnings(
   const events = found
     .filter(({ message }) => !known.includes(message))
     .map(({ reason, message }) => ({
-      ...recordEvent(about, 'Warning', reason, message),
+      ...recordEvent(involvedObject, 'Warning', reason, message),
       ...(source && { source }),
       ...(as && { as }),
     }))
   if (events.length === 0 && found.length === known.length && generationIn(memory) === generation) return []
   const value: Memory = found.length === 0 ? generation : { generation, warnings: found.map(({ message }) => message) }
-  return [...events, { do: 'remember', value }]
+  return [...events, { kind: 'saveState', value }]
 }
 
 const readyPods = (view: View, { pods }: Implementation): readonly Pod[] =>
-  view.by<Pod>('pods', 'label', pods).filter((pod) => isPodReady(pod))
+  view.byIndex<Pod>('pods', 'label', pods).filter((pod) => isPodReady(pod))
 
-const WAIT_FOR_PODS: readonly Command[] = [{ do: 'lookAgain', after: seconds(5) }]
+const WAIT_FOR_PODS: readonly Command[] = [{ kind: 'requeueAfter', after: seconds(5) }]
 
 /** Marks the keys of ConfigMaps in the workqueue. */
 const CONFIG_MAP = 'configmap:'
@@ -104,7 +104,7 @@ const CONFIG_MAP = 'configmap:'
 function reconcileConfigMap(view: View, key: Key, memory: Memory): readonly Command[] {
   const implementation = IMPLEMENTATIONS.find(({ configMap }) => configMap === key)!
   const configMap = view.get<ConfigMap>('configmaps', key)
-  if (!configMap || !view.get('services', implementation.service)) return [{ do: 'remember', value: undefined }]
+  if (!configMap || !view.get('services', implementation.service)) return [{ kind: 'saveState', value: undefined }]
   if (readyPods(view, implementation).length === 0) return WAIT_FOR_PODS
   return reportWarnings(configMap, programs().ingressConfigWarnings(configMap), memory, implementation)
 }
@@ -113,7 +113,7 @@ function reconcileIngress(view: View, key: Key, memory: Memory): readonly Comman
   const ingress = view.get<Ingress>(INGRESSES, key)
   const implementation = ingress && IMPLEMENTATIONS.find(({ controller }) => isManagedBy(controller, view, ingress))
   const service = implementation && view.get<Service>('services', implementation.service)
-  if (!service) return memory === undefined ? [] : [{ do: 'remember', value: undefined }]
+  if (!service) return memory === undefined ? [] : [{ kind: 'saveState', value: undefined }]
   const pods = readyPods(view, implementation)
   if (pods.length === 0) return WAIT_FOR_PODS
   const warnings = programs().ingressWarnings(view, ingress, implementation.controller)

@@ -48,7 +48,7 @@ function releaseOrphanPods(view: View, key: Key, running?: Job): readonly Comman
   const isOrphan = (owner: OwnerReference | undefined): boolean =>
     !owner || (owner.kind === 'Job' && (!running || (owner.name === nameOf(key) && owner.uid !== running.metadata.uid)))
   return view
-    .by<Pod>('pods', 'label', `${namespaceOf(key)}/${JOB_NAME}=${nameOf(key)}`)
+    .byIndex<Pod>('pods', 'label', `${namespaceOf(key)}/${JOB_NAME}=${nameOf(key)}`)
     .filter((pod) => isTracked(pod) && isOrphan(controllerOf(pod)))
     .map((pod) => removeTrackingFinalizer(pod, 0))
 }
@@ -93,7 +93,7 @@ interface SyncResult {
 /** Updates the status without the Pods that could not be created, and retries. */
 const onCreateFailure = (state: JobSyncState, unchanged: ManageResult): readonly Command[] => [
   ...trackJobStatusAndRemoveFinalizers(state, baseStatus(state, unchanged), undefined, unchanged),
-  { do: 'retry' },
+  { kind: 'requeue' },
 ]
 
 function syncJob(state: JobSyncState): SyncResult {
@@ -116,26 +116,26 @@ function syncJob(state: JobSyncState): SyncResult {
   }
 }
 
-const remember = (value: Memory): Command => ({ do: 'remember', value })
+const remember = (value: Memory): Command => ({ kind: 'saveState', value })
 
 /** A spec change is synced immediately. Other changes are batched. */
 function deferSync(job: Job, memory: Memory | undefined, now: Millis): readonly Command[] | undefined {
   if (memory?.generation !== job.metadata.generation || now >= (memory?.wake ?? Number.POSITIVE_INFINITY))
     return undefined
   if (memory?.due === undefined)
-    return [remember({ ...memory!, due: now + SYNC_BATCH_PERIOD }), { do: 'lookAgain', after: SYNC_BATCH_PERIOD }]
+    return [remember({ ...memory!, due: now + SYNC_BATCH_PERIOD }), { kind: 'requeueAfter', after: SYNC_BATCH_PERIOD }]
   return now < memory.due ? [] : undefined
 }
 
 function reconcile(view: View, key: Key, saved: unknown): readonly Command[] {
   const job = view.get<Job>(JOBS, key)
   const memory = saved as Memory | undefined
-  if (!job || isFinishedJob(job)) return [{ do: 'remember', value: undefined }, ...releaseOrphanPods(view, key)]
+  if (!job || isFinishedJob(job)) return [{ kind: 'saveState', value: undefined }, ...releaseOrphanPods(view, key)]
   if (job.spec.managedBy !== undefined && job.spec.managedBy !== 'kubernetes.io/job-controller') return []
   const deferred = deferSync(job, memory, view.now)
   if (deferred) return deferred
   const claimed = claimObjects<Pod>(view, 'pods', job, job.spec.selector!, () => true, [TRACKING_FINALIZER])
-  if (claimed.commands.length > 0) return [...claimed.commands, { do: 'lookAgain', after: 0 }]
+  if (claimed.commands.length > 0) return [...claimed.commands, { kind: 'requeueAfter', after: 0 }]
   const state = jobSyncStateOf(view, job, claimed.owned, memory?.setbacks)
   const { commands, wait } = syncJob(state)
   // A sync for a spec change does not postpone a pending batched sync.
@@ -146,7 +146,7 @@ function reconcile(view: View, key: Key, saved: unknown): readonly Command[] {
     ...(state.backoff && { setbacks: state.backoff }),
     ...(wait !== undefined && { wake: view.now + wait }),
   }
-  const requeue: readonly Command[] = wait === undefined ? [] : [{ do: 'lookAgain', after: wait }]
+  const requeue: readonly Command[] = wait === undefined ? [] : [{ kind: 'requeueAfter', after: wait }]
   return [remember(after), ...commands, ...releaseOrphanPods(view, key, job), ...requeue]
 }
 

@@ -12,7 +12,7 @@ import type { Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
 import { inheritedMetadata } from '../pod-template.ts'
 import { getPodsToDelete } from '../replicaset/scale-down.ts'
-import { create, eventNote, patch, remove, slowStartBatch } from '../requests.ts'
+import { create, eventSpec, patch, remove, slowStartBatch } from '../requests.ts'
 import { podFinishedTime, remainingBackoff } from './backoff.ts'
 import { isIndexed, isSuspended, replacesOnlyFailed, TRACKING_FINALIZER } from './job.ts'
 import {
@@ -42,13 +42,13 @@ const MAX_PODS_PER_SYNC = 500
 const RELEASE = { metadata: { [`$deleteFromPrimitiveList/finalizers`]: [TRACKING_FINALIZER] } }
 
 export const removeTrackingFinalizer = (pod: Pod, batch: number): Command =>
-  patch('pods', pod, 'strategic', RELEASE, { batch, tolerate: ['NotFound'] })
+  patch('pods', pod, 'strategic', RELEASE, { batch, ignoredErrors: ['NotFound'] })
 
 const deletion = (job: Job, pod: Pod): Command =>
   remove('pods', pod, undefined, {
     batch: REMOVALS,
-    onSuccess: eventNote(job, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
-    onRefusal: eventNote(job, 'Warning', 'FailedDelete', 'Error deleting: %s'),
+    onSuccess: eventSpec(job, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
+    onError: eventSpec(job, 'Warning', 'FailedDelete', 'Error deleting: %s'),
   })
 
 function without(state: JobSyncState, pods: readonly Pod[], commands: readonly Command[]): ManageResult {
@@ -154,15 +154,15 @@ function buildPod({ job, kept }: JobSyncState, index: number | undefined): Recor
 function creations(
   state: JobSyncState,
   indexes: readonly (number | undefined)[],
-  otherwise: readonly Command[],
+  fallback: readonly Command[],
 ): readonly Command[] {
   const { job } = state
   return indexes.map((index, position) =>
     create('pods', job.metadata.namespace, buildPod(state, index), {
       batch: 1 + slowStartBatch(position),
-      onSuccess: eventNote(job, 'Normal', 'SuccessfulCreate', 'Created pod: %s'),
-      onRefusal: eventNote(job, 'Warning', 'FailedCreate', 'Error creating: %s'),
-      otherwise,
+      onSuccess: eventSpec(job, 'Normal', 'SuccessfulCreate', 'Created pod: %s'),
+      onError: eventSpec(job, 'Warning', 'FailedCreate', 'Error creating: %s'),
+      fallback,
     }),
   )
 }

@@ -11,7 +11,7 @@ import type { Job, JobStatus, Pod } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
 import { indexesText } from '../../kinds/batch/job/indexes.ts'
 import { timestamp } from '../../std/time.ts'
-import { eventNote, type RequestOptions, updateStatus } from '../requests.ts'
+import { eventSpec, type RequestOptions, updateStatus } from '../requests.ts'
 import { matchPodFailurePolicy } from './failure-policy.ts'
 import { type ConditionSpec, conditionFor, isFailedPod, isIndexed, isTracked, JOBS, withCondition } from './job.ts'
 import type { ManageResult } from './manage-job.ts'
@@ -120,8 +120,8 @@ function finished({ view }: JobSyncState, status: JobStatus, condition: Conditio
 const finishedEvent = ({ job }: JobSyncState, { type, reason, message }: ConditionSpec): RequestOptions => ({
   onSuccess:
     type === 'SuccessCriteriaMet'
-      ? eventNote(job, 'Normal', 'Completed', 'Job completed')
-      : eventNote(job, 'Warning', reason, message),
+      ? eventSpec(job, 'Normal', 'Completed', 'Job completed')
+      : eventSpec(job, 'Warning', reason, message),
 })
 
 /** An unconditional update, because the previous step changed the resourceVersion. */

@@ -141,12 +141,12 @@ function failingConditionsOf({ resources, finalizers }: Remaining): FailingCondi
 /** State between syncs: when to resume, or that deletion is in progress. */
 type Memory = { readonly due: Millis } | { readonly emptying: true } | undefined
 
-const remember = (value: Memory): Command => ({ do: 'remember', value })
+const remember = (value: Memory): Command => ({ kind: 'saveState', value })
 
 const deleteCollection = (resource: ResourceName, namespace: string): Command =>
   requestCommand(
     { verb: 'deletecollection', resource, namespace, options: { propagationPolicy: 'Background' } },
-    { batch: 0, tolerate: ['NotFound'] },
+    { batch: 0, ignoredErrors: ['NotFound'] },
   )
 
 const hasLive = (view: View, resource: ResourceName, namespace: string): boolean =>
@@ -155,12 +155,12 @@ const hasLive = (view: View, resource: ResourceName, namespace: string): boolean
 const deleteCollections = (resources: readonly ResourceName[], namespace: string): readonly Command[] => [
   remember({ emptying: true }),
   ...resources.map((resource) => deleteCollection(resource, namespace)),
-  { do: 'lookAgain', after: 0 },
+  { kind: 'requeueAfter', after: 0 },
 ]
 
 const requeueAfter = (view: View, after: Millis): readonly Command[] => [
   remember({ due: view.now + after }),
-  { do: 'lookAgain', after },
+  { kind: 'requeueAfter', after },
 ]
 
 /** Updates the conditions if they changed. */

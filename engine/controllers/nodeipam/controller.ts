@@ -56,7 +56,7 @@ function nextFree(pool: Pool, taken: readonly Pick<ReadonlySet<string>, 'has'>[]
 
 function assign(node: Node, podCIDR: string): Command {
   const command = patch('nodes', node, 'strategic', { spec: { podCIDR, podCIDRs: [podCIDR] } })
-  return { ...command, tolerate: ['NotFound'] }
+  return { ...command, ignoredErrors: ['NotFound'] }
 }
 
 interface CidrUsage {
@@ -95,7 +95,7 @@ function reconcile(view: View, _key: Key, memory: unknown): readonly Command[] {
     next = number + 1
     commands.push(assign(waiting.get(name)!, pool.at(number)))
   }
-  return [{ do: 'remember', value: configured ? { ...configured, next } : next }, ...commands]
+  return [{ kind: 'saveState', value: configured ? { ...configured, next } : next }, ...commands]
 }
 
 export const nodeIpamController: Controller = {

@@ -72,13 +72,16 @@ function registerNode(node: Node, tracked: KnownNode | undefined, now: Millis): 
   const registration = `Node ${name} event: Registered Node ${name} in Controller`
   if (tracked?.uid === uid) return []
   const next: KnownNode = { uid, since: now }
-  return [{ do: 'remember', value: next }, record(nodeReference(name, uid), 'Normal', 'RegisteredNode', registration)]
+  return [
+    { kind: 'saveState', value: next },
+    record(nodeReference(name, uid), 'Normal', 'RegisteredNode', registration),
+  ]
 }
 
 function removeNode(name: string, tracked: KnownNode): readonly Command[] {
   const message = `Node ${name} event: Removing Node ${name} from Controller`
   return [
-    { do: 'remember', value: undefined },
+    { kind: 'saveState', value: undefined },
     record(nodeReference(name, tracked.uid), 'Normal', 'RemovingNode', message),
   ]
 }
@@ -92,12 +95,12 @@ function reconcileNode(view: View, key: Key, tracked: KnownNode | undefined): re
     heartbeat === undefined ? undefined : Math.max(heartbeat, since) + NODE_MONITOR_GRACE_PERIOD - view.now
   const registration = registerNode(node, tracked, view.now)
   if (remaining !== undefined && remaining <= 0 && readyConditionOf(node)?.status !== 'Unknown')
-    return [...registration, ...markNodeUnreachable(view, node), { do: 'lookAgain', after: 0 }]
+    return [...registration, ...markNodeUnreachable(view, node), { kind: 'requeueAfter', after: 0 }]
   const stop = removeNoExecuteTaint(node)
   return [
     ...registration,
     ...(stop ? [stop] : []),
-    ...(remaining !== undefined && remaining > 0 ? [{ do: 'lookAgain', after: remaining } as const] : []),
+    ...(remaining !== undefined && remaining > 0 ? [{ kind: 'requeueAfter', after: remaining } as const] : []),
   ]
 }
 
@@ -109,13 +112,13 @@ const TAINT_BACKOFF: Millis = 200
 /** Reconciles labels and NoSchedule taints, under a separate queue key. `due` is the end of the backoff. */
 function reconcileLabelsAndTaints(view: View, name: string, due: Millis | undefined): readonly Command[] {
   const node = view.get<Node>('nodes', name)
-  if (!node) return due === undefined ? [] : [{ do: 'remember', value: undefined }]
+  if (!node) return due === undefined ? [] : [{ kind: 'saveState', value: undefined }]
   const labels = reconcileNodeLabels(node)
   const taints = syncNoScheduleTaints(node, view.now)
   if (!taints) return labels
   const remaining = due === undefined ? (node.spec?.podCIDR ? 0 : TAINT_BACKOFF) : due - view.now
   return remaining > 0
-    ? [{ do: 'remember', value: view.now + remaining }, ...labels, { do: 'lookAgain', after: remaining }]
+    ? [{ kind: 'saveState', value: view.now + remaining }, ...labels, { kind: 'requeueAfter', after: remaining }]
     : [...labels, taints]
 }
 
@@ -163,10 +166,10 @@ function reconcileZone(view: View, zone: string, last: Millis | undefined): read
   const waiting = [...(health.waiting.get(zone)?.values() ?? [])]
   if (health.ready === 0 || waiting.length === 0) return []
   const remaining = last === undefined ? 0 : last + EVICTION_INTERVAL - view.now
-  if (remaining > 0) return [{ do: 'lookAgain', after: remaining }]
+  if (remaining > 0) return [{ kind: 'requeueAfter', after: remaining }]
   const next = pickNextNode(view, waiting)
-  const requeue: readonly Command[] = waiting.length > 1 ? [{ do: 'lookAgain', after: EVICTION_INTERVAL }] : []
-  return [{ do: 'remember', value: view.now }, addNoExecuteTaint(next, view.now), ...requeue]
+  const requeue: readonly Command[] = waiting.length > 1 ? [{ kind: 'requeueAfter', after: EVICTION_INTERVAL }] : []
+  return [{ kind: 'saveState', value: view.now }, addNoExecuteTaint(next, view.now), ...requeue]
 }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {

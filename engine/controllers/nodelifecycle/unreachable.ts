@@ -49,15 +49,17 @@ function withReadyFalse(pod: Pod, now: Millis): Pod {
 }
 
 function markPodsNotReady(view: View, name: string): readonly Command[] {
-  return view.by<Pod>('pods', 'node', name).flatMap((pod): readonly Command[] => {
+  return view.byIndex<Pod>('pods', 'node', name).flatMap((pod): readonly Command[] => {
     if (conditionOf(pod, 'Ready')?.status !== 'True') return []
-    return [{ ...updateStatus('pods', withReadyFalse(pod, view.now)), batch: 0, tolerate: ['NotFound', 'Conflict'] }]
+    return [
+      { ...updateStatus('pods', withReadyFalse(pod, view.now)), batch: 0, ignoredErrors: ['NotFound', 'Conflict'] },
+    ]
   })
 }
 
 const podEvents = (view: View, name: string): readonly Command[] =>
   view
-    .by<Pod>('pods', 'node', name)
+    .byIndex<Pod>('pods', 'node', name)
     .filter((pod) => conditionOf(pod, 'Ready')?.status === 'True')
     .map((pod) => record(pod, 'Warning', 'NodeNotReady', 'Node is not ready'))
 

@@ -9,7 +9,7 @@ import type { HorizontalPodAutoscaler, MetricStatus } from '../../api/types.gene
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
-import { eventNote, requestCommand } from '../requests.ts'
+import { eventSpec, requestCommand } from '../requests.ts'
 import {
   applyScalingLimits,
   type NormalizedReplicas,
@@ -70,9 +70,9 @@ function rescale(sync: HpaSync, { resource, scale }: ScaleTarget, change: Rescal
       body: { ...scale, spec: { replicas: to } },
     },
     {
-      onSuccess: eventNote(hpa, 'Normal', 'SuccessfulRescale', size),
-      onRefusal: eventNote(hpa, 'Warning', 'FailedRescale', `${size}; error: %s`),
-      otherwise: updateStatusIfNeeded(withRescaleFailure(sync, change)),
+      onSuccess: eventSpec(hpa, 'Normal', 'SuccessfulRescale', size),
+      onError: eventSpec(hpa, 'Warning', 'FailedRescale', `${size}; error: %s`),
+      fallback: updateStatusIfNeeded(withRescaleFailure(sync, change)),
     },
   )
   const message = `the HPA controller was able to update the target scale to ${to}`
@@ -209,7 +209,7 @@ function reconcileAutoscaler(view: View, hpa: HorizontalPodAutoscaler, past: Sca
   return reconcileScale({ ...able, past: past ? dropFailedScaleEvent(past, hpa) : first }, target)
 }
 
-const remember = (value: Memory | undefined): Command => ({ do: 'remember', value })
+const remember = (value: Memory | undefined): Command => ({ kind: 'saveState', value })
 
 /** Only creation and deletion enqueue an autoscaler. Its first sync follows one period later. */
 const createdOrDeletedKeys = ({ key, before, after }: Change): readonly Key[] => (before && after ? [] : [key])
@@ -224,7 +224,7 @@ export const autoscalerWithSyncPeriod = (period: Millis): Controller => ({
     if (!hpa) return [remember(undefined)]
     const { due, past } = (memory as Memory | undefined) ?? { due: undefined }
     if (due !== undefined && view.now < due) return []
-    const requeue: Command = { do: 'lookAgain', after: period }
+    const requeue: Command = { kind: 'requeueAfter', after: period }
     const next = view.now + period
     if (due === undefined) return [remember({ due: next }), requeue]
     const sync = reconcileAutoscaler(view, hpa, past)

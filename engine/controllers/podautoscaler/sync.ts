@@ -57,8 +57,8 @@ const withMetrics = (status: HorizontalPodAutoscalerStatus | undefined) => ({
 
 export function updateStatusIfNeeded({ scaler, status }: HpaSync): readonly Command[] {
   if (equalJson(withMetrics(status), withMetrics(scaler.status))) return []
-  const tolerate = ['Conflict', 'NotFound'] as const
-  return [updateStatus(AUTOSCALERS, { ...scaler, status } as HorizontalPodAutoscaler, { tolerate })]
+  const ignoredErrors = ['Conflict', 'NotFound'] as const
+  return [updateStatus(AUTOSCALERS, { ...scaler, status } as HorizontalPodAutoscaler, { ignoredErrors })]
 }
 
 /** Builds the status with its fields in stored order. */

@@ -46,7 +46,7 @@ export function selectorIn({ status }: Scale): Selector | ErrorMessage {
 export function listPodsBySelector(view: View, namespace: string, selector: Selector): readonly Pod[] {
   const exact = selector.find(({ operator, values }) => (operator === '=' || operator === 'in') && values.length === 1)
   const candidates = exact
-    ? view.by<Pod>('pods', 'label', `${namespace}/${exact.key}=${exact.values[0]}`)
+    ? view.byIndex<Pod>('pods', 'label', `${namespace}/${exact.key}=${exact.values[0]}`)
     : view.list<Pod>('pods', namespace)
   return candidates.filter(({ metadata }) => matchesLabels(selector, metadata.labels))
 }

@@ -21,7 +21,7 @@ const QUARANTINE: Millis = seconds(40)
 const isOutOfService = (node: Node): boolean =>
   !isNodeReady(node) && taintsOf(node).some(({ key }) => key === OUT_OF_SERVICE)
 
-const CLEAR_STATE: Command = { do: 'remember', value: undefined }
+const CLEAR_STATE: Command = { kind: 'saveState', value: undefined }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const pod = view.get<Pod>('pods', key)
@@ -39,8 +39,8 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const remaining = since + QUARANTINE - view.now
   if (remaining <= 0) return [CLEAR_STATE, ...markFailedAndDeletePod(pod, view.now, true)]
   return [
-    { do: 'remember', value: since },
-    { do: 'lookAgain', after: remaining },
+    { kind: 'saveState', value: since },
+    { kind: 'requeueAfter', after: remaining },
   ]
 }
 
@@ -58,7 +58,7 @@ function keysOfPod({ key, before, after }: Change, view: View): readonly Key[] {
 
 function keysOfNode({ key, after }: Change, view: View): readonly Key[] {
   if (after && !isOutOfService(after as Node)) return []
-  return view.by<Pod>('pods', 'node', key).map(keyOf)
+  return view.byIndex<Pod>('pods', 'node', key).map(keyOf)
 }
 
 export const podGarbageCollector: Controller = {

@@ -41,11 +41,11 @@ export function listByLabel<T extends KubeObject>(
 ): readonly T[] {
   const label = narrowestLabel(selector.matchLabels)
   if (!label) return view.list<T>(resource, namespace)
-  return view.by<T>(resource, 'label', `${namespace}/${label[0]}=${label[1]}`)
+  return view.byIndex<T>(resource, 'label', `${namespace}/${label[0]}=${label[1]}`)
 }
 
 export const ownedBy = <T extends KubeObject>(view: View, resource: ResourceName, uid: string): readonly T[] =>
-  view.by<T>(resource, 'owner', uid).filter((object) => controllerOf(object)?.uid === uid)
+  view.byIndex<T>(resource, 'owner', uid).filter((object) => controllerOf(object)?.uid === uid)
 
 type WithSelector = KubeObject & { readonly spec: { readonly selector: LabelSelector } }
 
@@ -83,7 +83,7 @@ export function claimObjects<T extends KubeObject>(
   const owned = ownedBy<T>(view, resource, uid).filter(filter)
   if (isDeleting(owner)) return { owned: owned.filter(matches), commands: NO_COMMANDS }
   const orphans = view
-    .by<T>(resource, 'orphan', namespace)
+    .byIndex<T>(resource, 'orphan', namespace)
     .filter((object) => !isDeleting(object) && filter(object) && matches(object))
   if (orphans.length === 0 && owned.every(matches)) return { owned: owned, commands: NO_COMMANDS }
   const commands = [

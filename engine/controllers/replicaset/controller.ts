@@ -19,7 +19,7 @@ import { DELETION, EXISTENCE, LABELS, OWNERS, PHASE, READINESS } from '../../cli
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodActive, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { inheritedMetadata } from '../pod-template.ts'
-import { create, eventNote, remove, updateStatus } from '../requests.ts'
+import { create, eventSpec, remove, updateStatus } from '../requests.ts'
 import { claimObjects, isAppsKind, ownedBy, selectingOwners } from './controller-ref.ts'
 import { affectsReplicaCounts, hasOrphans, type ReplicaCounts, replicaCountsOf } from './pod-counts.ts'
 import type { ReplicaSet } from './replicaset.ts'
@@ -46,13 +46,13 @@ function podFromTemplate({ metadata, spec, ...rest }: ReplicaSet): Record<string
   }
 }
 
-function creations(replicaSet: ReplicaSet, count: number, otherwise: readonly Command[]): readonly Command[] {
+function creations(replicaSet: ReplicaSet, count: number, fallback: readonly Command[]): readonly Command[] {
   const pod = podFromTemplate(replicaSet)
-  const onSuccess = eventNote(replicaSet, 'Normal', 'SuccessfulCreate', 'Created pod: %s')
-  const onRefusal = eventNote(replicaSet, 'Warning', 'FailedCreate', 'Error creating: %s')
+  const onSuccess = eventSpec(replicaSet, 'Normal', 'SuccessfulCreate', 'Created pod: %s')
+  const onError = eventSpec(replicaSet, 'Warning', 'FailedCreate', 'Error creating: %s')
   const commands: Command[] = []
   for (let batch = 0, size = 1; commands.length < count; batch++, size *= 2) {
-    const one = create('pods', replicaSet.metadata.namespace, pod, { batch, onSuccess, onRefusal, otherwise })
+    const one = create('pods', replicaSet.metadata.namespace, pod, { batch, onSuccess, onError, fallback })
     for (let i = 0; i < size && commands.length < count; i++) commands.push(one)
   }
   return commands
@@ -76,7 +76,7 @@ function deletions(
   view: View,
   replicaSet: ReplicaSet,
   count: number,
-  otherwise: readonly Command[],
+  fallback: readonly Command[],
 ): readonly Command[] {
   const victims = getPodsToDelete(
     activePods(view, replicaSet),
@@ -88,9 +88,9 @@ function deletions(
   return victims.map((pod) =>
     remove('pods', pod, undefined, {
       batch: 0,
-      onSuccess: eventNote(replicaSet, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
-      onRefusal: eventNote(replicaSet, 'Warning', 'FailedDelete', 'Error deleting: %s'),
-      otherwise,
+      onSuccess: eventSpec(replicaSet, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
+      onError: eventSpec(replicaSet, 'Warning', 'FailedDelete', 'Error deleting: %s'),
+      fallback,
     }),
   )
 }
@@ -115,12 +115,12 @@ function updateReplicaSetStatus(
 ): readonly Command[] {
   const status = calculateStatus(replicaSet, counts, available, failure, view.now)
   if (status === replicaSet.status) return next
-  return [updateStatus(REPLICA_SETS, { ...replicaSet, status } as ReplicaSet, { insists: true }), ...next]
+  return [updateStatus(REPLICA_SETS, { ...replicaSet, status } as ReplicaSet, { retriesOnConflict: true }), ...next]
 }
 
 /** After a failed creation or deletion, sets the ReplicaFailure condition and retries. */
 const onFailure = (state: SyncState, view: View, reason: Failure['reason']): readonly Command[] =>
-  updateReplicaSetStatus(state, view, [{ do: 'retry' }], { reason, message: '%s' })
+  updateReplicaSetStatus(state, view, [{ kind: 'requeue' }], { reason, message: '%s' })
 
 const NO_COMMANDS: readonly Command[] = []
 
@@ -151,13 +151,13 @@ function availability(view: View, replicaSet: ReplicaSet, { ready }: ReplicaCoun
 export function syncReplicaSet(view: View, replicaSet: ReplicaSet): readonly Command[] {
   const counts = replicaCountsOf(view, replicaSet)
   const claiming = claimPods(view, replicaSet, counts)
-  if (claiming.length > 0) return [...claiming, { do: 'lookAgain', after: 0 }]
+  if (claiming.length > 0) return [...claiming, { kind: 'requeueAfter', after: 0 }]
   const { available, next: after } = availability(view, replicaSet, counts)
   const state = { replicaSet, replicaCounts: counts, available }
   const statusUpdate = updateReplicaSetStatus(
     state,
     view,
-    after === undefined ? NO_COMMANDS : [{ do: 'lookAgain', after }],
+    after === undefined ? NO_COMMANDS : [{ kind: 'requeueAfter', after }],
   )
   const scaling = manageReplicas(view, state)
   return scaling.length === 0 ? statusUpdate : [...scaling, ...statusUpdate]

@@ -98,7 +98,7 @@ const orphansOf = incrementalAggregate<ReplicaSet, Pod, { count: number }>({
 
 /** Fast path: most namespaces have no orphan Pods. */
 const hasNoOrphan = (view: View, { metadata }: ReplicaSet): boolean =>
-  optimizationsEnabled() && view.parts?.('pods', 'orphan', metadata.namespace ?? '').length === 0
+  optimizationsEnabled() && view.subtreesByIndex?.('pods', 'orphan', metadata.namespace ?? '').length === 0
 
 export const hasOrphans = (view: View, replicaSet: ReplicaSet): boolean =>
   !hasNoOrphan(view, replicaSet) && orphansOf(view, replicaSet).count > 0

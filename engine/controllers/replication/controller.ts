@@ -35,15 +35,19 @@ function asReplicationController({ spec, status, ...rest }: ReplicaSet): Replica
 
 /** Redirects ReplicaSet writes to the ReplicationController. */
 function convertCommand(command: Command): Command {
-  if (command.do !== 'ask') return command
-  const { ask, otherwise } = command
-  const isReplicaSetWrite = ask.resource === 'replicasets.apps'
+  if (command.kind !== 'request') return command
+  const { request, fallback } = command
+  const isReplicaSetWrite = request.resource === 'replicasets.apps'
   return {
     ...command,
     ...(isReplicaSetWrite && {
-      ask: { ...ask, resource: REPLICATION_CONTROLLERS, body: asReplicationController(ask.body as ReplicaSet) },
+      request: {
+        ...request,
+        resource: REPLICATION_CONTROLLERS,
+        body: asReplicationController(request.body as ReplicaSet),
+      },
     }),
-    ...(otherwise && { otherwise: otherwise.map(convertCommand) }),
+    ...(fallback && { fallback: fallback.map(convertCommand) }),
   }
 }
 

@@ -39,7 +39,7 @@ const isOwnerDone = (view: View, { metadata }: ResourceClaim): boolean => {
   return owner !== undefined && !isDeleting({ metadata } as KubeObject) && !isUsed(view, metadata.namespace, owner)
 }
 
-const saveState = (value: unknown): Command => ({ do: 'remember', value })
+const saveState = (value: unknown): Command => ({ kind: 'saveState', value })
 
 /**
  * Deallocates an unused claim, removes its finalizer, and deletes it if it was generated. The scheduler adds the

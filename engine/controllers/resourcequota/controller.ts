@@ -63,10 +63,10 @@ function reconcile(view: View, key: Key, due: unknown): readonly Command[] {
   if (!key.startsWith(RESYNC_KEY_PREFIX)) return syncResourceQuota(view, key)
   const remaining = typeof due === 'number' ? due - view.now : RESYNC_PERIOD - (view.now % RESYNC_PERIOD)
   const corrections = syncResourceQuota(view, key.slice(RESYNC_KEY_PREFIX.length))
-  if (remaining <= 0 || corrections.length === 0) return [{ do: 'remember', value: undefined }, ...corrections]
+  if (remaining <= 0 || corrections.length === 0) return [{ kind: 'saveState', value: undefined }, ...corrections]
   return [
-    { do: 'remember', value: view.now + remaining },
-    { do: 'lookAgain', after: remaining },
+    { kind: 'saveState', value: view.now + remaining },
+    { kind: 'requeueAfter', after: remaining },
   ]
 }
 

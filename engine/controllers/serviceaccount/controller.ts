@@ -24,7 +24,7 @@ const namespaceOfNamed =
 function reconcileAccount(view: View, namespace: Key): readonly Command[] {
   if (!isActive(view.get('namespaces', namespace)) || view.get('serviceaccounts', `${namespace}/default`)) return []
   const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace } }
-  return [create('serviceaccounts', namespace, account, { tolerate: ['AlreadyExists'] })]
+  return [create('serviceaccounts', namespace, account, { ignoredErrors: ['AlreadyExists'] })]
 }
 
 export const serviceAccountController: Controller = {
@@ -52,7 +52,7 @@ function reconcileRootCa(view: View, namespace: Key): readonly Command[] {
         'configmaps',
         namespace,
         { apiVersion: 'v1', kind: 'ConfigMap', metadata, data },
-        { tolerate: ['AlreadyExists'] },
+        { ignoredErrors: ['AlreadyExists'] },
       ),
     ]
   return map.data?.['ca.crt'] === CERTIFICATE ? [] : [update('configmaps', { ...map, data } as KubeObject)]

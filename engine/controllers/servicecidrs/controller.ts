@@ -81,7 +81,7 @@ function reconcile(view: View, name: Key): readonly Command[] {
   if (isInUse(view, range)) return updateConditionIfNeeded(range, IN_USE, view)
   const remaining = instantOf(range.metadata.deletionTimestamp!)! + DELETION_GRACE_PERIOD - view.now
   return remaining > 0
-    ? [{ do: 'lookAgain', after: remaining }]
+    ? [{ kind: 'requeueAfter', after: remaining }]
     : [patchFinalizer(range, '$deleteFromPrimitiveList/finalizers')]
 }
 

@@ -7,7 +7,7 @@
 import { controllerReference, type KubeObject, keyFor, type OwnerReference } from '../../api/object.ts'
 import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
-import { create, eventNote, record, update } from '../requests.ts'
+import { create, eventSpec, record, update } from '../requests.ts'
 import { isOrdinalInRange, ordinalOf } from './identity.ts'
 
 const CLAIMS = 'persistentvolumeclaims'
@@ -52,8 +52,8 @@ export function createMissingClaims(view: View, set: StatefulSet, pod: string): 
     .map((template) => {
       const action = `Create Claim ${claimNameFor(template, pod)}`
       return create(CLAIMS, namespace, buildClaim(set, template, pod), {
-        onSuccess: eventNote(set, 'Normal', 'SuccessfulCreate', `${action} Pod ${pod} in StatefulSet ${name} success`),
-        onRefusal: eventNote(
+        onSuccess: eventSpec(set, 'Normal', 'SuccessfulCreate', `${action} Pod ${pod} in StatefulSet ${name} success`),
+        onError: eventSpec(
           set,
           'Warning',
           'FailedCreate',
@@ -100,7 +100,7 @@ export function updateClaimOwners(view: View, set: StatefulSet, pod: Pod): reado
     if (!owned || owned === claim) return []
     const action = `Update Pod ${pod.metadata.name} in StatefulSet ${name} failed error`
     const cause = `could not update claim ${claim.metadata.name} for delete policy ownerRefs: %s`
-    return [update(CLAIMS, owned, { onRefusal: eventNote(set, 'Warning', 'FailedUpdate', `${action}: ${cause}`) })]
+    return [update(CLAIMS, owned, { onError: eventSpec(set, 'Warning', 'FailedUpdate', `${action}: ${cause}`) })]
   })
 }
 

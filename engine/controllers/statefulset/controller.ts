@@ -11,7 +11,7 @@ import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { claimObjects, selectingOwners } from '../replicaset/controller-ref.ts'
-import { create, eventNote, remove, slowStartBatch, update } from '../requests.ts'
+import { create, eventSpec, remove, slowStartBatch, update } from '../requests.ts'
 import { createMissingClaims, updateClaimOwners, warnOfOtherControllers } from './claims.ts'
 import { isOrdinalInRange, ordinalOf, podName, startOrdinal } from './identity.ts'
 import { newStatefulSetPod, withIdentityLabels } from './pod.ts'
@@ -22,8 +22,8 @@ import { isAvailable, STATEFUL_SETS, type SyncState } from './sync-state.ts'
 const podEvents = ({ set }: SyncState, what: 'Create' | 'Update' | 'Delete', pod: string) => {
   const prefix = `${what} Pod ${pod} in StatefulSet ${set.metadata.name}`
   return {
-    onSuccess: eventNote(set, 'Normal', `Successful${what}`, `${prefix} successful`),
-    onRefusal: eventNote(set, 'Warning', `Failed${what}`, `${prefix} failed error: %s`),
+    onSuccess: eventSpec(set, 'Normal', `Successful${what}`, `${prefix} successful`),
+    onError: eventSpec(set, 'Warning', `Failed${what}`, `${prefix} failed error: %s`),
   }
 }
 
@@ -50,10 +50,10 @@ function createPod(state: SyncState, ordinal: number): readonly Command[] {
   const name = podName(set, ordinal)
   const revision = usesCurrentRevision(state, ordinal) ? revisions.current : revisions.update
   const body = newStatefulSetPod(set, templateIn(revision), revision.metadata.name, ordinal)
-  const otherwise: readonly Command[] = [...updateStatefulSetStatus(state), { do: 'retry' }]
+  const fallback: readonly Command[] = [...updateStatefulSetStatus(state), { kind: 'requeue' }]
   return [
     ...createMissingClaims(view, set, name),
-    create('pods', set.metadata.namespace, body, { ...podEvents(state, 'Create', name), otherwise }),
+    create('pods', set.metadata.namespace, body, { ...podEvents(state, 'Create', name), fallback }),
   ]
 }
 
@@ -76,7 +76,7 @@ function processReplica(state: SyncState, ordinal: number, pod: Pod | undefined)
 }
 
 const inBatch = (commands: readonly Command[], batch: number): readonly Command[] =>
-  commands.map((command) => (command.do === 'ask' ? { ...command, batch } : command))
+  commands.map((command) => (command.kind === 'request' ? { ...command, batch } : command))
 
 /** Processes items one at a time if ordered, and otherwise in slow-start batches. */
 function runForAll<T>(items: readonly T[], ordered: boolean, move: (item: T) => StepResult): StepResult {
@@ -153,7 +153,7 @@ function updateStatefulSet(state: SyncState): readonly Command[] {
 }
 
 /** The next sync sees the writes. */
-const REQUEUE_NOW: Command = { do: 'lookAgain', after: 0 }
+const REQUEUE_NOW: Command = { kind: 'requeueAfter', after: 0 }
 
 /**
  * With `whenDeleted: Delete`, claims get their owner reference right after the Pod is created, before its Event and the
@@ -162,31 +162,31 @@ const REQUEUE_NOW: Command = { do: 'lookAgain', after: 0 }
 const ownsClaims = ({ spec }: StatefulSet): boolean =>
   isOrdered({ spec }) && spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete'
 
-type ApiCommand = Extract<Command, { do: 'ask' }>
+type ApiCommand = Extract<Command, { kind: 'request' }>
 
 const createsPod = (command: Command): command is ApiCommand =>
-  command.do === 'ask' && command.ask.verb === 'create' && command.ask.resource === 'pods'
+  command.kind === 'request' && command.request.verb === 'create' && command.request.resource === 'pods'
 
 /** Defers the SuccessfulCreate Event and the status update until the claims have their owner. */
 function deferUntilClaimsOwned(commands: readonly Command[], rest: readonly Command[]): readonly Command[] {
   const events = commands.filter(createsPod).flatMap(({ onSuccess }) => onSuccess ?? [])
-  const podEvents = events.map((note): Command => ({ do: 'record', ...note }))
+  const podEvents = events.map((note): Command => ({ kind: 'record', ...note }))
   const withoutEvents = commands.map((command): Command => {
     if (!createsPod(command)) return command
     const { onSuccess: _, ...others } = command
     return others
   })
-  return [...withoutEvents, { do: 'remember', value: [...podEvents, ...rest] }, REQUEUE_NOW]
+  return [...withoutEvents, { kind: 'saveState', value: [...podEvents, ...rest] }, REQUEUE_NOW]
 }
 
 function setClaimOwners(view: View, set: StatefulSet, rest: readonly Command[]): readonly Command[] {
-  const pods = view.by<Pod>('pods', 'owner', set.metadata.uid)
-  const otherwise: readonly Command[] = [...rest.filter((command) => command.do !== 'record'), { do: 'retry' }]
+  const pods = view.byIndex<Pod>('pods', 'owner', set.metadata.uid)
+  const fallback: readonly Command[] = [...rest.filter((command) => command.kind !== 'record'), { kind: 'requeue' }]
   const ownerUpdates = pods
     .flatMap((pod) => updateClaimOwners(view, set, pod))
-    .map((command): Command => (command.do === 'ask' ? { ...command, otherwise } : command))
+    .map((command): Command => (command.kind === 'request' ? { ...command, fallback } : command))
   const warnings = pods.filter((pod) => !pod.status?.startTime).flatMap((pod) => warnOfOtherControllers(view, set, pod))
-  return [{ do: 'remember', value: undefined }, ...warnings, ...ownerUpdates, ...rest, REQUEUE_NOW]
+  return [{ kind: 'saveState', value: undefined }, ...warnings, ...ownerUpdates, ...rest, REQUEUE_NOW]
 }
 
 /** The status reflects the state at the start of the sync. */

@@ -45,8 +45,8 @@ function replacedNow({ set, pods, revisions }: SyncState, commands: readonly Com
   }
   const deleted = new Set(
     commands.flatMap((command) =>
-      command.do === 'ask' && command.ask.verb === 'delete' && command.ask.resource === 'pods'
-        ? [command.ask.name]
+      command.kind === 'request' && command.request.verb === 'delete' && command.request.resource === 'pods'
+        ? [command.request.name]
         : [],
     ),
   )
@@ -100,7 +100,7 @@ export function updateStatefulSetStatus(state: SyncState, commands: readonly Com
   const { set } = state
   const status = statusOf(state, commands)
   const after = nextAvailability(state)
-  const requeue: readonly Command[] = after === undefined ? [] : [{ do: 'lookAgain', after }]
+  const requeue: readonly Command[] = after === undefined ? [] : [{ kind: 'requeueAfter', after }]
   return isSameStatus(status, set.status)
     ? requeue
     : [updateStatus(STATEFUL_SETS, { ...set, status } as StatefulSet), ...requeue]

@@ -16,7 +16,7 @@ import { noExecuteTaints, processPodOnNode } from './evict.ts'
 const hasNoExecuteTaint = (node: KubeObject | undefined): boolean =>
   noExecuteTaints(node as Node | undefined).length > 0
 
-const podsOn = (view: View, node: string): readonly Key[] => view.by<Pod>('pods', 'node', node).map(keyOf)
+const podsOn = (view: View, node: string): readonly Key[] => view.byIndex<Pod>('pods', 'node', node).map(keyOf)
 
 function keysOfNode({ key, before, after }: Change, view: View): readonly Key[] {
   if (!after || before?.metadata === undefined) return hasNoExecuteTaint(after) ? podsOn(view, key) : []

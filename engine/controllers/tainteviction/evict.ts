@@ -40,7 +40,7 @@ const event = (pod: Pod, what: string): Command =>
   record(pod, 'Normal', 'TaintManagerEviction', `${what} deletion of Pod ${keyOf(pod)}`)
 
 const cancelEviction = (pod: Pod, eviction: TimedEviction | undefined): readonly Command[] =>
-  eviction && !eviction.done ? [{ do: 'remember', value: undefined }, event(pod, 'Cancelling')] : []
+  eviction && !eviction.done ? [{ kind: 'saveState', value: undefined }, event(pod, 'Cancelling')] : []
 
 /** Adds the DisruptionTarget condition. */
 function addDisruptionCondition(pod: Pod, now: Millis): readonly Command[] {
@@ -63,7 +63,7 @@ function addDisruptionCondition(pod: Pod, now: Millis): readonly Command[] {
 function evict(pod: Pod, eviction: TimedEviction, now: Millis): readonly Command[] {
   const marking = record(pod, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${keyOf(pod)}`)
   return [
-    { do: 'remember', value: { ...eviction, done: true } },
+    { kind: 'saveState', value: { ...eviction, done: true } },
     marking,
     ...addDisruptionCondition(pod, now),
     remove('pods', pod),
@@ -80,14 +80,14 @@ function scheduleEviction(
   const next: TimedEviction = { uid: pod.metadata.uid, since, due: since + wait }
   if (wait === 0) return [...cancelEviction(pod, eviction), ...evict(pod, next, now)]
   if (next.due <= now) return evict(pod, next, now)
-  const saveState: readonly Command[] = eviction?.due === next.due ? [] : [{ do: 'remember', value: next }]
-  return [...saveState, { do: 'lookAgain', after: next.due - now }]
+  const saveState: readonly Command[] = eviction?.due === next.due ? [] : [{ kind: 'saveState', value: next }]
+  return [...saveState, { kind: 'requeueAfter', after: next.due - now }]
 }
 
 export function processPodOnNode(view: View, key: Key, memory: unknown): readonly Command[] {
   const pod = view.get<Pod>('pods', key)
   const saved = memory as TimedEviction | undefined
-  if (!pod) return saved ? [{ do: 'remember', value: undefined }] : []
+  if (!pod) return saved ? [{ kind: 'saveState', value: undefined }] : []
   const eviction = saved?.uid === pod.metadata.uid ? saved : undefined
   if (eviction?.done) return []
   const taints = noExecuteTaints(view.get<Node>('nodes', pod.spec.nodeName ?? ''))

@@ -25,7 +25,7 @@ const TTL_BOUNDARIES: readonly (readonly [nodes: number, seconds: number])[] = [
 
 const secondsFor = (count: number): number => TTL_BOUNDARIES.find(([nodes]) => count <= nodes)![1]
 
-const countNodes = (view: View): number => view.version?.('nodes').size ?? view.list('nodes').length
+const countNodes = (view: View): number => view.snapshot?.('nodes').size ?? view.list('nodes').length
 
 function reconcile(view: View, key: Key): readonly Command[] {
   const node = view.get<Node>('nodes', key)

@@ -16,7 +16,7 @@ function reconcile(view: View, key: Key): readonly Command[] {
   if (!job || ttl === undefined || isDeleting(job) || !isFinishedJob(job)) return []
   const end = conditionIn(job.status, isTrue(job.status, 'Complete') ? 'Complete' : 'Failed')!
   const remaining = instantOf(end.lastTransitionTime!)! + seconds(ttl) - view.now
-  if (remaining > 0) return [{ do: 'lookAgain', after: remaining }]
+  if (remaining > 0) return [{ kind: 'requeueAfter', after: remaining }]
   return [remove(JOBS, job, { propagationPolicy: 'Foreground', preconditions: { uid: job.metadata.uid } })]
 }
 

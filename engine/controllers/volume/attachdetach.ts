@@ -34,7 +34,7 @@ function desiredAttachments(view: View, volume: PersistentVolume | undefined): P
   const claim = view.get<KubeObject & { spec?: { volumeName?: string } }>(CLAIMS, keyFor(namespace, name))
   if (!volume || claim?.spec?.volumeName !== volume.metadata.name) return new Map()
   const podsByNode = new Map<string, readonly Pod[]>()
-  for (const pod of view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)) {
+  for (const pod of view.byIndex<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)) {
     const node = pod.spec.nodeName
     if (node && !isPodTerminal(pod)) podsByNode.set(node, [...(podsByNode.get(node) ?? []), pod])
   }
@@ -113,7 +113,7 @@ function checkAttachment(
   if (attached || !attachError) return []
   const message = `AttachVolume.Attach failed for volume ${volumeName} : ${attachError.message}`
   const after = Math.min(MAX_BACKOFF, seconds(0.5) * 2 ** tries)
-  return [...recordOnPods(pods, 'Warning', 'FailedAttachVolume', message), { do: 'lookAgain', after } as const]
+  return [...recordOnPods(pods, 'Warning', 'FailedAttachVolume', message), { kind: 'requeueAfter', after } as const]
 }
 
 function multiAttachDetail(pod: Pod, users: readonly Pod[]): string {
@@ -176,7 +176,7 @@ function detachUnusedVolumes(
     const mounted = detachDelay(view.get<Node>('nodes', nodeName), name, since, view.now)
     const after = Math.max(mounted, remainingAttachTime(one, view.now))
     if (after === 0) return detach(view, one, name)
-    return after === Number.POSITIVE_INFINITY ? [] : [{ do: 'lookAgain', after }]
+    return after === Number.POSITIVE_INFINITY ? [] : [{ kind: 'requeueAfter', after }]
   })
 }
 
@@ -209,15 +209,15 @@ function reconcile(view: View, name: Key, saved: unknown): readonly Command[] {
   const volume = view.get<PersistentVolume>(VOLUMES, name)
   if (!volume?.spec?.csi || !requiresAttach(view, volume.spec.csi.driver)) return []
   const memory = (saved ?? {}) as Memory
-  const attachments = view.by<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
+  const attachments = view.byIndex<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
   const state = { view, volume, desiredNodes: desiredAttachments(view, volume), attachments: attachments, memory }
   const [unwanted, reported]: [Record<string, Millis>, string[]] = [{}, []]
   const detaching = detachUnusedVolumes(state, unwanted)
   const attaching = attachDesiredVolumes(state, reported)
-  const isFailing = attaching.some((command) => command.do === 'lookAgain')
+  const isFailing = attaching.some((command) => command.kind === 'requeueAfter')
   const isSteady = Object.keys(unwanted).length === 0 && reported.length === 0 && !isFailing
   const next: Memory = { unwanted, told: reported, tries: isFailing ? (memory.tries ?? 0) + 1 : 0 }
-  return [{ do: 'remember', value: isSteady ? undefined : next }, ...detaching, ...attaching]
+  return [{ kind: 'saveState', value: isSteady ? undefined : next }, ...detaching, ...attaching]
 }
 
 const volumeOfClaim = (claim: KubeObject | undefined): readonly Key[] => {
@@ -239,7 +239,9 @@ export const attachDetachController: Controller = {
     [VOLUMES]: ({ key, after }) => ((after as PersistentVolume | undefined)?.spec?.csi ? [key] : []),
     pods: ({ before, after }, view) => volumesOfPod((after ?? before)!, view),
     nodes: ({ key }, view) =>
-      view.by<VolumeAttachment>(ATTACHMENTS, 'node', key).map(({ spec }) => spec.source.persistentVolumeName ?? ''),
+      view
+        .byIndex<VolumeAttachment>(ATTACHMENTS, 'node', key)
+        .map(({ spec }) => spec.source.persistentVolumeName ?? ''),
     [CLAIMS]: ({ after }) => volumeOfClaim(after),
     [ATTACHMENTS]: ({ before, after }) => [
       ((after ?? before) as VolumeAttachment).spec.source.persistentVolumeName ?? '',

@@ -24,7 +24,7 @@ function handleVolume(view: View, pod: Pod, volume: Volume): readonly Command[] 
   if (existing && isOwnedBy(existing, pod)) return []
   if (existing) {
     const cause = `PVC ${keyOf(existing)} was not created for pod ${keyOf(pod)} (pod is not owner)`
-    return [record(pod, 'Warning', 'FailedBinding', `ephemeral volume ${volume.name}: ${cause}`), { do: 'retry' }]
+    return [record(pod, 'Warning', 'FailedBinding', `ephemeral volume ${volume.name}: ${cause}`), { kind: 'requeue' }]
   }
   const { metadata, spec } = volume.ephemeral!.volumeClaimTemplate!
   const { annotations, labels } = metadata ?? {}

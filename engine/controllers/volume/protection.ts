@@ -22,7 +22,7 @@ const claimsOf = ({ metadata, spec }: Pod): readonly string[] =>
 
 /** Only scheduled Pods count, because a kubelet does not start a Pod whose claim is being deleted. */
 const isClaimUsed = (view: View, claim: KubeObject): boolean =>
-  view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`).some((pod) => pod.spec?.nodeName)
+  view.byIndex<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`).some((pod) => pod.spec?.nodeName)
 
 type WithAttributes = PersistentVolume | PersistentVolumeClaim
 

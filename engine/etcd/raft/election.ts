@@ -20,7 +20,7 @@ export function startElectionTimer(ctx: RaftContext): void {
   const jitter = at.draw('election', member.name, member.term, at.now)
   const delay = ELECTION_TIMEOUT + Math.floor(jitter * ELECTION_TIMEOUT)
   updateMember(ctx, { silentSince: at.now })
-  ctx.effects.push({ do: 'after', delay, fact: { type: 'patience/ended', since: at.now } })
+  ctx.effects.push({ kind: 'after', delay, fact: { type: 'patience/ended', since: at.now } })
 }
 
 /** A leader that has lost its quorum steps down (CheckQuorum). */

@@ -20,7 +20,7 @@ export interface RaftNetwork extends At {
 
 /** A transition that etcd logs: a vote, a leadership change or a log truncation. */
 export interface LoggedTransition {
-  readonly do: 'tell'
+  readonly kind: 'transition'
   readonly fact: RaftFact
   readonly before: Member
   readonly after: Member
@@ -56,7 +56,7 @@ function stepMember(
   const before = getSorted(members, name)!
   const [after, produced] = raft(before, fact, network)
   if (isVote(fact) || hasLeadershipChanged(before, after) || wasTruncated(before, after))
-    effects.push({ do: 'tell', by: name, fact, before, after, effects: produced })
+    effects.push({ kind: 'transition', by: name, fact, before, after, effects: produced })
   for (const effect of produced) effects.push({ ...effect, by: name })
   return setSorted(members, name, after)
 }
@@ -114,7 +114,7 @@ export function checkConnectivity(members: Members, network: RaftNetwork): Group
     const member = getSorted(next, name)!
     if (member.isBeating || !needsHeartbeat(next, member, network)) continue
     next = setSorted(next, name, { ...member, isBeating: true })
-    effects.push({ by: name, do: 'after', delay: HEARTBEAT, fact: { type: 'heartbeat/due' } })
+    effects.push({ by: name, kind: 'after', delay: HEARTBEAT, fact: { type: 'heartbeat/due' } })
   }
   return [next, effects]
 }
@@ -132,7 +132,7 @@ export function stepUntilIdle(members: Members, name: string, fact: RaftFact, ne
   let next = stepMember(members, name, fact, network, pending)
   const rest: MemberEffect[] = []
   for (const effect of pending)
-    if (effect.do !== 'send') rest.push(effect)
+    if (effect.kind !== 'send') rest.push(effect)
     else if (network.canReach(effect.by, effect.to))
       next = stepMember(
         next,

@@ -78,12 +78,12 @@ export type RaftFact =
   | { readonly type: 'transfer/asked'; readonly to: string }
 
 export type RaftEffect =
-  | { readonly do: 'send'; readonly to: string; readonly message: Message }
-  | { readonly do: 'after'; readonly delay: Millis; readonly fact: RaftFact }
+  | { readonly kind: 'send'; readonly to: string; readonly message: Message }
+  | { readonly kind: 'after'; readonly delay: Millis; readonly fact: RaftFact }
   /** Apply a committed entry. */
-  | { readonly do: 'apply'; readonly index: number; readonly entry: Entry }
+  | { readonly kind: 'apply'; readonly index: number; readonly entry: Entry }
   /** Restore the leader's snapshot at this index. */
-  | { readonly do: 'restore'; readonly index: number }
+  | { readonly kind: 'restore'; readonly index: number }
 
 const INITIAL_VOLATILE_STATE: VolatileState = {
   role: 'follower',
@@ -127,7 +127,7 @@ export const updateMember = (ctx: RaftContext, to: Partial<Member>): void => {
 }
 
 export const send = (ctx: RaftContext, to: string, message: Message): void =>
-  void ctx.effects.push({ do: 'send', to, message })
+  void ctx.effects.push({ kind: 'send', to, message })
 
 /** A newer term resets the vote. */
 export function becomeFollower(ctx: RaftContext, term: number, leader: string | null): void {

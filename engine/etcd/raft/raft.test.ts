@@ -58,16 +58,16 @@ const networkOf = (sim: Simulation): RaftNetwork => ({
 
 function applyEffects(sim: Simulation, effects: readonly MemberEffect[]): void {
   for (const [i, effect] of effects.entries()) {
-    if (effect.do === 'after') {
+    if (effect.kind === 'after') {
       const due = { to: effect.by, fact: effect.fact, life: sim.lives[effect.by]! }
       sim.agenda = schedule(sim.agenda, sim.now + effect.delay, due)
-    } else if (effect.do === 'send') {
+    } else if (effect.kind === 'send') {
       const chance = draw('wire', sim.now, i, effect.by, effect.to)
       if (!networkOf(sim).canReach(effect.by, effect.to) || (sim.loses && chance < 0.1)) continue
       const delay = 1 + Math.floor(chance * (sim.loses && chance > 0.8 ? 2000 : 5))
       const fact: RaftFact = { type: 'message/arrived', from: effect.by, message: effect.message }
       sim.agenda = schedule(sim.agenda, sim.now + delay, { to: effect.to, from: effect.by, fact, life: 0 })
-    } else if (effect.do === 'apply') {
+    } else if (effect.kind === 'apply') {
       const previous = sim.applied.get(effect.index)
       const entry = JSON.stringify(effect.entry)
       expect(entry, 'state machine safety').toBe(previous ?? entry)

@@ -105,7 +105,7 @@ function commit(ctx: RaftContext, upToIndex: number): void {
   for (let index = ctx.member.committed + 1; index <= upToIndex; index++) {
     const entry = getSorted(ctx.member.log.entries, index)!
     updateMember(ctx, { committed: index })
-    ctx.effects.push({ do: 'apply', index, entry })
+    ctx.effects.push({ kind: 'apply', index, entry })
     if (entry.membership) applyConfChange(ctx, entry.membership)
   }
   compactLog(ctx)
@@ -171,7 +171,7 @@ export function onSnapshot(
     const agrees = termAt(ctx.member.log, last.index) === last.term
     const log = agrees ? logFrom(ctx.member.log, last) : { snapshot: last, entries: emptySorted<Entry, number>() }
     updateMember(ctx, { log, committed: last.index, membership })
-    ctx.effects.push({ do: 'restore', index: last.index })
+    ctx.effects.push({ kind: 'restore', index: last.index })
   }
   send(ctx, leader, { type: 'entries/answered', term, accepted: true, index: ctx.member.committed })
 }

@@ -31,7 +31,7 @@ import type { ControllerDefinition, Reader, WatchSource } from './types.ts'
 export const informerKey = (resource: ResourceName): string => `informer ${resource}`
 
 export const stalledAt = (state: ControllerState, resource: ResourceName): Store | undefined =>
-  getSorted(state.memory, informerKey(resource)) as Store | undefined
+  getSorted(state.savedStates, informerKey(resource)) as Store | undefined
 
 /** The store at an earlier revision; undefined if that has been compacted. */
 export function rewind(store: Store, revision: number): Store | undefined {
@@ -44,7 +44,7 @@ export function rewind(store: Store, revision: number): Store | undefined {
 
 /** A world whose API server returns the cached objects of one resource. */
 export function withCachedObjects(world: World, state: ControllerState, resource: ResourceName, synced: Store): World {
-  const cached = stalledAt(state, resource) ?? state.behind?.seen ?? synced
+  const cached = stalledAt(state, resource) ?? state.staleCache?.store ?? synced
   const live = storeOf(world)
   const collections = setSorted(live.collections, resource, collectionOf(cached, resource))
   return { ...world, server: { ...world.server, store: { ...live, collections } } }

@@ -41,7 +41,7 @@ export const messageOf = (error: unknown): string => (error instanceof Error ? e
 
 /** The error of the last reconcile of a key, if it failed. */
 export const lastErrorOf = (state: ControllerState, key: Key): string | undefined =>
-  getSorted(state.memory, errorKey(key)) as string | undefined
+  getSorted(state.savedStates, errorKey(key)) as string | undefined
 
 export const isControllerError = (error: unknown): boolean => error instanceof Error && error.name === 'ControllerError'
 
@@ -55,8 +55,8 @@ function guarded<T>({ name }: ControllerDefinition, activity: string, run: () =>
 }
 
 function wakeWorker(world: World, client: string, state: ControllerState): World {
-  if (state.wakening > 0 || state.queue.line.size === 0) return withController(world, client, state)
-  return scheduleFact(withController(world, client, { ...state, wakening: 1 }), 0, { type: 'key/taken', client })
+  if (state.pendingWorkers > 0 || state.queue.queued.size === 0) return withController(world, client, state)
+  return scheduleFact(withController(world, client, { ...state, pendingWorkers: 1 }), 0, { type: 'key/taken', client })
 }
 
 function enqueue(
@@ -72,14 +72,14 @@ function enqueue(
 }
 
 function onDelivered(world: World, definition: ControllerDefinition, state: ControllerState): World {
-  if (!state.behind || hasSorted(world.faults.stalled, definition.name))
-    return withController(world, definition.name, { ...state, delivering: false })
-  const { seen } = state.behind
+  if (!state.staleCache || hasSorted(world.faults.stalled, definition.name))
+    return withController(world, definition.name, { ...state, isDeliveryScheduled: false })
+  const { store: seen } = state.staleCache
   // A controller that has just started lists, so it learns nothing about objects that are already gone.
   const changes = (seen.revision === 0 ? changesByListing : watchEventsFor)(seen, storeOf(world)).filter(
     ({ resource, revision }) => revision <= (stalledAt(state, resource)?.revision ?? revision),
   )
-  return enqueue(world, definition, { ...state, behind: null, delivering: false }, changes)
+  return enqueue(world, definition, { ...state, staleCache: null, isDeliveryScheduled: false }, changes)
 }
 
 const RESULT = { requeueAfter: optional(DURATION), error: optional(either(STRING, OBJECT)) }
@@ -100,14 +100,14 @@ function callReconcile(session: Session, key: Key, memory: Record<string, unknow
 
 function requeue(world: World, client: string, state: ControllerState, key: Key, result: ReconcileResult): World {
   if (result.error !== undefined) {
-    const memory = setSorted(state.memory, errorKey(key), messageOf(result.error))
-    const [failed, delay] = failWork({ ...state, memory }, key)
+    const savedStates = setSorted(state.savedStates, errorKey(key), messageOf(result.error))
+    const [failed, delay] = failWork({ ...state, savedStates }, key)
     return scheduleRequeue(withController(world, client, failed), client, key, delay)
   }
   const done = withController(
     world,
     client,
-    finishWork({ ...state, memory: deleteSorted(state.memory, errorKey(key)) }, key),
+    finishWork({ ...state, savedStates: deleteSorted(state.savedStates, errorKey(key)) }, key),
   )
   const delay = Math.ceil(millisOf('requeueAfter', result.requeueAfter ?? 0))
   return delay > 0 ? scheduleRequeue(done, client, key, delay) : done
@@ -116,17 +116,21 @@ function requeue(world: World, client: string, state: ControllerState, key: Key,
 /** Like client-go's delaying queue, keeps only the earliest pending requeue of a key. */
 function scheduleRequeue(world: World, client: string, key: Key, delay: number): World {
   const state = controllerStateOf(world, client)
-  const pending = getSorted(state.memory, dueKey(key)) as number | undefined
+  const pending = getSorted(state.savedStates, dueKey(key)) as number | undefined
   if (pending !== undefined && pending <= world.now + delay) return world
-  const memory = setSorted(state.memory, dueKey(key), world.now + delay)
-  return scheduleFact(withController(world, client, { ...state, memory }), delay, { type: 'key/due', client, key })
+  const savedStates = setSorted(state.savedStates, dueKey(key), world.now + delay)
+  return scheduleFact(withController(world, client, { ...state, savedStates }), delay, { type: 'key/due', client, key })
 }
 
 const dueKey = (key: Key): string => `due ${key}`
 
 function onKeyDue(world: World, client: string, state: ControllerState, key: Key): World {
-  if (getSorted(state.memory, dueKey(key)) !== world.now) return world
-  return wakeWorker(world, client, addWork({ ...state, memory: deleteSorted(state.memory, dueKey(key)) }, key))
+  if (getSorted(state.savedStates, dueKey(key)) !== world.now) return world
+  return wakeWorker(
+    world,
+    client,
+    addWork({ ...state, savedStates: deleteSorted(state.savedStates, dueKey(key)) }, key),
+  )
 }
 
 /** The worker is then busy for as long as its requests take, within the client's rate limit. */
@@ -138,17 +142,17 @@ function onKeyTaken(
 ): World {
   const client = definition.name
   const taken = takeKey(state.queue)
-  if (!taken) return withController(world, client, { ...state, wakening: 0 })
+  if (!taken) return withController(world, client, { ...state, pendingWorkers: 0 })
   const [queue, key] = taken
   const session = newSession(world, definition)
-  const kept = JSON.parse((getSorted(state.memory, USER_MEMORY) as string | undefined) ?? '{}')
+  const kept = JSON.parse((getSorted(state.savedStates, USER_MEMORY) as string | undefined) ?? '{}')
   const result = guarded(definition, `reconciling ${key}`, () => callReconcile(session, key, kept))
   notify?.(session, key)
   const { rate } = world.controllerSettings
-  const bucket = refillBucket(state.bucket, rate, world.now)
+  const bucket = refillBucket(state.rateLimiter, rate, world.now)
   const busy = delayForTokens(bucket, rate, session.requests) + session.requests * requestLatency(atOf(world), client)
-  const memory = setSorted(state.memory, USER_MEMORY, JSON.stringify(kept))
-  const after = { ...state, queue, memory, bucket: takeTokens(bucket, session.requests) }
+  const memory = setSorted(state.savedStates, USER_MEMORY, JSON.stringify(kept))
+  const after = { ...state, queue, savedStates: memory, rateLimiter: takeTokens(bucket, session.requests) }
   return scheduleFact(requeue(session.world, client, after, key, result), busy, { type: 'key/taken', client })
 }
 
@@ -170,12 +174,15 @@ function onInformerFact(
   if (fact.type === 'informer/stalled') {
     const at =
       stalled ?? rewind(store, Math.min(fact.revision ?? store.revision, store.revision)) ?? withoutHistory(store)
-    return withController(world, client, { ...state, memory: setSorted(state.memory, informerKey(fact.resource), at) })
+    return withController(world, client, {
+      ...state,
+      savedStates: setSorted(state.savedStates, informerKey(fact.resource), at),
+    })
   }
   if (!stalled) return world
   const changes = watchEventsFor(stalled, store).filter(({ resource }) => resource === fact.resource)
-  const memory = deleteSorted(state.memory, informerKey(fact.resource))
-  return sendWatchEvents(enqueue(world, definition, { ...state, memory }, changes), client)
+  const savedStates = deleteSorted(state.savedStates, informerKey(fact.resource))
+  return sendWatchEvents(enqueue(world, definition, { ...state, savedStates }, changes), client)
 }
 
 export function runController(

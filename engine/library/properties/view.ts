@@ -87,7 +87,7 @@ const versionOf = (world: World, resource: ResourceName | undefined): unknown =>
   resource === undefined
     ? world.now
     : resource === 'events'
-      ? storeOf(world).diary
+      ? storeOf(world).events
       : collectionOf(storeOf(world), resource)
 
 /** Calls `compute` again only if a resource that it read through the view, or a CRD, has changed. */

@@ -120,8 +120,8 @@ function extendersBinding(
 export function applyExtenderBindings([slice, effects]: Step, at: ClientContext, call: Call): Step {
   let next = slice
   const remaining = effects.flatMap((effect) => {
-    if (effect.do !== 'ask' || effect.ask.subresource !== 'binding') return effect
-    const { target } = effect.ask.body as Binding
+    if (effect.kind !== 'request' || effect.request.subresource !== 'binding') return effect
+    const { target } = effect.request.body as Binding
     const bound = extendersBinding(next, effect.tag!, target.name, at, call)
     if (!bound) return effect
     next = bound[0]

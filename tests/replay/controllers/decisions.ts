@@ -191,13 +191,13 @@ const writesSince = (server: ApiServer, since: number): readonly Omit<RecordedWr
 const USER = { ...controllerUser('horizontal-pod-autoscaler'), groups: ['system:masters'] }
 
 function executeCommand(replay: ReplayState, command: Command, now: Millis): void {
-  if (command.do === 'remember') replay.memory = command.value
-  if (command.do === 'record') replay.said.push(command)
-  if (command.do !== 'ask') return
+  if (command.kind === 'saveState') replay.memory = command.value
+  if (command.kind === 'record') replay.said.push(command)
+  if (command.kind !== 'request') return
   const before = replay.server.store.revision
-  const request = requestOf(command.ask, USER, 'kube-controller-manager')
+  const request = requestOf(command.request, USER, 'kube-controller-manager')
   const [server, { body }] = handle(replay.server, request, { now, draw: () => 0.5 })
-  if (isFailure(body)) throw new Error(`${command.ask.verb} ${command.ask.resource}: ${body.message}`)
+  if (isFailure(body)) throw new Error(`${command.request.verb} ${command.request.resource}: ${body.message}`)
   replay.server = server
   replay.written.push(...writesSince(server, before))
   if (command.onSuccess) replay.said.push(command.onSuccess)

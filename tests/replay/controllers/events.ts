@@ -20,7 +20,7 @@ const stripCombinedPrefix = (message: string): string =>
 const idOf = (on: string, type: string, reason: string, message: string): string =>
   `${on} ${type} ${reason}: ${message}`
 
-const idOfEvent = ({ about, type, reason, message }: EventSpec): string =>
+const idOfEvent = ({ involvedObject: about, type, reason, message }: EventSpec): string =>
   idOf(`${about.kind}/${about.metadata.name}`, type, reason, message)
 
 export const matchesEvent = ({ on, type, reason, message }: EventLine, { note }: EmittedEvent): boolean =>
@@ -99,8 +99,9 @@ function simulatedCounts(
   for (const { note, key, at } of emitted) {
     const recording = buildEventWrite(store, note, { component: controller.sourceFor(key) }, { now: at, seed: 1 })
     const isNew = recording?.before === undefined
-    if (isNew && at > (terminations.get(note.about.metadata.namespace ?? '') ?? Number.POSITIVE_INFINITY)) continue
-    if (recording) store = storeEvent(store, recording.about, recording.before, recording.brief)
+    if (isNew && at > (terminations.get(note.involvedObject.metadata.namespace ?? '') ?? Number.POSITIVE_INFINITY))
+      continue
+    if (recording) store = storeEvent(store, recording.involvedObject, recording.before, recording.event)
   }
   const events = listObjects(store, 'events') as readonly EventObject[]
   return new Map(
@@ -123,7 +124,7 @@ function recordedCounts(lines: readonly EventLine[]): Counts {
 
 /** RegisteredNode Events for preset nodes were emitted during setup, possibly before the recording began. */
 function isSetupEvent({ note }: EmittedEvent, { preset }: Recording, recorded: readonly EventLine[]): boolean {
-  const { name } = note.about.metadata
+  const { name } = note.involvedObject.metadata
   return (
     note.reason === 'RegisteredNode' &&
     preset.nodes.some((node) => node.name === name) &&

@@ -51,7 +51,7 @@ export interface Timeline {
 /** The number of syncs after which the search gives up. */
 const MAX_SYNCS = 50_000
 
-type RequestCommand = Extract<Command, { do: 'ask' }>
+type RequestCommand = Extract<Command, { kind: 'request' }>
 
 /** managedFields were not recorded, so they are taken from the response to the controller's last server-side apply. */
 type ManagedFieldsByObject = Map<string, KubeObject['metadata']['managedFields']>
@@ -78,7 +78,7 @@ interface RequestResult {
   readonly refused: Status | undefined
 }
 
-const targetOfRequest = ({ ask: { resource, namespace, name } }: RequestCommand): readonly [ResourceName, Key] => [
+const targetOfRequest = ({ request: { resource, namespace, name } }: RequestCommand): readonly [ResourceName, Key] => [
   resource,
   keyFor(namespace, name ?? ''),
 ]
@@ -88,7 +88,7 @@ function withManagedFields(store: Store, command: RequestCommand, owned: Managed
   const [resource, key] = targetOfRequest(command)
   const managedFields = owned.get(`${resource} ${key}`)
   const object = getObject(store, resource, key)
-  if (command.ask.patchType !== 'apply' || !managedFields || !object) return store
+  if (command.request.patchType !== 'apply' || !managedFields || !object) return store
   const existing = { ...object, metadata: { ...object.metadata, managedFields } }
   const [{ collections }] = put(store, indexRules, resource, key, existing)
   return { ...store, collections }
@@ -98,19 +98,19 @@ function serve(search: Search, revision: number, now: Millis, command: RequestCo
   const { tape: timeline, controller } = search
   const store = withManagedFields(timeline.stores[revision]!, command, search.owned)
   const user = { ...controllerUser(controller.name), groups: ['system:masters'] }
-  const request = requestOf(command.ask, user, 'kube-controller-manager')
+  const request = requestOf(command.request, user, 'kube-controller-manager')
   const [server, response] = timeline.handle({ ...newApiServer(), store }, request, { now, draw })
   const failure = isFailure(response.body) ? response.body : undefined
   // Ignores the API server's side effects, such as releasing an IP address, which the recording does not attribute to
   // the caller.
   const changes = (changesSince(server.store, revision) ?? []).filter(
-    ({ resource }) => resource === command.ask.resource,
+    ({ resource }) => resource === command.request.resource,
   )
   return { changes, refused: failure }
 }
 
 const tolerates = (command: RequestCommand, status: Status): boolean =>
-  command.tolerate?.includes(status.reason ?? '') ?? false
+  command.ignoredErrors?.includes(status.reason ?? '') ?? false
 
 /** Continues a plan after one of its requests failed. */
 function handleFailure(
@@ -123,19 +123,19 @@ function handleFailure(
   store: Store,
 ): ReplayedControllerState {
   if (tolerates(command, status)) return proceed(controllerState, key, rest, now)
-  const withEvent = command.onRefusal
-    ? withEmittedEvent(controllerState, key, substitute(command.onRefusal, status.message ?? ''), now)
+  const withEvent = command.onError
+    ? withEmittedEvent(controllerState, key, substitute(command.onError, status.message ?? ''), now)
     : controllerState
   const batch = rest.filter(
     (candidate): candidate is RequestCommand =>
-      candidate.do === 'ask' && candidate.batch !== undefined && candidate.batch === command.batch,
+      candidate.kind === 'request' && candidate.batch !== undefined && candidate.batch === command.batch,
   )
-  if (command.insists) return proceed(withEvent, key, [...buildStatusRetry(command, store), ...rest], now)
-  const fallback: readonly Command[] = command.otherwise
-    ? substitute(command.otherwise, status.message ?? '')
-    : [{ do: 'retry' }]
+  if (command.retriesOnConflict) return proceed(withEvent, key, [...buildStatusRetry(command, store), ...rest], now)
+  const fallback: readonly Command[] = command.fallback
+    ? substitute(command.fallback, status.message ?? '')
+    : [{ kind: 'requeue' }]
   // The rest of the batch is still sent, whatever its outcome.
-  const others = batch.map((candidate): RequestCommand => ({ ...candidate, otherwise: fallback }))
+  const others = batch.map((candidate): RequestCommand => ({ ...candidate, fallback }))
   return proceed(withEvent, key, [...others, ...fallback], now)
 }
 
@@ -152,11 +152,11 @@ function proceed(
 /** The requests that can be sent next: the first one and the rest of its batch. */
 function nextRequests(plan: readonly Command[]): readonly RequestCommand[] {
   const first = plan[0]
-  if (first?.do !== 'ask') return []
+  if (first?.kind !== 'request') return []
   const requests: RequestCommand[] = [first]
   for (let i = 1; first.batch !== undefined && i < plan.length; i++) {
     const command = plan[i]!
-    if (command.do !== 'ask' || command.batch !== first.batch) break
+    if (command.kind !== 'request' || command.batch !== first.batch) break
     requests.push(command)
   }
   return requests
@@ -166,16 +166,16 @@ function nextRequests(plan: readonly Command[]): readonly RequestCommand[] {
 const without = (plan: readonly Command[], command: Command): readonly Command[] =>
   plan.toSpliced(plan.indexOf(command), 1)
 
-const callOf = ({ ask }: RequestCommand): string =>
-  `${ask.verb} ${ask.resource.split('.')[0]}${ask.subresource ? `/${ask.subresource}` : ''} ${ask.name ?? ''}`.trim()
+const callOf = ({ request }: RequestCommand): string =>
+  `${request.verb} ${request.resource.split('.')[0]}${request.subresource ? `/${request.subresource}` : ''} ${request.name ?? ''}`.trim()
 
 /** Whether a recorded call matches a request. A create request may lack the name, which the server generates. */
 function isCall(recorded: string, command: RequestCommand): boolean {
   const actual = callOf(command)
   return (
     recorded === actual ||
-    (command.ask.verb === 'create' && recorded.startsWith(`${actual} `)) ||
-    (command.ask.verb === 'create' && recorded.startsWith(actual))
+    (command.request.verb === 'create' && recorded.startsWith(`${actual} `)) ||
+    (command.request.verb === 'create' && recorded.startsWith(actual))
   )
 }
 
@@ -252,7 +252,7 @@ function matchPlan(
       continue
     }
     const own = changesSince(timeline.stores[revision + 1]!, revision) ?? []
-    if (command.ask.patchType === 'apply')
+    if (command.request.patchType === 'apply')
       search.owned.set(targetOfRequest(command).join(' '), changes.at(-1)!.after?.metadata.managedFields)
     const name = line.last.metadata.name
     const withEvent = command.onSuccess
@@ -276,13 +276,13 @@ function skipNoOpRequests(
   for (let i = 0; i < 100; i++) {
     const plan = state.plans.get(key)
     const command = plan?.[0]
-    if (command?.do !== 'ask') return state
+    if (command?.kind !== 'request') return state
     const store = timeline.stores[timeline.revisions[index]!]!
     const { changes, refused: failure } = serve(search, store.revision, now, command, () => 0.5)
     if (changes.length > 0 || (failure && timeline.lines[index]?.is === 'refusal')) return state
     const rest = plan!.slice(1)
     // An Event about a failed request is emitted only where that failure was recorded.
-    const { onRefusal: _, ...withoutEvent } = command
+    const { onError: _, ...withoutEvent } = command
     state = failure
       ? handleFailure(state, key, withoutEvent, rest, failure, now, store)
       : proceed(state, key, rest, now)
@@ -291,8 +291,9 @@ function skipNoOpRequests(
 }
 
 const deletesPods = (plan: readonly Command[] | undefined): boolean =>
-  plan?.some((command) => command.do === 'ask' && command.ask.verb === 'delete' && command.ask.resource === 'pods') ??
-  false
+  plan?.some(
+    (command) => command.kind === 'request' && command.request.verb === 'delete' && command.request.resource === 'pods',
+  ) ?? false
 
 /** The possible results of a sync: one plan, or several if the choice of Pods to delete is random. */
 function* syncOutcomes(
@@ -622,7 +623,7 @@ function drainQueue(
       if (!state.plans.has(key)) state = syncKey(state, controller, timeline.stores, key, now, timeline.die.recorded)
       state = skipNoOpRequests(search, state, key, index, now)
       const left = state.plans.get(key)?.[0]
-      if (left?.do === 'ask') {
+      if (left?.kind === 'request') {
         const { changes } = serve(search, revision, now, left, () => 0.5)
         const [change] = changes
         const what = change?.after && change.before ? versionDifference(change.after, change.before) : ''

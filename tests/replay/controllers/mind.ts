@@ -155,13 +155,13 @@ export function runLocalCommands(
 ): readonly [ReplayedControllerState, readonly Command[]] {
   let state = current
   let index = 0
-  for (; index < plan.length && plan[index]!.do !== 'ask'; index++) {
+  for (; index < plan.length && plan[index]!.kind !== 'request'; index++) {
     const command = plan[index]!
-    if (command.do === 'record') state = withEmittedEvent(state, key, command, now)
-    else if (command.do === 'retry') state = { ...state, failed: withEntry(state.failed, key, now) }
-    else if (command.do === 'lookAgain')
+    if (command.kind === 'record') state = withEmittedEvent(state, key, command, now)
+    else if (command.kind === 'requeue') state = { ...state, failed: withEntry(state.failed, key, now) }
+    else if (command.kind === 'requeueAfter')
       state = command.after > 0 ? requeueAfter(state, key, now, command.after) : withDirty(state, [key])
-    else if (command.do === 'remember') state = { ...state, memory: withEntry(state.memory, key, command.value) }
+    else if (command.kind === 'saveState') state = { ...state, memory: withEntry(state.memory, key, command.value) }
   }
   return [state, plan.slice(index)]
 }
@@ -181,11 +181,11 @@ export function syncKey(
   dirty.delete(key)
   let state: ReplayedControllerState = { ...current, dirty, failed: withEntry(current.failed, key, undefined) }
   for (const command of plan)
-    if (command.do === 'remember') state = { ...state, memory: withEntry(state.memory, key, command.value) }
+    if (command.kind === 'saveState') state = { ...state, memory: withEntry(state.memory, key, command.value) }
   const [settled, rest] = runLocalCommands(
     state,
     key,
-    plan.filter((command) => command.do !== 'remember'),
+    plan.filter((command) => command.kind !== 'saveState'),
     now,
   )
   return withPlan(settled, key, rest)

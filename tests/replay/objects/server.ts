@@ -106,7 +106,7 @@ export const warningsOf = ({ headers }: HttpResponse): readonly string[] => {
 
 /** A started API server, with its bootstrap objects created. */
 export function readyServer(): ApiServer {
-  const started = newApiServer(emptyStore(), { at: 0, written: [] })
+  const started = newApiServer(emptyStore(), { at: 0, materialized: [] })
   const prepared = [...PRIORITIES, ...NAMESPACES].reduce(withObject, started)
   return BOOTSTRAP_RESOURCES.reduce((server, kind) => ensureBootstrapped(server, kind, { now: NOW, draw }), prepared)
 }
@@ -120,7 +120,7 @@ const viewOf = ({ store }: ApiServer): View =>
     draw,
     get: (resource: string, key: string) => getObject(store, resource, key),
     list: (resource: string) => listObjects(store, resource),
-    by: () => [],
+    byIndex: () => [],
   }) as View
 
 const MAX_SYNCS = 2
@@ -139,9 +139,9 @@ export function runServerControllers(server: ApiServer, object: KubeObject): Api
   let memory: unknown
   for (let sync = 0; controller && sync < MAX_SYNCS; sync++)
     for (const command of controller.reconcile(viewOf(now), metadata.name, memory)) {
-      if (command.do === 'remember') memory = command.value
-      if (command.do === 'ask')
-        [now] = handle(now, { ...command.ask, user: ADMIN.user!, trusted: true } as Request, { now: NOW, draw })
+      if (command.kind === 'saveState') memory = command.value
+      if (command.kind === 'request')
+        [now] = handle(now, { ...command.request, user: ADMIN.user!, trusted: true } as Request, { now: NOW, draw })
     }
   return now
 }

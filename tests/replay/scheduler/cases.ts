@@ -275,8 +275,10 @@ export class Observer {
 
   /** Splits the result of an attempt in two if the Pod must wait before binding. */
   private halve(key: Key, summary: Json, effects: readonly Json[]): Json {
-    const isBound = effects.some((effect) => effect.do === 'ask' && effect.ask.subresource === 'binding')
-    const isExpected = effects.some((effect) => effect.do === 'ask' && effect.ask.body?.status?.nominatedNodeName)
+    const isBound = effects.some((effect) => effect.kind === 'request' && effect.request.subresource === 'binding')
+    const isExpected = effects.some(
+      (effect) => effect.kind === 'request' && effect.request.body?.status?.nominatedNodeName,
+    )
     if (summary.outcome === 'bound' && isBound && isExpected) return { expected: summary.node, ...summary }
     if (summary.outcome !== 'bound' || isBound) return summary
     const partial = { expected: summary.node }
@@ -287,8 +289,8 @@ export class Observer {
   /** Completes the pending result when an assumed Pod is bound. */
   noteBindings(effects: readonly Json[]): void {
     for (const effect of effects) {
-      if (effect.do !== 'ask' || effect.ask.subresource !== 'binding') continue
-      const key = `${effect.ask.namespace}/${effect.ask.name}`
+      if (effect.kind !== 'request' || effect.request.subresource !== 'binding') continue
+      const key = `${effect.request.namespace}/${effect.request.name}`
       const existing = this.waiting.get(key)
       if (existing) Object.assign(existing.decision, existing.rest)
       this.waiting.delete(key)
@@ -306,8 +308,11 @@ export class Observer {
     if (this.trying?.anyOf?.includes(node))
       this.trying.decision = { ...this.trying.decision, node, feasible: [node], best: [node] }
     const moved = effects.map((effect) =>
-      effect.do === 'ask' && effect.ask.subresource === 'binding'
-        ? { ...effect, ask: { ...effect.ask, body: { ...effect.ask.body, target: { kind: 'Node', name: node } } } }
+      effect.kind === 'request' && effect.request.subresource === 'binding'
+        ? {
+            ...effect,
+            request: { ...effect.request, body: { ...effect.request.body, target: { kind: 'Node', name: node } } },
+          }
         : effect,
     )
     const pod = collection(this.cluster, 'pods').get(key) as Pod
@@ -328,7 +333,7 @@ export class Observer {
     const currentAttempt = this.trying
     this.trying = undefined
     if (!currentAttempt) return
-    const failed = effects.find((effect) => effect.do === 'record' && effect.reason === 'FailedScheduling')
+    const failed = effects.find((effect) => effect.kind === 'record' && effect.reason === 'FailedScheduling')
     const summary = { ...currentAttempt.decision }
     if (failed) {
       const opening = currentAttempt.decision.message
@@ -337,13 +342,13 @@ export class Observer {
       summary.queue = queued && QUEUES[queued.line]
       const condition = effects.find(
         (effect) =>
-          effect.do === 'ask' &&
-          effect.ask.subresource === 'status' &&
-          effect.ask.body.status.conditions?.[0].type === 'PodScheduled',
+          effect.kind === 'request' &&
+          effect.request.subresource === 'status' &&
+          effect.request.body.status.conditions?.[0].type === 'PodScheduled',
       )
       const pod = collection(this.cluster, 'pods').get(currentAttempt.key)
       summary.reason =
-        condition?.ask.body.status.conditions[0].reason ??
+        condition?.request.body.status.conditions[0].reason ??
         pod?.status?.conditions?.find((c: Json) => c.type === 'PodScheduled')?.reason
       if (summary.outcome !== 'error') summary.postFilter = failed.message.slice(opening.length + 1)
       const nominated = getSorted(after.nominations, currentAttempt.key)?.node

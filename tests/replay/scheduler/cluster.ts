@@ -191,7 +191,7 @@ export const viewOf = (cluster: Cluster): View => {
     draw: drawForSeed(1),
     get: (resource, key) => collection(cluster, resource).get(key) as never,
     list,
-    by: (resource, index, value) => {
+    byIndex: (resource, index, value) => {
       const rule = indexRules(resource).find(({ name }) => name === index)
       if (!rule) throw new Error(`no index ${index} of ${resource}`)
       return list(resource).filter((object) => rule.values(object).includes(value))
@@ -484,10 +484,11 @@ function reconcileKey(cluster: Cluster, syncRequest: SyncRequest): void {
   const memory = cluster.memories.get(controller) ?? new Map<Key, unknown>()
   cluster.memories.set(controller, memory)
   for (const command of controller.reconcile(viewOf(cluster), key, memory.get(key))) {
-    if (command.do === 'remember') memory.set(key, command.value)
-    if (command.do === 'lookAgain') scheduleAfter(cluster, Math.min(command.after, RESYNC), syncRequest)
-    if (command.do === 'record') record(cluster, { ...command, from: controller.eventSource! })
-    if (command.do === 'ask' && executeRequest(cluster, command.ask)) return scheduleAfter(cluster, 1000, syncRequest)
+    if (command.kind === 'saveState') memory.set(key, command.value)
+    if (command.kind === 'requeueAfter') scheduleAfter(cluster, Math.min(command.after, RESYNC), syncRequest)
+    if (command.kind === 'record') record(cluster, { ...command, from: controller.eventSource! })
+    if (command.kind === 'request' && executeRequest(cluster, command.request))
+      return scheduleAfter(cluster, 1000, syncRequest)
   }
 }
 
@@ -514,12 +515,20 @@ function executeRequest(
 
 function record(
   cluster: Cluster,
-  { about, type, reason, message: template, filling, action = '', from }: EventSpec & { readonly from?: string },
+  {
+    involvedObject,
+    type,
+    reason,
+    message: template,
+    argument,
+    action = '',
+    from,
+  }: EventSpec & { readonly from?: string },
 ): void {
-  const reportingComponent = from ?? (about as Pod).spec.schedulerName ?? 'default-scheduler'
-  const key = keyOf(about)
-  const { uid, resourceVersion } = about.metadata
-  const message = formatEventMessage(template, filling, involvedObjectOf(about))
+  const reportingComponent = from ?? (involvedObject as Pod).spec.schedulerName ?? 'default-scheduler'
+  const key = keyOf(involvedObject)
+  const { uid, resourceVersion } = involvedObject.metadata
+  const message = formatEventMessage(template, argument, involvedObjectOf(involvedObject))
   cluster.events.push({
     about: key,
     uid,
@@ -542,10 +551,10 @@ function respondTo(cluster: Cluster, ask: ApiRequest): { readonly status: Status
 }
 
 function applyEffect(cluster: Cluster, effect: Effect<SchedulerFact>): void {
-  if (effect.do === 'record') record(cluster, effect)
-  else if (effect.do === 'after') scheduleAfter(cluster, effect.delay, effect.fact)
+  if (effect.kind === 'record') record(cluster, effect)
+  else if (effect.kind === 'after') scheduleAfter(cluster, effect.delay, effect.fact)
   else {
-    const response = respondTo(cluster, effect.ask)
+    const response = respondTo(cluster, effect.request)
     if (effect.tag !== undefined) scheduleAfter(cluster, 0, { type: 'response/arrived', tag: effect.tag, ...response })
   }
 }

@@ -52,7 +52,7 @@ function runPass(initial: RequestContext, mutators: readonly Mutator[]): PassRes
     if (isStatus(next)) return next
     ctx = next
     left.push(ctx.object)
-    if (ctx.refused) return { exchange: ctx, left }
+    if (ctx.rejection) return { exchange: ctx, left }
   }
   return { exchange: ctx, left }
 }
@@ -61,7 +61,7 @@ function runPass(initial: RequestContext, mutators: readonly Mutator[]): PassRes
 function admitUnchanged(ctx: RequestContext, at: ServerContext): RequestContext | Status {
   const pass = runPass(ctx, mutatingWebhooksFor(ctx, at))
   if (isStatus(pass)) return pass
-  return pass.exchange.refused ? pass.exchange : runValidatingAdmission(pass.exchange, at)
+  return pass.exchange.rejection ? pass.exchange : runValidatingAdmission(pass.exchange, at)
 }
 
 /** The mutating phase; policies do not mutate Scale objects. `fillIn` reinvokes the built-in mutating plugins. */
@@ -73,7 +73,7 @@ export function runMutatingAdmission(
   if (skipsMutation(ctx)) return admitUnchanged(ctx, at)
   const mutators = ctx.request.subresource === 'scale' ? mutatingWebhooksFor(ctx, at) : mutatorsFor(ctx, at)
   const first = runPass(ctx, mutators)
-  if (isStatus(first) || first.exchange.refused) return isStatus(first) ? first : first.exchange
+  if (isStatus(first) || first.exchange.rejection) return isStatus(first) ? first : first.exchange
   if (first.exchange.object === ctx.object) return first.exchange
   const filled = fillIn(first.exchange)
   if (isStatus(filled)) return filled
@@ -89,7 +89,7 @@ export function runMutatingAdmission(
 export function runValidatingAdmission(ctx: RequestContext, at: ServerContext): RequestContext | Status {
   const validated = runValidatingPolicies(ctx, admissionAttributesOf(ctx))
   if (isStatus(validated)) return validated
-  return validated.refused ? validated : runValidatingWebhooks(validated, at)
+  return validated.rejection ? validated : runValidatingWebhooks(validated, at)
 }
 
 /** Validating webhooks run in parallel. The request waits for the slowest and reports the first error to arrive. */
@@ -101,14 +101,14 @@ function runValidatingWebhooks(ctx: RequestContext, at: ServerContext): RequestC
     const timer = at.timer && { ...at.timer }
     const next = runWebhook(current, webhook, false, timer ? { ...at, timer } : at)
     const elapsed = timer?.elapsed ?? 0
-    const status = isStatus(next) ? next : next.refused
+    const status = isStatus(next) ? next : next.rejection
     if (status) errors.push({ status, elapsed })
-    if (!isStatus(next)) current = status ? { ...next, refused: undefined } : next
+    if (!isStatus(next)) current = status ? { ...next, rejection: undefined } : next
     endedAt = Math.max(endedAt, elapsed)
   }
   spendTime(at.timer, endedAt - startedAt)
-  const refused = deadlineError(at.timer) ?? errors.toSorted((a, b) => a.elapsed - b.elapsed)[0]?.status
-  return refused ? { ...current, refused } : current
+  const rejection = deadlineError(at.timer) ?? errors.toSorted((a, b) => a.elapsed - b.elapsed)[0]?.status
+  return rejection ? { ...current, rejection } : current
 }
 
 /** Requests without an object to store (deletes, connects, reviews, bindings) are not changed. */

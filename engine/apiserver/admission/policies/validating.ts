@@ -102,5 +102,5 @@ export function runValidatingPolicies(ctx: RequestContext, attrs: AdmissionAttri
     .map((violation) => `Validation failed for ${describePolicy(violation)}: ${violation.message}`)
   const denied = violations.find((violation) => hasAction(violation, 'Deny'))
   const after = withWarnings(ctx, warnings)
-  return denied ? { ...after, refused: deniedStatus(attrs, denied) } : after
+  return denied ? { ...after, rejection: deniedStatus(attrs, denied) } : after
 }

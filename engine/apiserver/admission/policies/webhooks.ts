@@ -262,6 +262,6 @@ function applyResponse(
   admissionResponse: AdmissionResponse,
 ): RequestContext | Status | CallError {
   const after = withWarnings(ctx, admissionResponse.warnings ?? [])
-  if (!admissionResponse.allowed) return { ...after, refused: deniedStatus(webhook.name, admissionResponse) }
+  if (!admissionResponse.allowed) return { ...after, rejection: deniedStatus(webhook.name, admissionResponse) }
   return admissionResponse.patch ? applyResponsePatch({ ...attrs, exchange: after }, webhook, admissionResponse) : after
 }

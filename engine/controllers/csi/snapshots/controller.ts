@@ -47,10 +47,10 @@ const isReady = ({ status }: Snapshot): boolean => status?.readyToUse === true
 
 /** Reports each error once, then retries silently. */
 function fail(view: View, snapshot: Snapshot, reason: string, message: string, more: object = {}): readonly Command[] {
-  if (snapshot.status?.error?.message === message) return [{ do: 'retry' }]
+  if (snapshot.status?.error?.message === message) return [{ kind: 'requeue' }]
   const error = { message, time: timestamp(view.now) }
   const updated: Snapshot = { ...snapshot, status: { ...snapshot.status, ...more, error } }
-  return [updateStatus(SNAPSHOTS, updated), record(snapshot, 'Warning', reason, message), { do: 'retry' }]
+  return [updateStatus(SNAPSHOTS, updated), record(snapshot, 'Warning', reason, message), { kind: 'requeue' }]
 }
 
 const NOT_READY = { readyToUse: false }
@@ -117,7 +117,7 @@ function createContent(view: View, snapshot: Snapshot, found: SnapshotClass): re
   return [
     create(CONTENTS, undefined, contentFor(snapshot, source, found)),
     record(snapshot, 'Normal', 'CreatingSnapshot', message),
-    { do: 'lookAgain', after: 0 },
+    { kind: 'requeueAfter', after: 0 },
   ]
 }
 
@@ -225,7 +225,7 @@ function finalizeSnapshot(view: View, snapshot: Snapshot): readonly Command[] {
   if (content && view.list<PersistentVolumeClaim>(CLAIMS, namespace).some((claim) => isRestoringFrom(claim, name)))
     return [
       record(snapshot, 'Warning', 'SnapshotDeletePending', 'Snapshot is being used to restore a PVC'),
-      { do: 'retry' },
+      { kind: 'requeue' },
     ]
   if (content && content.metadata.annotations?.[BEING_DELETED] === undefined)
     return writeAndRequeue(patch(CONTENTS, content, 'merge', { metadata: { annotations: { [BEING_DELETED]: 'yes' } } }))
@@ -242,7 +242,7 @@ function syncSnapshot(view: View, key: Key): readonly Command[] {
   const snapshot = view.get<Snapshot>(SNAPSHOTS, key)
   if (!snapshot) return []
   const freed = releaseClaim(view, snapshot)
-  if (freed.length > 0) return [...freed, { do: 'lookAgain', after: 0 }]
+  if (freed.length > 0) return [...freed, { kind: 'requeueAfter', after: 0 }]
   if (isDeleting(snapshot)) return finalizeSnapshot(view, snapshot)
   if (!hasFinalizer(snapshot, AS_SOURCE)) return writeAndRequeue(update(SNAPSHOTS, withFinalizer(snapshot, AS_SOURCE)))
   const content = contentOf(view, snapshot)

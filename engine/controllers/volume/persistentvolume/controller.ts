@@ -177,7 +177,7 @@ function handleNoMatch(view: View, claim: PersistentVolumeClaim): readonly Comma
 /** Records which consumer a WaitForFirstConsumer claim is waiting for. */
 function recordDelayedBinding(view: View, claim: PersistentVolumeClaim): readonly Command[] {
   const waiting = view
-    .by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)
+    .byIndex<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)
     .filter((pod) => !isPodTerminal(pod) && !pod.spec.nodeName)
     .map(({ metadata }) => metadata.name)
   if (waiting.length === 0)
@@ -203,8 +203,8 @@ function syncClaim(view: View, claim: PersistentVolumeClaim): readonly Command[]
   if (claim.metadata.annotations?.[BIND_COMPLETED] !== undefined) return syncBoundClaim(view, claim)
   const { volumeName } = claim.spec ?? {}
   const plan = volumeName ? bindRequestedVolume(view, claim, volumeName) : findVolume(view, claim)
-  const isWaiting = plan.every((command) => command.do === 'record')
-  return isWaiting ? [...plan, { do: 'lookAgain', after: untilResync(view) }] : plan
+  const isWaiting = plan.every((command) => command.kind === 'record')
+  return isWaiting ? [...plan, { kind: 'requeueAfter', after: untilResync(view) }] : plan
 }
 
 /** A pre-bound volume without a claim uid does not enqueue the claim. */

@@ -77,7 +77,7 @@ function buildRecyclerPod(volume: PersistentVolume): Draft {
 /** The poll interval for the recycler Pod. */
 const POLL_INTERVAL: Millis = seconds(0.5)
 
-type EventCommand = Command & { readonly do: 'record' }
+type EventCommand = Command & { readonly kind: 'record' }
 
 interface PodEvent {
   readonly involvedObject: { readonly kind: string; readonly name: string }
@@ -97,13 +97,13 @@ const forwardedEvents = (view: View, volume: PersistentVolume, pod: Pod): readon
 /** The Event messages already forwarded, or the time of the next retry. */
 type Memory = readonly string[] | Millis | undefined
 
-const remember = (value: Memory): Command => ({ do: 'remember', value })
+const remember = (value: Memory): Command => ({ kind: 'saveState', value })
 
 function watchRecycler(view: View, volume: PersistentVolume, pod: Pod, memory: Memory): readonly Command[] {
   const events = forwardedEvents(view, volume, pod)
   const fresh = events.filter(({ message }) => !(Array.isArray(memory) && memory.includes(message)))
   if (!isPodTerminal(pod))
-    return [...fresh, remember(events.map(({ message }) => message)), { do: 'lookAgain', after: POLL_INTERVAL }]
+    return [...fresh, remember(events.map(({ message }) => message)), { kind: 'requeueAfter', after: POLL_INTERVAL }]
   const ended = [...fresh, remove('pods', pod)]
   if (pod.status?.phase === 'Succeeded') {
     const freed = writeAndRequeue(update(VOLUMES, unbindVolume(volume)))
@@ -116,21 +116,25 @@ function watchRecycler(view: View, volume: PersistentVolume, pod: Pod, memory: M
 
 const usersOf = (view: View, { spec }: PersistentVolume): readonly Key[] =>
   view
-    .by<Pod>('pods', 'uses', `persistentvolumeclaims/${keyFor(spec?.claimRef?.namespace, spec?.claimRef?.name ?? '')}`)
+    .byIndex<Pod>(
+      'pods',
+      'uses',
+      `persistentvolumeclaims/${keyFor(spec?.claimRef?.namespace, spec?.claimRef?.name ?? '')}`,
+    )
     .filter((pod) => !isPodTerminal(pod))
     .map(keyOf)
 
 function recycleVolume(view: View, volume: PersistentVolume, memory: Memory): readonly Command[] {
   const { hostPath, nfs } = volume.spec ?? {}
   if (!hostPath && !nfs) return failVolume(volume, 'VolumeFailedRecycle', 'No recycler plugin found for the volume!')
-  if (typeof memory === 'number' && memory > view.now) return [{ do: 'lookAgain', after: memory - view.now }]
+  if (typeof memory === 'number' && memory > view.now) return [{ kind: 'requeueAfter', after: memory - view.now }]
   const users = usersOf(view, volume)
   if (users.length > 0)
     return [record(volume, 'Normal', 'VolumeFailedRecycle', `Volume is used by pods: ${[...users].sort().join(',')}`)]
   const recyclerPod = view.get<Pod>('pods', keyFor(NAMESPACE, recyclerName(volume)))
   return recyclerPod
     ? watchRecycler(view, volume, recyclerPod, memory)
-    : [create('pods', NAMESPACE, buildRecyclerPod(volume)), { do: 'lookAgain', after: POLL_INTERVAL }]
+    : [create('pods', NAMESPACE, buildRecyclerPod(volume)), { kind: 'requeueAfter', after: POLL_INTERVAL }]
 }
 
 /** Marks the volume Released, and then applies its reclaim policy. */

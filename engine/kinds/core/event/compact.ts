@@ -36,16 +36,16 @@ export interface EventTemplate {
 
 export interface CompactEvent {
   readonly source: EventSource
-  readonly words: EventTemplate
+  readonly template: EventTemplate
   /** The argument for `%s`; null if the message is literal. */
-  readonly filling: string | null
+  readonly argument: string | null
   /** The involved object's resourceVersion; 0 if it had none. */
-  readonly version: number
-  readonly at: Millis
+  readonly resourceVersion: number
+  readonly firstTime: Millis
   /** The revision of the Event's last write. */
   readonly revision: number
   /** The number of occurrences. `last` is the time of the latest, and `made` the creation revision. */
   readonly count: number
-  readonly last: Millis
-  readonly made: number
+  readonly lastTime: Millis
+  readonly createRevision: number
 }

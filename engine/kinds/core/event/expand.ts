@@ -27,42 +27,42 @@ export const involvedObjectOf = ({
   name,
 })
 
-export const eventKeyOf = ({ at, made }: CompactEvent, { namespace, name }: InvolvedObject): Key =>
-  `${namespace}/${name}.${nanosecondName(at, (made - 1) % 1_000_000)}`
+export const eventKeyOf = ({ firstTime, createRevision }: CompactEvent, { namespace, name }: InvolvedObject): Key =>
+  `${namespace}/${name}.${nanosecondName(firstTime, (createRevision - 1) % 1_000_000)}`
 
 /** Fills in a message template: `%k` is the object's key and `%s` the argument. */
 export const formatEventMessage = (
   message: string,
-  filling: string | null | undefined,
+  argument: string | null | undefined,
   { namespace, name }: InvolvedObject,
 ): string =>
-  filling == null ? message : message.replace('%k', () => `${namespace}/${name}`).replace('%s', () => filling)
+  argument == null ? message : message.replace('%k', () => `${namespace}/${name}`).replace('%s', () => argument)
 
-const reference = ({ words, version }: CompactEvent, { uid, namespace, name }: InvolvedObject): Draft => ({
-  kind: words.kind,
-  ...(words.isNamespaced && { namespace }),
+const reference = ({ template, resourceVersion }: CompactEvent, { uid, namespace, name }: InvolvedObject): Draft => ({
+  kind: template.kind,
+  ...(template.isNamespaced && { namespace }),
   name,
   ...(uid !== '' && { uid }),
-  apiVersion: words.apiVersion,
-  ...(version > 0 && { resourceVersion: String(version) }),
-  ...(words.fieldPath !== '' && { fieldPath: words.fieldPath }),
+  apiVersion: template.apiVersion,
+  ...(resourceVersion > 0 && { resourceVersion: String(resourceVersion) }),
+  ...(template.fieldPath !== '' && { fieldPath: template.fieldPath }),
 })
 
-const seriesFields = ({ source, words, at, count, last }: CompactEvent): Draft => ({
+const seriesFields = ({ source, template, firstTime, count, lastTime }: CompactEvent): Draft => ({
   source: {},
   firstTimestamp: null,
   lastTimestamp: null,
-  eventTime: microTimestamp(at),
-  action: words.action || 'Scheduling',
+  eventTime: microTimestamp(firstTime),
+  action: template.action || 'Scheduling',
   reportingComponent: source.component,
   reportingInstance: `${source.component}-control-plane`,
-  ...(count > 1 && { series: { count, lastObservedTime: microTimestamp(last) } }),
+  ...(count > 1 && { series: { count, lastObservedTime: microTimestamp(lastTime) } }),
 })
 
-const legacyFields = ({ source: { component, host }, at, count, last }: CompactEvent): Draft => ({
+const legacyFields = ({ source: { component, host }, firstTime, count, lastTime }: CompactEvent): Draft => ({
   source: { component, ...(host !== undefined && { host }) },
-  firstTimestamp: timestamp(at),
-  lastTimestamp: timestamp(last),
+  firstTimestamp: timestamp(firstTime),
+  lastTimestamp: timestamp(lastTime),
   count,
   eventTime: null,
   reportingComponent: component,
@@ -71,29 +71,29 @@ const legacyFields = ({ source: { component, host }, at, count, last }: CompactE
 
 const EVENT = 'core.v1.Event'
 
-function managedFieldsOf(fields: Draft, { source, last }: CompactEvent) {
+function managedFieldsOf(fields: Draft, { source, lastTime }: CompactEvent) {
   const manager = { manager: source.program ?? source.component, operation: 'Update', apiVersion: 'v1' } as const
   const versions = { old: zeroValueOf(EVENT), now: fields, shape: ownedShape(EVENT) }
-  return managedAfterUpdate(undefined, versions, manager, timestamp(last), undefined)
+  return managedAfterUpdate(undefined, versions, manager, timestamp(lastTime), undefined)
 }
 
 export function expandEvent(compact: CompactEvent, involved: InvolvedObject): KubeObject {
-  const { words, at, revision } = compact
+  const { template, firstTime, revision } = compact
   const key = eventKeyOf(compact, involved)
   const fields: Draft = {
     involvedObject: reference(compact, involved),
-    reason: words.reason,
-    message: formatEventMessage(compact.words.message, compact.filling, involved),
-    type: words.type,
+    reason: template.reason,
+    message: formatEventMessage(compact.template.message, compact.argument, involved),
+    type: template.type,
     ...(compact.source.series ? seriesFields(compact) : legacyFields(compact)),
   }
   const metadata = {
     name: nameOf(key),
     namespace: involved.namespace,
     managedFields: managedFieldsOf(fields, compact),
-    uid: randomUid(drawForSeed(words.seed), 'events', key, 0, 0),
+    uid: randomUid(drawForSeed(template.seed), 'events', key, 0, 0),
     resourceVersion: String(revision),
-    creationTimestamp: timestamp(at),
+    creationTimestamp: timestamp(firstTime),
   }
   return { apiVersion: 'v1', kind: 'Event', metadata, ...fields }
 }

@@ -31,9 +31,9 @@ export function offsetsOfSource({ component, host, series }: EventSource, packed
 }
 
 export function compactEventAt(packed: PackedEvents, offset: number): CompactEvent {
-  const at = timeAt(packed, offset)
-  if (typeof at !== 'number') return at
-  const [source, words, filling, version, , revision] = packed.slice(offset) as [
+  const firstTime = timeAt(packed, offset)
+  if (typeof firstTime !== 'number') return firstTime
+  const [source, template, argument, resourceVersion, , revision] = packed.slice(offset) as [
     EventSource,
     EventTemplate,
     string | null,
@@ -41,7 +41,17 @@ export function compactEventAt(packed: PackedEvents, offset: number): CompactEve
     Millis,
     number,
   ]
-  return { source, words, filling, version, at, revision, count: 1, last: at, made: revision }
+  return {
+    source,
+    template,
+    argument,
+    resourceVersion,
+    firstTime,
+    revision,
+    count: 1,
+    lastTime: firstTime,
+    createRevision: revision,
+  }
 }
 
 /** The offset of the Event written at this revision; the array's length if there is none. */
@@ -53,15 +63,15 @@ export function offsetOfRevision(packed: PackedEvents, revision: number): number
 
 /** Replaces the Event written at revision `before`, or appends a new one. */
 export function withPackedEvent(packed: PackedEvents, event: CompactEvent, before = event.revision): PackedEvents {
-  const { source, words, filling, version, at, revision, count } = event
-  const time = count === 1 ? at : event
+  const { source, template, argument, resourceVersion, firstTime, revision, count } = event
+  const time = count === 1 ? firstTime : event
   return packed.toSpliced(
     offsetOfRevision(packed, before),
     SLOTS_PER_EVENT,
     source,
-    words,
-    filling,
-    version,
+    template,
+    argument,
+    resourceVersion,
     time,
     revision,
   )

@@ -75,7 +75,10 @@ function deleteMirror(ctx: NodeContext, mirror: Pod | undefined): void {
   if (!mirror) return
   const { namespace, name, uid } = mirror.metadata
   const options = { gracePeriodSeconds: 0, preconditions: { uid } }
-  ctx.effects.push({ do: 'ask', ask: { verb: 'delete', resource: 'pods', namespace: namespace!, name, options } })
+  ctx.effects.push({
+    kind: 'request',
+    request: { verb: 'delete', resource: 'pods', namespace: namespace!, name, options },
+  })
 }
 
 const MIRROR_TAG_PREFIX = 'mirror '
@@ -91,7 +94,7 @@ function createMirror(ctx: NodeContext, { metadata, spec }: Pod, node: Node): vo
     spec,
   }
   const ask = { verb: 'create', resource: 'pods', namespace: namespace!, name, body } as const
-  ctx.effects.push({ do: 'ask', ask, tag: `${MIRROR_TAG_PREFIX}${uid}` })
+  ctx.effects.push({ kind: 'request', request: ask, tag: `${MIRROR_TAG_PREFIX}${uid}` })
 }
 
 const isMirrorOf = (mirror: Pod, { metadata }: Pod): boolean =>

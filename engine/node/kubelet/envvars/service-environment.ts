@@ -61,7 +61,7 @@ export const serviceVariables = memoize((services: readonly Service[]): Readonly
 export function linkedServices(ctx: NodeContext, pod: Pod): readonly Service[] {
   const namespace = pod.metadata.namespace ?? ''
   const linked = pod.spec.enableServiceLinks !== false
-  const version = ctx.at.view.version?.('services')
+  const version = ctx.at.view.snapshot?.('services')
   const last = cache.get(namespace)
   if (last && version && last.version === version && last.linked === linked) return last.services
   const found = servicesFor(ctx, pod)

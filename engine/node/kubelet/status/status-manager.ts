@@ -28,16 +28,16 @@ function syncPodStatus(ctx: NodeContext, record: PodRecord, status = record.stat
   if (record.isStatusInFlight || record.removed || mirrorUid === null) return withStatus(record, status)
   if (!hasStatusChanged(reportedStatus, status)) return deleteIfTerminated(ctx, withStatus(record, status))
   const { namespace = '', name, uid } = record.pod.metadata
-  const ask: ApiRequest = {
+  const request: ApiRequest = {
     verb: 'patch',
     patchType: 'strategic',
     resource: 'pods',
     subresource: 'status',
     namespace,
     name,
-    foreseen: { uid: mirrorUid ?? uid, of: reportedStatus, status },
+    precomputedStatus: { uid: mirrorUid ?? uid, of: reportedStatus, status },
   }
-  ctx.effects.push({ do: 'ask', ask, tag: uid })
+  ctx.effects.push({ kind: 'request', request, tag: uid })
   return { ...record, status, reportedStatus: status, isStatusInFlight: true }
 }
 
@@ -45,10 +45,10 @@ function syncPodStatus(ctx: NodeContext, record: PodRecord, status = record.stat
  * Adds the patch body to a request. The kubelet normally sends only the precomputed result; the patch is needed when
  * the stored Pod has changed since.
  */
-export function withStatusPatch({ foreseen, ...ask }: ApiRequest): ApiRequest {
-  if (ask.body) return ask
-  const { uid, of, status } = foreseen!
-  return { ...ask, body: statusPatch(uid, of, status) }
+export function withStatusPatch({ precomputedStatus, ...request }: ApiRequest): ApiRequest {
+  if (request.body) return request
+  const { uid, of, status } = precomputedStatus!
+  return { ...request, body: statusPatch(uid, of, status) }
 }
 
 /** Deletes the API object with a zero grace period, once the Pod is cleaned up. */
@@ -57,8 +57,8 @@ export function deleteIfTerminated(ctx: NodeContext, record: PodRecord): PodReco
   if (!isFinished(record) || record.isStatusInFlight || record.removed || deletionTimestamp === undefined) return record
   const options = { gracePeriodSeconds: 0, preconditions: { uid } }
   ctx.effects.push({
-    do: 'ask',
-    ask: { verb: 'delete', resource: 'pods', namespace: namespace!, name, options },
+    kind: 'request',
+    request: { verb: 'delete', resource: 'pods', namespace: namespace!, name, options },
     tag: uid,
   })
   return { ...record, isStatusInFlight: true }

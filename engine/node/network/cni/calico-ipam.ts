@@ -55,7 +55,7 @@ export function updateCalico(ctx: NodeContext, change: Partial<CalicoNetwork>): 
 /** Sends a request as calico-node's ServiceAccount. */
 export function askAsCalico(ctx: NodeContext, request: ApiRequest): void {
   const serviceAccount = ctx.machine.network.calico?.serviceAccount
-  if (serviceAccount) ctx.effects.push({ do: 'ask', ask: { ...request, serviceAccount } })
+  if (serviceAccount) ctx.effects.push({ kind: 'request', request: { ...request, serviceAccount } })
 }
 
 export const blocksIn = ({ machine }: NodeContext, { cidr }: IpPoolSpec): readonly string[] =>

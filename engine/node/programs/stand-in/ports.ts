@@ -41,7 +41,7 @@ function indexServices(services: readonly Service[]): ServiceIndex {
 const indexes = boundedWeakCache<object, ServiceIndex>()
 
 function serviceIndexOf(view: View): ServiceIndex {
-  const version = view.version?.('services')
+  const version = view.snapshot?.('services')
   const known = version && indexes.get(version)
   if (known) return known
   const index = indexServices(view.list<Service>('services'))

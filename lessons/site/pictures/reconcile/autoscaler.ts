@@ -56,7 +56,7 @@ function readingOf(spec: MetricSpec, status: MetricStatus | undefined): MetricRe
 
 function recommendationOf(world: World, hpa: HorizontalPodAutoscaler): number | undefined {
   const controller = getSorted(world.controllers, 'horizontal-pod-autoscaler')
-  const memory = controller && (getSorted(controller.memory, keyOf(hpa)) as { past?: ScalingHistory } | undefined)
+  const memory = controller && (getSorted(controller.savedStates, keyOf(hpa)) as { past?: ScalingHistory } | undefined)
   return memory?.past?.advice.at(-1)?.replicas
 }
 
