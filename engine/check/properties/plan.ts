@@ -1,6 +1,8 @@
 /** The plan of a run: how it is generated from the seed of the search and the number of the run, and how it is shrunk. */
+
 import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'
+import { type Fails, removeChunks, shrinkEach, simplify, withBudget, withoutRepeats } from '../../search/shrink.ts'
 import { draw } from '../../std/draw.ts'
 import type { Millis } from '../../std/time.ts'
 
@@ -87,61 +89,46 @@ export function generate(space: PlanSpace, run: number): Generated {
 
 type Steps = readonly Step[]
 
-/** Without `count` steps: first with the later steps moved up, then with them at their old times. */
-function* without(steps: Steps, at: number, count: number): Generator<Steps> {
-  const rest = steps.toSpliced(at, count)
+/** First with the later steps moved up, then with them at their old times. */
+function* withoutSteps(steps: Steps, start: number, end: number): Generator<Steps> {
+  const rest = steps.toSpliced(start, end - start)
   yield rest
-  const gap = steps.slice(at, at + count).reduce((sum, { after }) => sum + after, 0)
-  if (gap > 0 && rest[at]) yield rest.with(at, { ...rest[at], after: rest[at].after + gap })
+  const gap = steps.slice(start, end).reduce((sum, { after }) => sum + after, 0)
+  if (gap > 0 && rest[start]) yield rest.with(start, { ...rest[start], after: rest[start].after + gap })
 }
 
-function* shorterDelays(steps: Steps, at: number): Generator<Steps> {
-  const step = steps[at]!
+function shorterDelays(step: Step): Steps {
   const round = (time: Millis): Millis => (time >= 1000 ? time - (time % 1000) : time - (time % 100))
-  for (const after of new Set([0, round(step.after / 2), round(step.after * 0.75), round(step.after)]))
-    if (after < step.after) yield steps.with(at, { ...step, after })
+  const delays = [0, round(step.after / 2), round(step.after * 0.75), round(step.after)]
+  return delays.filter((after) => after < step.after).map((after) => ({ ...step, after }))
 }
 
 /** How many simpler forms of one action are tried in a row without success. */
 const MAX_VARIANTS = 8
 
-function* simplerActions(steps: Steps, at: number, actions: fc.Arbitrary<Fact>): Generator<Steps> {
-  const step = steps[at]!
-  for (const action of actions.shrink(step.action.value, step.action.context).take(MAX_VARIANTS))
-    yield steps.with(at, { ...step, action })
+/** Removes actions. If none can go, it shortens delays and simplifies actions. */
+function shrinkOnce(steps: Steps, fails: Fails<Steps>, actions: fc.Arbitrary<Fact>): Steps {
+  let fewer = steps
+  for (let size = Math.ceil(steps.length / 2); size >= 1; size >>= 1)
+    fewer = removeChunks(fewer, fails, size, (all, start, end) =>
+      end - start < size ? [] : withoutSteps(all, start, end),
+    )
+  if (fewer !== steps) return fewer
+  const simplerActions = ({ after, action: { value, context } }: Step): Iterable<Step> =>
+    actions
+      .shrink(value, context)
+      .take(MAX_VARIANTS)
+      .map((action) => ({ after, action }))
+  const earlier = shrinkEach(steps, fails, (step, failsWith) => simplify(step, failsWith, shorterDelays))
+  return shrinkEach(earlier, fails, (step, failsWith) => simplify(step, failsWith, simplerActions))
 }
 
-/**
- * Removes actions, shortens delays and simplifies actions until none of these keeps the plan failing, or until
- * `maxAttempts` plans have been tried. No plan is tried twice.
- */
-export function shrinkPlan(
-  { actions }: PlanSpace,
-  failing: Steps,
-  fails: (plan: Plan) => boolean,
-  maxAttempts: number,
-): { readonly plan: Plan; readonly shrinks: number } {
-  const tried = new Set([JSON.stringify(planOf(failing))])
-  let [steps, shrinks] = [failing, 0]
-  const accept = (candidates: Iterable<Steps>): boolean => {
-    for (const candidate of candidates) {
-      const key = JSON.stringify(planOf(candidate))
-      if (tried.size > maxAttempts || tried.has(key)) continue
-      tried.add(key)
-      if (!fails(planOf(candidate))) continue
-      steps = candidate
-      shrinks++
-      return true
-    }
-    return false
+/** Shrinks until nothing smaller fails, or until `maxAttempts` plans have been tried. No plan is tried twice. */
+export function shrinkPlan(failing: Steps, actions: fc.Arbitrary<Fact>, fails: Fails<Plan>, maxAttempts: number): Plan {
+  const failsAnew = withoutRepeats(withBudget(fails, maxAttempts), planOf(failing), JSON.stringify)
+  for (let steps = failing; ; ) {
+    const smaller = shrinkOnce(steps, (candidate) => failsAnew(planOf(candidate)), actions)
+    if (smaller === steps) return planOf(steps)
+    steps = smaller
   }
-  for (let before = -1; before < shrinks; ) {
-    before = shrinks
-    for (let count = Math.ceil(steps.length / 2); count >= 1; count >>= 1)
-      for (let at = steps.length - count; at >= 0; at -= count) accept(without(steps, at, count))
-    if (before < shrinks) continue
-    for (const at of steps.keys()) while (accept(shorterDelays(steps, at)));
-    for (const at of steps.keys()) while (accept(simplerActions(steps, at, actions)));
-  }
-  return { plan: planOf(steps), shrinks }
 }

@@ -4,8 +4,10 @@
  *
  * Left out: exhaustive state exploration.
  */
+
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
+import { simplify } from '../../search/shrink.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import {
   actMonitored,
@@ -164,20 +166,20 @@ export function searcherFor(task: Omit<SearchTask, 'runs'>): Searcher {
       return { totals: totalsOf(last), hasFailed: last.broken.length > 0 }
     },
     shrink(run, onAttempt) {
-      let { seed, steps } = generate(task, run)
+      const { seed, steps } = generate(task, run)
+      let shrinks = 0
       let { broken } = execute(seed, planOf(steps))
       const fails = (plan: Plan, world = seed): boolean => {
         const last = execute(world, plan)
         onAttempt?.()
         if (last.broken[0]?.sentence !== broken[0]!.sentence) return false
         broken = last.broken
+        if (world === seed) shrinks++
         return true
       }
-      const space = { ...task, actions: actionsOfRun(task, run, seed) }
-      const { plan, shrinks } = shrinkPlan(space, steps, fails, task.maxShrinks ?? MAX_SHRINKS)
-      const simplerWorld = () => task.swarm?.simpler(seed).find((world) => fails(plan, world))
-      for (let world = simplerWorld(); world !== undefined; world = simplerWorld()) seed = world
-      return { run, seed, plan, broken, shrinks }
+      const plan = shrinkPlan(steps, actionsOfRun(task, run, seed), fails, task.maxShrinks ?? MAX_SHRINKS)
+      const simplestSeed = simplify(seed, (world) => fails(plan, world), task.swarm?.simpler ?? (() => []))
+      return { run, seed: simplestSeed, plan, broken, shrinks }
     },
   }
 }

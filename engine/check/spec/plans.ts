@@ -1,7 +1,9 @@
-/** Generates what the search varies between runs: the seed, the faults, and the start-up times of images. */
+/** Generates and shrinks what the search varies between runs: the seed, the faults, and the start-up times of images. */
+
 import fc from 'fast-check'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { type FaultKind, hasDuration, interruptsWrites, targetsOf } from '../../search/faults/catalogue.ts'
+import { type Fails, removeChunks, shortestTime, shrinkEach } from '../../search/shrink.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { type CheckFile, durationOf, type FaultBudget } from './check-file.ts'
 import type { InitialState, SearchedStep } from './run.ts'
@@ -29,7 +31,7 @@ export interface Write {
   readonly writer: string
 }
 
-export const MIN_DURATION: Millis = seconds(1)
+const MIN_DURATION: Millis = seconds(1)
 
 /** Faults that would start after the end of the run are left out. */
 export function stepsOf(check: CheckFile, { faults, startups }: Plan): readonly SearchedStep[] {
@@ -43,9 +45,9 @@ export function stepsOf(check: CheckFile, { faults, startups }: Plan): readonly 
   return [...startupSteps, ...faultSteps.filter(({ at }) => at <= durationOf(check))]
 }
 
-export type RangedRule = ImageRule & { readonly startup: Millis; readonly minStartup: Millis }
+type RangedRule = ImageRule & { readonly startup: Millis; readonly minStartup: Millis }
 
-export const rangedRules = ({ images }: InitialState): readonly RangedRule[] =>
+const rangedRules = ({ images }: InitialState): readonly RangedRule[] =>
   images.rules.filter((rule): rule is RangedRule => (rule.minStartup ?? Infinity) < (rule.startup ?? 0))
 
 export interface SearchSpace {
@@ -146,4 +148,34 @@ export function plansFor(space: SearchSpace, count: number): Plans {
     return plans[index]
   }
   return { count: Math.max(0, count), at }
+}
+
+function shrinkFault(fault: PlannedFault, fails: Fails<PlannedFault>): PlannedFault {
+  const earlier = [...new Set([0, fault.delay - (fault.delay % seconds(1))])].filter((time) => time < fault.delay)
+  const delay = earlier.find((time) => fails({ ...fault, delay: time })) ?? fault.delay
+  const shortest = hasDuration(fault.fault) ? MIN_DURATION : fault.duration
+  const duration = shortestTime(shortest, fault.duration, (time) => fails({ ...fault, delay, duration: time }))
+  return { ...fault, delay, duration }
+}
+
+function shrinkStartup(plan: Plan, { match, minStartup, startup }: RangedRule, fails: Fails<Plan>): Plan {
+  const withStartup = (time: Millis): Plan => ({ ...plan, startups: { ...plan.startups, [match]: time } })
+  const { [match]: current = startup, ...others } = plan.startups
+  const shortest = shortestTime(minStartup, current, (time) => fails(withStartup(time)))
+  const isIrrelevant = shortest === minStartup && current === startup
+  return isIrrelevant ? { ...plan, startups: others } : withStartup(shortest)
+}
+
+/** Fewer faults, earlier and shorter ones, and the shortest start-up times that still fail. */
+export function shrinkPlan(check: CheckFile, initial: InitialState, failing: Plan, fails: Fails<Plan>): Plan {
+  const failsWith = (faults: readonly PlannedFault[]): boolean => faults.length > 0 && fails({ ...failing, faults })
+  // The next fault keeps its time.
+  const fewer = removeChunks(failing.faults, failsWith, 1, (faults, index) => {
+    const { delay, duration, fault } = faults[index]!
+    const gap = delay + (hasDuration(fault) ? duration : 0) + (check.faults?.minInterval ?? 0)
+    return [faults.map((one, at) => (at === index + 1 ? { ...one, delay: one.delay + gap } : one)).toSpliced(index, 1)]
+  })
+  const faults = shrinkEach(fewer, failsWith, shrinkFault)
+  const shrunk = faults === failing.faults ? failing : { ...failing, faults }
+  return rangedRules(initial).reduce((plan, rule) => shrinkStartup(plan, rule, fails), shrunk)
 }

@@ -5,11 +5,10 @@ import { listObjects } from '../../etcd/store.ts'
 import { type FaultKind, interruptsWrites } from '../../search/faults/catalogue.ts'
 import { BATCH_IDS, type Executor, IN_ORDER } from '../executor.ts'
 import { type CheckFile, conditionsOf, type Expectation } from './check-file.ts'
-import { type Plan, type Plans, plansFor, rangedRules, stepsOf, type Write } from './plans.ts'
+import { type Plan, type Plans, plansFor, shrinkPlan, stepsOf, type Write } from './plans.ts'
 import type { Problem } from './problem.ts'
 import type { Reference } from './references.ts'
 import { type InitialState, type Run, type RunObserver, runOnce, type StepProblem } from './run.ts'
-import { shrink } from './shrink.ts'
 
 /** Who does the runs with faults, and when they end. */
 export interface Scheduling {
@@ -113,7 +112,7 @@ function execute(task: SearchTask, result: SearchResult, plan: Plan, writes?: Wr
 
 function shrunk(task: SearchTask, result: SearchResult, plan: Plan, first: Run): SearchResult {
   const fails = (candidate: Plan): boolean => failureKey(execute(task, result, candidate)) === failureKey(first)
-  const smallest = shrink(plan, rangedRules(first.initial), task.check.faults?.minInterval ?? 0, fails)
+  const smallest = shrinkPlan(task.check, first.initial, plan, fails)
   const run = smallest === plan ? first : runOnce(task.check, first.initial, stepsOf(task.check, smallest))
   return { ...result, failure: { seed: plan.seed, run } }
 }

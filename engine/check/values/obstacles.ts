@@ -1,5 +1,5 @@
 /** Gets past a refusal or a template error, which leaves nothing to judge: by dropping the part that causes it, or by adding a required value. */
-import { fewest, least } from './shrink.ts'
+import { fewest, least } from '../../search/shrink.ts'
 import { isSetting, type Part, type Parts, partKey, partsKey, type Trials } from './trials.ts'
 
 /** The position of the part with which the obstacle of `[...required, ...parts]` appears. */

@@ -1,10 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { fewest } from '../../search/shrink.ts'
 import { secretsOf } from '../secrets/secrets.ts'
 import { applySetFlag, setFlagsOf } from '../sources/set-flags.ts'
 import { valuesWith } from './render/chart-renderer.ts'
 import { flagsFor, remainingFlags } from './set-flags.ts'
-import { fewest, simplest } from './shrink.ts'
+import { simplest } from './shrink.ts'
 
 test('fewest keeps exactly the items that are needed', () => {
   const items = Array.from({ length: 40 }, (_, index) => index)

@@ -1,6 +1,8 @@
 /** Turns the failing candidates of a chart into its bugs: shrinks each distinct failure, and looks for others that it has hidden. */
+
+import { fewest, withBudget } from '../../search/shrink.ts'
 import type { Failure } from './judge/judge.ts'
-import { fewest, simplest } from './shrink.ts'
+import { simplest } from './shrink.ts'
 import { candidateOf, idOf, includes, isSetting, type Parts, partKey, partsKey, type Trials } from './trials.ts'
 
 /** A candidate, with the ids of its failures. */
@@ -27,11 +29,6 @@ const MAX_RETRIES = 100
 
 const failureIn = ({ trialOf }: Trials, parts: Parts, id: number): Failure | undefined =>
   trialOf(parts).failures.find((failure) => idOf(failure) === id)
-
-function limited(holds: (parts: Parts) => boolean): (parts: Parts) => boolean {
-  let left = MAX_TRIALS_PER_SHRINK
-  return (parts) => left-- > 0 && holds(parts)
-}
 
 const lettersOf = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '')
 
@@ -64,7 +61,7 @@ function causeOf(
   const start = guesses.find(fails)
   if (!start) return undefined
   const named = namedParts(start, failureIn(trials, start, id)!)
-  const kept = fewestParts(fails(named) ? named : start, limited(fails))
+  const kept = fewestParts(fails(named) ? named : start, withBudget(fails, MAX_TRIALS_PER_SHRINK))
   const failure = failureIn(trials, kept, id)!
   return { id, parts: kept, failure, isChartsFault: trials.judge.isChartsFault(candidateOf(kept), failure) }
 }
@@ -75,7 +72,7 @@ function simplified(trials: Trials, cause: Cause): Bug {
   const allowed = new Set(idsOf(cause.parts))
   const failsAlike = (parts: Parts): boolean =>
     idsOf(parts).includes(cause.id) && idsOf(parts).every((id) => allowed.has(id))
-  const parts = simplest(cause.parts, limited(failsAlike))
+  const parts = simplest(cause.parts, withBudget(failsAlike, MAX_TRIALS_PER_SHRINK))
   if (partsKey(parts) === partsKey(cause.parts)) return cause
   const failure = failureIn(trials, parts, cause.id)!
   return trials.judge.isChartsFault(candidateOf(parts), failure) ? { parts, failure } : cause

@@ -2,8 +2,10 @@
  * `explore`: tests users' controllers. It runs a scenario without faults, then once for each point at which a fault can
  * occur, and shrinks the runs that end differently or violate an invariant.
  */
+
 import { type Executor, IN_ORDER } from '../../check/executor.ts'
 import { descriptionOfProperty, indexProperties } from '../../check/properties/property.ts'
+import { simplify } from '../../search/shrink.ts'
 import { draw, pick } from '../../std/draw.ts'
 import { fail } from '../arguments.ts'
 import { cluster } from '../cluster.ts'
@@ -83,12 +85,15 @@ function smallerPlans(plan: ExplorePlan): readonly ExplorePlan[] {
 }
 
 function shrink(failed: Run, execute: (plan: ExplorePlan) => Run): Run {
-  for (const plan of smallerPlans(failed.plan)) {
-    const smaller = execute(plan)
-    const isSame = symptomOf(smaller) === symptomOf(failed) && faultCount(smaller.plan) === faultCount(plan)
-    if (isSame) return shrink(smaller, execute)
+  let smallest = failed
+  const fails = (plan: ExplorePlan): boolean => {
+    const run = execute(plan)
+    const isSame = symptomOf(run) === symptomOf(failed) && faultCount(run.plan) === faultCount(plan)
+    if (isSame) smallest = run
+    return isSame
   }
-  return failed
+  simplify(failed.plan, fails, smallerPlans)
+  return smallest
 }
 
 const failureOf = ({ verdict, plan, recording }: Run, { start }: Scenario): ExploreFailure => ({
