@@ -4,6 +4,7 @@
  * Upstream: kube-proxy's minSyncPeriod, which bounds how late its rules follow an EndpointSlice
  * Left out: established connections, client retries, and the slower updates of cloud load balancers.
  */
+
 import { isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { PROXY_MIN_SYNC_PERIOD } from '../../cluster/latency.ts'
@@ -12,6 +13,7 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { ENDPOINT_SYNC_DELAY } from '../../controllers/ingress/backends.ts'
 import { collectionOf, type Store } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import type { TimelineEntry } from '../../search/timeline.ts'
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
 import type { ReplicaSeries } from './result.ts'
@@ -43,9 +45,7 @@ export interface Outage {
 
 type Change = 'created' | 'scheduled' | 'terminating' | 'ready' | 'unready' | 'deleted'
 
-export interface Entry {
-  readonly at: Millis
-  readonly text: string
+export interface Entry extends TimelineEntry {
   /** The Pod that it is about, and the kind of change. */
   readonly pod?: string
   readonly change?: Change

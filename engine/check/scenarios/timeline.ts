@@ -1,4 +1,6 @@
 /** The short causal timeline that a scenario's finding carries. */
+import { byTime } from '../../search/plan.ts'
+import { type Folding, foldEntries, formatTimeline } from '../../search/timeline.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { type Entry, type Monitor, type Outage, type Symptom, TICK, type Track } from './monitor.ts'
@@ -19,30 +21,19 @@ export function timelineOf(
   trigger: string,
   entries: readonly Entry[],
 ): readonly string[] {
-  const all = [{ at: startedAt, text: trigger }, ...entries].sort((one, other) => one.at - other.at)
-  const times = all.map(({ at }) => `+${durationText(at - startedAt)}`)
-  const width = Math.max(...times.map(({ length }) => length))
-  return all.map(({ text }, index) => `${times[index]!.padEnd(width)}  ${text}`)
+  const all = byTime([{ at: startedAt, text: trigger }, ...entries])
+  return formatTimeline(all, (at) => `+${durationText(at - startedAt)}`, 'left')
 }
 
 /** Pods that change in the same way within two seconds share one entry. */
-function merged(entries: readonly Entry[]): readonly Entry[] {
-  const groups: Entry[][] = []
-  for (const entry of entries) {
-    const group = groups.find(
-      ([first]) => entry.change && first!.change === entry.change && entry.at - first!.at <= seconds(2),
-    )
-    if (group) group.push(entry)
-    else groups.push([entry])
-  }
-  return groups.map(([first, ...more]) =>
-    more.length === 0 ? first! : { ...first!, text: `${first!.text} (and ${more.length} more)` },
-  )
+const SIMILAR_CHANGES: Folding<Entry> = {
+  isAlike: (first, { change, at }) => change !== undefined && first.change === change && at - first.at <= seconds(2),
+  label: (count) => `and ${count - 1} more`,
 }
 
 /** The first and the last entries of a long list. */
 export function abridged(entries: readonly Entry[]): readonly Entry[] {
-  const all = merged(entries)
+  const all = foldEntries(entries, SIMILAR_CHANGES)
   return all.length <= MAX_ENTRIES ? all : [...all.slice(0, MAX_ENTRIES - 2), ...all.slice(-2)]
 }
 

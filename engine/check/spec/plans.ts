@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { type FaultKind, hasDuration, interruptsWrites, targetsOf } from '../../search/faults/catalogue.ts'
+import { evenlySpaced } from '../../search/plan.ts'
 import { type Fails, removeChunks, shortestTime, shrinkEach } from '../../search/shrink.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { type CheckFile, durationOf, type FaultBudget } from './check-file.ts'
@@ -59,12 +60,6 @@ export interface SearchSpace {
 
 const single = (seed: number, fault: PlannedFault): Plan => ({ seed, faults: [fault], startups: {} })
 
-/** At most `count` items, evenly spaced. */
-const spread = <Item>(items: readonly Item[], count: number): readonly Item[] =>
-  items.length <= count
-    ? items
-    : Array.from({ length: count }, (_none, index) => items[Math.floor((index * items.length) / count)]!)
-
 /** Crashes each writer right after each of its writes, before it can make the next. */
 function crashPoints({ writes, seeds, initialState }: SearchSpace, fault: FaultKind): readonly Plan[] {
   const targets = new Map(seeds.map((seed) => [seed, targetsOf(initialState(seed).world, fault)]))
@@ -97,8 +92,8 @@ function interleave<Item>(lists: readonly (readonly Item[])[]): readonly Item[] 
 function systematicPlans(space: SearchSpace, { kinds }: FaultBudget, count: number): readonly Plan[] {
   const share = Math.max(1, Math.floor((count - (count >> 2)) / kinds.length))
   const plansOf = (kind: FaultKind) => {
-    const points = interruptsWrites(kind) ? spread(crashPoints(space, kind), share) : []
-    const singles = spread(eachTarget(space, kind), share - points.length)
+    const points = interruptsWrites(kind) ? evenlySpaced(crashPoints(space, kind), share) : []
+    const singles = evenlySpaced(eachTarget(space, kind), share - points.length)
     return [...points, ...singles, ...targetPairs(space, singles)].slice(0, share)
   }
   return interleave(kinds.map(plansOf)).slice(0, count)

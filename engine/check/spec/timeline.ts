@@ -1,4 +1,5 @@
 /** Records what happens in a run, and selects the entries that lead to its violation. */
+
 import type { KubeObject } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, Service } from '../../api/types.generated.ts'
@@ -6,6 +7,7 @@ import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects, objectChangesSince } from '../../etcd/store.ts'
 import { hasDuration } from '../../search/faults/catalogue.ts'
+import { formatTimeline } from '../../search/timeline.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { hasSorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
@@ -102,11 +104,7 @@ export function causalEntries(
 
 /** Aligned columns. The violation is marked with `>`. */
 export function timelineLines(timeline: readonly TimelineEntry[]): readonly string[] {
-  const times = timeline.map(({ at }) => formatDuration(at))
-  const timeWidth = Math.max(...times.map(({ length }) => length))
-  const actorWidth = Math.max(...timeline.map(({ actor }) => actor.length))
-  return timeline.map(
-    ({ actor, message, isViolation }, index) =>
-      `${isViolation ? '>' : ' '} ${times[index]!.padStart(timeWidth)}  ${actor.padEnd(actorWidth)}  ${message}`,
-  )
+  const entries = timeline.map(({ at, actor, message }) => ({ at, actor, text: message }))
+  const lines = formatTimeline(entries, formatDuration, 'right')
+  return lines.map((line, index) => `${timeline[index]!.isViolation ? '>' : ' '} ${line}`)
 }

@@ -1,4 +1,5 @@
 /** Enumerates the faults that a fault-free run allows: one for each write and each watch event, not for each instant. */
+import { evenlySpaced } from '../../search/plan.ts'
 import { watchedResources } from '../controller/cache.ts'
 import type { ControllerDefinition } from '../controller/types.ts'
 import { changesOf, type StepLog } from './recorder.ts'
@@ -55,8 +56,5 @@ export function sample(points: readonly ControllerFault[], limit: number): reado
     shares.set(group, share)
     left -= share
   }
-  return groups.flatMap((group) => {
-    const length = shares.get(group)!
-    return Array.from({ length }, (_, index) => group[Math.floor((index * group.length) / length)]!)
-  })
+  return groups.flatMap((group) => evenlySpaced(group, shares.get(group)!))
 }

@@ -1,4 +1,5 @@
 /** Observes one run: records writes and watch events, checks the invariants, and injects the faults that wait for an event. */
+
 import type { ResourceName } from '../../api/object.ts'
 import { checkStep, type MonitoredRun, startMonitoring } from '../../check/properties/monitor.ts'
 import type { PropertyIndex } from '../../check/properties/property.ts'
@@ -6,6 +7,7 @@ import type { Fact } from '../../cluster/fact.ts'
 import { act } from '../../cluster/run.ts'
 import { scheduleFact, type World } from '../../cluster/world.ts'
 import type { LoggedChange } from '../../etcd/store.ts'
+import type { TimelineEntry } from '../../search/timeline.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import { watchedResources } from '../controller/cache.ts'
@@ -20,12 +22,6 @@ export const CACHE_LAG: Millis = seconds(2)
 
 /** A fault that lasts for whole steps ends after this time, so that a step which waits for the controller can go on. */
 export const MAX_OUTAGE: Millis = minutes(3)
-
-export interface Line {
-  readonly at: Millis
-  readonly actor: string
-  readonly text: string
-}
 
 export interface RecordedChange {
   readonly change: LoggedChange
@@ -42,7 +38,7 @@ export interface StepLog {
 }
 
 export interface Recording {
-  readonly lines: Line[]
+  readonly lines: TimelineEntry[]
   readonly steps: StepLog[]
   deletions: Deletion[]
   /** For each controller that has reconciled, the resources that it read from its cache. */

@@ -1,6 +1,7 @@
 /** The text of a report of `explore`, and the timeline of a failure. */
+
+import { type Folding, foldEntries, formatTimeline, type TimelineEntry } from '../../search/timeline.ts'
 import type { Millis } from '../../std/time.ts'
-import type { Line } from './recorder.ts'
 import type { ControllerFault, ExploreFailure, ExploreReport } from './types.ts'
 
 const MAX_PROBLEMS = 8
@@ -8,28 +9,22 @@ const MAX_PROBLEMS = 8
 /** The number of lines that are kept at each end of a long stretch of writes. */
 const CONTEXT = 8
 
-const isLandmark = ({ actor }: Line): boolean => actor === 'user' || actor === 'FAULT'
+const isLandmark = ({ actor }: TimelineEntry): boolean => actor === 'user' || actor === 'FAULT'
 
-/** Joins repeated lines, such as retries. */
-function withoutRepeats(lines: readonly Line[]): readonly Line[] {
-  const groups: { readonly line: Line; times: number }[] = []
-  for (const line of lines) {
-    const last = groups.at(-1)
-    if (last?.line.actor === line.actor && last.line.text === line.text) last.times++
-    else groups.push({ line, times: 1 })
-  }
-  return groups.map(({ line, times }) => (times > 1 ? { ...line, text: `${line.text} (${times} times)` } : line))
+/** Repeated lines, such as retries. */
+const REPEATS: Folding<TimelineEntry> = {
+  isAlike: (first, { actor, text }) => first.actor === actor && first.text === text,
+  isConsecutive: true,
+  label: (count) => `${count} times`,
 }
 
-export function timelineOf(recorded: readonly Line[], start: Millis): readonly string[] {
-  const lines = withoutRepeats(recorded)
-  const width = lines.reduce((widest, { actor }) => Math.max(widest, actor.length), 0)
+export function timelineOf(recorded: readonly TimelineEntry[], start: Millis): readonly string[] {
+  const entries = foldEntries(recorded, REPEATS)
   const isKept = (index: number): boolean =>
-    index >= lines.length - CONTEXT || lines.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some(isLandmark)
-  return lines.flatMap(({ at, actor, text }, index) => {
-    if (isKept(index)) return [`${((at - start) / 1000).toFixed(3).padStart(8)}s  ${actor.padEnd(width)}  ${text}`]
-    return isKept(index - 1) ? ['        …'] : []
-  })
+    index >= entries.length - CONTEXT ||
+    entries.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some(isLandmark)
+  const lines = formatTimeline(entries, (at) => `${((at - start) / 1000).toFixed(3).padStart(8)}s`, 'right')
+  return lines.flatMap((line, index) => (isKept(index) ? line : isKept(index - 1) ? '        …' : []))
 }
 
 const FAULT_NAMES: Readonly<Record<ControllerFault['type'], string>> = {

@@ -1,4 +1,5 @@
 /** The timeline of a finding about a change: what the tool did, and what followed. */
+import { byTime } from '../../../search/plan.ts'
 import type { Entry } from '../../scenarios/monitor.ts'
 import { abridged, timelineOf } from '../../scenarios/timeline.ts'
 import type { Attempt } from '../watch/attempt.ts'
@@ -25,5 +26,5 @@ export function podEntries(
 ): readonly Entry[] {
   const tracks = monitor.tracks.filter(({ workload }) => titles.includes(workload.title))
   const entries = tracks.flatMap((track) => track.entries).filter(({ at }) => at <= until)
-  return abridged(entries.sort((one, other) => one.at - other.at))
+  return abridged(byTime(entries))
 }

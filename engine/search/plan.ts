@@ -1,0 +1,28 @@
+/** A plan is what one run does: steps in the order of their times. What a step is, a fault or a command, is up to the front end. */
+import type { Millis } from '../std/time.ts'
+
+export interface Timed {
+  readonly at: Millis
+}
+
+/** Items with the same time keep their order. */
+export const byTime = <Item extends Timed>(items: readonly Item[]): Item[] =>
+  items.toSorted((one, other) => one.at - other.at)
+
+/** Gives each step the time at which it is due, when each is delayed by `after` from the previous one. */
+export function timedFrom<Step extends { readonly after: Millis }>(
+  start: Millis,
+  steps: readonly Step[],
+): readonly (Step & Timed)[] {
+  let at = start
+  return steps.map((step) => {
+    at += step.after
+    return { ...step, at }
+  })
+}
+
+/** At most `count` items, evenly spaced: the fault points that fit into a limited number of runs. */
+export const evenlySpaced = <Item>(items: readonly Item[], count: number): readonly Item[] =>
+  items.length <= count
+    ? items
+    : Array.from({ length: count }, (_none, index) => items[Math.floor((index * items.length) / count)]!)
