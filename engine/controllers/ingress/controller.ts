@@ -80,7 +80,7 @@ function reportWarnings(
   { source, account: as }: Implementation,
 ): readonly Command[] {
   const known = typeof memory === 'object' ? memory.warnings : []
-  const { generation = 0 } = about.metadata
+  const { generation = 0 } = involvedObject.metadata
   const events = found
     .filter(({ message }) => !known.includes(message))
     .map(({ reason, message }) => ({
