@@ -67,18 +67,22 @@ test('a folder imports only from the folders below it', () => {
   expect(upward.map((pair) => pair.join(' imports '))).toEqual([])
 })
 
-test('no file imports a value from a file that depends on it', () => {
-  const done = new Set<string>()
+/** The import cycles that consist of these files only. */
+function cyclesAmong(files: readonly string[], imports: 'all' | 'values'): readonly string[] {
+  const unvisited = new Set(files)
   const cycles: string[] = []
   const visit = (path: string, stack: readonly string[]): void => {
     if (stack.includes(path)) cycles.push([...stack.slice(stack.indexOf(path)), path].join(' → '))
-    if (stack.includes(path) || done.has(path)) return
-    for (const target of graph.get(path)?.values ?? []) visit(target, [...stack, path])
-    done.add(path)
+    if (!unvisited.delete(path)) return
+    for (const target of graph.get(path)![imports]) visit(target, [...stack, path])
   }
-  for (const path of sources) visit(path, [])
+  for (const path of files) visit(path, [])
+  return cycles
+}
+
+test('no file imports a value from a file that depends on it', () => {
   expect([...graph.values()].flatMap(({ values }) => values).length).toBeGreaterThan(3000)
-  expect(cycles).toEqual([])
+  expect(cyclesAmong(sources, 'values')).toEqual([])
 })
 
 /** The files whose values a file uses, directly or not, through static and lazy imports. */
@@ -91,16 +95,16 @@ function dependenciesOf(start: string): ReadonlySet<string> {
   return found
 }
 
-/**
- * Parts that call back into the code that calls them: systemd starts the kubelet, and a shell starts other programs. Do not
- * add to this list. The terminal's `kubefold check` also recurses, into the reducer, but through the `Command` interface
- * and without an import.
- */
-const RECURSIVE_PARTS: readonly string[] = ['host', 'programs']
-
-test('a lazy part hides no cycle, except for the parts that are known to be recursive', () => {
+/** Code that a part calls back, such as the kubelet or the reducer, reaches the part through an interface instead. */
+test('a lazy part hides no cycle', () => {
   const edges = [...graph].flatMap(([path, { lazy }]) => lazy.map((edge) => ({ path, ...edge })))
   const onCycle = edges.filter(({ path, target }) => dependenciesOf(target).has(path))
   expect(edges.length).toBeGreaterThan(5)
-  expect([...new Set(onCycle.map(({ part }) => part))].sort()).toEqual(RECURSIVE_PARTS)
+  expect(onCycle).toEqual([])
+})
+
+test('engine/node has no import cycle, even of types', () => {
+  const files = sources.filter((path) => path.startsWith('engine/node/'))
+  expect(files.length).toBeGreaterThan(300)
+  expect(cyclesAmong(files, 'all')).toEqual([])
 })

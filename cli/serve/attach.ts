@@ -4,6 +4,7 @@
  *
  * Upstream: pkg/kubelet/server, staging/src/k8s.io/kubelet/pkg/cri/streaming
  */
+
 import type { Pod } from '../../engine/api/types.generated.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import { isOn, uidOf } from '../../engine/cluster/kubelet-logs.ts'
@@ -11,6 +12,7 @@ import { act } from '../../engine/cluster/run.ts'
 import { machineOf } from '../../engine/cluster/world.ts'
 import { getObject } from '../../engine/etcd/store.ts'
 import { containerNamed } from '../../engine/node/kubelet/kuberuntime/container-kind.ts'
+import { PROGRAM_REGISTRY } from '../../engine/node/programs/program-registry.ts'
 import { containerState, runningContainer, writeToContainer } from '../../engine/node/session.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { type Channels, endStream } from './channels.ts'
@@ -29,8 +31,8 @@ export function runAttach(connection: Channels, request: KubeletRequest, live: L
   const relay = relayOutput(connection, live, {
     request,
     isTerminal,
-    read: (found) => containerState(found, uid, id),
-    skipped: containerState(machineOf(start, machine), uid, id),
+    read: (found) => containerState(PROGRAM_REGISTRY, found, uid, id),
+    skipped: containerState(PROGRAM_REGISTRY, machineOf(start, machine), uid, id),
     onExit: () => endStream(connection, 0),
   })
   if (container.stdin && isOn(request.parameters.stdin))

@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/kubelet/pkg/cri/streaming/remotecommand
  * Left out: terminal resizing.
  */
+
 import { randomUUID } from 'node:crypto'
 import { internalError } from '../../engine/apiserver/status-errors.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
@@ -11,6 +12,7 @@ import { isOn, uidOf } from '../../engine/cluster/kubelet-logs.ts'
 import { act } from '../../engine/cluster/run.ts'
 import { startError } from '../../engine/cluster/terminal/exec-attach.ts'
 import type { MachineFact } from '../../engine/node/fact.ts'
+import { PROGRAM_REGISTRY } from '../../engine/node/programs/program-registry.ts'
 import {
   closeSession,
   NOT_STARTED,
@@ -44,7 +46,7 @@ export function runExec(connection: Channels, request: KubeletRequest, live: Liv
   const relay = relayOutput(connection, live, {
     request,
     isTerminal,
-    read: (found) => sessionState(found, pod, session),
+    read: (found) => sessionState(PROGRAM_REGISTRY, found, pod, session),
     hides: (state) => notStarted(state) !== undefined,
     onExit: (state, code) => {
       const error = notStarted(state)

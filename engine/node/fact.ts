@@ -5,7 +5,7 @@
 
 import type { SignalName } from '../images/program.ts'
 import type { Millis } from '../std/time.ts'
-import type { ServiceName } from './host/unit-state.ts'
+import type { ServiceName } from './host/units.ts'
 import type { ProbeKind, ProbeResult } from './kubelet/prober/worker.ts'
 
 export type MachineFact =
@@ -117,3 +117,9 @@ export type MachineFact =
     }
 
 export type HookName = 'postStart' | 'preStop'
+
+/** The facts that systemd and the login service handle, whether or not the kubelet runs. */
+export type HostFact = Extract<
+  MachineFact,
+  { readonly type: 'files/changed' | 'login/opened' | 'service/asked' | 'node/judged' }
+>

@@ -8,12 +8,10 @@
 import type { ClientContext, ClientFact, Component } from '../client/component.ts'
 import type { MachineFact } from './fact.ts'
 import { isNodeLeaseDeletion } from './heartbeat.ts'
-import { host } from './host-part.ts'
 import { onResizeRetried } from './kubelet/allocation/resize.ts'
 import { onPodChange } from './kubelet/config/pod-watch.ts'
 import { ensureMirror, onMirrorResponse, onStaticPodForgotten } from './kubelet/config/static-pods.ts'
 import { onDiskMeasured } from './kubelet/eviction/local-storage.ts'
-import { evictionManager } from './kubelet/eviction/state.ts'
 import { onImagePulled, onPullFailed } from './kubelet/images/pull-result.ts'
 import { containerExited, signalContainer } from './kubelet/kuberuntime/container-process.ts'
 import { onProcessWoke } from './kubelet/kuberuntime/process-finished.ts'
@@ -177,10 +175,10 @@ function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
     case 'login/opened':
     case 'service/asked':
     case 'node/judged':
-      host().onHostFact(ctx, fact)
+      ctx.deps.host().onHostFact(ctx, fact)
       break
     case 'resources/measured':
-      evictionManager().onResourcesMeasured(ctx, fact.at)
+      ctx.deps.evictionManager().onResourcesMeasured(ctx, fact.at)
       break
     case 'image/pulled':
       onImagePulled(ctx, fact.image)
@@ -199,6 +197,6 @@ function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
 export const machine: Component<Machine, MachineFact> = (slice, fact, at: ClientContext) => {
   const ctx = newNodeContext(slice, at)
   dispatch(ctx, fact)
-  if (ctx.hasUsageGrown || ctx.machine.eviction) evictionManager().checkUsage(ctx)
+  if (ctx.hasUsageGrown || ctx.machine.eviction) ctx.deps.evictionManager().checkUsage(ctx)
   return [ctx.machine, ctx.effects]
 }

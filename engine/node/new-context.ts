@@ -1,11 +1,15 @@
-/** Creates a turn, and connects it to the Pod worker's steps. */
+/** Creates the context for one fact, and connects the kubelet to the pod worker's steps, the programs and the host. */
 
+import { part } from '../std/part.ts'
+import { host } from './host-part.ts'
+import type { KubeletDependencies } from './kubelet/dependencies.ts'
 import { resumeAfterStopping } from './kubelet/kuberuntime/after-stopping.ts'
 import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
 import { syncPod } from './kubelet/sync-pod.ts'
 import { syncTerminatedPod, syncTerminatingPod } from './kubelet/terminate-pod.ts'
 import type { Machine } from './machine-state.ts'
-import type { MachineEnvironment, NodeContext, PodWorker } from './node-context.ts'
+import type { MachineEnvironment, NodeContext } from './node-context.ts'
+import { PROGRAM_REGISTRY } from './programs/program-registry.ts'
 
 function runWorker(ctx: NodeContext, record: PodRecord): PodRecord {
   const started = withWorker(record, { dueAt: null, hasPendingUpdate: false })
@@ -22,11 +26,16 @@ function runWorker(ctx: NodeContext, record: PodRecord): PodRecord {
   }
 }
 
-const podWorker: PodWorker = { run: runWorker, continueAfterStop: resumeAfterStopping }
+const DEPENDENCIES: KubeletDependencies<NodeContext> = {
+  podWorker: { run: runWorker, continueAfterStop: resumeAfterStopping },
+  programs: PROGRAM_REGISTRY,
+  host,
+  evictionManager: part<typeof import('./kubelet/eviction/manager.ts')>('programs'),
+}
 
 export const newNodeContext = (machine: Machine, at: MachineEnvironment): NodeContext => ({
   machine,
   at,
   effects: [],
-  podWorker,
+  deps: DEPENDENCIES,
 })

@@ -2,18 +2,20 @@
  * The mutable context for handling one fact on a machine: its state, the time, and the effects so far. It lives for one
  * call of the reducer and is never stored.
  */
+
 import type { KubeObject } from '../api/object.ts'
 import type { ClientContext, Effect } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
 import { timeQuantumOf } from '../client/time-quantum.ts'
 import type { DnsResponse, Query } from '../images/dns/message.ts'
 import type { Files } from '../images/file-tree.ts'
-import type { FetchFailure } from '../images/program.ts'
+import type { FetchFailure, Program } from '../images/program.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { deleteSorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { MachineFact } from './fact.ts'
 import { recordIn, toStoredPod } from './kubelet/compact-pod.ts'
+import type { KubeletDependencies } from './kubelet/dependencies.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { HOST, type Machine, relistPhase } from './machine-state.ts'
 import type { Echo } from './network/echo.ts'
@@ -21,8 +23,7 @@ import type { MachineNetwork } from './network/machine-network.ts'
 import type { PacketLog } from './network/packet-log.ts'
 import type { Payload } from './network/payload.ts'
 import type { Protocol, Tables } from './network/rule.ts'
-import type { DefinedImages } from './programs/defined-image.ts'
-import type { ProxyState } from './proxy/config.ts'
+import type { ProxyState } from './proxy/proxy-state.ts'
 
 /** Sends a request from a process to another host. The cluster provides the implementation. */
 export type Dial = (
@@ -85,23 +86,12 @@ export interface MachineEnvironment extends ClientContext {
   readonly definedImages?: DefinedImages | undefined
 }
 
-/**
- * The entry points of a Pod's worker. The worker is a loop: it starts and stops containers, and their results resume it.
- * The lower steps resume it through the turn, so that they do not import the steps that call them.
- */
-export interface PodWorker {
-  /** Runs the step that belongs to the worker's phase. */
-  readonly run: (ctx: NodeContext, record: PodRecord) => PodRecord
-  /** Continues the current step once no container is stopping. */
-  readonly continueAfterStop: (ctx: NodeContext, record: PodRecord) => PodRecord
-}
-
 export interface NodeContext {
   machine: Machine
   readonly at: MachineEnvironment
   readonly effects: Effect<MachineFact>[]
-  readonly podWorker: PodWorker
-  /** Set by `noteUsage`. */
+  readonly deps: KubeletDependencies<NodeContext>
+  /** Set by `requestUsageCheck`. */
   hasUsageGrown?: true
 }
 
@@ -159,3 +149,6 @@ export function randomLatency({ at }: NodeContext, middle: Millis, ...purpose: r
   const quantum = timeQuantumOf(at.view.snapshot?.('nodes').size ?? 0)
   return Math.ceil(end / quantum) * quantum - at.now
 }
+
+/** Finds the code of an image by the `match` of its rule. It is not saved. */
+export type DefinedImages = (match: string) => Program<unknown, never> | undefined

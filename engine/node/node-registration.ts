@@ -15,7 +15,6 @@ import { isPodTerminal } from '../kinds/core/pod/pod-state.ts'
 import { sortedKeys, visitSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp, seconds, timestamp } from '../std/time.ts'
 import { LEASE_SECONDS, leaseRenewTime } from './heartbeat.ts'
-import { host } from './host-part.ts'
 import { withUpdatedPod } from './kubelet/allocation/resize.ts'
 import { readManifests, withStaticPods } from './kubelet/config/static-pods.ts'
 import { syncExtendedResources } from './kubelet/lifecycle/extended-resources.ts'
@@ -57,7 +56,7 @@ const NO_PRESSURE_REASONS = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure',
 export function kubeletStarted(ctx: NodeContext): void {
   const { services, bare, kubelet } = ctx.machine
   if (kubelet.running) return register(ctx)
-  if ((services || bare) && !host().prepareKubeletStart(ctx)) return
+  if ((services || bare) && !ctx.deps.host().prepareKubeletStart(ctx)) return
   const { now } = ctx.at
   if (kubelet.disconnected) return updateKubelet(ctx, { readyAt: isNetworkReady(ctx.machine) ? now : null })
   updateKubelet(ctx, {

@@ -4,15 +4,16 @@
  *
  * Left out: terminal resizing.
  */
+
 import { isIdle, readsInput, type Shell } from '../shell/state.ts'
 import type { MachineFact } from './fact.ts'
 import { recordIn } from './kubelet/compact-pod.ts'
+import type { ProgramRegistry } from './kubelet/dependencies.ts'
 import { containerNamed } from './kubelet/kuberuntime/container-kind.ts'
 import { deliverInput, execInContainer } from './kubelet/kuberuntime/container-process.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import type { Machine } from './machine-state.ts'
 import type { NodeContext } from './node-context.ts'
-import { getProgram } from './programs/program-registry.ts'
 import { containerById, NO_PROCESSES, processById, withoutProcess, withProcess } from './runtime/cri.ts'
 import { outputText } from './runtime/output.ts'
 import type { Process } from './runtime/process.ts'
@@ -58,9 +59,9 @@ export interface SessionState {
   readonly isWorking?: boolean
 }
 
-function isWorking({ program, state, wakeAt }: Process): boolean {
+function isWorking(programs: ProgramRegistry, { program, state, wakeAt }: Process): boolean {
   if (wakeAt === undefined) return false
-  if (program !== 'shell' || !state) return !getProgram(program).reads
+  if (program !== 'shell' || !state) return !programs.get(program).reads
   const { shell } = state as { readonly shell: Shell }
   return !isIdle(shell) && !readsInput(shell)
 }
@@ -74,12 +75,12 @@ const streamsOf = ({ output }: Process, isAtTerminal: boolean): Pick<SessionStat
     : { stdout: outputText(output, 'stdout'), stderr: outputText(output, 'stderr') }
 
 /** A session's output and exit code. The code is 137 if its container is gone. */
-export function sessionState(machine: Machine, pod: string, session: string): SessionState {
+export function sessionState(programs: ProgramRegistry, machine: Machine, pod: string, session: string): SessionState {
   const instance = processById(recordIn(machine, pod)?.processes ?? NO_PROCESSES, processId(session))
   if (!instance) return { stdout: '', stderr: '', code: 137 }
   const { purpose, exitCode } = instance
   const streams = streamsOf(instance, purpose.kind === 'session' && purpose.terminal === true)
-  return { ...streams, code: exitCode, ...(isWorking(instance) && { isWorking: true }) }
+  return { ...streams, code: exitCode, ...(isWorking(programs, instance) && { isWorking: true }) }
 }
 
 /** The running container of that name, by id. */
@@ -89,7 +90,7 @@ export const runningContainer = (machine: Machine, pod: string, container: strin
 }
 
 /** The output and exit code of a container's main process. */
-export function containerState(machine: Machine, pod: string, id: string): SessionState {
+export function containerState(programs: ProgramRegistry, machine: Machine, pod: string, id: string): SessionState {
   const record = recordIn(machine, pod)
   const instance = record && processById(record.processes, id)
   const container = record && containerById(record.runtime, id)
@@ -97,7 +98,7 @@ export function containerState(machine: Machine, pod: string, id: string): Sessi
   return {
     ...streamsOf(instance, containerNamed(record.pod, container.name)?.tty === true),
     code: container.state === 'exited' ? container.exitCode : undefined,
-    ...(isWorking(instance) && { isWorking: true }),
+    ...(isWorking(programs, instance) && { isWorking: true }),
   }
 }
 

@@ -7,6 +7,7 @@ import { failure, type Status } from '../../api/status.ts'
 import { badRequest } from '../../apiserver/status-errors.ts'
 import type { KubeletRequest } from '../../apiserver/subresources/kubelet.ts'
 import type { MachineFact } from '../../node/fact.ts'
+import { PROGRAM_REGISTRY } from '../../node/programs/program-registry.ts'
 import { RUNTIMES, runtimeOf, unavailableError } from '../../node/runtime/runtimes.ts'
 import {
   closeSession,
@@ -82,13 +83,13 @@ export function attachToContainer(world: World, target: KubeletRequest, request:
   const pod = uidOf(world, target)
   const id = request.stream?.split(' ')[0] ?? runningContainer(machineOf(world, node), pod, container)
   if (id === undefined) return [world, badRequest(streamProblem(world, target)!)]
-  const before = containerState(machineOf(world, node), pod, id)
+  const before = containerState(PROGRAM_REGISTRY, machineOf(world, node), pod, id)
   const stream =
     request.stream === undefined
       ? { session: id, stdout: before.stdout.length, stderr: before.stderr.length }
       : streamOf(request.stream)
   const after = request.stdin ? onMachineFact(world, node, writeToContainer(pod, container, request.stdin)) : world
-  return [after, readNewOutput(stream, containerState(machineOf(after, node), pod, id))]
+  return [after, readNewOutput(stream, containerState(PROGRAM_REGISTRY, machineOf(after, node), pod, id))]
 }
 
 function openExecSession(world: World, target: KubeletRequest, session: string, dispatch: Dispatch): World {
@@ -121,7 +122,7 @@ export function execInContainer(world: World, target: KubeletRequest, request: S
       : streamOf(request.stream)
   const opened = request.stream === undefined ? openExecSession(world, target, stream.session, dispatch) : world
   const typed = request.stdin ? dispatch(opened, writeToSession(pod, stream.session, request.stdin)) : opened
-  const response = readNewOutput(stream, sessionState(machineOf(typed, node), pod, stream.session))
+  const response = readNewOutput(stream, sessionState(PROGRAM_REGISTRY, machineOf(typed, node), pod, stream.session))
   if (response.code === undefined) return [typed, response]
   const after = dispatch(typed, closeSession(pod, stream.session))
   return [after, response.code === NOT_STARTED ? (startError(world, response) ?? response) : response]

@@ -6,6 +6,7 @@
  */
 
 import { HOST } from '../../node/machine-state.ts'
+import { PROGRAM_REGISTRY } from '../../node/programs/program-registry.ts'
 import { sessionState, writeToSession } from '../../node/session.ts'
 import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
 import { ignoredOptionsWarning } from '../../shell/options/not-modelled.ts'
@@ -95,7 +96,7 @@ function poll(ctx: CommandContext, state: Connected, host: CommandHost): StepRes
   const found = machineOf(ctx.world, machine)
   if (hasSorted(ctx.world.faults.down, machine) || found.identity.bootId !== state.bootId)
     return [null, { stderr: `Connection to ${name} closed by remote host.\n`, exit: SSH_ERROR_EXIT }]
-  const { stdout, stderr, code, isWorking } = sessionState(found, HOST, session)
+  const { stdout, stderr, code, isWorking } = sessionState(PROGRAM_REGISTRY, found, HOST, session)
   const output = { stdout: copySuffix(stdout, told.stdout), stderr: copySuffix(stderr, told.stderr) }
   const next = { ...state, told: { stdout: stdout.length, stderr: stderr.length } }
   if (code === undefined) return [next, { ...output, reads: !isOver, isWorking, wakeAt: host.now() + POLL_INTERVAL }]

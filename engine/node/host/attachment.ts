@@ -24,7 +24,7 @@ export type AttachmentStep = readonly [Attachment | null, CommandOutput]
 /** Relays new output, and the exit code if the session has ended. */
 function pollOutput(ctx: NodeContext, attachment: Attachment): AttachmentStep {
   const { pod, session, told } = attachment
-  const { stdout, stderr, code, isWorking } = sessionState(ctx.machine, pod, session)
+  const { stdout, stderr, code, isWorking } = sessionState(ctx.deps.programs, ctx.machine, pod, session)
   const output = { stdout: stdout.slice(told.stdout), stderr: stderr.slice(told.stderr) }
   const next = { ...attachment, told: { stdout: stdout.length, stderr: stderr.length } }
   if (code === undefined) return [next, { ...output, reads: true, isWorking, wakeAt: ctx.at.now + POLL_INTERVAL }]

@@ -6,7 +6,7 @@
 import type { Machine } from '../machine-state.ts'
 import { CONTAINERD_CONFIG, fileOn } from './files.ts'
 import { configuredRuntimes } from './runtime-handlers.ts'
-import type { Service } from './unit-state.ts'
+import type { Service } from './services-state.ts'
 
 const configText = (machine: Machine): string => fileOn(machine, CONTAINERD_CONFIG)?.text ?? ''
 

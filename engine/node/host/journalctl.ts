@@ -25,7 +25,8 @@ import type { NodeHost } from '../programs/node-host.ts'
 import { reportedVersion, runtimeOf } from '../runtime/runtimes.ts'
 import { fileOn } from './files.ts'
 import { EXEC_FAILURE, exitStatusOf } from './kubelet-command-line.ts'
-import { RESTART_DELAY, type ServiceEvent, type ServiceName, servicesOf } from './unit-state.ts'
+import type { ServiceEvent } from './services-state.ts'
+import { RESTART_DELAY, type ServiceName, servicesOf } from './unit-state.ts'
 import { programOf, SERVICE_NAMES, serviceNamed, unitTitle } from './units.ts'
 
 export interface JournalLine {

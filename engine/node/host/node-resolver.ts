@@ -7,7 +7,8 @@
 import { parseResolvConf } from '../../images/dns/resolver.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import { NODE_RESOLV_CONF, type Resolver } from '../kubelet/network/pod-dns.ts'
+import { NODE_RESOLV_CONF } from '../kubelet/network/pod-dns.ts'
+import type { Resolver } from '../kubelet/network/resolver.ts'
 import type { Machine } from '../machine-state.ts'
 import { fileOn, KUBELET_CONFIG } from './files.ts'
 

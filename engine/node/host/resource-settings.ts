@@ -11,15 +11,8 @@ import { parseDuration } from '../../std/duration.ts'
 import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
 import type { Millis } from '../../std/time.ts'
-import {
-  bytesOf,
-  DEFAULT_SETTINGS,
-  type ResourceSettings,
-  requestUsageCheck,
-  type Signal,
-  type Threshold,
-  type ThresholdValue,
-} from '../kubelet/eviction/state.ts'
+import { bytesOf, DEFAULT_SETTINGS, requestUsageCheck } from '../kubelet/eviction/state.ts'
+import type { ResourceSettings, Signal, Threshold, ThresholdValue } from '../kubelet/eviction/types.ts'
 import type { Capacity } from '../machine-state.ts'
 import { type NodeContext, recordEvent } from '../node-context.ts'
 import { nodeReference } from '../node-registration.ts'

@@ -13,9 +13,7 @@ import type { Machine } from '../machine-state.ts'
 import type { NodeContext } from '../node-context.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
 import { CONTAINERD_CONFIG, fileOn } from './files.ts'
-
-/** Runtime types, such as `io.containerd.runsc.v1`, by handler name. */
-export type Runtimes = Readonly<Record<string, string>>
+import type { Runtimes } from './services-state.ts'
 
 const RUNC = 'io.containerd.runc.v2'
 const GVISOR = 'io.containerd.runsc.v1'

@@ -9,10 +9,10 @@
 
 import { sortedKeys } from '../../std/sorted.ts'
 import { seconds } from '../../std/time.ts'
-import { switchRuntime } from '../boot.ts'
-import type { MachineFact } from '../fact.ts'
+import type { HostFact, MachineFact } from '../fact.ts'
 import { staticPodPathOf } from '../kubelet/config/static-pod-manifest.ts'
 import { readManifests } from '../kubelet/config/static-pods.ts'
+import { switchRuntime } from '../kubelet/kuberuntime/lost-containers.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import { completeWork } from '../kubelet/pod-worker.ts'
 import type { Kubelet, Machine } from '../machine-state.ts'
@@ -30,26 +30,14 @@ import { apiServerDialError, configuredRuntime, kubeletConfigOn, kubeletStartupE
 import { configuredResolvConf } from './node-resolver.ts'
 import { DPKG_STATUS, parsePackages } from './packages.ts'
 import { applyResourceSettings } from './resource-settings.ts'
+import type { Service, ServiceEvent } from './services-state.ts'
 import { onLogin } from './shell.ts'
 import { bootstrap } from './tls-bootstrap.ts'
-import {
-  isUp,
-  RESTART_DELAY,
-  type Service,
-  type ServiceEvent,
-  type ServiceName,
-  serviceOn,
-  servicesOf,
-  withService,
-} from './unit-state.ts'
+import { isUp, RESTART_DELAY, type ServiceName, serviceOn, servicesOf, withService } from './unit-state.ts'
 import { SERVICE_NAMES } from './units.ts'
 import { recordUnmodelledSettings } from './unmodelled-settings.ts'
 
 type ServiceRequest = Extract<MachineFact, { readonly type: 'service/asked' }>
-type HostFact = Extract<
-  MachineFact,
-  { readonly type: 'files/changed' | 'login/opened' | 'service/asked' | 'node/judged' }
->
 
 const serviceOf = ({ machine }: NodeContext, name: ServiceName): Service => serviceOn(machine, name)
 

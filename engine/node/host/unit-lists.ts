@@ -8,7 +8,8 @@ import type { CommandOutput } from '../../shell/command.ts'
 import { matchesPattern } from '../../shell/pattern.ts'
 import type { Machine } from '../machine-state.ts'
 import { fileOn } from './files.ts'
-import { type Service, serviceOn } from './unit-state.ts'
+import type { Service } from './services-state.ts'
+import { serviceOn } from './unit-state.ts'
 import { SERVICE_NAMES, type ServiceName, UNITS, unitPath } from './units.ts'
 
 type List = (machine: Machine, patterns: readonly string[], argv: readonly string[]) => CommandOutput

@@ -2,48 +2,14 @@
  * The systemd state of the kubelet and the container runtimes. It is stored only after the first change; until then the
  * services have been running since boot.
  */
+
 import type { Millis } from '../../std/time.ts'
 import type { Machine } from '../machine-state.ts'
 import { runtimeOf } from '../runtime/runtimes.ts'
-import type { Runtimes } from './runtime-handlers.ts'
+import type { Service, ServiceEvent, Services } from './services-state.ts'
 import { RUNTIME_SERVICES, type ServiceName } from './units.ts'
 
 export type { ServiceName }
-
-export interface Service {
-  /** Whether the service starts at boot. */
-  readonly enabled: boolean
-  /** Whether the service should be running. */
-  readonly wanted: boolean
-  /** The time of the last state change. */
-  readonly since: Millis
-  /** The error that makes the service exit at startup. systemd restarts it every ten seconds. */
-  readonly problem?: string
-  /** The dial error of a running kubelet that cannot reach the API server. */
-  readonly deaf?: string
-  /** The name of the CertificateSigningRequest that a bootstrapping kubelet is waiting for. */
-  readonly asked?: string
-  /** The runtime handlers that containerd read at its last start. */
-  readonly runtimes?: Runtimes
-  /** Whether containerd's CRI plugin was disabled at its last start. */
-  readonly criDisabled?: boolean
-}
-
-export interface ServiceEvent {
-  readonly at: Millis
-  readonly service: ServiceName
-  readonly became: 'started' | 'stopped' | 'failing'
-  readonly why?: string
-}
-
-export interface Services extends Readonly<Partial<Record<ServiceName, Service>>> {
-  readonly kubelet: Service
-  readonly containerd: Service
-  /** Detects a reboot when compared with the machine's boot ID. */
-  readonly bootId: string
-  /** Oldest first. */
-  readonly history: readonly ServiceEvent[]
-}
 
 const NEVER_STARTED: Service = { enabled: false, wanted: false, since: 0 }
 

@@ -22,7 +22,7 @@ export function requestSync(ctx: NodeContext, record: PodRecord, fresh = false):
   const { step, syncedAt } = record.worker
   if (step) return record.worker.hasPendingUpdate ? record : withWorker(record, { hasPendingUpdate: true })
   if (!fresh && syncedAt !== null && lastRelist(ctx) <= syncedAt) return scheduleSync(ctx, record, nextRelist(ctx))
-  return ctx.podWorker.run(ctx, record)
+  return ctx.deps.podWorker.run(ctx, record)
 }
 
 /** Ends the current operation. `requeueAfter` schedules the next sync. */
@@ -38,14 +38,14 @@ export function completeAndRelist(ctx: NodeContext, record: PodRecord): PodRecor
   const { worker, runtime, observed } = record
   if (worker.hasPendingUpdate || isSameRuntimeState(runtime, observed)) return relistNow(ctx, completeWork(ctx, record))
   const idle = { ...worker, step: null, syncedAt: ctx.at.now, dueAt: null }
-  return ctx.podWorker.run(ctx, { ...record, worker: idle, observed: runtime })
+  return ctx.deps.podWorker.run(ctx, { ...record, worker: idle, observed: runtime })
 }
 
 export function onSyncDue(ctx: NodeContext, record: PodRecord, when: Millis): PodRecord {
   if (record.worker.dueAt !== when || record.worker.step) return record
   // A container that was last seen before it started would be started twice. The pending relist syncs instead.
   if (record.relistAt !== null && record.observed.containers.some(({ state }) => state === 'created')) return record
-  return ctx.podWorker.run(ctx, record)
+  return ctx.deps.podWorker.run(ctx, record)
 }
 
 /** Schedules the PLEG relist that will detect a runtime change. */

@@ -8,7 +8,6 @@
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import { hasSorted } from '../../std/sorted.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
-import { host } from '../host-part.ts'
 import { cniAdd } from '../network/cni/host-local.ts'
 import { type NodeContext, randomLatency, recordEvent, scheduleAfter } from '../node-context.ts'
 import { withSandbox } from '../runtime/cri.ts'
@@ -45,7 +44,7 @@ export function syncPod(ctx: NodeContext, record: PodRecord): PodRecord {
     return completeWork(ctx, withWorker(reported, { phase: 'terminating', hasPendingUpdate: true }))
   if (reported.worker.syncedAt === null) scheduleActiveDeadline(ctx, reported)
   const { notReady } = ctx.machine.kubelet
-  if (notReady && !reported.pod.spec.hostNetwork) return host().waitForNetwork(ctx, reported, notReady.message)
+  if (notReady && !reported.pod.spec.hostNetwork) return ctx.deps.host().waitForNetwork(ctx, reported, notReady.message)
   return waitForVolumes(ctx, reported, 0)
 }
 
@@ -102,12 +101,12 @@ function createSandbox(ctx: NodeContext, record: PodRecord, delay: Millis): PodR
 export function onSandboxCreated(ctx: NodeContext, record: PodRecord): PodRecord {
   const { step } = record.worker
   if (step?.kind !== 'creatingSandbox') return record
-  const problem = record.pod.spec.runtimeClassName && host().runtimeHandlerError(ctx, record.pod, step.attempt)
+  const problem = record.pod.spec.runtimeClassName && ctx.deps.host().runtimeHandlerError(ctx, record.pod, step.attempt)
   if (problem) return sandboxFailed(ctx, record, problem)
   const { kubelet, files, identity } = ctx.machine
   const onNode =
     kubelet.resolvConf !== undefined || hasSorted(files, NODE_RESOLV_CONF)
-      ? host().nodeResolver(ctx.machine)
+      ? ctx.deps.host().nodeResolver(ctx.machine)
       : undefined
   if (typeof onNode === 'string') return sandboxFailed(ctx, record, onNode, '')
   const cluster = kubelet.settings?.dns
@@ -122,9 +121,9 @@ export function onSandboxCreated(ctx: NodeContext, record: PodRecord): PodRecord
 
 function setUpPodNetwork(ctx: NodeContext, { pod }: PodRecord): string | undefined {
   if (pod.spec.hostNetwork) return ''
-  if (ctx.machine.network.calico && host().usesCalico(ctx.machine)) return host().calicoAdd(ctx, pod)
+  if (ctx.machine.network.calico && ctx.deps.host().usesCalico(ctx.machine)) return ctx.deps.host().calicoAdd(ctx, pod)
   // A CNI plugin can be missing only if the host has been modified.
-  if (ctx.machine.services && host().cniPluginError(ctx.machine)) return undefined
+  if (ctx.machine.services && ctx.deps.host().cniPluginError(ctx.machine)) return undefined
   const [network, address] = cniAdd(ctx.machine.network, pod.metadata, hostPortsOf(pod))
   ctx.machine = { ...ctx.machine, network }
   return address

@@ -34,7 +34,7 @@ export function killPod(ctx: NodeContext, record: PodRecord, during: 'sync' | 't
   const waiting = withWorker(record, { step: { kind: 'killingPod', during } })
   const running = record.runtime.containers.filter(({ state }) => state === 'running')
   const kills = running.map((container) => ({ container, message: `Stopping container ${container.name}` }))
-  return kills.length === 0 ? ctx.podWorker.continueAfterStop(ctx, waiting) : stopContainers(ctx, waiting, kills)
+  return kills.length === 0 ? ctx.deps.podWorker.continueAfterStop(ctx, waiting) : stopContainers(ctx, waiting, kills)
 }
 
 export function stopSandbox(ctx: NodeContext, record: PodRecord): PodRecord {

@@ -7,9 +7,10 @@
 import { gatewayOf } from './cni/flannel.ts'
 import { bridgeName, bridgePorts, type MachineNetwork, type PodLink, podAt, vethOf } from './machine-network.ts'
 import type { Frame } from './packet.ts'
-import { bridgeFrame, type PacketState, podFrame, type TraceState } from './packet-state.ts'
+import { bridgeFrame, podFrame } from './packet-state.ts'
 import { isLocalAddress } from './route.ts'
 import { podNeighbour } from './topology.ts'
+import type { PacketState, TraceState } from './trace-state.ts'
 
 interface CapturePoint {
   readonly node: string

@@ -22,7 +22,6 @@ import {
   filterOuter,
   filterPacket,
   machineOff,
-  type PacketState,
   podFrame,
   recordAtBridge,
   recordAtVeth,
@@ -31,9 +30,9 @@ import {
   runPostrouting,
   type Stopped,
   stoppedWith,
-  type TraceState,
 } from './packet-state.ts'
 import { type Remote, type Route, routeTo, type TunnelRoute } from './route.ts'
+import type { PacketState, TraceState } from './trace-state.ts'
 import { decapsulate, encapsulate } from './tunnel.ts'
 
 const HOST_UNREACHABLE = 'destination unreachable code 1'

@@ -18,9 +18,9 @@ import {
   tcpFlagsOf,
 } from './netfilter.ts'
 import { isIcmpError } from './packet.ts'
-import type { PacketState, TraceState } from './packet-state.ts'
 import { isLocalAddress, routeTo } from './route.ts'
 import { type ConnectionState, type FirewallTable, type Hook, policyOf, TCP_FLAGS } from './rule.ts'
+import type { PacketState, TraceState } from './trace-state.ts'
 
 function statesOf({ packet, fresh, tracked, isUntracked }: PacketState): readonly ConnectionState[] {
   if (isUntracked) return ['UNTRACKED']

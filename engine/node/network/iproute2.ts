@@ -9,7 +9,8 @@ import { formatIpv4, lastOf, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { linkLocal, macOf } from '../../std/mac-address.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { CALICO_GATEWAY, CALICO_MAC } from './cni/calico.ts'
-import { type FlannelLease, flannelMtu, gatewayOf, vtepAddress } from './cni/flannel.ts'
+import type { FlannelLease } from './cni/cni-state.ts'
+import { flannelMtu, gatewayOf, vtepAddress } from './cni/flannel.ts'
 import { linkSettingsOf, settingKey } from './kernel-settings.ts'
 import {
   bridgeName,

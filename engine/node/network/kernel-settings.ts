@@ -6,23 +6,7 @@
  */
 
 import { own } from '../../std/own.ts'
-import type { Firewall } from './firewall.ts'
-import type { MachineNetwork } from './machine-network.ts'
-
-export interface LinkSettings {
-  readonly mtu?: number
-  readonly isDown?: boolean
-}
-
-export interface KernelSettings {
-  readonly firewall?: Firewall
-  /** By name. Those of a Pod's network namespace are keyed `UID/name`. */
-  readonly sysctls?: Readonly<Record<string, string>>
-  /** By interface name. Those of a Pod's network namespace are keyed `UID/name`. */
-  readonly links?: Readonly<Record<string, LinkSettings>>
-  /** The br_netfilter module was unloaded. */
-  readonly lacksBridgeNetfilter?: boolean
-}
+import type { KernelSettings, LinkSettings, MachineNetwork } from './machine-network.ts'
 
 export const IP_FORWARD = 'net.ipv4.ip_forward'
 export const BRIDGE_NETFILTER = 'net.bridge.bridge-nf-call-iptables'

@@ -11,7 +11,8 @@
 import { sortedValues } from '../../std/sorted.ts'
 import { type Link, machineLinks, podLinks } from './iproute2.ts'
 import { type Hop, type InterfaceHop, innerPacket, type Packet } from './packet.ts'
-import { type Stopped, stoppedWith, type TraceState } from './packet-state.ts'
+import { type Stopped, stoppedWith } from './packet-state.ts'
+import type { TraceState } from './trace-state.ts'
 
 /** Every link that has its default MTU carries a packet of this length. */
 const ALWAYS_FITS = 1280

@@ -8,10 +8,9 @@
 
 import { vethName } from '../../std/mac-address.ts'
 import { emptySorted, getSorted, type Sorted, sortedValues, visitSorted } from '../../std/sorted.ts'
-import type { CalicoNetwork } from './cni/calico.ts'
-import type { FlannelLease, FlannelOptions } from './cni/flannel.ts'
+import type { CalicoNetwork, FlannelLease, FlannelOptions } from './cni/cni-state.ts'
 import type { HostPort } from './cni/portmap.ts'
-import type { KernelSettings } from './kernel-settings.ts'
+import type { Firewall } from './firewall.ts'
 
 /** A veth pair, with eth0 in the Pod and the other end on the host. */
 export interface PodLink {
@@ -126,3 +125,18 @@ export const DEFAULT_POD_MTU = 1450
 export const podMtu = ({ mtu }: PodLink): number => mtu ?? DEFAULT_POD_MTU
 
 export const podLink = (network: MachineNetwork, uid: string): PodLink | undefined => getSorted(network.pods, uid)
+
+export interface LinkSettings {
+  readonly mtu?: number
+  readonly isDown?: boolean
+}
+
+export interface KernelSettings {
+  readonly firewall?: Firewall
+  /** By name. Those of a Pod's network namespace are keyed `UID/name`. */
+  readonly sysctls?: Readonly<Record<string, string>>
+  /** By interface name. Those of a Pod's network namespace are keyed `UID/name`. */
+  readonly links?: Readonly<Record<string, LinkSettings>>
+  /** The br_netfilter module was unloaded. */
+  readonly lacksBridgeNetfilter?: boolean
+}

@@ -14,8 +14,9 @@ import type { Counter } from './iptables-save.ts'
 import { CONNTRACK_MAX, sysctlOf } from './kernel-settings.ts'
 import type { MachineNetwork } from './machine-network.ts'
 import { type ArpHop, type InterfaceHop, innerPacket } from './packet.ts'
-import { type KernelNote, TABLE_FULL } from './packet-state.ts'
+import { TABLE_FULL } from './packet-state.ts'
 import type { Trace } from './trace.ts'
+import type { KernelNote } from './trace-state.ts'
 
 export interface Flow extends ConntrackEntry {
   readonly isReplied: boolean

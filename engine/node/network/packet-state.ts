@@ -11,7 +11,6 @@ import {
   newConntrackEntry,
   rewriteDestination,
   rewriteSource,
-  type Tracked,
   withDnat,
   withSnat,
 } from './conntrack.ts'
@@ -21,34 +20,16 @@ import { CONNTRACK_MAX, sysctlOf } from './kernel-settings.ts'
 import { bridgeName, type MachineNetwork, type PodLink, vethOf } from './machine-network.ts'
 import {
   type Frame,
-  type Hop,
   type InterfaceHop,
   isIcmpError,
   type NetworkLocation,
   type Outcome,
   type Packet,
 } from './packet.ts'
-import { type FirewallTable, type Hook, REJECT_CODES, type Ruleset, type Target } from './rule.ts'
+import { type FirewallTable, type Hook, REJECT_CODES, type Target } from './rule.ts'
 import { machineTables } from './tables.ts'
 import type { NetworkTopology } from './topology.ts'
-
-/** Something that a machine's kernel records: a message, or the rules and policy whose counters grow. */
-export type KernelNote = { readonly node: string; readonly hopCount: number } & (
-  | { readonly message: string }
-  | { readonly table: FirewallTable; readonly matched: readonly string[]; readonly bytes: number }
-)
-
-/** The state accumulated by one trace, over the request and the reply. */
-export interface TraceState {
-  readonly machines: NetworkTopology
-  readonly hops: Hop[]
-  readonly conntrackEntries: Map<string, ConntrackEntry[]>
-  readonly affinityUpdates: { readonly node: string; readonly endpointChain: string; readonly source: string }[]
-  readonly resolved: Set<string>
-  notes: KernelNote[]
-  /** The lowest segment size that a TCPMSS rule has set. */
-  clampedMss?: number
-}
+import type { PacketState, TraceState } from './trace-state.ts'
 
 export interface Arrived {
   readonly arrived: true
@@ -67,20 +48,6 @@ export interface Stopped {
 }
 
 export type Arrival = Arrived | Stopped
-
-export interface PacketState {
-  readonly node: string
-  readonly network: MachineNetwork
-  readonly tables: Ruleset
-  /** The interface on which the packet was last seen, or '' if the machine sent it. */
-  readonly enteredBy: string
-  isUntracked?: true
-  packet: Packet
-  tracked: Tracked | undefined
-  /** Whether this is the connection's first packet here. Only that one traverses the nat table. */
-  fresh: boolean
-  mark: number
-}
 
 export const newTraceState = (machines: NetworkTopology): TraceState => ({
   machines,

@@ -8,8 +8,9 @@
 
 import { mtuOf } from './iproute2.ts'
 import type { NetworkLocation, Packet } from './packet.ts'
-import type { Arrival, TraceState } from './packet-state.ts'
+import type { Arrival } from './packet-state.ts'
 import { routeTo } from './route.ts'
+import type { TraceState } from './trace-state.ts'
 
 export interface Message {
   readonly bytes: number

@@ -7,8 +7,9 @@
 
 import { parseCidr } from '../../std/ipv4.ts'
 import { sortedValues } from '../../std/sorted.ts'
-import { type CalicoRoute, calicoRouteFor, isWithin, poolOf } from './cni/calico.ts'
-import { type FlannelLease, gatewayOf, leaseFor, vtepAddress } from './cni/flannel.ts'
+import { calicoRouteFor, isWithin, poolOf } from './cni/calico.ts'
+import type { CalicoRoute, FlannelLease } from './cni/cni-state.ts'
+import { gatewayOf, leaseFor, vtepAddress } from './cni/flannel.ts'
 import { bridgeName, type MachineNetwork, type PodLink, podAt, vethOf } from './machine-network.ts'
 import { calicoDevice, flannelDevice, type TunnelDevice, tunnelDevices } from './tunnel-device.ts'
 

@@ -11,10 +11,11 @@ import { IGNORE_ECHO, sysctlOf } from './kernel-settings.ts'
 import { checkLinks } from './links.ts'
 import { podLink } from './machine-network.ts'
 import type { Hop, NetworkLocation, Outcome, Packet, TraceVerdict } from './packet.ts'
-import { type Arrival, type KernelNote, newTraceState, type Stopped, type TraceState } from './packet-state.ts'
+import { type Arrival, newTraceState, type Stopped } from './packet-state.ts'
 import { type Payload, type Peer, type Stall, transfer, withMessage } from './payload.ts'
 import type { Protocol } from './rule.ts'
 import type { NetworkTopology } from './topology.ts'
+import type { KernelNote, TraceState } from './trace-state.ts'
 
 export interface TraceQuery {
   readonly from: NetworkLocation

@@ -5,8 +5,9 @@
  * Left out: the device of a previous Flannel backend, which stays on a real node until it is deleted.
  */
 
-import { type Encapsulation, tunnelAddressOf } from './cni/calico.ts'
-import { type FlannelOptions, flannelMtu, OVERHEADS, VNI, vtepAddress } from './cni/flannel.ts'
+import { tunnelAddressOf } from './cni/calico.ts'
+import type { Encapsulation, FlannelOptions } from './cni/cni-state.ts'
+import { flannelMtu, OVERHEADS, VNI, vtepAddress } from './cni/flannel.ts'
 import type { MachineNetwork } from './machine-network.ts'
 
 export interface TunnelDevice {

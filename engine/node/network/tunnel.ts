@@ -10,8 +10,9 @@ import { macOf } from '../../std/mac-address.ts'
 import { OVERHEADS } from './cni/flannel.ts'
 import type { MachineNetwork } from './machine-network.ts'
 import type { Frame, InterfaceHop, Packet } from './packet.ts'
-import { type PacketState, recordHop, type Stopped, stoppedWith, type TraceState } from './packet-state.ts'
+import { recordHop, type Stopped, stoppedWith } from './packet-state.ts'
 import type { Remote, TunnelRoute } from './route.ts'
+import type { PacketState, TraceState } from './trace-state.ts'
 import { type TunnelDevice, tunnelDevices } from './tunnel-device.ts'
 
 /** A packet on its way through a tunnel. */

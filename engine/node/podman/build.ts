@@ -44,15 +44,9 @@ import {
   textOfFiles,
   withTag,
 } from './local-image.ts'
+import type { OutputChunk } from './output-chunk.ts'
 import { pullToLocal, type RegistryContents } from './registries.ts'
 import { runInContainer } from './run-container.ts'
-
-/** A piece of output, and its delay after the previous one. */
-export interface OutputChunk {
-  readonly text: string
-  readonly after?: Millis
-  readonly isError?: true
-}
 
 export interface BuildOptions {
   readonly dockerfile: string

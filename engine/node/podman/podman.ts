@@ -12,10 +12,11 @@ import { ignoredOptionsWarning, optionError, subcommandError } from '../../shell
 import { own } from '../../std/own.ts'
 import type { Millis } from '../../std/time.ts'
 import { archiveOf, FORMATS, parseImageArchive } from './archives.ts'
-import { build, type OutputChunk } from './build.ts'
+import { build } from './build.ts'
 import { formatInspect, renderTemplate } from './inspect.ts'
 import { historyTable, imageFields, imageTable, shownImages } from './lists.ts'
 import { findLocalImage, idOf, type LocalImage, qualifyLocalName, shortId, withTag } from './local-image.ts'
+import type { OutputChunk } from './output-chunk.ts'
 import { copyProgress, notFound, pullToLocal, push } from './registries.ts'
 import { runInContainer } from './run-container.ts'
 

@@ -8,8 +8,8 @@ import { digestOf, type ImageContent, type RegistryImage } from '../../images/re
 import { type ImageReference, isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { fetchImage, pullTime } from '../../images/registry/registry.ts'
 import type { Millis } from '../../std/time.ts'
-import type { OutputChunk } from './build.ts'
 import { fromRegistryImage, idOf, type LocalImage, shortId, sizeOf, withTag } from './local-image.ts'
+import type { OutputChunk } from './output-chunk.ts'
 
 const ACCOUNT = 'learner'
 

@@ -1,9 +1,5 @@
 /** The program of a container whose image a user of the library has defined. The user's code comes with the world. */
-import type { Program } from '../../images/program.ts'
 import type { NodeProgram } from './node-host.ts'
-
-/** Finds the code of an image by the `match` of its rule. It is not saved. */
-export type DefinedImages = (match: string) => Program<unknown, never> | undefined
 
 export const definedImage: NodeProgram = {
   run: (state, input, host) => {

@@ -7,7 +7,7 @@
 import { formatIpv4, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { isMap } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
-import type { FlannelOptions } from '../network/cni/flannel.ts'
+import type { FlannelOptions } from '../network/cni/cni-state.ts'
 import type { MachineNetwork } from '../network/machine-network.ts'
 
 export interface FlannelConfig {

@@ -6,6 +6,7 @@ import type { ImageSettings, StandIn } from '../../images/registry/image-setting
 import { memoizeByString } from '../../std/cache.ts'
 import { own } from '../../std/own.ts'
 import { part } from '../../std/part.ts'
+import type { ProgramRegistry } from '../kubelet/dependencies.ts'
 import { coredns } from './coredns.ts'
 import { nginx } from './nginx.ts'
 import type { NodeProgram } from './node-host.ts'
@@ -24,7 +25,7 @@ function createProgram(name: string): NodeProgram {
   return found
 }
 
-export const getProgram = memoizeByString(createProgram)
+const getProgram = memoizeByString(createProgram)
 
 /**
  * Returns undefined if the container runs the built-in model of its image, which is always the case on a machine
@@ -32,3 +33,5 @@ export const getProgram = memoizeByString(createProgram)
  */
 export const standInOf = (settings: ImageSettings | undefined, pod: Pod, container: Container): StandIn | undefined =>
   settings && extended().standInFor(settings, pod, container)
+
+export const PROGRAM_REGISTRY: ProgramRegistry = { get: getProgram, standInOf }

@@ -1,25 +1,12 @@
 /** The settings that a machine's kube-proxy read from its configuration at startup. */
+
 import { weakCache } from '../../std/cache.ts'
 import { visitSorted } from '../../std/sorted.ts'
 import { recordIn } from '../kubelet/compact-pod.ts'
 import { listenerOn } from '../kubelet/prober/local-request.ts'
 import type { Machine } from '../machine-state.ts'
 import type { ProxyMode } from './mode.ts'
-import type { ProxyNode, ProxyView } from './objects.ts'
-
-export interface ProxyConfig {
-  readonly mode: ProxyMode
-  /** The IPVS scheduler, such as `rr` for round-robin. */
-  readonly scheduler: string
-  readonly clusterCidr?: string
-  readonly masqueradeAll?: boolean
-}
-
-/** A machine's kube-proxy: its configuration and the objects that it has seen. */
-export interface ProxyState extends ProxyConfig {
-  readonly view: ProxyView
-  readonly node: ProxyNode
-}
+import type { ProxyConfig } from './proxy-state.ts'
 
 export const DEFAULT_PROXY_CONFIG: ProxyConfig = { mode: 'iptables', scheduler: 'rr' }
 

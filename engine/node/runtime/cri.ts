@@ -11,7 +11,7 @@ import type { StandIn } from '../../images/registry/image-settings.ts'
 import { FIRST_CONTAINER } from '../../kinds/core/pod/derived-names.ts'
 import { replaced } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
-import type { Resolver } from '../kubelet/network/pod-dns.ts'
+import type { Resolver } from '../kubelet/network/resolver.ts'
 import type { Process } from './process.ts'
 import { type RuntimeName, runtimeOf } from './runtimes.ts'
 

@@ -9,9 +9,10 @@ import { textOfBase64 } from '../../../std/base64.ts'
 import { own } from '../../../std/own.ts'
 import type { NodeContext } from '../../node-context.ts'
 import { containerNamed } from '../kuberuntime/container-kind.ts'
+import type { ConfigMapOrSecret } from '../volumes/decode-data.ts'
 import { type FieldContext, fieldValue, resourceValue } from './downward-api.ts'
-import type { ConfigMapOrSecret, ResolvedValue } from './environment.ts'
 import { resolveFileKeyRef } from './environment-file.ts'
+import type { ResolvedValue } from './missing-reference.ts'
 import { missing } from './missing-reference.ts'
 
 function fromConfigMap(ctx: NodeContext, pod: Pod, variable: EnvVar): ResolvedValue {

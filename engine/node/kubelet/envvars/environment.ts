@@ -5,21 +5,15 @@
  * Upstream: pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables), third_party/forked/golang/expansion
  */
 
-import type { KubeObject } from '../../../api/object.ts'
 import type { Container, EnvFromSource, Pod } from '../../../api/types.generated.ts'
 import { type Budget, isLimitError, type Limit, newBudget, spend } from '../../../std/budget.ts'
 import type { NodeContext } from '../../node-context.ts'
 import type { Environment, InitialEnvironment } from '../../runtime/process.ts'
-import { decodeData } from '../volumes/decode-data.ts'
+import { type ConfigMapOrSecret, decodeData } from '../volumes/decode-data.ts'
 import type { FieldContext } from './downward-api.ts'
 import { resolveValueFrom } from './environment-reference.ts'
-import { isMissing, type MissingReference, missing } from './missing-reference.ts'
+import { isMissing, type MissingReference, missing, type ResolvedValue } from './missing-reference.ts'
 import { linkedServices, serviceVariables } from './service-environment.ts'
-
-export interface ConfigMapOrSecret extends KubeObject {
-  readonly data?: Readonly<Record<string, string>>
-  readonly binaryData?: Readonly<Record<string, string>>
-}
 
 const EXPANDED_TEXT: Limit = {
   what: "characters that $(VAR) references add to a container's env or args",
@@ -63,8 +57,6 @@ export function expansionProblem(container: Container, variables: ReadonlyMap<st
   )
   return isMissing(expanded) ? expanded.problem : undefined
 }
-
-export type ResolvedValue = string | undefined | MissingReference
 
 function resolveEnvFrom(
   ctx: NodeContext,

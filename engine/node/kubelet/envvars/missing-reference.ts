@@ -8,3 +8,5 @@ export const missing = (problem: string): MissingReference => ({ problem })
 
 export const isMissing = (found: unknown): found is MissingReference =>
   typeof found === 'object' && found !== null && 'problem' in found
+
+export type ResolvedValue = string | undefined | MissingReference

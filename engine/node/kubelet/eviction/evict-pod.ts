@@ -16,8 +16,9 @@ import { recordsIn } from '../compact-pod.ts'
 import { type PodRecord, withWorker } from '../pod-record.ts'
 import { requestSync } from '../pod-worker.ts'
 import { containerDiskBytes, isCritical } from './local-storage.ts'
-import { bytesOf, settingsOf, type Threshold } from './state.ts'
+import { bytesOf, settingsOf } from './state.ts'
 import { isMemory, type Observation } from './thresholds.ts'
+import type { Threshold } from './types.ts'
 
 export const evictablePods = (machine: Machine): readonly PodRecord[] =>
   recordsIn(machine).filter((record) => record.worker.phase === 'syncing' && !isCritical(record))

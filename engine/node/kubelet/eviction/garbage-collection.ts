@@ -20,7 +20,8 @@ import { recordsIn } from '../compact-pod.ts'
 import { containersOf, initContainersOf } from '../kuberuntime/container-kind.ts'
 import { isFinished, type PodRecord } from '../pod-record.ts'
 import { withoutContainers } from './local-storage.ts'
-import { type EvictionState, type ImageRecord, settingsOf, UNPACKED_RATIO } from './state.ts'
+import { settingsOf, UNPACKED_RATIO } from './state.ts'
+import type { EvictionState, ImageRecord } from './types.ts'
 
 export const IMAGE_GC_PERIOD: Millis = minutes(5)
 

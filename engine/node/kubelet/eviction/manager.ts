@@ -31,8 +31,9 @@ import {
 } from './garbage-collection.ts'
 import { isCritical } from './local-storage.ts'
 import { runOomKiller } from './oom-killer.ts'
-import { type EvictionState, type Pressure, pressureOn, settingsOf, type Threshold, UNPACKED_RATIO } from './state.ts'
+import { pressureOn, settingsOf, UNPACKED_RATIO } from './state.ts'
 import { isMemory, keyOf, type Observations, observe, pressureTypeOf, thresholdsMet } from './thresholds.ts'
+import type { EvictionState, Pressure, Threshold } from './types.ts'
 
 const MONITORING_INTERVAL: Millis = seconds(10)
 

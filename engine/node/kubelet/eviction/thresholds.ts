@@ -8,7 +8,8 @@
 import { own } from '../../../std/own.ts'
 import type { Machine } from '../../machine-state.ts'
 import { freeDisk, podsMemory, systemMemory } from '../../runtime/node-usage.ts'
-import { bytesOf, type EvictionState, type PressureType, type Signal, settingsOf, type Threshold } from './state.ts'
+import { bytesOf, settingsOf } from './state.ts'
+import type { EvictionState, PressureType, Signal, Threshold } from './types.ts'
 
 export interface Observation {
   readonly capacity: number

@@ -14,7 +14,6 @@ import { replaced } from '../../../std/sorted.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { ImagePull } from '../../machine-state.ts'
 import { type NodeContext, randomLatency, recordEvent, recordOf, scheduleAfter } from '../../node-context.ts'
-import { standInOf } from '../../programs/program-registry.ts'
 import { type ImageOnDisk, imageOnDisk, withImage } from '../../runtime/image-store.ts'
 import { timeLeft } from '../kuberuntime/back-off.ts'
 import { fieldPathOf } from '../kuberuntime/container-kind.ts'
@@ -65,7 +64,11 @@ export function ensureImage(ctx: NodeContext, record: PodRecord, container: Cont
 /** With stand-ins, an image that must not be pulled is taken to be on the node. */
 function preload(ctx: NodeContext, pod: Pod, reference: ImageReference, container: Container): void {
   const { machine } = ctx
-  if (machine.imageSettings?.unknownImages !== 'stand-in' && !standInOf(machine.imageSettings, pod, container)) return
+  if (
+    machine.imageSettings?.unknownImages !== 'stand-in' &&
+    !ctx.deps.programs.standInOf(machine.imageSettings, pod, container)
+  )
+    return
   const fetched = fetchConfigured(reference, machine, container)
   if (fetched && 'image' in fetched && !imageOnDisk(machine.images, reference))
     ctx.machine = { ...machine, images: withImage(machine.images, fetched.image, reference.name) }

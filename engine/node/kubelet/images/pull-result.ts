@@ -7,7 +7,7 @@ import type { ImagePull } from '../../machine-state.ts'
 import { type NodeContext, recordOf, storeRecord } from '../../node-context.ts'
 import { scheduleNodeStatusUpdate } from '../../node-registration.ts'
 import { type ImageOnDisk, imageOnDisk, withImage } from '../../runtime/image-store.ts'
-import { checkUsageAfterPull, evictionManager } from '../eviction/state.ts'
+import { checkUsageAfterPull } from '../eviction/state.ts'
 import { nextBackOff } from '../kuberuntime/back-off.ts'
 import { continueAfterFailedPull, continueAfterPull } from '../kuberuntime/start-containers.ts'
 import { type PodRecord, withEntry } from '../pod-record.ts'
@@ -29,7 +29,7 @@ export function onImagePulled(ctx: NodeContext, image: string): void {
   const noSpace =
     'image' in fetched &&
     ctx.machine.eviction &&
-    evictionManager().pullSpaceError(ctx.machine, fetched.image, reference.name)
+    ctx.deps.evictionManager().pullSpaceError(ctx.machine, fetched.image, reference.name)
   if (noSpace) {
     if (record) pullFailed(ctx, record, pull, noSpace)
   } else if ('image' in fetched) {

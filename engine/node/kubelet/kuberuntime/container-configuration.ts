@@ -7,7 +7,6 @@
 
 import type { Container } from '../../../api/types.generated.ts'
 import type { NodeContext } from '../../node-context.ts'
-import { standInOf } from '../../programs/program-registry.ts'
 import { readySandbox } from '../../runtime/cri.ts'
 import type { ImageOnDisk } from '../../runtime/image-store.ts'
 import { containerEnvironment, expand, expansionProblem, hasReferences, variablesOf } from '../envvars/environment.ts'
@@ -61,9 +60,9 @@ function validateSubPaths(
 }
 
 /** With stand-ins, only the users of the modelled Docker Official Images are trusted. */
-function isUserKnown({ machine }: NodeContext, { pod }: PodRecord, container: Container, image: ImageOnDisk): boolean {
-  const settings = machine.imageSettings
-  if (standInOf(settings, pod, container)) return false
+function isUserKnown(ctx: NodeContext, { pod }: PodRecord, container: Container, image: ImageOnDisk): boolean {
+  const settings = ctx.machine.imageSettings
+  if (ctx.deps.programs.standInOf(settings, pod, container)) return false
   return settings?.unknownImages !== 'stand-in' || image.repository.includes('/library/')
 }
 

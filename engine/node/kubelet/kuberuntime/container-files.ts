@@ -11,7 +11,6 @@ import {
   directory,
   type FileNode,
   type Files,
-  type FileTree,
   fileTree,
   type Mount,
   noFiles,
@@ -24,9 +23,9 @@ import { lazy } from '../../../std/cache.ts'
 import { own } from '../../../std/own.ts'
 import { getSorted, hasSorted, setSorted } from '../../../std/sorted.ts'
 import type { Millis } from '../../../std/time.ts'
-import { host } from '../../host-part.ts'
 import { HOST } from '../../machine-state.ts'
 import type { NodeContext } from '../../node-context.ts'
+import type { ContainerTree } from '../../runtime/container-tree.ts'
 import { type ContainerRecord, readySandbox } from '../../runtime/cri.ts'
 import { imageOf } from '../../runtime/image-store.ts'
 import { cgroupMount } from '../cm/cgroup.ts'
@@ -143,12 +142,6 @@ function newSubPathRoot(files: Files, now: Millis): FileNode {
   return { ...directory(mode, now), gid: mode & SETGID ? gid : 0 }
 }
 
-export interface ContainerTree {
-  readonly tree: FileTree
-  /** The stored files of each mount, for detecting changes. A newly created subPath counts as a change. Undefined if read-only. */
-  readonly before: readonly (Files | undefined)[]
-}
-
 const isNewSubPath = (mount: Mount): boolean => /^volume [^\n]*\n./.test(mount.source) && mount.files.size === 1
 
 export const hasSubPaths = ({ volumeMounts: mounts = [] }: Container): boolean =>
@@ -195,7 +188,7 @@ export function containerTree(
 ): ContainerTree {
   const { pod } = record
   const { machine } = ctx
-  if (record.pod.metadata.uid === HOST) return host().treeOfHost(ctx)
+  if (record.pod.metadata.uid === HOST) return ctx.deps.host().treeOfHost(ctx)
   const ip = readySandbox(record.runtime)?.ip || machine.identity.address
   const image = imageOf(machine.images, running.imageDigest)
   const root: Mount = {

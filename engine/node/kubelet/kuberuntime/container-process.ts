@@ -27,7 +27,6 @@ import { isMissingPart } from '../../../std/part.ts'
 import type { Millis } from '../../../std/time.ts'
 import { type NodeContext, recordEvent, scheduleAt } from '../../node-context.ts'
 import type { NodeHost, NodeProgram } from '../../programs/node-host.ts'
-import { getProgram, standInOf } from '../../programs/program-registry.ts'
 import {
   type ContainerRecord,
   containerById,
@@ -83,7 +82,7 @@ export function newContainer(
   const lastStatus = statusOfContainer(record.status, container.name)
   const attempt = before ? before.attempt + 1 : attemptAfter(lastStatus)
   const { uid, gid, groups } = userOf(pod, container, image.content)
-  const standIn = standInOf(ctx.machine.imageSettings, pod, container)
+  const standIn = ctx.deps.programs.standInOf(ctx.machine.imageSettings, pod, container)
   return {
     id:
       attempt === 0
@@ -138,7 +137,7 @@ export function startProcess(context: ContainerContext): PodRecord {
     initialEnvironment: initialEnvironmentOf(context),
   }
   checkUsageAfterStart(ctx, mainProcess.program)
-  const { beginning, configDir } = getProgram(mainProcess.program)
+  const { beginning, configDir } = ctx.deps.programs.get(mainProcess.program)
   const { readOnlyRootFilesystem, capabilities } = container.securityContext ?? {}
   const isConfined = created.uid !== 0 || readOnlyRootFilesystem || capabilities?.drop
   const needsFullStart = isConfined || isControlCommand(mainProcess.argv) || isMounted(container, configDir)
@@ -212,6 +211,8 @@ export interface DeliveryResult {
 export const deliverInput = (ctx: NodeContext, record: PodRecord, id: string, input: ProgramInput): PodRecord =>
   deliverWithOutput(ctx, record, id, input).record
 
+const programNamed = (ctx: NodeContext, name: string): NodeProgram => ctx.deps.programs.get(name) as NodeProgram
+
 const EMPTY_OUTPUT: ProgramOutput = {}
 
 const failureLogger = (ctx: NodeContext): NodeHost['onFailure'] =>
@@ -264,7 +265,7 @@ export function deliverWithOutput(
     },
     queryDns: (nameserver, query) =>
       ctx.at.outside?.().resolve({ machine: ctx.machine.name, pod: current.pod.metadata.uid }, nameserver, query),
-    executable: (path) => imageProgram(context.content, path),
+    executable: (path) => imageProgram(ctx, context.content, path),
     isListening: (port) => isBound(record, port),
     container,
     pod: record.pod,
@@ -273,7 +274,7 @@ export function deliverWithOutput(
     kernel: () => ({ ctx, pod: current, container, running }),
     onFailure: instance.purpose.kind === 'session' ? failureLogger(ctx) : undefined,
   }
-  const [state, produced] = runProgram(instance, input, host)
+  const [state, produced] = runProgram(programNamed(ctx, instance.program), instance.state, input, host)
   const [loaded, output] = throttleProcess(instance, produced, ctx.at.now)
   let next = persistChanges(
     context,
@@ -289,12 +290,13 @@ export function deliverWithOutput(
  * At other times, a limit or unreadable data ends the process.
  */
 function runProgram(
-  { program, state }: Process,
+  program: NodeProgram,
+  state: unknown,
   input: ProgramInput,
   host: NodeHost,
 ): readonly [unknown, ProgramOutput] {
   try {
-    return getProgram(program).run(state, input, host)
+    return program.run(state, input, host)
   } catch (fault) {
     if (input.type !== 'http' && (isLimitError(fault) || isForeignDataError(fault)))
       return [state ?? null, { stderr: `${fault.message}\n`, exit: 1 }]
@@ -380,9 +382,13 @@ function exceedsMemoryLimit(record: PodRecord, instance: Process, memory: number
 }
 
 /** Finds an executable that the image provides. */
-export const imageProgram = ({ executables }: ImageContent, path: string): NodeProgram | undefined => {
+export const imageProgram = (
+  ctx: NodeContext,
+  { executables }: ImageContent,
+  path: string,
+): NodeProgram | undefined => {
   const executable = executables?.find((candidate) => candidate.path === path || candidate.path.endsWith(`bin/${path}`))
-  return executable && getProgram(executable.program)
+  return executable && programNamed(ctx, executable.program)
 }
 
 function reportUnmetNeed(ctx: NodeContext, { pod, runtime }: PodRecord, instance: Process, unmetNeed: string): void {
@@ -434,7 +440,7 @@ export function containerExited(
     stopping: isStopped ? withEntry(record.stopping, container.id, undefined) : record.stopping,
   }
   const noticed = scheduleRelist(ctx, record.worker.step?.kind === 'killingPod' ? resumeProbes(ctx, exited) : exited)
-  return isStopped ? ctx.podWorker.continueAfterStop(ctx, noticed) : noticed
+  return isStopped ? ctx.deps.podWorker.continueAfterStop(ctx, noticed) : noticed
 }
 
 /** Runs an additional process in a container: an exec probe, a lifecycle hook or a session. */

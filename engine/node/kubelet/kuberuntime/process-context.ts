@@ -7,7 +7,7 @@ import type { FileTree } from '../../../images/file-tree.ts'
 import { type ImageContent, resolveCommandLine } from '../../../images/registry/image-content.ts'
 import { memoize, weakCache } from '../../../std/cache.ts'
 import type { NodeContext } from '../../node-context.ts'
-import { getProgram } from '../../programs/program-registry.ts'
+import type { ContainerTree } from '../../runtime/container-tree.ts'
 import { type ContainerRecord, processById, readySandbox } from '../../runtime/cri.ts'
 import { imageOf } from '../../runtime/image-store.ts'
 import { NO_OUTPUT } from '../../runtime/output.ts'
@@ -18,7 +18,7 @@ import { linkedServices } from '../envvars/service-environment.ts'
 import { hostnameOf } from '../network/pod-dns.ts'
 import type { PodRecord } from '../pod-record.ts'
 import { fieldContextFor } from '../volumes/volume-content.ts'
-import { type ContainerTree, containerTree, persistFiles } from './container-files.ts'
+import { containerTree, persistFiles } from './container-files.ts'
 import { homeOf } from './container-user.ts'
 import { type Executable, executableFor } from './executable.ts'
 
@@ -158,7 +158,7 @@ export function processOf(
     purpose,
     program,
     argv,
-    environment: getProgram(program).ignoresEnvironment
+    environment: context.ctx.deps.programs.get(program).ignoresEnvironment
       ? NO_ENVIRONMENT
       : environmentIn(context, purpose.kind === 'session' ? purpose.terminal : container.tty),
     workingDirectory: container.workingDir || content.workingDirectory || '/',

@@ -35,7 +35,7 @@ const withStopping = (record: PodRecord, id: string, stopping: Stopping | undefi
 export function stopContainers(ctx: NodeContext, record: PodRecord, kills: readonly ContainerToKill[]): PodRecord {
   let next = record
   for (const kill of kills) next = beginStopping(ctx, next, kill)
-  return ctx.podWorker.continueAfterStop(ctx, next)
+  return ctx.deps.podWorker.continueAfterStop(ctx, next)
 }
 
 function beginStopping(ctx: NodeContext, record: PodRecord, kill: ContainerToKill): PodRecord {
@@ -95,14 +95,15 @@ export function signalWaiting(ctx: NodeContext, record: PodRecord): PodRecord {
 
 export function onPreStopFinished(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
   if (record.stopping[container.id]?.stage !== 'hook') return record
-  return ctx.podWorker.continueAfterStop(ctx, signalInOrder(ctx, record, container))
+  return ctx.deps.podWorker.continueAfterStop(ctx, signalInOrder(ctx, record, container))
 }
 
 /** Stops waiting for a preStop hook, which keeps running, or for a sidecar's turn. After the stop signal, sends SIGKILL. */
 export function onGraceEnded(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
   const stopping = record.stopping[container.id]
   if (!stopping || stopping.deadline > ctx.at.now) return record
-  if (stopping.stage !== 'signalled') return ctx.podWorker.continueAfterStop(ctx, signalInOrder(ctx, record, container))
+  if (stopping.stage !== 'signalled')
+    return ctx.deps.podWorker.continueAfterStop(ctx, signalInOrder(ctx, record, container))
   return container.state === 'running' ? containerExited(ctx, record, container, 137, 'Error') : record
 }
 

@@ -11,7 +11,6 @@ import { own } from '../../../std/own.ts'
 import type { NodeContext } from '../../node-context.ts'
 import { allocatableEphemeral, allocatableMemory, allocatableMilliCpu } from '../../node-status.ts'
 import { podRequests } from '../cm/pod-resources.ts'
-import { evictionManager } from '../eviction/state.ts'
 import { hostPortsOf } from '../kuberuntime/container-ports.ts'
 import type { Failure } from '../pod-record.ts'
 import {
@@ -24,7 +23,7 @@ import {
 
 export function admissionFailure(ctx: NodeContext, pod: Pod): Failure | undefined {
   return (
-    (ctx.machine.eviction && evictionManager().pressureFailure(ctx.machine, pod)) ??
+    (ctx.machine.eviction && ctx.deps.evictionManager().pressureFailure(ctx.machine, pod)) ??
     (pod.spec.os && podOsFailure(ctx, pod)) ??
     (pod.spec.securityContext?.sysctls && sysctlFailure(ctx, pod)) ??
     resourceFitFailure(ctx, pod) ??

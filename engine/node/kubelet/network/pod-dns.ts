@@ -3,8 +3,10 @@
  *
  * Upstream: pkg/kubelet/kubelet_pods.go, pkg/kubelet/network/dns/dns.go
  */
+
 import type { Pod } from '../../../api/types.generated.ts'
 import type { MachineIdentity } from '../../machine-state.ts'
+import type { ClusterDns, Resolver } from './resolver.ts'
 
 const CLUSTER_DOMAIN = 'cluster.local'
 const MAX_HOSTNAME_LENGTH = 63
@@ -54,21 +56,7 @@ export function hostsFile(pod: Pod, podIp: string, machine: string, identity: Ma
 
 export const NODE_RESOLV_CONF = '/etc/resolv.conf'
 
-/** The kubelet's clusterDNS and clusterDomain. */
-export interface ClusterDns {
-  readonly nameservers: readonly string[]
-  readonly domain: string
-}
-
 export const DEFAULT_DNS: ClusterDns = { nameservers: ['10.96.0.10'], domain: CLUSTER_DOMAIN }
-
-export interface Resolver {
-  /** Set on a node's resolver if the kubelet's settings are not the default. */
-  readonly cluster?: ClusterDns
-  readonly search: readonly string[]
-  readonly nameservers: readonly string[]
-  readonly options: readonly string[]
-}
 
 /** Without clusterDNS, the kubelet falls back to the Default policy. */
 function clusterResolver(namespace: string, host: Resolver): Resolver {

@@ -4,7 +4,6 @@
  * Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, and the CNI plugins' messages
  */
 
-import { host } from '../../host-part.ts'
 import type { NodeContext } from '../../node-context.ts'
 import { sandboxId } from '../../runtime/sandbox-id.ts'
 import type { PodRecord } from '../pod-record.ts'
@@ -13,9 +12,9 @@ export function sandboxNetworkError(ctx: NodeContext, { pod }: PodRecord, attemp
   const id = sandboxId(ctx, pod, attempt)
   const { podCidr, calico, subnetFileRemoved } = ctx.machine.network
   const problem =
-    calico && host().usesCalico(ctx.machine)
-      ? host().calicoError(ctx, pod)
-      : ctx.machine.services && host().cniPluginError(ctx.machine)
+    calico && ctx.deps.host().usesCalico(ctx.machine)
+      ? ctx.deps.host().calicoError(ctx, pod)
+      : ctx.machine.services && ctx.deps.host().cniPluginError(ctx.machine)
   const cause =
     problem ??
     (podCidr === undefined || subnetFileRemoved

@@ -3,7 +3,8 @@
  *
  * Upstream: pkg/kubelet/kubelet_pods.go (getPhase)
  */
-import type { Container, ContainerStatus, Pod } from '../../../api/types.generated.ts'
+
+import type { Container, ContainerStatus, Pod, PodStatus } from '../../../api/types.generated.ts'
 import {
   containersOf,
   initContainersOf,
@@ -109,4 +110,10 @@ function phaseFromCounts(counts: StateCounts, statuses: readonly ContainerStatus
   if (counts.stopped === 0) return 'Pending'
   if (!ended && counts.restarting > 0) return 'Running'
   return counts.stopped === counts.succeeded ? 'Succeeded' : 'Failed'
+}
+
+export interface GeneratedStatus {
+  readonly status: PodStatus
+  /** The computed phase. `status.phase` lags it until the containers have stopped. */
+  readonly phase: Phase
 }

@@ -12,8 +12,6 @@ import { containersOf, initContainersOf, isSidecar } from '../kuberuntime/contai
 import type { Phase } from './phase.ts'
 import { unreadyGateMessages } from './readiness-gates.ts'
 
-export type ReadinessGates = NonNullable<Pod['spec']['readinessGates']>
-
 export interface ConditionDraft {
   readonly type: string
   readonly status: 'True' | 'False' | 'Unknown'

@@ -19,7 +19,7 @@ import { hasRestartRules, initContainersOf } from '../kuberuntime/container-kind
 import { withRestartAllCondition } from '../kuberuntime/restart-all.ts'
 import type { PodRecord } from '../pod-record.ts'
 import { ephemeralStatuses, initStatuses, regularStatuses } from './container-status.ts'
-import { type Phase, phaseOf } from './phase.ts'
+import { type GeneratedStatus, type Phase, phaseOf } from './phase.ts'
 import {
   conditionOf,
   containersReadyCondition,
@@ -33,12 +33,6 @@ import {
 type Conditions = readonly PodCondition[]
 
 const NO_CONDITIONS: Conditions = []
-
-export interface GeneratedStatus {
-  readonly status: PodStatus
-  /** The computed phase. `status.phase` lags it until the containers have stopped. */
-  readonly phase: Phase
-}
 
 type Statuses = readonly ContainerStatus[]
 

@@ -3,8 +3,8 @@
  *
  * Upstream: pkg/kubelet/status/generate.go
  */
-import type { PodCondition } from '../../../api/types.generated.ts'
-import type { ReadinessGates } from './pod-conditions.ts'
+
+import type { Pod, PodCondition } from '../../../api/types.generated.ts'
 
 export function unreadyGateMessages(gates: ReadinessGates, conditions: readonly PodCondition[]): string[] {
   const messages: string[] = []
@@ -16,3 +16,5 @@ export function unreadyGateMessages(gates: ReadinessGates, conditions: readonly 
   }
   return messages
 }
+
+export type ReadinessGates = NonNullable<Pod['spec']['readinessGates']>

@@ -1,6 +1,6 @@
 /** Decodes the base64 data of Secrets and the binaryData of ConfigMaps. */
+import type { KubeObject } from '../../../api/object.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
-import type { ConfigMapOrSecret } from '../envvars/environment.ts'
 
 type Texts = Readonly<Record<string, string>>
 
@@ -10,3 +10,8 @@ export const decodeData = (data: Texts = {}): Texts =>
 /** The volume files of a ConfigMap or Secret. */
 export const dataFilesOf = ({ kind, data, binaryData }: ConfigMapOrSecret): Texts =>
   kind === 'Secret' ? decodeData(data) : { ...data, ...decodeData(binaryData) }
+
+export interface ConfigMapOrSecret extends KubeObject {
+  readonly data?: Readonly<Record<string, string>>
+  readonly binaryData?: Readonly<Record<string, string>>
+}

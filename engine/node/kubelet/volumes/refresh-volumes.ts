@@ -11,7 +11,6 @@ import type { Change } from '../../../client/controller.ts'
 import { visitSorted } from '../../../std/sorted.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import { type NodeContext, scheduleAfter } from '../../node-context.ts'
-import { getProgram } from '../../programs/program-registry.ts'
 import type { Process } from '../../runtime/process.ts'
 import { recordIn, type StoredPod } from '../compact-pod.ts'
 import type { PodRecord } from '../pod-record.ts'
@@ -63,7 +62,7 @@ export function onVolumesRefreshed(ctx: NodeContext, record: PodRecord): PodReco
 
 /** Wakes a process that watches its files, unless it will wake anyway. */
 function wakeWatcher(ctx: NodeContext, { pod }: PodRecord, instance: Process): Process {
-  if (instance.wakeAt !== undefined || !getProgram(instance.program).watchesFiles) return instance
+  if (instance.wakeAt !== undefined || !ctx.deps.programs.get(instance.program).watchesFiles) return instance
   scheduleAfter(ctx, 0, { type: 'process/woke', pod: pod.metadata.uid, process: instance.id, at: ctx.at.now })
   return { ...instance, wakeAt: ctx.at.now }
 }

@@ -12,9 +12,9 @@ import { instantOf, seconds } from '../../../std/time.ts'
 import type { NodeContext } from '../../node-context.ts'
 import { allocatableEphemeral, allocatableMemory } from '../../node-status.ts'
 import { type FieldContext, fieldValue, resourceValue } from '../envvars/downward-api.ts'
-import type { ConfigMapOrSecret } from '../envvars/environment.ts'
 import { isMissing, type MissingReference } from '../envvars/missing-reference.ts'
 import { containerNamed } from '../kuberuntime/container-kind.ts'
+import type { ConfigMapOrSecret } from './decode-data.ts'
 import { dataFilesOf } from './decode-data.ts'
 
 export const fieldContextFor = (ctx: NodeContext, pod: Pod, podIp: string): FieldContext => ({

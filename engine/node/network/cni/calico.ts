@@ -9,44 +9,7 @@
 import { contains, parseCidr, parseIpv4 } from '../../../std/ipv4.ts'
 import type { MachineNetwork } from '../machine-network.ts'
 import { jump, type Rule, type Tables } from '../rule.ts'
-
-export type Encapsulation = 'ipip' | 'vxlan'
-
-/** The settings of an IPPool that affect traffic. */
-export interface CalicoPool {
-  readonly cidr: string
-  readonly tunnel?: Encapsulation
-  /** False for CrossSubnet, because all nodes share one subnet. */
-  readonly encapsulates: boolean
-  readonly natOutgoing: boolean
-}
-
-/** A route to an address block of another node. */
-export interface CalicoRoute {
-  readonly node: string
-  readonly block: string
-  readonly publicIp: string
-  readonly tunnelAddress: string
-}
-
-export interface CalicoNetwork {
-  /** The address blocks that this node has claimed. */
-  readonly blocks: readonly string[]
-  readonly lastReserved?: string
-  /** The `namespace/name` that calico-node runs as. Set once it has started. */
-  readonly serviceAccount?: string
-  /** Without BIRD, only VXLAN pools get routes. */
-  readonly usesBgp?: boolean
-  /** The configured MTU of each tunnel device, or 0 to derive it. */
-  readonly tunnelMtus?: Readonly<Record<Encapsulation, number>>
-  // The rest is derived from the IPPools and the other nodes when the network is read, and never stored.
-  readonly pools?: readonly CalicoPool[]
-  readonly routes?: readonly CalicoRoute[]
-  /** The blocks of all other nodes. */
-  readonly claimed?: readonly string[]
-  /** The addresses of the nodes with which no BGP session can be established. */
-  readonly blockedPeers?: readonly string[]
-}
+import type { CalicoNetwork, CalicoPool, CalicoRoute } from './cni-state.ts'
 
 export const BGP_PORT = 179
 

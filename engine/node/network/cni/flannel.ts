@@ -14,31 +14,7 @@ import { macOf } from '../../../std/mac-address.ts'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../../../std/sorted.ts'
 import type { MachineNetwork } from '../machine-network.ts'
 import { comment, type Range, type Rule, type Tables } from '../rule.ts'
-
-export interface FlannelLease {
-  readonly node: string
-  readonly podCidr: string
-  /** The address at which other machines reach this one. */
-  readonly publicIp: string
-  /** The MAC address of its VXLAN device, or '' with another backend. */
-  readonly mac: string
-  readonly backend: string
-}
-
-/** The settings of a running flanneld that differ from the defaults. */
-export interface FlannelOptions {
-  readonly port?: number
-  readonly vni?: number
-  readonly directRouting?: true
-  /** The MTU of the node network, from which the backend's overhead is subtracted. */
-  readonly mtu?: number
-  /** The interface index of flannel0, if it was created after the first Pod. */
-  readonly index?: number
-  /** Set without `--ip-masq`. */
-  readonly withoutMasquerade?: true
-  /** With the udp backend, derived from the machine's processes when the network is read. Never stored. */
-  readonly isStopped?: true
-}
+import type { FlannelLease } from './cni-state.ts'
 
 export type FlannelLeases = Sorted<FlannelLease, number>
 

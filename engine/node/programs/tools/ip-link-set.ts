@@ -8,8 +8,8 @@
 
 import type { CommandResult } from '../../../shell/command.ts'
 import { setSorted, sortedValues } from '../../../std/sorted.ts'
-import { type LinkSettings, settingKey } from '../../network/kernel-settings.ts'
-import { type PodLink, vethOf } from '../../network/machine-network.ts'
+import { settingKey } from '../../network/kernel-settings.ts'
+import { type LinkSettings, type PodLink, vethOf } from '../../network/machine-network.ts'
 import type { NodeHost } from '../node-host.ts'
 import { changeKernel, kernelSettingsOf, namespaceOf } from './kernel-state.ts'
 import { linksIn } from './kernel-view.ts'

@@ -8,8 +8,8 @@
 
 import type { CommandResult } from '../../../shell/command.ts'
 import { iptablesSave } from '../../network/iptables-save.ts'
-import type { ProxyState } from '../../proxy/config.ts'
 import { type IpSet, ipSets, type SetType, type VirtualServer, virtualServers } from '../../proxy/ipvs.ts'
+import type { ProxyState } from '../../proxy/proxy-state.ts'
 import type { NodeHost } from '../node-host.ts'
 import { hasCapability, hostAddresses, isHostNetwork, rulesOf } from './kernel-view.ts'
 

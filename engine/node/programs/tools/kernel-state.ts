@@ -1,6 +1,7 @@
 /** Reads and writes the kernel state that network tools change: the settings of the machine, and its packet log. */
 
-import { type KernelSettings, withKernelSettings } from '../../network/kernel-settings.ts'
+import { withKernelSettings } from '../../network/kernel-settings.ts'
+import type { KernelSettings } from '../../network/machine-network.ts'
 import type { PacketLog } from '../../network/packet-log.ts'
 import type { NodeHost } from '../node-host.ts'
 

@@ -32,16 +32,7 @@ import { withPendingWrites } from '../free-space.ts'
 import { overlayDefaults } from '../nginx/default-files.ts'
 import type { NodeHost } from '../node-host.ts'
 import { busyboxUsage, isBusybox } from './kernel-view.ts'
-import { listProcesses } from './procps.ts'
-
-export interface ProcessRow {
-  readonly pid: number
-  /** The ID of the simulated process; absent for rows that are only displayed. */
-  readonly id?: string
-  readonly user: string
-  readonly name: string
-  readonly command: string
-}
+import { listProcesses, type ProcessRow } from './procps.ts'
 
 type ProcessInfo = Omit<ProcessRow, 'pid'>
 
@@ -143,7 +134,7 @@ export function filesOfProcess(host: NodeHost, pid: number): FileTree | undefine
   const running = owner && containerById(owner.runtime, processById(owner.processes, id!)!.container)
   if (!running) return undefined
   const context = contextOf(ctx, owner, containerNamed(owner.pod, running.name)!, running)
-  return imageProgram(context.content, 'nginx') ? overlayDefaults(treeOf(context)) : treeOf(context)
+  return imageProgram(ctx, context.content, 'nginx') ? overlayDefaults(treeOf(context)) : treeOf(context)
 }
 
 const SHELLS: ReadonlySet<string> = new Set(['sh', 'ash', 'bash', 'dash', 'zsh', 'busybox'])

@@ -9,7 +9,6 @@
 import type { CommandResult } from '../../../shell/command.ts'
 import { strftime } from '../../../shell/commands/strftime.ts'
 import type { NodeHost } from '../node-host.ts'
-import type { ProcessRow } from './processes.ts'
 
 interface PsRow extends ProcessRow {
   readonly parent: number
@@ -73,4 +72,13 @@ export function listProcesses(host: NodeHost, rows: readonly ProcessRow[], argv:
   const format = formatFor(argv)
   const lines = rows.map((_row, at) => toPsRow(host, rows, at)).filter((line) => isShown(argv, line))
   return { out: `${[format.title, ...lines.map(format.line)].join('\n')}\n` }
+}
+
+export interface ProcessRow {
+  readonly pid: number
+  /** The ID of the simulated process; absent for rows that are only displayed. */
+  readonly id?: string
+  readonly user: string
+  readonly name: string
+  readonly command: string
 }
