@@ -1,6 +1,7 @@
 /**
  * `npm run fix-lock`: adds to package-lock.json the optional packages for other platforms that npm leaves out when a registry lacks
- * them, so that `npm ci` accepts the lock file on every machine. Run it after each `npm install`.
+ * them, so that `npm ci` accepts the lock file on every machine. It also removes `engines` from the development tools. They run on the
+ * clone's own Node (scripts/node), but npm would compare them with the user's and warn. Run it after each `npm install`.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 
@@ -10,6 +11,8 @@ interface LockedPackage {
   readonly cpu?: readonly string[]
   readonly os?: readonly string[]
   readonly optional?: boolean
+  readonly dev?: boolean
+  readonly engines?: unknown
 }
 
 const SYSTEMS: Readonly<Record<string, string>> = {
@@ -56,10 +59,14 @@ function findMissingPackages(packages: Readonly<Record<string, LockedPackage>>):
   return found
 }
 
+const withoutEngines = ({ engines: _engines, ...rest }: LockedPackage): LockedPackage => rest
+
 const file = process.argv[2] ?? 'package-lock.json'
 const lock = JSON.parse(readFileSync(file, 'utf8')) as { packages: Record<string, LockedPackage> }
 const added = findMissingPackages(lock.packages)
 const packages = Object.entries({ ...lock.packages, ...Object.fromEntries(added) })
-lock.packages = Object.fromEntries(packages.sort(([a], [b]) => (a < b ? -1 : 1)))
-if (added.length > 0) writeFileSync(file, `${JSON.stringify(lock, null, 2)}\n`)
+lock.packages = Object.fromEntries(
+  packages.sort(([a], [b]) => (a < b ? -1 : 1)).map(([path, one]) => [path, one.dev ? withoutEngines(one) : one]),
+)
+writeFileSync(file, `${JSON.stringify(lock, null, 2)}\n`)
 console.log(`fix-lock: ${added.length} packages added`)
