@@ -25,19 +25,41 @@ const ISOLATED = [
   'tests/world/parts.test.ts',
 ]
 
+/** These use `import.meta.glob` or import the package by its name, which only Vite resolves. */
+const TRANSFORMED = [
+  'exercises/versions.test.ts',
+  'lessons/gallery/gallery.test.ts',
+  'lessons/site/page/connection.test.ts',
+  'tests/compatibility/scenes.test.ts',
+  'tests/library-docs.test.ts',
+]
+
+const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
+
 export default defineConfig({
   // The examples in docs/ import the package by its name.
-  resolve: { alias: [{ find: /^kubefold$/, replacement: fileURLToPath(new URL('engine/index.ts', import.meta.url)) }] },
+  resolve: { alias: [{ find: /^kubefold$/, replacement: fromRoot('engine/index.ts') }] },
   test: {
     projects: [
       {
         extends: true,
-        test: { name: 'shared', include: TESTS, exclude: [...OTHER_SUITES, ...ISOLATED], isolate: false },
+        test: {
+          name: 'shared',
+          include: TESTS,
+          exclude: [...OTHER_SUITES, ...TRANSFORMED, ...ISOLATED],
+          isolate: false,
+          // Node's own loader is faster, and so is the code that it loads: Vite turns each use of an import into a getter's call.
+          experimental: { viteModuleRunner: false, nodeLoader: false },
+        },
       },
+      { extends: true, test: { name: 'transformed', include: TRANSFORMED, isolate: false } },
       { extends: true, test: { name: 'isolated', include: ISOLATED } },
     ],
-    // Tests must not see what the developer has fetched.
-    env: { KUBEFOLD_CACHE: fileURLToPath(new URL('dist/empty-cache', import.meta.url)) },
+    env: {
+      // Tests must not see what the developer has fetched.
+      KUBEFOLD_CACHE: fromRoot('dist/empty-cache'),
+      NODE_COMPILE_CACHE: fromRoot('dist/compile-cache'),
+    },
     testTimeout: 180_000,
     hookTimeout: 180_000,
     maxWorkers: 2,
