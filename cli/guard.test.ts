@@ -29,7 +29,7 @@ test('an action that throws is reported with a link, and the world survives', ()
   expect(shared).toMatchObject({
     preset: 'one-node',
     seed: 1,
-    deeds: [{ fact: line('kubectl create namespace kept') }, {}],
+    actions: [{ fact: line('kubectl create namespace kept') }, {}],
   })
 })
 

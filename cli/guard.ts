@@ -32,7 +32,7 @@ export function newGuard(preset?: string): Guard {
   let hasFailed = false
   const report = (error: unknown, { seed }: World, at: Millis, fact: Fact | undefined): void => {
     hasFailed = true
-    const link = preset && replayLink({ version: 4, preset, seed, until: at, deeds: actions }, DEFAULT_PAGE)
+    const link = preset && replayLink({ version: 5, preset, seed, until: at, actions }, DEFAULT_PAGE)
     const lines = [
       `kubefold: internal error in ${fact?.type} at ${at} ms (seed ${seed}). This is a bug; please report it. The cluster continues without that step.`,
       (error as Error).stack ?? String(error),
@@ -42,7 +42,7 @@ export function newGuard(preset?: string): Guard {
   }
   return {
     act(world, fact) {
-      actions.push({ at: world.now, happened: world.happened, fact })
+      actions.push({ at: world.now, factCount: world.factCount, fact })
       try {
         return actOnline(world, fact)
       } catch (error) {

@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process'
 import type { Fact } from '../engine/cluster/fact.ts'
-import { type Page, urlOfMissingPage, withPage } from '../engine/cluster/internet.ts'
+import { type FetchedResponse, urlToFetch, withFetchedResponse } from '../engine/cluster/internet.ts'
 import { act, run } from '../engine/cluster/run.ts'
 import type { World } from '../engine/cluster/world.ts'
 import { isMissingPart } from '../engine/std/part.ts'
@@ -15,19 +15,19 @@ const FETCH = `
 const response = await fetch(process.argv[1], { signal: AbortSignal.timeout(${TIMEOUT_MILLIS}) })
 process.stdout.write(JSON.stringify({ code: response.status, body: await response.text() }))`
 
-const ERRORS: readonly (readonly [said: RegExp, page: Page])[] = [
+const ERRORS: readonly (readonly [said: RegExp, page: FetchedResponse])[] = [
   [/ENOTFOUND|EAI_AGAIN/, { error: 'no-such-host' }],
   [/ECONNREFUSED/, { error: 'refused' }],
   [/EHOSTUNREACH|ENETUNREACH/, { error: 'unreachable' }],
 ]
 
-export function fetchSync(address: string): Page {
+export function fetchSync(address: string): FetchedResponse {
   const { status, stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', FETCH, address], {
     encoding: 'utf8',
     maxBuffer: MAX_BYTES,
     env: { ...process.env, NODE_USE_ENV_PROXY: '1' },
   })
-  if (status === 0) return JSON.parse(stdout) as Page
+  if (status === 0) return JSON.parse(stdout) as FetchedResponse
   return ERRORS.find(([pattern]) => pattern.test(stderr))?.[1] ?? { error: 'timeout' }
 }
 
@@ -37,9 +37,9 @@ export function withFetchedPages(world: World, step: (world: World) => World, fe
     try {
       return step(start)
     } catch (thrown) {
-      const url = isMissingPart(thrown) ? urlOfMissingPage(thrown.part) : undefined
+      const url = isMissingPart(thrown) ? urlToFetch(thrown.part) : undefined
       if (url === undefined) throw thrown
-      start = withPage(start, url, fetchPage(url))
+      start = withFetchedResponse(start, url, fetchPage(url))
     }
 }
 

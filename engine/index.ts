@@ -8,7 +8,6 @@
  */
 import './parts/index.ts'
 
-export type { Fact } from './cluster/fact.ts'
 export { hashWorld, loadWorld, saveWorld } from './cluster/save.ts'
 export type { World } from './cluster/world.ts'
 export { check } from './library/check.ts'
@@ -40,6 +39,7 @@ export type {
   ExplorePlan,
   ExploreReport,
 } from './library/explore/types.ts'
+export type { AnyFact as Fact } from './library/facts.ts'
 export { defineImage } from './library/image/define-image.ts'
 export type {
   DefinedImage,

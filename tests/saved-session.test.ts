@@ -6,11 +6,11 @@ import { type StorageProblem, watchStorageProblem } from '../lessons/site/page/s
 import { memoryStorage } from './memory-storage.ts'
 
 const session = (...lines: string[]): Shared => ({
-  version: 4,
+  version: 5,
   preset: 'one-node',
   seed: 1,
   until: 100,
-  deeds: lines.map((line, at) => ({ at, happened: at, fact: { type: 'line/entered', terminal: 'main', line } })),
+  actions: lines.map((line, at) => ({ at, factCount: at, fact: { type: 'line/entered', terminal: 'main', line } })),
 })
 
 const saved = (page = 'page'): unknown => JSON.parse(localStorage.getItem(`kubefold.session.${page}`) ?? 'null')

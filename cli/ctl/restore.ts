@@ -34,7 +34,7 @@ export function restored(current: World, snapshot: World): World {
   const world: World = {
     ...rest,
     server: { ...server, store: { ...withoutHistory(server.store), revision } },
-    ...(controlPlane && { controlPlane: { ...controlPlane, logged: controlPlane.logged + skipped } }),
+    ...(controlPlane && { controlPlane: { ...controlPlane, loggedRevision: controlPlane.loggedRevision + skipped } }),
     ...(userControllers && { userControllers }),
     ...(definedImages && { definedImages }),
     ...(isOnline && { isOnline }),

@@ -18,7 +18,7 @@ import { nodeStatus } from '../node/node-status.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted } from '../std/sorted.ts'
 import { imageSettingsOf } from './configure-images.ts'
 import { crash, withFaults } from './faults/machine-faults.ts'
-import { asksForKubelet } from './node-annotation.ts'
+import { requestsKubelet } from './node-annotation.ts'
 import { nodeAddress, nodeIndex } from './presets/cluster.ts'
 import { recordEvent, sendAs } from './send.ts'
 import { atOf, scheduleFact, storeOf, type World, withMachine } from './world.ts'
@@ -82,7 +82,7 @@ function completeNode(world: World, node: Node, machine: Machine): World {
 
 /** Machines and control plane components share one set of names. */
 const isComponent = (world: World, name: string): boolean =>
-  hasSorted(world.controllers, name) || hasSorted(world.cohorts, name) || name === 'kube-controller-manager'
+  hasSorted(world.controllers, name) || hasSorted(world.sharedInformers, name) || name === 'kube-controller-manager'
 
 function adopt(world: World, node: Node): World {
   const { name } = node.metadata
@@ -108,7 +108,7 @@ function release(world: World, name: string): World {
 
 /** Handles a change to a Node that has or had the annotation. */
 export function onAnnotatedNodeChange(world: World, { key, before, after }: Change): World {
-  const isKept = asksForKubelet(before) && asksForKubelet(after) && before!.metadata.uid === after!.metadata.uid
-  const next = asksForKubelet(before) && !isKept ? release(world, key) : world
-  return asksForKubelet(after) ? adopt(next, after as Node) : next
+  const isKept = requestsKubelet(before) && requestsKubelet(after) && before!.metadata.uid === after!.metadata.uid
+  const next = requestsKubelet(before) && !isKept ? release(world, key) : world
+  return requestsKubelet(after) ? adopt(next, after as Node) : next
 }

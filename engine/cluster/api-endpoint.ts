@@ -178,7 +178,7 @@ export function onHttpFact(world: World, fact: HttpFact): World {
 const asFact = (world: World, [after, response]: Served): Served =>
   after === world
     ? [world, response]
-    : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]
+    : [dispatchWatchEvents(world, { ...after, factCount: world.factCount + 1 }), response]
 
 /** Reduces the fact and also returns the response. The world is unchanged if nothing was written. */
 export function answerHttp(

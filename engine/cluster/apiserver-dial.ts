@@ -36,7 +36,7 @@ export function connectFromApiServer(world: World, address: string, port: number
   // The address of the control plane behind a stand-in node is unknown, so no ipBlock could be said to exclude it.
   const isPoliced = node === undefined || !getSorted(world.machines, node)?.isStandIn
   const topology = { ...network, ...(judge && isPoliced && { judge }), ...(node && { outsideRoute: () => node }) }
-  const options = { fromAddress: SERVER_HOST, attempt: world.happened }
+  const options = { fromAddress: SERVER_HOST, attempt: world.factCount }
   return connect(topology, apiServerLocation(world), address, port, 'tcp', options)
 }
 
@@ -67,7 +67,7 @@ export function dialAddress(world: World, address: string, port: number): Dialle
     return resultOf(world, connectFromApiServer(world, address, port), address)
   const [node] = sortedEntries(world.machines).find(([name]) => !hasSorted(world.faults.down, name)) ?? []
   if (node === undefined) return { error: 'refused', address }
-  const options = { attempt: world.happened }
+  const options = { attempt: world.factCount }
   return resultOf(
     world,
     connect(forLongLivedConnections(world), { of: 'machine', node }, address, port, 'tcp', options),

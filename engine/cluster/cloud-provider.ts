@@ -10,7 +10,7 @@ import type { MachineSpecification } from '../node/machine-state.ts'
 import { newMachine } from '../node/machine-state.ts'
 import { deleteSorted, firstSorted, getSorted, setSorted } from '../std/sorted.ts'
 import { seconds } from '../std/time.ts'
-import type { CloudOperation, LegacyCloudOperation } from './fact.ts'
+import type { CloudOperation } from './fact.ts'
 import { boot, crash, withFaults } from './faults/machine-faults.ts'
 import { nodes } from './presets/cluster.ts'
 import { atOf, scheduleFact, type World } from './world.ts'
@@ -63,15 +63,6 @@ function deleteInstance(world: World, cloud: Cloud, name: string): World {
   const crashed = crash(world, name)
   const deleted = withFaults(crashed, { down: setSorted(crashed.faults.down, name, 'for good' as const) })
   return requeueCloudNode({ ...deleted, cloud: { ...cloud, machines: deleteSorted(cloud.machines, name) } }, name)
-}
-
-export function migrateCloudOperation(operation: CloudOperation | LegacyCloudOperation): CloudOperation {
-  if (operation.do === 'rent') return { ...operation, do: 'create' }
-  if (operation.do === 'giveBack') return { ...operation, do: 'delete' }
-  if (operation.do === 'mend') return { ...operation, do: 'recover' }
-  if (!('saying' in operation)) return operation
-  const { saying: message, ...rest } = operation
-  return { ...rest, message }
 }
 
 /** Does nothing without a cloud provider or for an unknown instance. */

@@ -21,7 +21,7 @@ import type { RequestFact } from './fact.ts'
 import { countWriteTowardCrash, isCrashing, loseRequest } from './faults/lost-requests.ts'
 import { PROXY_MIN_SYNC_PERIOD } from './latency.ts'
 import { LAZY_ROUTES } from './lazy-routes.ts'
-import { asksForKubelet } from './node-annotation.ts'
+import { requestsKubelet } from './node-annotation.ts'
 import { newClusterContext } from './routes.ts'
 import { sendAs } from './send.ts'
 import { atOf, machineOf, sharedInformerOf, storeOf, type World, withMachine, withSharedInformer } from './world.ts'
@@ -49,9 +49,9 @@ export function onMachineFact(world: World, name: string, fact: MachineFact | Cl
 }
 
 export function onRequestArrived(world: World, fact: RequestFact): World {
-  const { down, losing, doomed } = world.faults
-  if (down.size + losing.size + doomed.size > 0) return handleRequestWithFaults(world, fact)
-  const result = executeRequest(world, fact.from, fact.ask)
+  const { down, pendingLosses, pendingCrashes } = world.faults
+  if (down.size + pendingLosses.size + pendingCrashes.size > 0) return handleRequestWithFaults(world, fact)
+  const result = executeRequest(world, fact.from, fact.request)
   return deliverResponse(result[0], fact.from, fact.tag, result[1].body)
 }
 
@@ -59,7 +59,7 @@ export function onRequestArrived(world: World, fact: RequestFact): World {
  * Handles a request while faults are active: a component that is down or crashing sends nothing, and requests and
  * responses can be lost.
  */
-function handleRequestWithFaults(world: World, { from, ask: request, tag }: RequestFact): World {
+function handleRequestWithFaults(world: World, { from, request, tag }: RequestFact): World {
   if (hasSorted(world.faults.down, from) || isCrashing(world, from)) return world
   const lost = loseRequest(world, from)
   if (lost && !lost.answer) return deliverResponse(lost.world, from, tag, LOST)
@@ -134,11 +134,12 @@ function changesByMachine(events: readonly LoggedChange[], { machines, server }:
 /** Delivers watch events to a shared informer: advances its cache and passes each member the events that affect it. */
 export function onSharedInformerDelivery(world: World, name: string): World {
   const informer = sharedInformerOf(world, name)
-  if (hasSorted(world.faults.stalled, name)) return withSharedInformer(world, name, { ...informer, delivering: false })
+  if (hasSorted(world.faults.stalledWatches, name))
+    return withSharedInformer(world, name, { ...informer, delivering: false })
   const store = storeOf(world)
   const synced = { seen: withoutHistory(store), delivering: false }
   if (name === 'kube-proxies')
-    return withSharedInformer(world, name, { ...synced, restsUntil: world.now + PROXY_MIN_SYNC_PERIOD })
+    return withSharedInformer(world, name, { ...synced, nextSyncAt: world.now + PROXY_MIN_SYNC_PERIOD })
   const moved = withSharedInformer(world, name, synced)
   if (name === 'coredns') return moved
   const events = watchEventsFor(informer.seen, store)
@@ -148,7 +149,7 @@ export function onSharedInformerDelivery(world: World, name: string): World {
       : moved
   let next = moved
   for (const change of events)
-    if (change.resource === 'nodes' && (asksForKubelet(change.after) || asksForKubelet(change.before)))
+    if (change.resource === 'nodes' && (requestsKubelet(change.after) || requestsKubelet(change.before)))
       next = adoption().onAnnotatedNodeChange(next, change)
   for (const [machineName, changes] of changesByMachine(events, world))
     next = onMachineFact(next, machineName, { type: 'changes/delivered', changes })

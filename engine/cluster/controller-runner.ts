@@ -80,7 +80,7 @@ function wakeWorkers(world: World, client: string, controllerState: ControllerSt
 
 function onDelivered(world: World, client: string): World {
   const controllerState = controllerStateOf(world, client)
-  if (hasSorted(world.faults.stalled, client))
+  if (hasSorted(world.faults.stalledWatches, client))
     return withController(world, client, { ...controllerState, isDeliveryScheduled: false })
   const { endpointBatch } = world.controllerSettings
   const delivered = deliverWatchEvents(
@@ -124,12 +124,12 @@ function hasRequests({ commands, next }: Plan): boolean {
 function sendNextRequests(world: World, client: string, controllerState: ControllerState, key: Key, plan: Plan): World {
   const { rate } = world.controllerSettings
   const bucket = refillBucket(controllerState.rateLimiter, rate, world.now)
-  const asks = nextStep(plan, maxBatchSize(bucket, rate, timeQuantumOf(world.machines.size)))[0].requests.length
-  const due = world.now + delayForTokens(bucket, rate, asks) + requestLatency(atOf(world), client)
-  const agenda = schedule(world.agenda, due, { type: 'request/arrived', client, key, asks })
+  const count = nextStep(plan, maxBatchSize(bucket, rate, timeQuantumOf(world.machines.size)))[0].requests.length
+  const due = world.now + delayForTokens(bucket, rate, count) + requestLatency(atOf(world), client)
+  const agenda = schedule(world.agenda, due, { type: 'request/arrived', client, key, count })
   const reserved = {
     ...controllerState,
-    rateLimiter: takeTokens(bucket, asks),
+    rateLimiter: takeTokens(bucket, count),
     plans: setSorted(controllerState.plans, key, plan),
   }
   return { ...world, agenda, controllers: setSorted(world.controllers, client, reserved) }
@@ -224,10 +224,10 @@ function planAfterError(world: World, command: RequestCommand, { message = '' }:
 
 /** Requests that wait for webhooks have no effect now. They arrive again when that time has passed. */
 function onRequestsArrived(world: World, fact: RequestArrived): World {
-  const { client, key, asks } = fact
+  const { client, key, count } = fact
   const plan = getSorted(controllerStateOf(world, client).plans, key)
   if (!plan) return world
-  const [step, rest] = nextStep(plan, asks)
+  const [step, rest] = nextStep(plan, count)
   let state = step.events.reduce(
     (reached, event) => recordEvent(reached, identityForCommand(client, event), event),
     world,

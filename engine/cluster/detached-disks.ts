@@ -33,6 +33,9 @@ function copyDisk(world: World, from: string, directory: string, disks: Files): 
 
 export function applyDiskOperation(world: World, isDelete: boolean, { driver, handle, from }: DiskOperation): World {
   const at = (volumeHandle: string): string => directoryOf({ driver, volumeHandle })
-  const disks = without(world.disks ?? noFiles, at(handle))
-  return { ...world, disks: isDelete || from === undefined ? disks : copyDisk(world, at(from), at(handle), disks) }
+  const disks = without(world.detachedDisks ?? noFiles, at(handle))
+  return {
+    ...world,
+    detachedDisks: isDelete || from === undefined ? disks : copyDisk(world, at(from), at(handle), disks),
+  }
 }

@@ -77,8 +77,8 @@ const withRecipient = (fact: ComponentFact, to: string) =>
 
 function requestFact(from: string, { request, tag }: Extract<Effect<never>, { kind: 'request' }>): RequestFact {
   return tag === undefined
-    ? { type: 'ask/arrived', from, ask: request }
-    : { type: 'ask/arrived', from, ask: request, tag }
+    ? { type: 'component/requested', from, request }
+    : { type: 'component/requested', from, request, tag }
 }
 
 /** Applies a component's effects: records Events at once and schedules the rest as facts. */

@@ -53,7 +53,7 @@ export const trafficRecorder = (ctx: { world: World }): TrafficRecorder => ({
     ctx.world = scheduleFact(ctx.world, 0, fact)
   },
   dnsQuery: (connection, query, response) => {
-    const id = connection.reached?.packet.sourcePort ?? ctx.world.happened % 65_536
+    const id = connection.reached?.packet.sourcePort ?? ctx.world.factCount % 65_536
     ctx.world = withTrace(
       ctx.world,
       traceWith(ctx.world, connection, () => dnsPayload(query, response, id)),

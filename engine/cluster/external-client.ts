@@ -21,7 +21,7 @@ import { type Command, simpleCommand } from '../shell/command.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { getSorted } from '../std/sorted.ts'
 import { exchangeOver, trafficRecorder } from './exchanges.ts'
-import { buildUrl, fetchUrl, isPublicHost, type Page } from './internet.ts'
+import { buildUrl, type FetchedResponse, fetchUrl, isPublicHost } from './internet.ts'
 import { LAZY_ROUTES } from './lazy-routes.ts'
 import { arrivedAt, failureOf, isAddress, isApiServer, machinesOf, reachedServer } from './network.ts'
 import { callApiServer, callPodServer } from './pod-connections.ts'
@@ -40,7 +40,7 @@ interface ClientContext {
 }
 
 /** URLs bundled with the engine need no internet access. */
-function webPage(ctx: ClientContext, address: string): Page {
+function webPage(ctx: ClientContext, address: string): FetchedResponse {
   const published = bundledContentAt(address)
   return published === undefined ? fetchUrl(ctx, address) : { code: 200, body: published }
 }
@@ -65,7 +65,7 @@ export function fetchFrom(
   const { world } = ctx
   const dialled = ctx.dialled ?? 0
   ctx.dialled = dialled + 1
-  const attempt = dialled === 0 ? world.happened : `${world.happened} ${dialled}`
+  const attempt = dialled === 0 ? world.factCount : `${world.factCount} ${dialled}`
   const connection = connect(machinesOf(world), OUTSIDE, host, port, 'tcp', { fromAddress: ADDRESS, attempt })
   const to = reachedServer(world, connection)
   if (!to) {
@@ -87,7 +87,7 @@ function sendPing(ctx: ClientContext, name: string, payload: Payload | undefined
   const { world } = ctx
   const address = resolveNodeName(world, name)
   if (!isAddress(address)) return { error: 'no-such-host' }
-  const options = { fromAddress: ADDRESS, attempt: world.happened, ...(payload && { payload }) }
+  const options = { fromAddress: ADDRESS, attempt: world.factCount, ...(payload && { payload }) }
   return echo(machinesOf(world), OUTSIDE, address, 'icmp', options, payload && trafficRecorder(ctx).trace)
 }
 

@@ -13,7 +13,7 @@ import type { Millis } from '../std/time.ts'
 import type { HttpFact } from './api-endpoint.ts'
 import type { ControlPlaneFact } from './control-plane/state.ts'
 import type { DnsFact } from './coredns-server.ts'
-import type { Page } from './internet.ts'
+import type { FetchedResponse } from './internet.ts'
 import type { WebhookFact } from './waiting-work.ts'
 
 /** Faults in the cache of a controller that a user has defined. */
@@ -37,21 +37,21 @@ export type ControllerFact =
   | { readonly type: 'key/taken'; readonly client: string }
   /** A key's requeue delay has passed. */
   | { readonly type: 'key/due'; readonly client: string; readonly key: Key }
-  /** The next `asks` requests of a key's plan reach the API server. */
+  /** The next `count` requests of a key's plan reach the API server. */
   | {
       readonly type: 'request/arrived'
       readonly client: string
       readonly key: Key
-      readonly asks: number
+      readonly count: number
       /** The requests have already waited for slow webhooks, and complete now. */
       readonly hasWaited?: true
     }
 
 /** A request from the scheduler or a kubelet reaches the API server. */
 export interface RequestFact {
-  readonly type: 'ask/arrived'
+  readonly type: 'component/requested'
   readonly from: string
-  readonly ask: ApiRequest
+  readonly request: ApiRequest
   readonly tag?: string
 }
 
@@ -62,9 +62,9 @@ export type UserFact =
   | { readonly type: 'key/pressed'; readonly terminal: string; readonly press: 'interrupt' | 'endOfInput' }
   | { readonly type: 'file/saved'; readonly terminal: string; readonly path: string; readonly text: string }
   /** A response fetched from the internet, for the next command that requests this URL. */
-  | { readonly type: 'page/fetched'; readonly address: string; readonly page: Page }
+  | { readonly type: 'url/fetched'; readonly url: string; readonly response: FetchedResponse }
   /** A long-running terminal program (`sleep`, `-w`, `rollout status`) wakes up. */
-  | { readonly type: 'program/woke'; readonly terminal: string }
+  | { readonly type: 'terminal/timerFired'; readonly terminal: string }
 
 /** An operation on an instance, or a fault of the cloud provider. */
 export type CloudOperation =
@@ -76,13 +76,6 @@ export type CloudOperation =
   | { readonly do: 'slowDown'; readonly to: Millis }
   /** Clears `fail` and `slowDown`. */
   | { readonly do: 'recover' }
-
-/** The names that earlier releases used for `create`, `delete`, `message` and `recover`. */
-export type LegacyCloudOperation =
-  | { readonly do: 'rent' }
-  | { readonly do: 'giveBack'; readonly machine: string }
-  | { readonly do: 'fail'; readonly saying: string }
-  | { readonly do: 'mend' }
 
 /** An API server with a stale watch cache, as the kubelet of `node` meets it. */
 export type StaleApiServerFact =
@@ -111,14 +104,14 @@ export type FaultFact =
   | { readonly type: 'watch/resumed'; readonly client: string }
   /** A client loses its watch position and must relist, so it misses intermediate states. */
   | { readonly type: 'watch/dropped'; readonly client: string }
-  /** A client's next requests are lost. With `answer`, they take effect and only the responses are lost. */
-  | { readonly type: 'requests/lost'; readonly client: string; readonly count: number; readonly answer?: true }
+  /** A client's next requests are lost. With `responseOnly`, they take effect and only the responses are lost. */
+  | { readonly type: 'requests/lost'; readonly client: string; readonly count: number; readonly responseOnly?: true }
   | { readonly type: 'machine/crashed'; readonly machine: string }
   | { readonly type: 'machine/booted'; readonly machine: string }
   | { readonly type: 'link/cut'; readonly between: readonly [string, string] }
   | { readonly type: 'link/healed'; readonly between: readonly [string, string] }
-  | { readonly type: 'cloud/touched'; readonly deed: CloudOperation | LegacyCloudOperation }
-  | { readonly type: 'calm/restored' }
+  | { readonly type: 'cloud/changed'; readonly operation: CloudOperation }
+  | { readonly type: 'faults/healed' }
 
 /** Sets how container images behave, on all machines. It replaces earlier settings. */
 export interface ImagesFact {

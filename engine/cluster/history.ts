@@ -16,13 +16,14 @@ import {
 } from '../std/sorted.ts'
 import { hours, type Millis } from '../std/time.ts'
 import type { Fact } from './fact.ts'
+import { migrateSession } from './migrations/session-5.ts'
 import { act, run } from './run.ts'
 import type { World } from './world.ts'
 
 /** An external action, with the number of facts that preceded it. */
 export interface UserAction {
   readonly at: Millis
-  readonly happened: number
+  readonly factCount: number
   readonly fact: Fact
 }
 
@@ -31,17 +32,17 @@ export interface History {
   /** The preset and seed rebuild the initial world. */
   readonly preset: string
   readonly seed: number
-  readonly deeds: readonly UserAction[]
+  readonly actions: readonly UserAction[]
   /** Checkpoints, by time. */
-  readonly kept: Sorted<World, Millis>
+  readonly checkpoints: Sorted<World, Millis>
 }
 
 export const beginHistory = (preset: string, seed: number, world: World): History => ({
   world,
   preset,
   seed,
-  deeds: [],
-  kept: setSorted(emptySorted<World, Millis>(), world.now, world),
+  actions: [],
+  checkpoints: setSorted(emptySorted<World, Millis>(), world.now, world),
 })
 
 const MAX_CHECKPOINTS = 600
@@ -49,10 +50,10 @@ const CHECKPOINT_INTERVAL: Millis = 250
 
 /** Adds a checkpoint at intervals. Drops every second one when there are too many. */
 function checkpoint(history: History): History {
-  const { world, kept } = history
-  if (world.now < (lastKey(kept) ?? 0) + CHECKPOINT_INTERVAL) return history
-  const more = setSorted(kept, world.now, world)
-  return { ...history, kept: more.size > MAX_CHECKPOINTS ? thinCheckpoints(more) : more }
+  const { world, checkpoints } = history
+  if (world.now < (lastKey(checkpoints) ?? 0) + CHECKPOINT_INTERVAL) return history
+  const more = setSorted(checkpoints, world.now, world)
+  return { ...history, checkpoints: more.size > MAX_CHECKPOINTS ? thinCheckpoints(more) : more }
 }
 
 function thinCheckpoints(kept: Sorted<World, Millis>): Sorted<World, Millis> {
@@ -67,8 +68,8 @@ export const advanceHistory = (history: History, until: Millis, facts?: number):
 
 /** Records an action and the world that resulted from it. */
 export const recordAction = (history: History, fact: Fact, after: World): History => {
-  const { now, happened } = history.world
-  return checkpoint({ ...history, world: after, deeds: [...history.deeds, { at: now, happened, fact }] })
+  const { now, factCount } = history.world
+  return checkpoint({ ...history, world: after, actions: [...history.actions, { at: now, factCount, fact }] })
 }
 
 /** Applies an action now. */
@@ -84,8 +85,8 @@ function latestCheckpoint(kept: Sorted<World, Millis>, instant: Millis): World {
 /** Replays actions up to `until`. */
 function replay(world: World, actions: readonly UserAction[], until: Millis): World {
   for (const action of actions) {
-    if (action.at > until || action.happened < world.happened) continue
-    world = run(world, action.at, action.happened - world.happened)
+    if (action.at > until || action.factCount < world.factCount) continue
+    world = run(world, action.at, action.factCount - world.factCount)
     world = act({ ...world, now: action.at }, action.fact)
   }
   return run(world, until)
@@ -93,43 +94,45 @@ function replay(world: World, actions: readonly UserAction[], until: Millis): Wo
 
 /** The world at a past time. Does not change the history. */
 export const worldAt = (history: History, instant: Millis): World =>
-  instant >= history.world.now ? history.world : replay(latestCheckpoint(history.kept, instant), history.deeds, instant)
+  instant >= history.world.now
+    ? history.world
+    : replay(latestCheckpoint(history.checkpoints, instant), history.actions, instant)
 
 /** Rewinds to a past time and discards everything after it. */
 export function branchAt(history: History, instant: Millis): History {
   if (instant >= history.world.now) return history
   const world = worldAt(history, instant)
-  let { kept } = history
-  for (const at of sortedKeys(kept)) if (at > instant) kept = deleteSorted(kept, at)
-  return { ...history, world, kept, deeds: history.deeds.filter((action) => action.happened < world.happened) }
+  let { checkpoints } = history
+  for (const at of sortedKeys(checkpoints)) if (at > instant) checkpoints = deleteSorted(checkpoints, at)
+  return {
+    ...history,
+    world,
+    checkpoints,
+    actions: history.actions.filter((action) => action.factCount < world.factCount),
+  }
 }
 
 /** The time of the earliest checkpoint. */
-export const startTimeOf = (history: History): Millis => firstSorted(history.kept)![0]
+export const startTimeOf = (history: History): Millis => firstSorted(history.checkpoints)![0]
 
-/** The contents of a share link. `deeds` holds the user actions. */
+/** The contents of a share link. */
 export interface Shared {
-  /**
-   * Version 2 added the facts `machine/added` and `images/configured`, version 3 `controllers` and more faults, and
-   * version 4 the terminal `second` and the version of a scene, as in the preset `exercise:pods/probes@2`. Older records
-   * are valid as they are, because a scene without that suffix is version 1.
-   */
-  readonly version: 4
+  readonly version: 5
   readonly preset: string
   readonly seed: number
   /** The controllers of a Check. They start before the first action. */
   readonly controllers?: readonly string[]
   readonly until: Millis
-  readonly deeds: readonly UserAction[]
+  readonly actions: readonly UserAction[]
 }
 
-export const sharedFrom = ({ preset, seed, world, deeds: actions }: History): Shared => ({
-  version: 4,
+export const sharedFrom = ({ preset, seed, world, actions }: History): Shared => ({
+  version: 5,
   preset,
   seed,
   ...(world.userControllers && { controllers: world.userControllers.names }),
   until: world.now,
-  deeds: actions,
+  actions,
 })
 
 /** Why a record cannot be replayed: it is truncated, from another version, or malformed. */
@@ -141,25 +144,25 @@ const MAX_DURATION: Millis = hours(24 * 30)
 const isInstant = (value: unknown): value is Millis => typeof value === 'number' && value >= 0 && value <= MAX_DURATION
 
 const isUserAction = (value: unknown): value is UserAction => {
-  const { at, happened, fact } = (value ?? {}) as Partial<UserAction>
-  return isInstant(at) && Number.isSafeInteger(happened) && typeof fact?.type === 'string'
+  const { at, factCount, fact } = (value ?? {}) as Partial<UserAction>
+  return isInstant(at) && Number.isSafeInteger(factCount) && typeof fact?.type === 'string'
 }
 
 /** Parses a record from a share link or browser storage. */
 export function readShared(text: string): Shared | Unreadable {
   let value: Partial<Shared>
   try {
-    value = (JSON.parse(text) ?? {}) as Partial<Shared>
+    value = migrateSession(JSON.parse(text) ?? {})
   } catch {
     return 'cut'
   }
-  if (![1, 2, 3, 4].includes(value.version as number)) return 'other-version'
-  const { preset, seed, controllers, until, deeds: actions } = value
+  if (value.version !== 5) return 'other-version'
+  const { preset, seed, controllers, until, actions } = value
   const isValid = typeof preset === 'string' && typeof seed === 'number' && Number.isFinite(seed) && isInstant(until)
   if (!isValid || !Array.isArray(actions) || !actions.every(isUserAction)) return 'edited'
   if (actions.some(({ at }, index) => at < (actions[index - 1]?.at ?? 0))) return 'edited'
   if (controllers !== undefined && !Array.isArray(controllers)) return 'edited'
-  return { version: 4, preset, seed, ...(controllers && { controllers }), until, deeds: actions }
+  return { version: 5, preset, seed, ...(controllers && { controllers }), until, actions }
 }
 
 type FactValidator = (world: World, fact: Fact) => boolean
@@ -173,11 +176,11 @@ export function openShared(shared: Shared, initial: World, isValid: FactValidato
 export function openShared(shared: Shared, initial: World, isValid?: FactValidator): History | 'edited' {
   let history = beginHistory(shared.preset, shared.seed, initial)
   let drift = 0
-  for (const action of shared.deeds) {
+  for (const action of shared.actions) {
     history = advanceHistory(history, action.at - 1)
-    history = advanceHistory(history, action.at, action.happened + drift - history.world.happened)
+    history = advanceHistory(history, action.at, action.factCount + drift - history.world.factCount)
     if (isValid && !isValid(history.world, action.fact)) return 'edited'
-    drift = history.world.happened - action.happened
+    drift = history.world.factCount - action.factCount
     history = applyAction(
       { ...history, world: { ...history.world, now: Math.max(history.world.now, action.at) } },
       action.fact,

@@ -12,11 +12,11 @@ import { own } from '../std/own.ts'
 import { missing } from '../std/part.ts'
 import type { World } from './world.ts'
 
-export type Page = HttpResponse | FetchFailure
+export type FetchedResponse = HttpResponse | FetchFailure
 
-const OFFLINE: Page = { error: 'no-such-host', why: 'the simulation has no internet' }
+const OFFLINE: FetchedResponse = { error: 'no-such-host', why: 'the simulation has no internet' }
 
-const PAGE_PREFIX = 'page '
+const URL_PREFIX = 'page '
 
 /** Declares that the host application fetches the URLs that commands request. */
 export const withInternet = (world: World): World => ({ ...world, isOnline: true })
@@ -24,28 +24,29 @@ export const withInternet = (world: World): World => ({ ...world, isOnline: true
 export const withoutInternet = ({ isOnline: _, ...world }: World): World => world
 
 /** Returns the URL if the missing dependency is a web page. */
-export const urlOfMissingPage = (part: string): string | undefined =>
-  part.startsWith(PAGE_PREFIX) ? part.slice(PAGE_PREFIX.length) : undefined
+export const urlToFetch = (part: string): string | undefined =>
+  part.startsWith(URL_PREFIX) ? part.slice(URL_PREFIX.length) : undefined
 
-const pagesAt = ({ pages }: World, address: string): readonly Page[] => [own(pages, address) ?? []].flat()
+const responsesFor = ({ fetchedResponses }: World, address: string): readonly FetchedResponse[] =>
+  [own(fetchedResponses, address) ?? []].flat()
 
-function withPages(world: World, address: string, queue: readonly Page[]): World {
-  const { [address]: _, ...others } = world.pages ?? {}
+function withResponseQueue(world: World, address: string, queue: readonly FetchedResponse[]): World {
+  const { [address]: _, ...others } = world.fetchedResponses ?? {}
   const [first] = queue
-  return { ...world, pages: first ? { ...others, [address]: queue.length > 1 ? queue : first } : others }
+  return { ...world, fetchedResponses: first ? { ...others, [address]: queue.length > 1 ? queue : first } : others }
 }
 
 /** A fetched response is used once, because the next fetch may differ. */
-export function fetchUrl(ctx: { world: World }, address: string): Page {
-  const [page, ...later] = pagesAt(ctx.world, address)
-  if (!page) return ctx.world.isOnline ? missing(PAGE_PREFIX + address) : OFFLINE
-  ctx.world = withPages(ctx.world, address, later)
+export function fetchUrl(ctx: { world: World }, address: string): FetchedResponse {
+  const [page, ...later] = responsesFor(ctx.world, address)
+  if (!page) return ctx.world.isOnline ? missing(URL_PREFIX + address) : OFFLINE
+  ctx.world = withResponseQueue(ctx.world, address, later)
   return page
 }
 
 /** Queues a response. A command line that requests a URL twice needs two. */
-export const withPage = (world: World, address: string, page: Page): World =>
-  withPages(world, address, [...pagesAt(world, address), page])
+export const withFetchedResponse = (world: World, address: string, page: FetchedResponse): World =>
+  withResponseQueue(world, address, [...responsesFor(world, address), page])
 
 /** Whether a host is public. Cluster domains and reserved example domains are never fetched. */
 export const isPublicHost = (host: string): boolean =>

@@ -17,7 +17,7 @@ const hasPod = (world: World): boolean =>
   listObjects(storeOf(world), 'pods').some(({ metadata }) => metadata.name.startsWith('web-'))
 
 test.each([5, 6, 7, 8, 9])('deleted Pods are removed although their kubelet crashes after write %i', (afterWrites) => {
-  const doomed = act(running, { type: 'component/crashed', client: 'node-1', restartAfter: 10_000, afterWrites })
-  expect(hasPod(doomed)).toBe(true)
-  expect(hasPod(typed(doomed, 'kubectl delete deployment web --wait=false'))).toBe(false)
+  const crashing = act(running, { type: 'component/crashed', client: 'node-1', restartAfter: 10_000, afterWrites })
+  expect(hasPod(crashing)).toBe(true)
+  expect(hasPod(typed(crashing, 'kubectl delete deployment web --wait=false'))).toBe(false)
 })

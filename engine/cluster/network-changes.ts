@@ -19,9 +19,9 @@ const kernelOf = (world: World, name: string) => getSorted(world.machines, name)
 export function changedNetworks(before: World, after: World, fact: Fact): readonly string[] | undefined {
   if (before.faults === after.faults && !('terminal' in fact) && !MAY_CHANGE_KERNEL.has(fact.type)) return undefined
   const names: string[] = []
-  visitDifferences(before.faults.cut, after.faults.cut, (link) => void names.push(...link.split(' ')))
+  visitDifferences(before.faults.cutLinks, after.faults.cutLinks, (link) => void names.push(...link.split(' ')))
   // A machine that boots behind a partition cannot reach the API server.
-  if (after.faults.cut.size > 0)
+  if (after.faults.cutLinks.size > 0)
     visitDifferences(before.faults.down, after.faults.down, (name) => void names.push(name))
   const compare = (name: string) => void (kernelOf(before, name) !== kernelOf(after, name) && names.push(name))
   if ('machine' in fact) compare(fact.machine)

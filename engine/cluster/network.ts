@@ -130,7 +130,7 @@ export function machinesOf(world: World): NetworkTopology {
     isNeighbour: (address) => address === SERVER_HOST,
     listens: (place, _protocol, address, port) =>
       place.of === 'outside' ? isApiServer(address, port) : serverAt(world, place, address, port) !== undefined,
-    isCut: (from, to) => hasSorted(world.faults.cut, linkName([from, to])),
+    isCut: (from, to) => hasSorted(world.faults.cutLinks, linkName([from, to])),
     assuredFlows: (name) => liveFlows(packetLogOn(world, name), world.now).filter(isAssured).length,
     now: world.now,
     draw: atOf(world).draw,
@@ -196,7 +196,7 @@ function exchangeDns(
   const [address = '', port = '53'] = server.replace(/^\w+:\/\//, '').split(':')
   // A public resolver that CoreDNS forwards to answers as the nodes' resolver does.
   if (isNodeResolver(address) || (forwards > 0 && !PRIVATE_ADDRESS.test(address))) return queryNodeResolver(query)
-  const attempt = `${query.name} ${query.type} ${world.happened}`
+  const attempt = `${query.name} ${query.type} ${world.factCount}`
   const connection = connect(machinesOf(world), from, address, Number(port), protocol, { attempt })
   const to = forwards < MAX_FORWARDS ? reachedServer(world, connection) : undefined
   if (!to) {
@@ -287,7 +287,7 @@ export function echoFrom(
 ): Echo | FetchFailure {
   const found = resolveHost(world, from, host, recorder)
   if ('error' in found) return found
-  const options = { attempt: world.happened, ...(payload && { payload }) }
+  const options = { attempt: world.factCount, ...(payload && { payload }) }
   return echo(machinesOf(world), placeOfPod(world, from), found.address, protocol, options, payload && recorder?.trace)
 }
 

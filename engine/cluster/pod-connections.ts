@@ -34,7 +34,7 @@ function dialFrom(ctx: ClusterContext): Dial {
       port,
       {
         protocol: request.isDatagram ? 'udp' : 'tcp',
-        attempt: `${ctx.world.happened} ${ctx.dialled++}`,
+        attempt: `${ctx.world.factCount} ${ctx.dialled++}`,
       },
       trafficRecorder(ctx),
     )
@@ -102,8 +102,8 @@ export function callPodServer(
 }
 
 /** The file system that holds the most recent version of `path`, among the disks and the other machines. */
-export function filesElsewhere({ machines, disks = noFiles }: World, machine: string, path: string): Files {
-  let [latest, found] = [getSorted(disks, path)?.modified ?? -1, disks]
+export function filesElsewhere({ machines, detachedDisks = noFiles }: World, machine: string, path: string): Files {
+  let [latest, found] = [getSorted(detachedDisks, path)?.modified ?? -1, detachedDisks]
   for (const candidate of sortedValues(machines)) {
     const { modified } = getSorted(candidate.files, path) ?? { modified: -1 }
     if (candidate.name !== machine && modified > latest) [latest, found] = [modified, candidate.files]
@@ -114,7 +114,7 @@ export function filesElsewhere({ machines, disks = noFiles }: World, machine: st
 export const networkOf = (ctx: ClusterContext): ClusterAccess => ({
   dial: dialFrom(ctx),
   connect: (from, host, port) => {
-    const attempt = `${ctx.world.happened} ${ctx.dialled++}`
+    const attempt = `${ctx.world.factCount} ${ctx.dialled++}`
     const to = destinationOf(ctx.world, from, host, port, { protocol: 'tcp', attempt }, trafficRecorder(ctx))
     if ('error' in to) return to
     trafficRecorder(ctx).connection(to.connection)

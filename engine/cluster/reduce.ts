@@ -22,7 +22,7 @@ const userInput = part<typeof import('./terminal/user-input.ts')>('terminal')
 function applyFact(world: World, fact: Exclude<Fact, { type: 'webhook/answered' }>): World {
   switch (fact.type) {
     case 'changes/delivered':
-      return hasSorted(world.cohorts, fact.client)
+      return hasSorted(world.sharedInformers, fact.client)
         ? onSharedInformerDelivery(world, fact.client)
         : onControllerFact(world, fact)
     case 'key/taken':
@@ -32,9 +32,9 @@ function applyFact(world: World, fact: Exclude<Fact, { type: 'webhook/answered' 
     case 'informer/resumed':
     case 'cache/rewound':
       return onControllerFact(world, fact)
-    case 'ask/arrived':
+    case 'component/requested':
       return onRequestArrived(world, fact)
-    case 'control-plane/happened':
+    case 'control-plane/event':
       return controlPlane().onControlPlaneEvent(world, fact.event)
     case 'images/configured':
       return configureImages(world, fact.settings)
@@ -47,8 +47,8 @@ function applyFact(world: World, fact: Exclude<Fact, { type: 'webhook/answered' 
     case 'line/entered':
     case 'key/pressed':
     case 'file/saved':
-    case 'page/fetched':
-    case 'program/woke':
+    case 'url/fetched':
+    case 'terminal/timerFired':
       return userInput().onUserFact(world, fact)
     case 'component/crashed':
     case 'component/started':
@@ -63,8 +63,8 @@ function applyFact(world: World, fact: Exclude<Fact, { type: 'webhook/answered' 
     case 'apiserver/stalled':
     case 'apiserver/listed':
     case 'apiserver/resumed':
-    case 'calm/restored':
-    case 'cloud/touched':
+    case 'faults/healed':
+    case 'cloud/changed':
       return onFault(world, fact)
     default:
       return 'machine' in fact ? onMachineFact(world, fact.machine, fact) : onSchedulerFact(world, fact)
@@ -77,11 +77,11 @@ export function reduce(before: World, fact: Fact): World {
   const applied = applyFact(world, fact)
   if (applied.hostWebhooks?.attempt && !world.hostWebhooks?.attempt) return network().holdFact(world, fact, reduce)
   const changed = changedNetworks(world, applied, fact)
-  const happened = changed ? network().syncReachability(applied, changed) : applied
-  const after = happened.controlPlane ? controlPlane().syncControlPlane(world, happened) : happened
+  const synced = changed ? network().syncReachability(applied, changed) : applied
+  const after = synced.controlPlane ? controlPlane().syncControlPlane(world, synced) : synced
   return dispatchWatchEvents(
     world,
-    { ...after, happened: world.happened + 1 },
+    { ...after, factCount: world.factCount + 1 },
     'client' in fact ? fact.client : undefined,
   )
 }

@@ -119,12 +119,12 @@ const isWellFormed = (nodes: readonly unknown[]): boolean =>
 const refersBelow = (value: Node, limit: number): boolean =>
   Array.isArray(value) && value.length === 1 && Number.isInteger(value[0]) && value[0] >= 0 && value[0] < limit
 
-const WORLD_NUMBERS = ['seed', 'now', 'happened'] as const
+const WORLD_NUMBERS = ['seed', 'now', 'factCount'] as const
 const WORLD_PARTS = [
   'agenda',
   'server',
   'controllers',
-  'cohorts',
+  'sharedInformers',
   'scheduler',
   'machines',
   'terminals',

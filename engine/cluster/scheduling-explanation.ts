@@ -54,7 +54,7 @@ export function explainPodScheduling(world: World, pod: Pod): SchedulingExplanat
   if (!profile) return undefined
   const cluster = uncachedAlgorithm.cluster(cycleStateOf(slice, profile, viewOf(storeOf(world), atOf(world))))
   const podInfo = podInfoOf(withoutNodeName(pod), key)
-  const nameAt = (slot: number): string => cluster.places[slot]!.facts.name
+  const nameAt = (slot: number): string => cluster.nodes[slot]!.nodeInfo.name
   const slots = [...cluster.order].sort((a, b) => (nameAt(a) < nameAt(b) ? -1 : 1))
   const filters = runPreFilterPlugins(profile, podInfo, cluster)
   if ('failure' in filters) {
@@ -62,7 +62,7 @@ export function explainPodScheduling(world: World, pod: Pod): SchedulingExplanat
     const nodes = slots.map((slot) => ({ name: nameAt(slot), rejection, scores: [], total: 0 }))
     return { rejection, filters: [filters.plugin], scorers: [], nodes }
   }
-  const verdicts = slots.map((slot) => runFilterPlugins(filters, podInfo, cluster.places[slot]!))
+  const verdicts = slots.map((slot) => runFilterPlugins(filters, podInfo, cluster.nodes[slot]!))
   const feasible = slots.filter((_slot, index) => !verdicts[index])
   const results = feasible.length === 0 ? [] : runScorePlugins(profile, podInfo, cluster, feasible)
   const scored = results.filter(({ weighted }) => weighted.some((score) => score !== 0))

@@ -30,8 +30,8 @@ function attemptWork(world: World, work: Work, progress: WebhookProgress, perfor
   return { ...world, hostWebhooks: { ...world.hostWebhooks, waiting } }
 }
 
-const newProgress = ({ happened, now, hostWebhooks }: World): WebhookProgress => ({
-  id: `${happened}.${hostWebhooks!.waiting.size}`,
+const newProgress = ({ factCount, now, hostWebhooks }: World): WebhookProgress => ({
+  id: `${factCount}.${hostWebhooks!.waiting.size}`,
   startedAt: now,
   answers: {},
 })
@@ -42,7 +42,7 @@ const canWait = (fact: Fact): boolean => !('terminal' in fact || 'session' in fa
 /** Holds back a fact that needs an answer from the host. */
 export function holdFact(world: World, fact: Fact, reduce: (world: World, fact: Fact) => World): World {
   if (!canWait(fact)) return withoutHostCalls(world, (start) => [reduce(start, fact), undefined])[0]
-  const counted = { ...world, happened: world.happened + 1 }
+  const counted = { ...world, factCount: world.factCount + 1 }
   return attemptWork(counted, { fact }, newProgress(world), (start) => reduce(start, fact))
 }
 
@@ -51,7 +51,7 @@ export const holdEvent = (world: World, event: Request, send: (world: World) => 
   attemptWork(world, { event }, newProgress(world), send)
 
 export function resumeWork(world: World, { id, answers }: WebhookFact, perform: Perform): World {
-  const counted = { ...world, happened: world.happened + 1 }
+  const counted = { ...world, factCount: world.factCount + 1 }
   const held = world.hostWebhooks && getSorted(world.hostWebhooks.waiting, id)
   if (!held) return counted
   const resumed = { ...counted, hostWebhooks: { waiting: deleteSorted(world.hostWebhooks!.waiting, id) } }

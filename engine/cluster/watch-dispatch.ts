@@ -40,7 +40,7 @@ export const SHARED_INFORMERS: readonly string[] = Object.keys(SHARED_INFORMER_W
 interface Watchers {
   /** The resource name under which controllers watch it. */
   readonly resource: ResourceName
-  readonly cohorts: readonly string[]
+  readonly sharedInformers: readonly string[]
   /**
    * The store's collections at the last lookup; undefined for a store with many kinds, where no controller is skipped.
    */
@@ -52,7 +52,7 @@ interface Watchers {
 const watchersOf = memoizeByString(
   (resource): Watchers => ({
     resource: watchKeyOf(resource),
-    cohorts: SHARED_INFORMERS.filter((cohort) => SHARED_INFORMER_WATCHES[cohort]!.includes(resource)),
+    sharedInformers: SHARED_INFORMERS.filter((cohort) => SHARED_INFORMER_WATCHES[cohort]!.includes(resource)),
     kinds: undefined,
     byChangeMask: new Map(),
   }),
@@ -85,10 +85,10 @@ function needsDelivery(cohort: string, change: LoggedChange, view: View): boolea
 }
 
 const isReachable = ({ faults }: World, client: string): boolean =>
-  !hasSorted(faults.down, client) && !hasSorted(faults.stalled, client)
+  !hasSorted(faults.down, client) && !hasSorted(faults.stalledWatches, client)
 
-const scheduleDelivery = (world: World, client: string, restsUntil: Millis = 0): World['agenda'] =>
-  schedule(world.agenda, Math.max(world.now + deliveryLatency(atOf(world), client), restsUntil), {
+const scheduleDelivery = (world: World, client: string, nextSyncAt: Millis = 0): World['agenda'] =>
+  schedule(world.agenda, Math.max(world.now + deliveryLatency(atOf(world), client), nextSyncAt), {
     type: 'changes/delivered',
     client,
   })
@@ -104,10 +104,10 @@ function sendToController(world: World, client: string, state: ControllerState, 
 }
 
 function sendToSharedInformer(world: World, client: string): World {
-  const cohort = getNamed(world.cohorts, client)
+  const cohort = getNamed(world.sharedInformers, client)
   if (!cohort || cohort.delivering || !isReachable(world, client)) return world
-  const cohorts = setSorted(world.cohorts, client, { ...cohort, delivering: true })
-  return { ...world, cohorts, agenda: scheduleDelivery(world, client, cohort.restsUntil) }
+  const sharedInformers = setSorted(world.sharedInformers, client, { ...cohort, delivering: true })
+  return { ...world, sharedInformers, agenda: scheduleDelivery(world, client, cohort.nextSyncAt) }
 }
 
 /**
@@ -149,7 +149,7 @@ function dispatchChange(
     )
       next = sendToController(next, controller.name, state, cached)
   }
-  for (const cohort of watchers.cohorts)
+  for (const cohort of watchers.sharedInformers)
     if (needsDelivery(cohort, change, view)) next = sendToSharedInformer(next, cohort)
   return next
 }

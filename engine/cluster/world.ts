@@ -25,7 +25,7 @@ import type { Millis } from '../std/time.ts'
 import type { ControlPlane } from './control-plane/state.ts'
 import type { ControllerFact, Fact } from './fact.ts'
 import type { HostWebhooks } from './host-webhooks.ts'
-import type { Page } from './internet.ts'
+import type { FetchedResponse } from './internet.ts'
 import type { Terminal } from './terminal/terminal.ts'
 
 /** An informer cache shared by all clients of one type, such as all kubelets. */
@@ -33,13 +33,13 @@ export interface SharedInformer {
   readonly seen: Store
   readonly delivering: boolean
   /** The earliest next delivery. Models kube-proxy's `minSyncPeriod`. */
-  readonly restsUntil?: Millis
+  readonly nextSyncAt?: Millis
 }
 
 export interface PendingLoss {
   readonly count: number
   /** The request takes effect and only the response is lost. */
-  readonly answer: boolean
+  readonly responseOnly: boolean
 }
 
 /** A crash that follows a number of writes. */
@@ -52,13 +52,13 @@ export interface PendingCrash {
 export interface Faults {
   /** Powered-off machines and stopped components. `for good` marks a deleted cloud instance or a disabled component. */
   readonly down: Sorted<true | 'for good'>
-  readonly stalled: Sorted<true>
-  readonly losing: Sorted<PendingLoss>
+  readonly stalledWatches: Sorted<true>
+  readonly pendingLosses: Sorted<PendingLoss>
   /** The clients that have lost the response to a request that took effect. */
-  readonly unanswered?: Sorted<true>
-  readonly doomed: Sorted<PendingCrash>
+  readonly lostResponses?: Sorted<true>
+  readonly pendingCrashes: Sorted<PendingCrash>
   /** Partitioned links, by `linkName`. */
-  readonly cut: Sorted<true>
+  readonly cutLinks: Sorted<true>
   /** The Pods of a node, as an API server with a stale watch cache lists them. */
   readonly staleLists?: Sorted<readonly Pod[]>
 }
@@ -77,7 +77,7 @@ export interface World {
   readonly recordedDraw?: Draw
   readonly now: Millis
   /** The number of facts reduced so far. */
-  readonly happened: number
+  readonly factCount: number
   readonly agenda: Agenda<Fact>
   readonly server: ApiServer
   readonly controllers: Sorted<ControllerState>
@@ -87,7 +87,7 @@ export interface World {
   readonly imageSettings?: ImageSettings
   readonly controllerSettings: ControllerSettings
   /** The shared informers: `kube-scheduler`, `kubelets`, `kube-proxies` and `coredns`. */
-  readonly cohorts: Sorted<SharedInformer>
+  readonly sharedInformers: Sorted<SharedInformer>
   readonly scheduler: Scheduler
   readonly machines: Sorted<Machine>
   readonly terminals: Sorted<Terminal>
@@ -97,13 +97,13 @@ export interface World {
   /** Absent if the control plane runs outside the nodes. */
   readonly controlPlane?: ControlPlane
   /** Images built or pulled on the user's workstation. */
-  readonly ownImages?: readonly LocalImage[]
+  readonly workstationImages?: readonly LocalImage[]
   /** The contents of disks that are not on any machine. */
-  readonly disks?: Files
+  readonly detachedDisks?: Files
   /** What traffic has left behind on each machine. */
   readonly packetLogs?: Sorted<PacketLog>
   /** Responses fetched from the internet and not yet consumed, by URL. */
-  readonly pages?: Readonly<Record<string, Page | readonly Page[]>>
+  readonly fetchedResponses?: Readonly<Record<string, FetchedResponse | readonly FetchedResponse[]>>
   /** Set if the host application fetches URLs for the terminal. */
   readonly isOnline?: true
   /** Set if the host application calls the webhooks that have a URL. */
@@ -114,10 +114,10 @@ export interface World {
 
 export const NO_FAULTS: Faults = {
   down: emptySorted(),
-  stalled: emptySorted(),
-  losing: emptySorted(),
-  doomed: emptySorted(),
-  cut: emptySorted(),
+  stalledWatches: emptySorted(),
+  pendingLosses: emptySorted(),
+  pendingCrashes: emptySorted(),
+  cutLinks: emptySorted(),
 }
 
 export const linkName = ([one, other]: readonly [string, string]): string =>
@@ -143,14 +143,14 @@ export const scheduleFact = (world: World, delay: Millis, fact: Fact): World => 
 })
 
 export const sharedInformerOf = (world: World, name: string): SharedInformer => {
-  const informer = getNamed(world.cohorts, name)
+  const informer = getNamed(world.sharedInformers, name)
   if (!informer) throw new Error(`unknown client: ${name}`)
   return informer
 }
 
 export const withSharedInformer = (world: World, name: string, informer: SharedInformer): World => ({
   ...world,
-  cohorts: setSorted(world.cohorts, name, informer),
+  sharedInformers: setSorted(world.sharedInformers, name, informer),
 })
 
 export const controllerStateOf = (world: World, name: string): ControllerState => {

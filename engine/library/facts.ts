@@ -1,7 +1,7 @@
 /** Validates a fact from a caller. The reducer trusts its facts, and ignores or trips over malformed ones. */
 
-import { migrateCloudOperation } from '../cluster/cloud-provider.ts'
 import type { Fact } from '../cluster/fact.ts'
+import { type LegacyFact, migrateFact } from '../cluster/migrations/format-6/facts.ts'
 import { SECOND_TERMINAL } from '../cluster/terminal/second-terminal.ts'
 import type { World } from '../cluster/world.ts'
 import { sortedKeys } from '../std/sorted.ts'
@@ -25,6 +25,9 @@ import {
   type Type,
   type,
 } from './arguments.ts'
+
+/** One input of the simulation, under its current or its former name. */
+export type AnyFact = Fact | LegacyFact
 
 const CLIENT = { client: NAME }
 const TERMINAL = { terminal: NAME }
@@ -50,12 +53,12 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
   'informer/stalled': { ...CLIENT, resource: NAME, revision: optional(integer(0)) },
   'informer/resumed': { ...CLIENT, resource: NAME },
   'cache/rewound': { ...CLIENT, revision: integer(0) },
-  'requests/lost': { ...CLIENT, count: integer(0), answer: FLAG },
-  'cloud/touched': { deed: OBJECT },
+  'requests/lost': { ...CLIENT, count: integer(0), responseOnly: FLAG },
+  'cloud/changed': { operation: OBJECT },
   'apiserver/stalled': { node: NAME },
   'apiserver/listed': { node: NAME },
   'apiserver/resumed': { node: NAME, pods: STRINGS },
-  'calm/restored': {},
+  'faults/healed': {},
   'images/configured': { settings: OBJECT },
   'http/arrived': {
     request: OBJECT,
@@ -67,14 +70,14 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
   'line/entered': { ...TERMINAL, line: STRING, inPause: FLAG },
   'key/pressed': { ...TERMINAL, press: oneOf('interrupt', 'endOfInput') },
   'file/saved': { ...TERMINAL, path: NAME, text: STRING },
-  'page/fetched': { address: NAME, page: type('a page', (value) => value !== null) },
-  'program/woke': TERMINAL,
-  'control-plane/happened': { event: OBJECT },
+  'url/fetched': { url: NAME, response: type('a response', (value) => value !== null) },
+  'terminal/timerFired': TERMINAL,
+  'control-plane/event': { event: OBJECT },
   'changes/delivered': CLIENT,
   'key/taken': CLIENT,
   'key/due': { ...CLIENT, key: STRING },
-  'request/arrived': { ...CLIENT, key: STRING, asks: integer(0) },
-  'ask/arrived': { from: NAME, ask: OBJECT, tag: optional(STRING) },
+  'request/arrived': { ...CLIENT, key: STRING, count: integer(0) },
+  'component/requested': { from: NAME, request: OBJECT, tag: optional(STRING) },
   'cycle/due': CLIENT,
   'backoff/flushed': CLIENT,
   'unschedulable/flushed': CLIENT,
@@ -142,9 +145,9 @@ const OUTSIDE = 'outside'
 export const requireNode = (call: string, world: World, name: unknown): void =>
   requireKnown(call, 'node', name, sortedKeys(world.machines))
 
-const clientsOf = ({ controllers, cohorts, machines }: World): readonly string[] => [
+const clientsOf = ({ controllers, sharedInformers, machines }: World): readonly string[] => [
   ...sortedKeys(controllers),
-  ...sortedKeys(cohorts),
+  ...sortedKeys(sharedInformers),
   ...sortedKeys(machines),
 ]
 
@@ -187,11 +190,11 @@ function requireNested(call: string, world: World, fact: Fact): void {
     need('request.body', fact.request.body, optional(STRING))
   } else if (fact.type === 'images/configured') {
     need('settings.rules', fact.settings.rules, listOf('an array of rules with "match"', 'match'))
-  } else if (fact.type === 'control-plane/happened' && !world.controlPlane) {
+  } else if (fact.type === 'control-plane/event' && !world.controlPlane) {
     fail(`${call}: the cluster has no control plane nodes. Create it with the option "controlPlanes".`)
-  } else if (fact.type === 'cloud/touched') {
+  } else if (fact.type === 'cloud/changed') {
     if (!world.cloud) fail(`${call}: the cluster has no cloud provider. Create it with the option "cloud".`)
-    const operation = migrateCloudOperation(fact.deed)
+    const { operation } = fact
     requireKnown(call, 'cloud action', operation.do, Object.keys(CLOUD_ACTIONS))
     requireFields(call, 'field', operation, { do: NAME, ...CLOUD_ACTIONS[operation.do] })
     if ('machine' in operation) requireNode(call, world, operation.machine)
@@ -199,8 +202,9 @@ function requireNested(call: string, world: World, fact: Fact): void {
 }
 
 /** Returns a copy, because the cluster keeps parts of a fact and the caller may change the original. */
-export function validFact(world: World, fact: Fact): Fact {
-  requireType('act: the fact', fact, OBJECT)
+export function validFact(world: World, given: AnyFact): Fact {
+  requireType('act: the fact', given, OBJECT)
+  const fact = migrateFact(given)
   requireKnown('act', 'fact type', fact.type, Object.keys(FIELDS))
   const call = `act("${fact.type}")`
   requireFields(call, 'field', fact, { type: NAME, ...FIELDS[fact.type] })

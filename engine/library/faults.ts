@@ -74,7 +74,7 @@ function heal(world: World, nodes?: Nodes, others?: Nodes): World {
   const ends = [...sortedKeys(world.machines), 'outside']
   const allLinks = () => ends.flatMap((one, index) => ends.slice(index + 1).map((other) => [one, other] as const))
   const links = nodes === undefined ? allLinks() : linksBetween('heal', world, nodes, others)
-  const cut = links.filter((link) => hasSorted(world.faults.cut, linkName(link)))
+  const cut = links.filter((link) => hasSorted(world.faults.cutLinks, linkName(link)))
   return actAll(
     world,
     cut.map((between) => ({ type: 'link/healed', between })),

@@ -12,7 +12,7 @@ describe('components', () => {
   test('apiOnly has the objects of a bare API server, and nothing acts on new ones', () => {
     const bare = cluster({ apiOnly: true })
     bare.run('kubectl create deployment web --image=nginx; kubectl create ns a; kubectl delete ns a --wait=false')
-    bare.act({ type: 'calm/restored' })
+    bare.act({ type: 'faults/healed' })
     bare.advance('1m')
     expect(['nodes', 'replicasets', 'serviceaccounts', 'events'].flatMap((kind) => names(bare, kind))).toEqual([])
     expect(names(bare, 'leases')).toEqual([expect.stringMatching(/^apiserver-/)])

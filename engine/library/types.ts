@@ -1,9 +1,9 @@
 /** The public types of a cluster. */
 
-import type { Fact } from '../cluster/fact.ts'
 import type { World } from '../cluster/world.ts'
 import type { ConfigInput, ImageOptions, NodePoolOptions } from './config-types.ts'
 import type { ControllerDefinition } from './controller/types.ts'
+import type { AnyFact as Fact } from './facts.ts'
 import type { DefinedImage } from './image/types.ts'
 import type { Fault } from './properties/fault-types.ts'
 import type { KubernetesObject, ObjectOf, ResourceName } from './resource-types.ts'

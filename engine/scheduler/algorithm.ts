@@ -18,30 +18,30 @@ export interface Algorithm {
   readonly simulate: Simulator
   readonly cluster: (state: CycleState) => Cluster
   /** Returns a status if a PreFilter plugin rejects the Pod. */
-  readonly judge: (profile: Profile, podInfo: PodInfo, cluster: Cluster) => NodeEvaluator | PluginStatus
+  readonly evaluatorFor: (profile: Profile, podInfo: PodInfo, cluster: Cluster) => NodeEvaluator | PluginStatus
   /** The cached node selector of an equivalent Pod, if it is still valid. */
-  readonly precedent?: (state: CycleState, podInfo: PodInfo) => NodeEvaluator['pick']
+  readonly cachedSelector?: (state: CycleState, podInfo: PodInfo) => NodeEvaluator['pick']
 }
 
 const clusterOf =
   (nodeListOf: (snapshot: Snapshot) => NodeList, podCounterOf: (snapshot: Snapshot) => PodCounter) =>
   ({ snapshot, services, view }: CycleState): Cluster => {
-    const { places, changes } = nodeListOf(snapshot)
+    const { nodes, changes } = nodeListOf(snapshot)
     const order = searchOrder(snapshot.zones)
-    return { snapshot, services, view, places, changes, order, podCounter: podCounterOf(snapshot) }
+    return { snapshot, services, view, nodes, changes, order, podCounter: podCounterOf(snapshot) }
   }
 
 const cachedAlgorithm: Algorithm = {
   simulate: simulator(cachedPodCounter),
   cluster: clusterOf(cachedNodeList, cachedPodCounter),
-  judge: cachedEvaluator,
-  precedent: getCachedSelector,
+  evaluatorFor: cachedEvaluator,
+  cachedSelector: getCachedSelector,
 }
 
 export const uncachedAlgorithm: Algorithm = {
   simulate: simulator(uncachedPodCounter),
   cluster: clusterOf(uncachedNodeList, uncachedPodCounter),
-  judge: uncachedEvaluator,
+  evaluatorFor: uncachedEvaluator,
 }
 
 export const defaultAlgorithm = (): Algorithm => (optimizationsEnabled() ? cachedAlgorithm : uncachedAlgorithm)

@@ -33,19 +33,19 @@ interface ResultCache {
   /** The per-node filters with their PreFilter state, or the status if PreFilter rejected the Pod. */
   readonly filters: readonly Filter[] | PluginStatus
   /** The filters that must rerun when only the node's Pods changed. */
-  readonly ofPods: readonly Filter[]
+  readonly podDependentFilters: readonly Filter[]
   /** The Node record of each node that passed. Node-scoped results are valid while it is unchanged. */
   readonly feasible: (NodeInfo | undefined)[]
   /** Scorers without NormalizeScore. */
   readonly simple: readonly ActiveScorer[]
   /** Scorers with NormalizeScore. */
-  readonly relative: readonly NormalizedScorer[]
+  readonly normalized: readonly NormalizedScorer[]
   /** The statuses of rejected nodes. */
-  readonly verdicts: Map<number, PluginStatus>
+  readonly statuses: Map<number, PluginStatus>
   /** The weighted sum of the simple scorers, or REJECTED or UNKNOWN. */
-  readonly fixed: Int32Array
+  readonly simpleScores: Int32Array
   /** Incremented whenever a raw score appears that no other node has. */
-  novelties: number
+  distinctScoreVersion: number
 }
 
 interface NormalizedScorer extends ActiveScorer {
@@ -63,8 +63,8 @@ const isClusterScoped = ({ dependsOn }: AnyPlugin): boolean => dependsOn === 'cl
 
 /** A profile's plugins, partitioned into per-node and cluster-scoped. */
 interface PartitionedPlugins {
-  readonly byTopology: Pick<Profile, 'filters' | 'scorers'>
-  readonly ofCluster: Pick<Profile, 'filters' | 'scorers'>
+  readonly perNode: Pick<Profile, 'filters' | 'scorers'>
+  readonly clusterScoped: Pick<Profile, 'filters' | 'scorers'>
   readonly resultCaches: Map<string, ResultCache>
 }
 
@@ -74,44 +74,44 @@ function partitionPlugins({ filters, scorers }: Profile): PartitionedPlugins {
     scorers: scorers.filter(({ plugin }: WeightedPlugin) => has(plugin)),
   })
   return {
-    byTopology: part((plugin) => !isClusterScoped(plugin)),
-    ofCluster: part(isClusterScoped),
+    perNode: part((plugin) => !isClusterScoped(plugin)),
+    clusterScoped: part(isClusterScoped),
     resultCaches: new Map(),
   }
 }
 
 const partitionOf = memoize(partitionPlugins)
 
-function newResultCache({ byTopology }: PartitionedPlugins, podInfo: PodInfo, cluster: Cluster): ResultCache {
+function newResultCache({ perNode }: PartitionedPlugins, podInfo: PodInfo, cluster: Cluster): ResultCache {
   const { changes, snapshot } = cluster
   const size = Math.ceil(snapshot.nextSlot * GROWTH_FACTOR)
-  const active = runPreScorePlugins(byTopology.scorers, podInfo, cluster)
-  const relative = active.filter(({ plugin }) => plugin.spread)
-  const filters = runPreFilterPlugins(byTopology, podInfo, cluster)
+  const active = runPreScorePlugins(perNode.scorers, podInfo, cluster)
+  const relative = active.filter(({ plugin }) => plugin.normalizeScore)
+  const filters = runPreFilterPlugins(perNode, podInfo, cluster)
   return {
     size,
     changes,
     read: changes.length,
     filters,
-    ofPods: 'failure' in filters ? [] : filters.filter(({ plugin }) => plugin.dependsOn === 'place'),
+    podDependentFilters: 'failure' in filters ? [] : filters.filter(({ plugin }) => plugin.dependsOn === 'nodeAndPods'),
     feasible: [],
-    simple: active.filter(({ plugin }) => !plugin.spread),
-    relative: relative.map((scorer) => ({
+    simple: active.filter(({ plugin }) => !plugin.normalizeScore),
+    normalized: relative.map((scorer) => ({
       ...scorer,
       points: new Int32Array(size).fill(UNKNOWN),
       nodesWith: new Map(),
     })),
-    verdicts: new Map(),
-    fixed: new Int32Array(size).fill(UNKNOWN),
-    novelties: 0,
+    statuses: new Map(),
+    simpleScores: new Int32Array(size).fill(UNKNOWN),
+    distinctScoreVersion: 0,
   }
 }
 
 /** Invalidates the slots that changed since the last read. */
 function invalidateChanged(cache: ResultCache, changes: ChangeLog): void {
-  const { fixed, size } = cache
-  if (cache.changes !== changes || changes.length - cache.read > size) fixed.fill(UNKNOWN)
-  else for (let i = cache.read; i < changes.length; i++) fixed[changes[i]!] = UNKNOWN
+  const { simpleScores, size } = cache
+  if (cache.changes !== changes || changes.length - cache.read > size) simpleScores.fill(UNKNOWN)
+  else for (let i = cache.read; i < changes.length; i++) simpleScores[changes[i]!] = UNKNOWN
   cache.changes = changes
   cache.read = changes.length
 }
@@ -131,15 +131,19 @@ function cacheFor(plugins: PartitionedPlugins, podInfo: PodInfo, cluster: Cluste
 
 /** Runs the per-node plugins and caches their results. */
 function evaluateNode(cache: ResultCache, podInfo: PodInfo, nodeState: NodeState): PluginStatus | undefined {
-  const { slot, facts } = nodeState
-  const { feasible, relative, simple } = cache
-  const isSuitable = feasible[slot] === facts
-  const verdict = runFilterPlugins(isSuitable ? cache.ofPods : (cache.filters as readonly Filter[]), podInfo, nodeState)
-  if (verdict) cache.verdicts.set(slot, verdict)
-  cache.fixed[slot] = verdict ? REJECTED : sumSimpleScores(simple, podInfo, nodeState)
+  const { slot, nodeInfo } = nodeState
+  const { feasible, normalized, simple } = cache
+  const isSuitable = feasible[slot] === nodeInfo
+  const verdict = runFilterPlugins(
+    isSuitable ? cache.podDependentFilters : (cache.filters as readonly Filter[]),
+    podInfo,
+    nodeState,
+  )
+  if (verdict) cache.statuses.set(slot, verdict)
+  cache.simpleScores[slot] = verdict ? REJECTED : sumSimpleScores(simple, podInfo, nodeState)
   if (isSuitable && !verdict) return undefined
-  feasible[slot] = verdict ? undefined : facts
-  for (const scorer of relative)
+  feasible[slot] = verdict ? undefined : nodeInfo
+  for (const scorer of normalized)
     recordScore(cache, scorer, slot, verdict ? UNKNOWN : scorer.plugin.score!(podInfo, nodeState, scorer.preScoreState))
   return verdict
 }
@@ -157,7 +161,7 @@ function recordScore(cache: ResultCache, { points, nodesWith }: NormalizedScorer
   points[slot] = now
   if (now !== UNKNOWN) {
     const equals = nodesWith.get(now) ?? 0
-    if (equals === 0) cache.novelties++
+    if (equals === 0) cache.distinctScoreVersion++
     nodesWith.set(now, equals + 1)
   }
   const remaining = (nodesWith.get(before) ?? 0) - 1
@@ -177,7 +181,7 @@ function normalizedScores(
   const weightedScores: number[] = []
   const occurring = [...nodesWith.keys()]
   const points = Float64Array.from(occurring)
-  plugin.spread!(points, points.length, preScoreState, cluster)
+  plugin.normalizeScore!(points, points.length, preScoreState, cluster)
   for (const [i, score] of occurring.entries()) weightedScores[score] = weight * points[i]!
   return weightedScores
 }
@@ -192,36 +196,36 @@ function fastPathFor(
   [scorer, ...others]: readonly ActiveScorer[],
   cluster: Cluster,
 ): NodeEvaluator['pick'] {
-  const { fixed, relative, novelties } = cache
+  const { simpleScores, normalized, distinctScoreVersion } = cache
   const byCount = scorer?.plugin.byCount?.(scorer.preScoreState)
-  const [one, ...more] = relative.filter(isDecisive)
+  const [one, ...more] = normalized.filter(isDecisive)
   if (others.length + more.length > 0 || (scorer && !byCount) || (one && !one.plugin.isAbsolute)) return undefined
   const weightedScores = one ? normalizedScores(one, cluster) : NO_SCORES
-  const field = { points: fixed, rawScores: one?.points, weightedScores, byCount, weight: scorer?.weight ?? 0 }
+  const field = { points: simpleScores, rawScores: one?.points, weightedScores, byCount, weight: scorer?.weight ?? 0 }
   return (now, start, enough) => {
     invalidateChanged(cache, now.changes)
-    const picked = pick(field, (slot) => evaluateNode(cache, podInfo, now.places[slot]!), now, start, enough)
-    return cache.novelties === novelties ? picked : undefined
+    const picked = pick(field, (slot) => evaluateNode(cache, podInfo, now.nodes[slot]!), now, start, enough)
+    return cache.distinctScoreVersion === distinctScoreVersion ? picked : undefined
   }
 }
 
 /** Falls back to the uncached evaluator if a cluster-scoped filter applies. */
 export function cachedEvaluator(profile: Profile, podInfo: PodInfo, cluster: Cluster): NodeEvaluator | PluginStatus {
   const plugins = partitionOf(profile)
-  const { ofCluster } = plugins
-  const filters = runPreFilterPlugins(ofCluster, podInfo, cluster)
+  const { clusterScoped } = plugins
+  const filters = runPreFilterPlugins(clusterScoped, podInfo, cluster)
   const cache = cacheFor(plugins, podInfo, cluster)
   if ('failure' in cache.filters || 'failure' in filters || filters.length > 0)
     return uncachedEvaluator(profile, podInfo, cluster)
-  const { fixed, verdicts } = cache
-  const verdict = (slot: number): PluginStatus | undefined => {
-    const cached = fixed[slot]!
+  const { simpleScores, statuses } = cache
+  const filterNode = (slot: number): PluginStatus | undefined => {
+    const cached = simpleScores[slot]!
     if (cached >= 0) return undefined
-    return cached === REJECTED ? verdicts.get(slot) : evaluateNode(cache, podInfo, cluster.places[slot]!)
+    return cached === REJECTED ? statuses.get(slot) : evaluateNode(cache, podInfo, cluster.nodes[slot]!)
   }
   return {
-    pick: fastPathFor(cache, podInfo, runPreScorePlugins(ofCluster.scorers, podInfo, cluster), cluster),
-    verdict,
+    pick: fastPathFor(cache, podInfo, runPreScorePlugins(clusterScoped.scorers, podInfo, cluster), cluster),
+    filterNode,
     totals: totalsFor(profile, podInfo, cluster),
   }
 }

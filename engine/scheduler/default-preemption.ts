@@ -12,10 +12,10 @@ import type { PodDisruptionBudget, PreemptionResult } from './preemption.ts'
 import { formatPreemptionFailure, preempt } from './preemption.ts'
 import type { CycleState, FitError } from './schedule-pod.ts'
 
-const cannotHelp = ({ spec, status }: PodInfo['pod'], { verdicts }: FitError): boolean =>
+const cannotHelp = ({ spec, status }: PodInfo['pod'], { nodeToStatus }: FitError): boolean =>
   spec.preemptionPolicy !== 'Never' &&
   !status?.nominatedNodeName &&
-  [...verdicts.values()].every(({ failure }) => failure.unresolvable)
+  [...nodeToStatus.values()].every(({ failure }) => failure.unresolvable)
 
 export function tryPreemption(
   state: CycleState,
@@ -24,7 +24,7 @@ export function tryPreemption(
   at: SchedulerContext,
 ): PreemptionResult {
   if (cannotHelp(podInfo.pod, fitError))
-    return { message: formatPreemptionFailure(state.snapshot.facts.size), eligible: true }
+    return { message: formatPreemptionFailure(state.snapshot.nodeInfos.size), eligible: true }
   const budgets = state.view.list<PodDisruptionBudget>('poddisruptionbudgets.policy')
   return preempt(state, podInfo, fitError, defaultAlgorithm(), budgets, at)
 }

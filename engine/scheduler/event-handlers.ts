@@ -106,15 +106,15 @@ function addNominatedPod(slice: Scheduler, key: string, pod: Pod): Scheduler {
 function addPodToSchedulingQueue(slice: Scheduler, pod: Pod, key: string, view: View): Scheduler {
   const profile = profileOf(slice, pod)
   if (!profile) return slice
-  const held = runPreEnqueuePlugins(slice, profile, pod, key, view)
+  const gate = runPreEnqueuePlugins(slice, profile, pod, key, view)
   const entry = {
     key,
     uid: pod.metadata.uid,
     priority: priorityOf(pod),
     since: view.now,
-    line: held ? ('unschedulable' as const) : ('active' as const),
+    subqueue: gate ? ('unschedulable' as const) : ('active' as const),
     event: 'UnschedulablePodAdd',
-    ...(held && { held }),
+    ...(gate && { gate }),
   }
   const queue = addNewPod(slice.queue, entry, backoffLimits(slice))
   return addNominatedPod({ ...slice, queue }, key, pod)
@@ -163,10 +163,10 @@ const isPodUpdated = (before: Pod, after: Pod): boolean =>
 function updatePodInSchedulingQueue(slice: Scheduler, before: Pod, after: Pod, key: string, view: View): Scheduler {
   const queued = queuedPod(slice.queue, key)
   const updated = renewNomination(slice, before, after, key)
-  if (!queued || !(isPodUpdated(before, after) || queued.refusedBy.includes(EXTENDER)))
+  if (!queued || !(isPodUpdated(before, after) || queued.unschedulablePlugins.includes(EXTENDER)))
     return handleNominationEnd(updated, before, after, view)
   const priority = priorityOf(after)
-  if (queued.line !== 'unschedulable')
+  if (queued.subqueue !== 'unschedulable')
     return { ...updated, queue: withPod(updated.queue, { ...queued, priority }, backoffLimits(slice)) }
   for (const change of podChanges(before, after)) {
     const event: NodeOrPodEvent = { of: 'UnschedulablePod', change, before, after }
@@ -222,7 +222,7 @@ const handlerFor =
   }
 
 const handleDeviceClassEvent: EventHandler = (slice, change, view) =>
-  handlerFor('DeviceClass')({ ...slice, classes: true }, change, view)
+  handlerFor('DeviceClass')({ ...slice, hasDeviceClasses: true }, change, view)
 
 const HANDLERS: Readonly<Record<string, EventHandler>> = {
   pods: handlePodEvent,

@@ -59,7 +59,7 @@ export function prepareCandidate(
   if (!last) return [slice, []]
   const [freed, withdrawn] = clearLowerPriorityNominations(slice, node, preemptor.spec.priority ?? 0, view)
   if (others.length === 0) return [freed, [...withdrawn, ...evict(last.pod, preemptor, key, node, view)]]
-  const eviction = { awaited: others.length, last: { key: last.key, uid: last.pod.metadata.uid }, node }
+  const eviction = { pendingDeletions: others.length, last: { key: last.key, uid: last.pod.metadata.uid }, node }
   const effects = others.flatMap(({ pod }) => evict(pod, preemptor, key, node, view))
   return [{ ...freed, evictions: setSorted(freed.evictions, key, eviction) }, [...withdrawn, ...effects]]
 }
@@ -68,8 +68,8 @@ export function prepareCandidate(
 export function handleEvictionResponse(slice: Scheduler, key: Key, view: View): readonly [Scheduler, Effects] {
   const eviction = getSorted(slice.evictions, key)
   if (!eviction) return [slice, []]
-  if (eviction.awaited > 1) {
-    const evictions = setSorted(slice.evictions, key, { ...eviction, awaited: eviction.awaited - 1 })
+  if (eviction.pendingDeletions > 1) {
+    const evictions = setSorted(slice.evictions, key, { ...eviction, pendingDeletions: eviction.pendingDeletions - 1 })
     return [{ ...slice, evictions }, []]
   }
   const freed = { ...slice, evictions: deleteSorted(slice.evictions, key) }

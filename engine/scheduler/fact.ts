@@ -12,4 +12,4 @@ export type SchedulerFact =
   | { readonly type: 'reservation/checked'; readonly pod: Key }
 
 /** The timers that run while their queue is not empty. */
-export type Clock = Exclude<SchedulerFact['type'], 'reservation/checked'>
+export type TimerType = Exclude<SchedulerFact['type'], 'reservation/checked'>

@@ -17,12 +17,21 @@ function addUnschedulable(
   slice: Scheduler,
   queued: QueuedPod,
   pod: Pod,
-  refusedBy: readonly string[],
+  unschedulablePlugins: readonly string[],
   view: View,
 ): Scheduler {
-  const missed = refusedBy.length > 0
-  const counts = missed ? { misses: queued.misses + 1, errors: 0 } : { errors: queued.errors + 1 }
-  const failed: QueuedPod = { ...queued, ...counts, refusedBy, since: view.now, line: 'unschedulable', event: FAILURE }
+  const missed = unschedulablePlugins.length > 0
+  const counts = missed
+    ? { unschedulableCount: queued.unschedulableCount + 1, errors: 0 }
+    : { errors: queued.errors + 1 }
+  const failed: QueuedPod = {
+    ...queued,
+    ...counts,
+    unschedulablePlugins,
+    since: view.now,
+    subqueue: 'unschedulable',
+    event: FAILURE,
+  }
   const queue = missed ? withPod(slice.queue, failed, backoffLimits(slice)) : requeue(slice, failed, pod, FAILURE, view)
   return { ...slice, queue }
 }
@@ -37,11 +46,11 @@ export function handleSchedulingFailure(
   slice: Scheduler,
   queued: QueuedPod,
   pod: Pod,
-  failure: { readonly reason: string; readonly message: string; readonly refusedBy: readonly string[] },
+  failure: { readonly reason: string; readonly message: string; readonly unschedulablePlugins: readonly string[] },
   view: View,
   nominated?: string,
 ): Step {
-  const waiting = addUnschedulable(slice, queued, pod, failure.refusedBy, view)
+  const waiting = addUnschedulable(slice, queued, pod, failure.unschedulablePlugins, view)
   const condition = notScheduled(failure.reason, failure.message)
   return [waiting, [recordFailed(pod, failure.message), ...writeStatus(pod, view, condition, nominated)]]
 }
@@ -60,7 +69,7 @@ export function handleBindingFailure(slice: Scheduler, key: Key, says: string, v
     known,
     newQueuedPod(pod, key, known, view),
     pod,
-    { reason: 'SchedulerError', message: says, refusedBy: [] },
+    { reason: 'SchedulerError', message: says, unschedulablePlugins: [] },
     view,
   )
 }
@@ -72,9 +81,9 @@ const newQueuedPod = (pod: Pod, key: Key, { queue }: Scheduler, view: View): Que
   priority: priorityOf(pod),
   since: view.now,
   ordinal: queue.lastOrdinal,
-  misses: 0,
+  unschedulableCount: 0,
   errors: 0,
-  refusedBy: [],
-  line: 'active',
+  unschedulablePlugins: [],
+  subqueue: 'active',
   event: FAILURE,
 })

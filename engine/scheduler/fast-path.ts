@@ -59,7 +59,7 @@ function scanNodes(
   limit: number,
 ): BestByCount {
   const { points, rawScores = zeros(points.length), weightedScores, byCount } = table
-  const counts = byCount ? podCounter(byCount.counted).bySlot : zeros(points.length)
+  const counts = byCount ? podCounter(byCount.matcher).bySlot : zeros(points.length)
   const { length } = order
   const ranks = tieBreakRanks(length)
   const sortKeys = [NO_NODE]
@@ -94,7 +94,7 @@ export function pick(
   if (found === 0) return undefined
   const perPoint = tieBreakRanks(cluster.order.length).length
   const fewest = sortKeys.findIndex((top) => top > NO_NODE)
-  const pointsOf = byCount?.points(found, fewest, sortKeys.length - 1)
+  const pointsOf = byCount?.scorerFor(found, fewest, sortKeys.length - 1)
   let best = fewest
   for (let count = fewest; count < sortKeys.length; count++) {
     sortKeys[count]! += pointsOf ? weight * perPoint * pointsOf(count) : 0

@@ -19,7 +19,7 @@ export interface PluginStatus {
 /** A Filter plugin that was not skipped, with its PreFilter state. */
 export interface Filter {
   readonly plugin: AnyPlugin
-  readonly prepared: unknown
+  readonly preFilterState: unknown
 }
 
 export interface NodeEvaluator {
@@ -29,7 +29,7 @@ export interface NodeEvaluator {
    */
   readonly pick: ((cluster: Cluster, start: number, enough: number) => Picked | undefined) | undefined
   /** Filters the node at a slot, and returns the first failure. */
-  readonly verdict: (slot: number) => PluginStatus | undefined
+  readonly filterNode: (slot: number) => PluginStatus | undefined
   /** The total score of each given node. */
   readonly totals: (feasible: readonly number[]) => Scores
 }
@@ -42,9 +42,9 @@ export function runPreFilterPlugins(
 ): readonly Filter[] | PluginStatus {
   const filters: Filter[] = []
   for (const plugin of plugins) {
-    const prepared = plugin.prepare ? plugin.prepare(podInfo, cluster) : true
-    if (isFilterFailure(prepared)) return { plugin: plugin.name, failure: prepared }
-    if (prepared !== undefined) filters.push({ plugin, prepared })
+    const preFilterState = plugin.preFilter ? plugin.preFilter(podInfo, cluster) : true
+    if (isFilterFailure(preFilterState)) return { plugin: plugin.name, failure: preFilterState }
+    if (preFilterState !== undefined) filters.push({ plugin, preFilterState })
   }
   return filters
 }
@@ -54,8 +54,8 @@ export function runFilterPlugins(
   podInfo: PodInfo,
   nodeState: NodeState,
 ): PluginStatus | undefined {
-  for (const { plugin, prepared } of filters) {
-    const status = plugin.filter!(podInfo, nodeState, prepared)
+  for (const { plugin, preFilterState } of filters) {
+    const status = plugin.filter!(podInfo, nodeState, preFilterState)
     if (status) return { plugin: plugin.name, failure: status }
   }
   return undefined
@@ -73,7 +73,7 @@ export function runPreScorePlugins(
 ): readonly ActiveScorer[] {
   const active: ActiveScorer[] = []
   for (const { plugin, weight } of scorers) {
-    const preScoreState = plugin.rate ? plugin.rate(podInfo, cluster) : true
+    const preScoreState = plugin.preScore ? plugin.preScore(podInfo, cluster) : true
     if (preScoreState !== undefined) active.push({ plugin, weight, preScoreState })
   }
   return active
@@ -94,8 +94,8 @@ export function runScorePlugins(
   return runPreScorePlugins(scorers, podInfo, cluster).map(({ plugin, weight, preScoreState }) => {
     const scores = new Float64Array(feasible.length)
     if (plugin.scoreAll) plugin.scoreAll(scores, feasible, preScoreState)
-    else feasible.forEach((slot, i) => void (scores[i] = plugin.score!(podInfo, cluster.places[slot]!, preScoreState)))
-    plugin.spread?.(scores, feasible.length, preScoreState, cluster)
+    else feasible.forEach((slot, i) => void (scores[i] = plugin.score!(podInfo, cluster.nodes[slot]!, preScoreState)))
+    plugin.normalizeScore?.(scores, feasible.length, preScoreState, cluster)
     return { plugin, weighted: scores.map((points) => points * weight) }
   })
 }
@@ -116,7 +116,7 @@ export function uncachedEvaluator(profile: Profile, podInfo: PodInfo, cluster: C
   if ('failure' in filters) return filters
   return {
     pick: undefined,
-    verdict: (slot) => runFilterPlugins(filters, podInfo, cluster.places[slot]!),
+    filterNode: (slot) => runFilterPlugins(filters, podInfo, cluster.nodes[slot]!),
     totals: totalsFor(profile, podInfo, cluster),
   }
 }

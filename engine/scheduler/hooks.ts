@@ -10,15 +10,15 @@ export interface Failed {
 
 export interface SchedulerHooks {
   /** Replaces the default `schedulePod`. */
-  readonly attempt: (situation: CycleState, incoming: PodInfo) => ScheduleOutcome
+  readonly schedulePod: (state: CycleState, podInfo: PodInfo) => ScheduleOutcome
   /** Lets extenders filter the preemption candidates. */
-  readonly spare: (
-    situation: CycleState,
-    incoming: PodInfo,
+  readonly filterCandidates: (
+    state: CycleState,
+    podInfo: PodInfo,
     candidates: readonly Candidate[],
   ) => readonly Candidate[] | Failed
 }
 
 export interface SchedulerContext extends ClientContext {
-  readonly advice?: SchedulerHooks
+  readonly hooks?: SchedulerHooks
 }

@@ -69,7 +69,7 @@ export function runFilterPluginsWithNominatedPods(
   keys: readonly Key[],
   simulate: Simulator,
 ): PluginStatus | undefined {
-  const simulated = simulate(cluster, withNominees(cluster.snapshot, keys, at.facts.name, cluster))
+  const simulated = simulate(cluster, withNominees(cluster.snapshot, keys, at.nodeInfo.name, cluster))
   const withThem = filterSimulatedNode(profile, podInfo, simulated, at.slot)
   // Always run this pass: the cached Pod counts follow the last snapshot used, and the other nodes need the real one.
   const withoutThem = filterSimulatedNode(profile, podInfo, cluster, at.slot)
@@ -84,14 +84,14 @@ export function withNominatedPods(
   podInfo: PodInfo,
   cluster: Cluster,
   { simulate }: { readonly simulate: Simulator },
-): NodeEvaluator['verdict'] {
+): NodeEvaluator['filterNode'] {
   const byNode = nominatedPodsByNode(nominations, podInfo)
-  if (byNode.size === 0) return evaluator.verdict
+  if (byNode.size === 0) return evaluator.filterNode
   return (slot) => {
-    const at = cluster.places[slot]!
-    const keys = byNode.get(at.facts.name)
+    const at = cluster.nodes[slot]!
+    const keys = byNode.get(at.nodeInfo.name)
     return keys
       ? runFilterPluginsWithNominatedPods(profile, podInfo, cluster, at, keys, simulate)
-      : evaluator.verdict(slot)
+      : evaluator.filterNode(slot)
   }
 }

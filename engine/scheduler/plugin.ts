@@ -24,7 +24,7 @@ export interface Handle {
 /** The cluster state that plugins read during a scheduling cycle. */
 export interface Cluster extends Handle {
   readonly snapshot: Snapshot
-  readonly places: NodeStates
+  readonly nodes: NodeStates
   readonly changes: ChangeLog
   /** The slots of all nodes, in search order. */
   readonly order: Int32Array
@@ -34,52 +34,52 @@ export interface Cluster extends Handle {
 export type Scores = Float64Array
 
 export interface ByCount {
-  readonly counted: PodMatcher
+  readonly matcher: PodMatcher
   /** Returns the score for a Pod count, given the number of feasible nodes and their minimum and maximum counts. */
-  readonly points: (feasible: number, min: number, max: number) => (count: number) => number
+  readonly scorerFor: (feasible: number, min: number, max: number) => (count: number) => number
 }
 
-/** `Prepared` is the PreFilter state and `Rated` the PreScore state. */
-export interface Plugin<Prepared = unknown, Rated = unknown> {
+/** PreFilter passes a `FilterState` to Filter, and PreScore a `ScoreState` to Score. */
+export interface Plugin<FilterState = unknown, ScoreState = unknown> {
   readonly name: string
   /**
    * What the plugin's results depend on, which decides how they are cached. `node`: the Pod's signature and the Node.
-   * `place`: also the Pods on that node. `cluster`: anything.
+   * `nodeAndPods`: also the Pods on that node. `cluster`: anything.
    */
-  readonly dependsOn: 'node' | 'place' | 'cluster'
+  readonly dependsOn: 'node' | 'nodeAndPods' | 'cluster'
   /** PreEnqueue: returns the reason if the Pod is gated. */
-  readonly holds?: (pod: PodInfo['pod'], view: View) => string | undefined
+  readonly preEnqueue?: (pod: PodInfo['pod'], view: View) => string | undefined
   /** PreFilter: a failure status ends the cycle, and undefined skips Filter. Without this hook, Filter always runs. */
-  readonly prepare?: (podInfo: PodInfo, cluster: Cluster) => Prepared | FilterFailure | undefined
+  readonly preFilter?: (podInfo: PodInfo, cluster: Cluster) => FilterState | FilterFailure | undefined
   /** PreFilterResult: restricts the search to these node names. */
-  readonly only?: (podInfo: PodInfo) => readonly string[] | undefined
-  readonly filter?: (podInfo: PodInfo, nodeState: NodeState, prepared: Prepared) => FilterFailure | undefined
+  readonly preFilterNodeNames?: (podInfo: PodInfo) => readonly string[] | undefined
+  readonly filter?: (podInfo: PodInfo, nodeState: NodeState, prepared: FilterState) => FilterFailure | undefined
   /**
    * PreScore: undefined skips Score. Without this hook, Score always runs. A node-scoped plugin may depend only on the
    * Pod's signature.
    */
-  readonly rate?: (podInfo: PodInfo, cluster: Cluster) => Rated | undefined
-  readonly score?: (podInfo: PodInfo, nodeState: NodeState, rated: Rated) => number
+  readonly preScore?: (podInfo: PodInfo, cluster: Cluster) => ScoreState | undefined
+  readonly score?: (podInfo: PodInfo, nodeState: NodeState, rated: ScoreState) => number
   /** Scores all feasible nodes from 0 to 100. Cluster-scoped plugins use it instead of Score and NormalizeScore. */
-  readonly scoreAll?: (scores: Scores, feasible: readonly number[], rated: Rated) => void
+  readonly scoreAll?: (scores: Scores, feasible: readonly number[], rated: ScoreState) => void
   /** A fast path for scores that depend only on the number of matching Pods on a node. */
-  readonly byCount?: (rated: Rated) => ByCount | undefined
+  readonly byCount?: (rated: ScoreState) => ByCount | undefined
   /** NormalizeScore: scales the scores to 0 to 100, in place. For node-scoped plugins. */
-  readonly spread?: (scores: Scores, count: number, rated: Rated, cluster: Cluster) => void
+  readonly normalizeScore?: (scores: Scores, count: number, rated: ScoreState, cluster: Cluster) => void
   /** The normalized score of a node does not depend on which other nodes are feasible. */
   readonly isAbsolute?: true
   /**
    * Extra inputs of a cluster-scoped plugin's PreFilter and PreScore, besides the Pod template, Services, nodes and
    * their Pods. Results are reused for the template while this value is unchanged. Undefined means there are never any.
    */
-  readonly predicates?: (podInfo: PodInfo, handle: Handle) => unknown
+  readonly cacheKey?: (podInfo: PodInfo, handle: Handle) => unknown
   /** QueueingHint: whether the event may make a Pod that this plugin rejected schedulable. */
   readonly queueingHint?: (event: NodeOrPodEvent, pod: PodInfo['pod'], handle: Handle) => boolean
   /** QueueingHint for storage and DRA events. */
   readonly storageOrDeviceHint?: (event: StorageOrDeviceEvent, pod: PodInfo['pod']) => boolean
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: a table holds plugins whose preparations have nothing in common
+// biome-ignore lint/suspicious/noExplicitAny: a table holds plugins whose states have nothing in common
 export type AnyPlugin = Plugin<any, any>
 
 export const MAX_NODE_SCORE = 100

@@ -1,6 +1,6 @@
 /** The Pod being scheduled, with values derived from its spec. */
 import { type Key, keyOf } from '../api/object.ts'
-import { demandOf, type PodUsage } from './cache/pod-usage.ts'
+import { type PodUsage, podResourcesOf } from './cache/pod-usage.ts'
 import { memoizeByEquivalence } from './equivalence.ts'
 import type { Pod } from './objects.ts'
 import type { Resources } from './resources.ts'
@@ -9,9 +9,9 @@ export interface PodInfo {
   readonly pod: Pod
   readonly key: Key
   readonly priority: number
-  readonly load: PodUsage
+  readonly usage: PodUsage
   /** The requests used for scoring. */
-  readonly scored: Resources
+  readonly scoringRequests: Resources
   /**
    * A cache key for per-node results: Pods with the same signature fit the same nodes. It excludes constraints that
    * depend on the Pod's labels or on other nodes.
@@ -26,12 +26,12 @@ const text = (value: unknown): string => (value === undefined ? '' : JSON.string
 function signatureOf(pod: Pod): string {
   const { spec } = pod
   const {
-    load: { requests, ports },
-    scored,
-  } = demandOf(pod)
+    usage: { requests, ports },
+    scoringRequests,
+  } = podResourcesOf(pod)
   const { cpu, memory, ephemeralStorage, others } = requests
   const constraints = `${text(spec.nodeSelector)};${text(spec.affinity?.nodeAffinity)};${text(spec.tolerations)}`
-  const amounts = `${cpu};${memory};${ephemeralStorage};${text(others)};${scored.cpu};${scored.memory}`
+  const amounts = `${cpu};${memory};${ephemeralStorage};${text(others)};${scoringRequests.cpu};${scoringRequests.memory}`
   const images = [...(spec.initContainers ?? []), ...spec.containers].map(containerSignature).join()
   return `${constraints};${amounts};${ports.length > 0 ? text(ports) : ''};${images};${claimCount(spec)}`
 }
@@ -42,13 +42,13 @@ const containerSignature = ({ image, restartPolicyRules }: Pod['spec']['containe
 const claimCount = ({ resourceClaims }: Pod['spec']): number => resourceClaims?.length ?? 0
 
 const sharedInfoOf = memoizeByEquivalence((pod): Omit<PodInfo, 'pod' | 'key'> => {
-  const { load, scored } = demandOf(pod)
-  return { priority: priorityOf(pod), load, scored, signature: signatureOf(pod) }
+  const { usage, scoringRequests } = podResourcesOf(pod)
+  return { priority: priorityOf(pod), usage, scoringRequests, signature: signatureOf(pod) }
 })
 
 /** Pass the shared key string if it will be stored, to avoid keeping a copy. */
 export function podInfoOf(pod: Pod, key: Key = keyOf(pod)): PodInfo {
-  const { priority, load, scored, signature } = sharedInfoOf(pod)
+  const { priority, usage, scoringRequests, signature } = sharedInfoOf(pod)
   const { nodeName } = pod.spec
-  return { pod, key, priority, load, scored, signature: nodeName ? `${signature};${nodeName}` : signature }
+  return { pod, key, priority, usage, scoringRequests, signature: nodeName ? `${signature};${nodeName}` : signature }
 }

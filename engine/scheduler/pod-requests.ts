@@ -80,15 +80,17 @@ function missingDefaults(requests: ResourceValues, podLevel: ResourceValues | un
 export interface PodRequests {
   readonly requests: ResourceValues
   /** Includes the scoring defaults. */
-  readonly counted: ResourceValues
+  readonly nonZeroRequests: ResourceValues
   /** Like `counted`, but ignoring Pod-level requests, as upstream does for the Pod being scheduled. */
-  readonly scored: ResourceValues
+  readonly scoringRequests: ResourceValues
 }
 
 export function podRequests({ spec }: Pod): PodRequests {
   const podLevel = podLevelRequests(spec.resources?.requests)
   const requests = totalRequests(spec, NO_DEFAULTS, podLevel)
-  const scored = totalRequests(spec, SCORING_DEFAULTS, undefined)
-  const counted = podLevel ? totalRequests(spec, missingDefaults(requests, podLevel), podLevel) : scored
-  return { requests, counted, scored }
+  const scoringRequests = totalRequests(spec, SCORING_DEFAULTS, undefined)
+  const nonZeroRequests = podLevel
+    ? totalRequests(spec, missingDefaults(requests, podLevel), podLevel)
+    : scoringRequests
+  return { requests, nonZeroRequests, scoringRequests }
 }

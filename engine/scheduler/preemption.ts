@@ -56,7 +56,7 @@ export interface PodDisruptionBudget extends KubeObject {
 export interface Victim {
   readonly key: Key
   readonly pod: Pod
-  readonly footprint: CachedPod
+  readonly cachedPod: CachedPod
   readonly priority: number
   /** Undefined if the Pod has not started. */
   readonly started: Millis | undefined
@@ -91,12 +91,12 @@ function sortByImportance(victims: readonly Victim[]): readonly Victim[] {
 
 /** All Pods on a node, as potential victims. */
 export function podsOn(snapshot: Snapshot, slot: number, { view }: Pick<Cluster, 'view'>): readonly Victim[] {
-  const { pods, footprints } = nodeStateAt(snapshot, slot)!.usage
-  return footprints.flatMap((footprint, index) => {
+  const { pods, cachedPods } = nodeStateAt(snapshot, slot)!.usage
+  return cachedPods.flatMap((cachedPod, index) => {
     const key = pods[index]!
     const pod = view.get<Pod>('pods', key)
     const started = instantOf(pod?.status?.startTime ?? '')
-    return pod ? { key, pod, footprint, priority: footprint.priority, started } : []
+    return pod ? { key, pod, cachedPod, priority: cachedPod.priority, started } : []
   })
 }
 
@@ -125,23 +125,23 @@ function filterPodsWithPdbViolation(
 }
 
 interface DryRun {
-  readonly situation: CycleState
+  readonly state: CycleState
   readonly cluster: Cluster
-  readonly incoming: PodInfo
+  readonly podInfo: PodInfo
   readonly budgets: readonly PodDisruptionBudget[]
   readonly algorithm: Algorithm
 }
 
 /** Filters the node against a simulated snapshot. */
 function filterSnapshot(
-  { situation: state, cluster, incoming: podInfo, algorithm }: DryRun,
+  { state, cluster, podInfo, algorithm }: DryRun,
   snapshot: Snapshot,
   slot: number,
 ): PluginStatus | undefined {
   const simulated = algorithm.simulate(cluster, snapshot)
   const { profile, nominations } = state
   const at = nodeStateAt(snapshot, slot)!
-  const keys = nominatedPodsByNode(nominations, podInfo).get(at.facts.name)
+  const keys = nominatedPodsByNode(nominations, podInfo).get(at.nodeInfo.name)
   return keys
     ? runFilterPluginsWithNominatedPods(profile, podInfo, simulated, at, keys, algorithm.simulate)
     : filterSimulatedNode(profile, podInfo, simulated, slot)
@@ -154,11 +154,11 @@ function reprieve(dryRun: DryRun, emptied: Snapshot, slot: number, potential: re
     ...potential.filter((victim) => violating.has(victim)),
     ...potential.filter((victim) => !violating.has(victim)),
   ]
-  const { name } = nodeStateAt(emptied, slot)!.facts
+  const { name } = nodeStateAt(emptied, slot)!.nodeInfo
   const victims: Victim[] = []
   let snapshot = emptied
   for (const victim of ordered) {
-    const restored = addPod(snapshot, victim.key, name, victim.footprint)
+    const restored = addPod(snapshot, victim.key, name, victim.cachedPod)
     if (filterSnapshot(dryRun, restored, slot)) victims.push(victim)
     else snapshot = restored
   }
@@ -167,10 +167,10 @@ function reprieve(dryRun: DryRun, emptied: Snapshot, slot: number, potential: re
 }
 
 function selectVictimsOnNode(dryRun: DryRun, slot: number): Candidate | FilterFailure {
-  const { snapshot } = dryRun.situation
-  const potential = victimsOn(snapshot, slot, dryRun.incoming, dryRun.cluster)
+  const { snapshot } = dryRun.state
+  const potential = victimsOn(snapshot, slot, dryRun.podInfo, dryRun.cluster)
   if (potential.length === 0) return NO_VICTIMS
-  const { name } = nodeStateAt(snapshot, slot)!.facts
+  const { name } = nodeStateAt(snapshot, slot)!.nodeInfo
   const emptied = potential.reduce((rest, { key }) => removePod(rest, key, name), snapshot)
   const verdict = filterSnapshot(dryRun, emptied, slot)
   return verdict ? verdict.failure : reprieve(dryRun, emptied, slot, potential)
@@ -222,14 +222,11 @@ export const isBeingPreempted = ({ metadata, status }: Pod): boolean =>
   ) ??
     false)
 
-function checkEligibility(
-  { situation: state, cluster, incoming: podInfo }: DryRun,
-  fitError: FitError,
-): string | undefined {
+function checkEligibility({ state, cluster, podInfo }: DryRun, fitError: FitError): string | undefined {
   if (podInfo.pod.spec.preemptionPolicy === 'Never') return 'not eligible due to preemptionPolicy=Never.'
   const nominated = podInfo.pod.status?.nominatedNodeName
   const slot = nominated ? getSorted(state.snapshot.slots, nominated) : undefined
-  if (slot === undefined || fitError.verdicts.get(slot)?.failure.unresolvable) return undefined
+  if (slot === undefined || fitError.nodeToStatus.get(slot)?.failure.unresolvable) return undefined
   const hasTerminatingVictim = victimsOn(state.snapshot, slot, podInfo, cluster).some(({ pod }) =>
     isBeingPreempted(pod),
   )
@@ -293,25 +290,25 @@ export function preempt(
   fitError: FitError,
   algorithm: Algorithm,
   budgets: readonly PodDisruptionBudget[],
-  { draw, advice }: Pick<SchedulerContext, 'draw' | 'advice'>,
+  { draw, hooks }: Pick<SchedulerContext, 'draw' | 'hooks'>,
 ): PreemptionResult {
   const dryRun: DryRun = {
-    situation: state,
+    state,
     cluster: algorithm.cluster(state),
-    incoming: podInfo,
+    podInfo,
     budgets,
     algorithm: algorithm,
   }
   const ineligible = checkEligibility(dryRun, fitError)
   if (ineligible) return { message: ineligible, eligible: false }
-  const slots = [...fitError.verdicts].filter(([, { failure }]) => !failure.unresolvable).map(([slot]) => slot)
+  const slots = [...fitError.nodeToStatus].filter(([, { failure }]) => !failure.unresolvable).map(([slot]) => slot)
   const { uid, resourceVersion } = podInfo.pod.metadata
   const order = rotateRandomly(slots, draw('preemption', 'first', uid, resourceVersion))
   const { candidates, failures, rejections: withoutVictims } = dryRunPreemption(dryRun, order)
   if (candidates.length === 0 && withoutVictims.length > 0)
     return failed(aggregateErrors(withoutVictims.map(noVictims)))
   if (candidates.length === 0)
-    return { message: formatPreemptionFailure(state.snapshot.facts.size, failures), eligible: true }
-  const remaining = advice ? advice.spare(state, podInfo, candidates) : candidates
+    return { message: formatPreemptionFailure(state.snapshot.nodeInfos.size, failures), eligible: true }
+  const remaining = hooks ? hooks.filterCandidates(state, podInfo, candidates) : candidates
   return 'error' in remaining ? failed(remaining.error) : selectCandidate(remaining, podInfo.pod.metadata, draw)
 }

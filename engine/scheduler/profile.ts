@@ -72,7 +72,7 @@ export interface Profile {
   readonly percentageOfNodesToScore: number
   readonly all: readonly AnyPlugin[]
   /** PreEnqueue plugins. */
-  readonly holding: readonly AnyPlugin[]
+  readonly preEnqueue: readonly AnyPlugin[]
   readonly filters: readonly AnyPlugin[]
   readonly scorers: readonly WeightedPlugin[]
   readonly postFilters: readonly string[]
@@ -82,7 +82,7 @@ export interface Profile {
 
 /** The enabled plugins: multiPoint, then each separately configurable extension point. */
 export interface EnabledPlugins {
-  readonly everywhere: readonly WeightedPlugin[]
+  readonly multiPoint: readonly WeightedPlugin[]
   readonly filtering: readonly WeightedPlugin[]
   readonly scoring: readonly WeightedPlugin[]
   readonly postFilters: readonly string[]
@@ -93,14 +93,14 @@ const pluginsOf = (weighted: readonly WeightedPlugin[]): readonly AnyPlugin[] =>
 export function buildProfile(
   schedulerName: string,
   percentageOfNodesToScore: number,
-  { everywhere, filtering, scoring, postFilters }: EnabledPlugins,
+  { multiPoint, filtering, scoring, postFilters }: EnabledPlugins,
 ): Profile {
-  const all = pluginsOf(everywhere)
+  const all = pluginsOf(multiPoint)
   return {
     schedulerName,
     percentageOfNodesToScore,
     all,
-    holding: all.filter(({ holds }) => holds),
+    preEnqueue: all.filter(({ preEnqueue }) => preEnqueue),
     filters: pluginsOf(filtering).filter(({ filter }) => filter),
     scorers: scoring.filter(({ plugin }) => plugin.score || plugin.scoreAll),
     postFilters,

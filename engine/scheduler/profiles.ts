@@ -7,8 +7,8 @@ import { buildProfile, DEFAULT_PLUGINS, DEFAULT_SCHEDULER, POST_FILTERS, type Pr
 
 const defaultProfiles = lazy((): Profiles => {
   const plugins = DEFAULT_PLUGINS.flatMap(({ make, weight = 1 }) => (make ? { plugin: make({}), weight } : []))
-  const lineup = { everywhere: plugins, filtering: plugins, scoring: plugins, postFilters: POST_FILTERS }
-  return new Map([[DEFAULT_SCHEDULER, buildProfile(DEFAULT_SCHEDULER, 0, lineup)]])
+  const enabled = { multiPoint: plugins, filtering: plugins, scoring: plugins, postFilters: POST_FILTERS }
+  return new Map([[DEFAULT_SCHEDULER, buildProfile(DEFAULT_SCHEDULER, 0, enabled)]])
 })
 
 /** The profiles by `spec.schedulerName`. */

@@ -26,14 +26,17 @@ import { backoffLimits, type Scheduler } from './slice.ts'
 
 /** The Pod's profile, with the full DynamicResources plugin if the Pod may need devices. */
 export function profileOf(
-  { configuration, classes }: Pick<Scheduler, 'configuration' | 'classes'>,
+  { configuration, hasDeviceClasses }: Pick<Scheduler, 'configuration' | 'hasDeviceClasses'>,
   pod: Pod,
 ): Profile | undefined {
   const profile = profilesOf(configuration).get(pod.spec.schedulerName ?? 'default-scheduler')
-  return profile && (classes || hasResourceClaims(pod)) ? withDevices(profile, pod) : profile
+  return profile && (hasDeviceClasses || hasResourceClaims(pod)) ? withDevices(profile, pod) : profile
 }
 
-const PREEMPTION_GATE = { plugin: DEFAULT_PREEMPTION, why: 'waiting for the preemption for this pod to be finished' }
+const PREEMPTION_GATE = {
+  plugin: DEFAULT_PREEMPTION,
+  message: 'waiting for the preemption for this pod to be finished',
+}
 
 /** Returns the gating plugin and its reason, if the Pod is gated. */
 export function runPreEnqueuePlugins(
@@ -42,27 +45,27 @@ export function runPreEnqueuePlugins(
   pod: Pod,
   key: string,
   view: View,
-): QueuedPod['held'] {
-  for (const { name, holds } of profile.holding) {
-    const why = holds!(pod, view)
-    if (why !== undefined) return { plugin: name, why }
+): QueuedPod['gate'] {
+  for (const { name, preEnqueue } of profile.preEnqueue) {
+    const message = preEnqueue!(pod, view)
+    if (message !== undefined) return { plugin: name, message }
   }
   return hasSorted(slice.evictions, key) ? PREEMPTION_GATE : undefined
 }
 
 /** Omits `held` instead of setting it to undefined, to keep the state serializable. */
-function withGate({ held: _, ...pod }: QueuedPod, held: QueuedPod['held']): QueuedPod {
-  return held ? { ...pod, held } : pod
+function withGate({ gate: _, ...pod }: QueuedPod, gate: QueuedPod['gate']): QueuedPod {
+  return gate ? { ...pod, gate } : pod
 }
 
 /** Moves a Pod to the active or backoff queue, or leaves it in the unschedulable pool if it is gated. */
 export function requeue(slice: Scheduler, pod: QueuedPod, object: Pod, event: string, view: View): Queue {
   const limits = backoffLimits(slice)
   const profile = profileOf(slice, object)!
-  const held = runPreEnqueuePlugins(slice, profile, object, pod.key, view)
+  const gate = runPreEnqueuePlugins(slice, profile, object, pod.key, view)
   const backoffQueue: Subqueue = pod.errors > 0 ? 'errors' : 'backoff'
-  const line = held ? 'unschedulable' : isBackingOff(pod, limits, view.now) ? backoffQueue : 'active'
-  return withPod(slice.queue, { ...withGate(pod, held), line, event }, limits)
+  const subqueue = gate ? 'unschedulable' : isBackingOff(pod, limits, view.now) ? backoffQueue : 'active'
+  return withPod(slice.queue, { ...withGate(pod, gate), subqueue, event }, limits)
 }
 
 const isNodeOrPodEvent = (event: ClusterEvent): event is NodeOrPodEvent =>
@@ -85,17 +88,20 @@ const endsPreemption = ({ of, change }: ClusterEvent): boolean => of === 'Assign
 /** A Pod that no plugin rejected is always requeued. */
 export function isPodWorthRequeuing(
   slice: Scheduler,
-  { refusedBy, held }: QueuedPod,
+  { unschedulablePlugins, gate }: QueuedPod,
   event: ClusterEvent,
   pod: Pod,
   view: View,
 ): boolean {
   const plugins = profileOf(slice, pod)?.all ?? []
   const byName = (name: string) => plugins.find((plugin) => plugin.name === name)
-  if (held?.plugin === DEFAULT_PREEMPTION) {
+  if (gate?.plugin === DEFAULT_PREEMPTION) {
     if (!endsPreemption(event)) return false
-  } else if (held) return runQueueingHint(byName(held.plugin), event, pod, slice, view)
-  return refusedBy.length === 0 || refusedBy.some((name) => runQueueingHint(byName(name), event, pod, slice, view))
+  } else if (gate) return runQueueingHint(byName(gate.plugin), event, pod, slice, view)
+  return (
+    unschedulablePlugins.length === 0 ||
+    unschedulablePlugins.some((name) => runQueueingHint(byName(name), event, pod, slice, view))
+  )
 }
 
 /** Requeues the unschedulable Pods that the event may help. `preCheck` filters them first. */
@@ -105,7 +111,7 @@ export function moveAllToActiveOrBackoffQueue(
   view: View,
   preCheck: (pod: QueuedPod) => boolean = () => true,
 ): Scheduler {
-  if (slice.queue.lines.unschedulable.size === 0) return slice
+  if (slice.queue.subqueues.unschedulable.size === 0) return slice
   const name = eventName(event)
   for (const queued of unschedulablePods(slice.queue)) {
     const pod = view.get<Pod>('pods', queued.key)

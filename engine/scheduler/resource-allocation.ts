@@ -15,8 +15,8 @@ const isScalar = (resource: string): boolean => !isCpuOrMemory(resource) && reso
  * The node's allocatable amount. It is 0 for a scalar resource that the Pod does not request, which excludes it from
  * scoring.
  */
-export const capacityFor = (pod: Resources, resource: string, { facts }: NodeState): number =>
-  resourceValue(pod, resource) === 0 && isScalar(resource) ? 0 : resourceValue(facts.allocatable, resource)
+export const capacityFor = (pod: Resources, resource: string, { nodeInfo }: NodeState): number =>
+  resourceValue(pod, resource) === 0 && isScalar(resource) ? 0 : resourceValue(nodeInfo.allocatable, resource)
 
 /** CPU and memory come from `counted`; other resources from the actual requests. */
 export const requestedOnNode = (resource: string, { usage }: NodeState, counted: Resources): number =>

@@ -34,7 +34,7 @@ test('init containers count one at a time, and sidecars add to every later conta
 })
 
 test('a container without requests counts as 100m and 200 MiB for scoring', () => {
-  const { requests, counted } = podRequests(podOf({ containers: [{ name: 'a' }, container('1')] }))
+  const { requests, nonZeroRequests } = podRequests(podOf({ containers: [{ name: 'a' }, container('1')] }))
   expect(requests).toEqual({ cpu: 1000 })
-  expect(counted).toEqual({ cpu: 1100, memory: 2 * 200 * 1024 * 1024 })
+  expect(nonZeroRequests).toEqual({ cpu: 1100, memory: 2 * 200 * 1024 * 1024 })
 })

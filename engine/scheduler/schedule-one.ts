@@ -33,17 +33,17 @@ function assumeAndBind(slice: Scheduler, podInfo: PodInfo, { node, slot, start }
   const nominations = slice.nominations.size > 0 ? deleteSorted(slice.nominations, key) : slice.nominations
   const snapshot = assumePod(slice.snapshot, key, node, cachedPodOf(pod), slot)
   const placed = { ...slice, start, nominations, snapshot }
-  const needsReserve = slice.classes || hasResourceClaims(pod) || hasVolumes(pod)
+  const needsReserve = slice.hasDeviceClasses || hasResourceClaims(pod) || hasVolumes(pod)
   const reserved = needsReserve ? reserve(placed, podInfo, node, view) : undefined
   return reserved ?? [placed, [bind(pod, key, node)]]
 }
 
 /** `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable.` */
-export function formatFitError(nodes: number, { preFilterStatus, verdicts, absent }: FitError): string {
+export function formatFitError(nodes: number, { preFilterStatus, nodeToStatus, absentNodesStatus }: FitError): string {
   if (preFilterStatus) return formatNoNodesAvailable(nodes, preFilterStatus.failure.reasons.join(', '))
   const counts = new Map<string, number>()
-  for (const { failure } of verdicts.values()) countReasons(counts, failure, 1)
-  if (absent) countReasons(counts, absent.failure, nodes - verdicts.size)
+  for (const { failure } of nodeToStatus.values()) countReasons(counts, failure, 1)
+  if (absentNodesStatus) countReasons(counts, absentNodesStatus.failure, nodes - nodeToStatus.size)
   return formatNoNodesAvailable(nodes, formatReasonCounts(counts))
 }
 
@@ -101,15 +101,15 @@ function handleFitError(
       slice,
       queued,
       podInfo.pod,
-      { reason: 'SchedulerError', message: fitError.error, refusedBy: [] },
+      { reason: 'SchedulerError', message: fitError.error, unschedulablePlugins: [] },
       view,
     )
   const { candidate, message, clearsNomination, effects = [] } = runPostFilterPlugins(state, podInfo, fitError, at)
-  const text = formatFitError(state.snapshot.facts.size, fitError)
+  const text = formatFitError(state.snapshot.nodeInfos.size, fitError)
   const failure = {
     reason: 'Unschedulable',
     message: message ? `${text} ${message}` : text,
-    refusedBy: fitError.rejectingPlugins,
+    unschedulablePlugins: fitError.rejectingPlugins,
   }
   const searched = { ...slice, start: fitError.start }
   const [evicting, evictions] = candidate
@@ -121,7 +121,7 @@ function handleFitError(
   return [waiting, [...effects, ...evictions, ...reports]]
 }
 
-const NO_NODES = { reason: 'Unschedulable', message: 'no nodes available to schedule pods', refusedBy: [] }
+const NO_NODES = { reason: 'Unschedulable', message: 'no nodes available to schedule pods', unschedulablePlugins: [] }
 
 export const cycleStateOf = (slice: Scheduler, profile: Profile, view: View): CycleState => ({
   profile,
@@ -135,10 +135,10 @@ export const cycleStateOf = (slice: Scheduler, profile: Profile, view: View): Cy
 function schedulingCycle(slice: Scheduler, queued: QueuedPod, pod: Pod, at: SchedulerContext): Step {
   const { view } = at
   const profile = profileOf(slice, pod)!
-  if (slice.snapshot.facts.size === 0) return handleSchedulingFailure(slice, queued, pod, NO_NODES, view)
+  if (slice.snapshot.nodeInfos.size === 0) return handleSchedulingFailure(slice, queued, pod, NO_NODES, view)
   const state = cycleStateOf(slice, profile, view)
   const podInfo = podInfoOf(pod, queued.key)
-  const outcome = at.advice ? at.advice.attempt(state, podInfo) : schedulePod(state, podInfo)
+  const outcome = at.hooks ? at.hooks.schedulePod(state, podInfo) : schedulePod(state, podInfo)
   return outcome.fits
     ? assumeAndBind(slice, podInfo, outcome, state.view)
     : handleFitError(slice, queued, state, podInfo, outcome, at)

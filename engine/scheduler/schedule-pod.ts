@@ -38,9 +38,9 @@ export interface FitError {
   readonly fits: false
   readonly start: number
   /** Filter results by node slot. */
-  readonly verdicts: ReadonlyMap<number, PluginStatus>
+  readonly nodeToStatus: ReadonlyMap<number, PluginStatus>
   /** The status of nodes that were not evaluated. */
-  readonly absent?: PluginStatus
+  readonly absentNodesStatus?: PluginStatus
   /** Set if a PreFilter plugin rejected the Pod. */
   readonly preFilterStatus?: PluginStatus
   /** A plugin error, which fails the cycle regardless of other nodes. */
@@ -53,15 +53,17 @@ export type ScheduleOutcome = ScheduleResult | FitError
 export const preFilterError = (start: number, verdict: PluginStatus): FitError => ({
   fits: false,
   start,
-  verdicts: new Map(),
-  absent: verdict,
+  nodeToStatus: new Map(),
+  absentNodesStatus: verdict,
   preFilterStatus: verdict,
   rejectingPlugins: [verdict.plugin],
 })
 
 /** The status of nodes that a plugin's PreFilterResult excluded. */
 export function excludedNodesStatus({ filters }: Profile, podInfo: PodInfo): PluginStatus | undefined {
-  const restricting = filters.filter(({ only }) => only?.(podInfo) !== undefined).map(({ name }) => name)
+  const restricting = filters
+    .filter(({ preFilterNodeNames }) => preFilterNodeNames?.(podInfo) !== undefined)
+    .map(({ name }) => name)
   const [plugin] = restricting
   if (plugin === undefined) return undefined
   const reason = `node(s) didn't satisfy plugin(s) [${restricting.sort().join(' ')}]`
@@ -70,21 +72,27 @@ export function excludedNodesStatus({ filters }: Profile, podInfo: PodInfo): Plu
 
 export function buildFitError(
   candidates: Int32Array,
-  verdict: NodeEvaluator['verdict'],
+  verdict: NodeEvaluator['filterNode'],
   others: PluginStatus | undefined,
   start: number,
 ): FitError {
-  const verdicts = new Map<number, PluginStatus>()
-  for (const slot of candidates) verdicts.set(slot, verdict(slot)!)
-  const plugins = new Set([...verdicts.values(), ...(others ? [others] : [])].map(({ plugin }) => plugin))
-  return { fits: false, start, verdicts, ...(others && { absent: others }), rejectingPlugins: [...plugins].sort() }
+  const nodeToStatus = new Map<number, PluginStatus>()
+  for (const slot of candidates) nodeToStatus.set(slot, verdict(slot)!)
+  const plugins = new Set([...nodeToStatus.values(), ...(others ? [others] : [])].map(({ plugin }) => plugin))
+  return {
+    fits: false,
+    start,
+    nodeToStatus,
+    ...(others && { absentNodesStatus: others }),
+    rejectingPlugins: [...plugins].sort(),
+  }
 }
 
 /** A Pod with a nominated node is evaluated against that node first. */
 function evaluateNominatedNode(
   cluster: Cluster,
   podInfo: PodInfo,
-  verdict: NodeEvaluator['verdict'],
+  verdict: NodeEvaluator['filterNode'],
 ): SearchResult | undefined {
   const nominated = podInfo.pod.status?.nominatedNodeName
   const slot = nominated ? getSorted(cluster.snapshot.slots, nominated) : undefined
@@ -98,11 +106,11 @@ export const feasibleNodeTarget = ({ profile }: CycleState, candidates: Int32Arr
 /** Fast path, valid only while no Pod is nominated. */
 function pickNode(state: CycleState, pick: NodeEvaluator['pick'], cluster: Cluster): ScheduleResult | undefined {
   const { start } = state
-  const { order, places } = cluster
+  const { order, nodes } = cluster
   const picked = pick?.(cluster, start, feasibleNodeTarget(state, order))
   if (!picked) return undefined
   const { slot, evaluated } = picked
-  return { fits: true, node: places[slot]!.facts.name, slot, start: (start + evaluated) % order.length }
+  return { fits: true, node: nodes[slot]!.nodeInfo.name, slot, start: (start + evaluated) % order.length }
 }
 
 export function schedulePod(
@@ -114,35 +122,35 @@ export function schedulePod(
   const cluster = algorithm.cluster(state)
   const { nominations } = state
   const hasNominations = nominations.size > 0
-  const cachedResult = hasNominations ? undefined : pickNode(state, algorithm.precedent?.(state, podInfo), cluster)
+  const cachedResult = hasNominations ? undefined : pickNode(state, algorithm.cachedSelector?.(state, podInfo), cluster)
   if (cachedResult) return cachedResult
-  const evaluator = algorithm.judge(profile, podInfo, cluster)
+  const evaluator = algorithm.evaluatorFor(profile, podInfo, cluster)
   if ('failure' in evaluator) return preFilterError(start, evaluator)
   const verdict = hasNominations
     ? withNominatedPods(nominations, evaluator, profile, podInfo, cluster, algorithm)
-    : evaluator.verdict
+    : evaluator.filterNode
   const chosen = (found: SearchResult, next: number): ScheduleResult => {
     const slot = chooseBest(profile, evaluator, found.feasible)
-    return { fits: true, node: cluster.places[slot]!.facts.name, slot, found, start: next }
+    return { fits: true, node: cluster.nodes[slot]!.nodeInfo.name, slot, found, start: next }
   }
   const onNominatedNode = evaluateNominatedNode(cluster, podInfo, verdict)
   if (onNominatedNode) return chosen(onNominatedNode, start)
   const named = namedSlots(cluster, profile, podInfo)
-  const picked = !named && verdict === evaluator.verdict ? pickNode(state, evaluator.pick, cluster) : undefined
+  const picked = !named && verdict === evaluator.filterNode ? pickNode(state, evaluator.pick, cluster) : undefined
   if (picked) {
     if (!hasNominations) cacheSelector(state, podInfo, evaluator.pick!)
     return picked
   }
   const candidates = named ?? cluster.order
   let error: string | undefined
-  const filterAndRecordError: NodeEvaluator['verdict'] = (slot) => {
+  const filterAndRecordError: NodeEvaluator['filterNode'] = (slot) => {
     const status = verdict(slot)
     error ??= status?.failure.error
     return status
   }
   const found = findFeasible(candidates, start, feasibleNodeTarget(state, candidates), filterAndRecordError)
   const next = (start + found.evaluated) % cluster.order.length
-  if (error) return { fits: false, start: next, verdicts: new Map(), rejectingPlugins: [], error }
+  if (error) return { fits: false, start: next, nodeToStatus: new Map(), rejectingPlugins: [], error }
   if (found.feasible.length > 0) return chosen(found, next)
   return buildFitError(candidates, verdict, excludedNodesStatus(profile, podInfo), next)
 }

@@ -248,7 +248,7 @@ test('cached plugin results never change a scheduling decision', () => {
       world.check = (slice, view) => {
         const key = popPod(slice.queue)?.queued.key
         const pod = key && view.get<Pod>('pods', key)
-        if (!pod || slice.snapshot.facts.size === 0) return
+        if (!pod || slice.snapshot.nodeInfos.size === 0) return
         const state = cycleStateOf(slice, profileOf(slice, pod)!, view)
         const [cached, reference] = [
           schedulePod(state, podInfoOf(pod)),
@@ -285,8 +285,8 @@ test('node usage returns to zero when all Pods are deleted', () => {
       perform(world, actions)
       for (let which = 0; which <= 15; which++) world.write('pods', `default/p${which}`, undefined)
       world.runUntil(world.now + 1)
-      const { usage, assumed, strays, choosy } = world.slice.snapshot
-      expect([assumed.size, strays.size, choosy.size]).toEqual([0, 0, 0])
+      const { usage, assumed, podsOnUnknownNodes, podsWithAffinity } = world.slice.snapshot
+      expect([assumed.size, podsOnUnknownNodes.size, podsWithAffinity.size]).toEqual([0, 0, 0])
       for (const one of JSON.stringify(usage).matchAll(/"pods":\[(.*?)\]/g)) expect(one[1]).toBe('')
       expect(JSON.stringify(usage)).not.toMatch(/"cpu":-?[1-9]/)
     }),
@@ -348,6 +348,6 @@ test('a failed binding forgets the assumed Pod and requeues it', () => {
   } as const
   const [failed, effects] = scheduler(assumed, { type: 'response/arrived', tag: 'default/a', status }, at)
   expect(failed.snapshot.assumed.size).toBe(0)
-  expect(failed.queue.lines.errors.size).toBe(1)
+  expect(failed.queue.subqueues.errors.size).toBe(1)
   expect(effects.map((effect) => effect.kind)).toContain('record')
 })

@@ -20,7 +20,7 @@ import {
 import { type Effects, preemptorOf, recordScheduled, reservingPodOf } from './effects.ts'
 import { handleWatchEvent, isRelevantEvent, WATCHED_RESOURCES } from './event-handlers.ts'
 import { handleEvictionResponse } from './eviction.ts'
-import type { Clock, SchedulerFact } from './fact.ts'
+import type { SchedulerFact, TimerType } from './fact.ts'
 import { handleBindingFailure } from './failure.ts'
 import type { Pod } from './objects.ts'
 import { requeue } from './requeue.ts'
@@ -64,12 +64,12 @@ const flushBackoff: Handler<SchedulerFact> = (slice, _, at) =>
  */
 const flushUnschedulable: Handler<SchedulerFact> = (slice, _, at) => {
   const expired = unschedulablePods(slice.queue).filter(
-    ({ since, held }) => !held && at.now - since > MAX_UNSCHEDULABLE_DURATION,
+    ({ since, gate }) => !gate && at.now - since > MAX_UNSCHEDULABLE_DURATION,
   )
   return requeueAll(slice, expired, 'UnschedulableTimeout', at)
 }
 
-const TIMER_HANDLERS: Readonly<Record<Clock, Handler<SchedulerFact>>> = {
+const TIMER_HANDLERS: Readonly<Record<TimerType, Handler<SchedulerFact>>> = {
   'cycle/due': (slice, _, at) => scheduleOne(slice, at),
   'backoff/flushed': flushBackoff,
   'unschedulable/flushed': flushUnschedulable,
@@ -109,9 +109,9 @@ const handleResponse: Handler<Arrived> = (slice, fact, { view }) => {
 const untilNext = (interval: Millis, now: Millis): Millis => interval - (now % interval)
 
 /** Runs a time quantum's worth of cycles at once, then sleeps for their total duration. */
-function nextCycleDelay({ queue: { lines }, snapshot }: Scheduler): Millis {
-  const cycles = timeQuantumOf(snapshot.facts.size) / CYCLE
-  return (lines.active.size + lines.backoff.size) % cycles === 0 ? cycles * CYCLE : 0
+function nextCycleDelay({ queue: { subqueues }, snapshot }: Scheduler): Millis {
+  const cycles = timeQuantumOf(snapshot.nodeInfos.size) / CYCLE
+  return (subqueues.active.size + subqueues.backoff.size) % cycles === 0 ? cycles * CYCLE : 0
 }
 
 /**
@@ -120,13 +120,13 @@ function nextCycleDelay({ queue: { lines }, snapshot }: Scheduler): Millis {
 export function withTimers(step: Step, fired: string, now: Millis): Step {
   const slice = step[0]
   const effects = step[1].slice()
-  const runs = (type: Clock, isNeeded: boolean, delay: Millis): boolean => {
-    const isSet = slice.coming[type] && type !== fired
+  const runs = (type: TimerType, isNeeded: boolean, delay: Millis): boolean => {
+    const isSet = slice.pendingTimers[type] && type !== fired
     if (isNeeded && !isSet) effects.push({ kind: 'after', delay, fact: { type } })
     return isSet || isNeeded
   }
-  const { active, backoff, errors, unschedulable } = slice.queue.lines
-  const coming = {
+  const { active, backoff, errors, unschedulable } = slice.queue.subqueues
+  const pendingTimers = {
     'cycle/due': runs('cycle/due', active.size + backoff.size > 0, fired === 'cycle/due' ? nextCycleDelay(slice) : 0),
     'backoff/flushed': runs('backoff/flushed', backoff.size + errors.size > 0, untilNext(BACKOFF_FLUSH_INTERVAL, now)),
     'unschedulable/flushed': runs(
@@ -135,7 +135,7 @@ export function withTimers(step: Step, fired: string, now: Millis): Step {
       untilNext(UNSCHEDULABLE_FLUSH_INTERVAL, now),
     ),
   }
-  return [{ ...slice, coming }, effects]
+  return [{ ...slice, pendingTimers }, effects]
 }
 
 function dispatch(slice: Scheduler, fact: SchedulerFact | ClientFact, at: ClientContext): Step {

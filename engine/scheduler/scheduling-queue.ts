@@ -31,33 +31,33 @@ export interface QueuedPod {
   /** The arrival sequence number, which breaks ties. */
   readonly ordinal: number
   /** The number of attempts that found no node. */
-  readonly misses: number
+  readonly unschedulableCount: number
   /** The number of consecutive errors. */
   readonly errors: number
   /** The plugins that rejected the Pod in its last attempt (upstream's UnschedulablePlugins). */
-  readonly refusedBy: readonly string[]
+  readonly unschedulablePlugins: readonly string[]
   /** Set while a PreEnqueue plugin gates the Pod. */
-  readonly held?: { readonly plugin: string; readonly why: string }
-  readonly line: Subqueue
+  readonly gate?: { readonly plugin: string; readonly message: string }
+  readonly subqueue: Subqueue
   /** The upstream name of the event that moved the Pod to this subqueue. */
   readonly event: string
 }
 
 export interface Queue {
   readonly pods: Sorted<QueuedPod>
-  readonly lines: Readonly<Record<Subqueue, Sorted<Key>>>
+  readonly subqueues: Readonly<Record<Subqueue, Sorted<Key>>>
   readonly lastOrdinal: number
 }
 
 export const EMPTY_QUEUE: Queue = {
   pods: emptySorted(),
-  lines: { active: emptySorted(), backoff: emptySorted(), errors: emptySorted(), unschedulable: emptySorted() },
+  subqueues: { active: emptySorted(), backoff: emptySorted(), errors: emptySorted(), unschedulable: emptySorted() },
   lastOrdinal: 0,
 }
 
 export interface BackoffLimits {
-  readonly first: Millis
-  readonly longest: Millis
+  readonly initial: Millis
+  readonly max: Millis
 }
 
 /** Backoff expiry is rounded to one second, so that priority orders the Pods within each window. */
@@ -65,13 +65,13 @@ const WINDOW = seconds(1)
 
 const alignToWindow = (instant: Millis): Millis => Math.floor(instant / WINDOW) * WINDOW
 
-function backoffEnd({ since, misses, errors }: QueuedPod, { first, longest }: BackoffLimits): Millis {
-  const failures = errors > 0 ? errors : misses
-  return failures === 0 ? since : alignToWindow(since + Math.min(first * 2 ** (failures - 1), longest))
+function backoffEnd({ since, unschedulableCount, errors }: QueuedPod, { initial, max }: BackoffLimits): Millis {
+  const failures = errors > 0 ? errors : unschedulableCount
+  return failures === 0 ? since : alignToWindow(since + Math.min(initial * 2 ** (failures - 1), max))
 }
 
 export const isBackingOff = (pod: QueuedPod, limits: BackoffLimits, now: Millis): boolean =>
-  pod.misses + pod.errors > 0 && backoffEnd(pod, limits) >= alignToWindow(now)
+  pod.unschedulableCount + pod.errors > 0 && backoffEnd(pod, limits) >= alignToWindow(now)
 
 const HIGHEST_PRIORITY = 2 ** 31
 
@@ -105,44 +105,44 @@ export const queuedPod = (queue: Queue, key: Key): QueuedPod | undefined => getS
 export function withoutPod(queue: Queue, key: Key, limits: BackoffLimits): Queue {
   const pod = getSorted(queue.pods, key)
   if (!pod) return queue
-  const subqueue = deleteSorted(queue.lines[pod.line], sortKeyIn[pod.line](pod, limits))
-  return { ...queue, pods: deleteSorted(queue.pods, key), lines: withSubqueue(queue, pod.line, subqueue) }
+  const subqueue = deleteSorted(queue.subqueues[pod.subqueue], sortKeyIn[pod.subqueue](pod, limits))
+  return { ...queue, pods: deleteSorted(queue.pods, key), subqueues: withSubqueue(queue, pod.subqueue, subqueue) }
 }
 
-function withSubqueue({ lines }: Queue, subqueue: Subqueue, pods: Sorted<Key>): Queue['lines'] {
-  if (subqueue !== 'active') return { ...lines, [subqueue]: pods }
-  return { active: pods, backoff: lines.backoff, errors: lines.errors, unschedulable: lines.unschedulable }
+function withSubqueue({ subqueues }: Queue, subqueue: Subqueue, pods: Sorted<Key>): Queue['subqueues'] {
+  if (subqueue !== 'active') return { ...subqueues, [subqueue]: pods }
+  return { active: pods, backoff: subqueues.backoff, errors: subqueues.errors, unschedulable: subqueues.unschedulable }
 }
 
-/** Adds the Pod to the subqueue in `pod.line`, removing it from any other. */
+/** Adds the Pod to the subqueue in `pod.subqueue`, removing it from any other. */
 export function withPod(queue: Queue, pod: QueuedPod, limits: BackoffLimits): Queue {
   const pods = setSorted(queue.pods, pod.key, pod)
   const isNew = pods.size > queue.pods.size
   const cleared = isNew ? queue : withoutPod(queue, pod.key, limits)
-  const subqueue = setSorted(cleared.lines[pod.line], sortKeyIn[pod.line](pod, limits), pod.key)
-  return { pods, lines: withSubqueue(cleared, pod.line, subqueue), lastOrdinal: queue.lastOrdinal }
+  const subqueue = setSorted(cleared.subqueues[pod.subqueue], sortKeyIn[pod.subqueue](pod, limits), pod.key)
+  return { pods, subqueues: withSubqueue(cleared, pod.subqueue, subqueue), lastOrdinal: queue.lastOrdinal }
 }
 
-export type NewQueuedPod = Pick<QueuedPod, 'key' | 'uid' | 'priority' | 'since' | 'line' | 'event'>
+export type NewQueuedPod = Pick<QueuedPod, 'key' | 'uid' | 'priority' | 'since' | 'subqueue' | 'event'>
 
 export function addNewPod(queue: Queue, entry: NewQueuedPod, limits: BackoffLimits): Queue {
   const ordinal = queue.lastOrdinal + 1
-  const pod: QueuedPod = { ...entry, ordinal, misses: 0, errors: 0, refusedBy: [] }
+  const pod: QueuedPod = { ...entry, ordinal, unschedulableCount: 0, errors: 0, unschedulablePlugins: [] }
   return withPod({ ...queue, lastOrdinal: ordinal }, pod, limits)
 }
 
 export function popPod(queue: Queue): { readonly queue: Queue; readonly queued: QueuedPod } | undefined {
-  const subqueue = queue.lines.active.size > 0 ? 'active' : 'backoff'
-  const next = firstSorted(queue.lines[subqueue])
+  const subqueue = queue.subqueues.active.size > 0 ? 'active' : 'backoff'
+  const next = firstSorted(queue.subqueues[subqueue])
   if (!next) return undefined
   const key = next[1]
   const queued = getSorted(queue.pods, key)!
-  const lines = withSubqueue(queue, subqueue, deleteSorted(queue.lines[subqueue], next[0]))
-  return { queue: { pods: deleteSorted(queue.pods, key), lines, lastOrdinal: queue.lastOrdinal }, queued }
+  const subqueues = withSubqueue(queue, subqueue, deleteSorted(queue.subqueues[subqueue], next[0]))
+  return { queue: { pods: deleteSorted(queue.pods, key), subqueues, lastOrdinal: queue.lastOrdinal }, queued }
 }
 
-const podsIn = ({ pods, lines }: Queue, subqueue: Subqueue): readonly QueuedPod[] =>
-  sortedValues(lines[subqueue]).map((key) => getSorted(pods, key)!)
+const podsIn = ({ pods, subqueues }: Queue, subqueue: Subqueue): readonly QueuedPod[] =>
+  sortedValues(subqueues[subqueue]).map((key) => getSorted(pods, key)!)
 
 export const unschedulablePods = (queue: Queue): readonly QueuedPod[] => podsIn(queue, 'unschedulable')
 

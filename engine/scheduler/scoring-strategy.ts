@@ -15,9 +15,9 @@ export interface WeightedResource {
 }
 
 /** Scores one resource. */
-export type Rating = (requested: number, capacity: number) => number
+export type ResourceScoreFunction = (requested: number, capacity: number) => number
 
-export const leastAllocated: Rating = (requested, capacity) =>
+export const leastAllocated: ResourceScoreFunction = (requested, capacity) =>
   requested > capacity ? 0 : Math.trunc(((capacity - requested) * 100) / capacity)
 
 /** The weighted mean of the per-resource scores, with the Pod added to the node. */
@@ -38,7 +38,7 @@ export function weightedMean(
       const capacity = capacityFor(pod, name, nodeState)
       if (capacity === 0) continue
       const points = rating(
-        requestedOnNode(name, nodeState, nodeState.usage.counted) + resourceValue(pod, name),
+        requestedOnNode(name, nodeState, nodeState.usage.nonZeroRequests) + resourceValue(pod, name),
         capacity,
       )
       if (!isCounted(points)) continue

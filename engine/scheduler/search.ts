@@ -29,8 +29,8 @@ export interface SearchResult {
 /** The candidate slots, if a PreFilterResult restricts them. */
 export function namedSlots({ snapshot }: Cluster, { filters }: Profile, podInfo: PodInfo): Int32Array | undefined {
   let names: readonly string[] | undefined
-  for (const { only } of filters) {
-    const named = only?.(podInfo)
+  for (const { preFilterNodeNames } of filters) {
+    const named = preFilterNodeNames?.(podInfo)
     if (named) names = names ? intersect(names, named) : named
   }
   return names && Int32Array.from(names.flatMap((name) => getSorted(snapshot.slots, name) ?? []))
@@ -47,7 +47,7 @@ export function findFeasible(
   candidates: Int32Array,
   start: number,
   limit: number,
-  verdict: NodeEvaluator['verdict'],
+  verdict: NodeEvaluator['filterNode'],
 ): SearchResult {
   const count = candidates.length
   const feasible: number[] = new Array(Math.min(limit, count))

@@ -13,11 +13,13 @@ interface CacheEntry {
   readonly pod: Pod
   readonly pick: NodeEvaluator['pick'] & object
   /** The extra inputs that plugins declared. */
-  readonly bases: readonly { readonly plugin: AnyPlugin; readonly basis: unknown }[]
+  readonly cacheKeys: readonly { readonly plugin: AnyPlugin; readonly cacheKey: unknown }[]
 }
 
 /** The cached selectors, with the inputs whose change invalidates all of them. */
-interface Selectors extends Pick<CycleState, 'profile' | 'services'>, Pick<CycleState['snapshot'], 'facts' | 'choosy'> {
+interface Selectors
+  extends Pick<CycleState, 'profile' | 'services'>,
+    Pick<CycleState['snapshot'], 'nodeInfos' | 'podsWithAffinity'> {
   /** Keyed by the spec object that Pods of a template share. */
   readonly bySpec: Cache<Pod['spec'], CacheEntry>
 }
@@ -27,9 +29,9 @@ const latestSelectors = cacheSlot<Selectors>()
 function validSelectors({ profile, services, snapshot }: CycleState): Selectors | undefined {
   const last = latestSelectors.get()
   const isValid =
-    last?.facts === snapshot.facts &&
+    last?.nodeInfos === snapshot.nodeInfos &&
     last.services === services &&
-    last.choosy === snapshot.choosy &&
+    last.podsWithAffinity === snapshot.podsWithAffinity &&
     last.profile === profile
   return isValid ? last : undefined
 }
@@ -48,7 +50,8 @@ export function getCachedSelector(state: CycleState, podInfo: PodInfo): CacheEnt
   if (pod.status?.nominatedNodeName) return undefined
   const cached = validSelectors(state)?.bySpec.get(pod.spec)
   if (!cached || !haveSameTemplate(cached.pod, pod)) return undefined
-  for (const { plugin, basis } of cached.bases) if (plugin.predicates!(podInfo, state) !== basis) return undefined
+  for (const { plugin, cacheKey } of cached.cacheKeys)
+    if (plugin.cacheKey!(podInfo, state) !== cacheKey) return undefined
   return cached.pick
 }
 
@@ -59,14 +62,14 @@ export function cacheSelector(state: CycleState, podInfo: PodInfo, pick: CacheEn
     latestSelectors.set({
       profile,
       services,
-      facts: snapshot.facts,
-      choosy: snapshot.choosy,
+      nodeInfos: snapshot.nodeInfos,
+      podsWithAffinity: snapshot.podsWithAffinity,
       bySpec: boundedWeakCache(),
     })
   const { pod } = podInfo
-  const bases = profile.all.flatMap((plugin) => {
-    const basis = plugin.predicates?.(podInfo, state)
-    return basis === undefined ? [] : { plugin, basis }
+  const cacheKeys = profile.all.flatMap((plugin) => {
+    const cacheKey = plugin.cacheKey?.(podInfo, state)
+    return cacheKey === undefined ? [] : { plugin, cacheKey }
   })
-  bySpec.set(pod.spec, { pod, pick, bases })
+  bySpec.set(pod.spec, { pod, pick, cacheKeys })
 }

@@ -8,14 +8,14 @@ import { emptySnapshot, type Snapshot } from './cache/snapshot.ts'
 import type { Configuration } from './configuration.ts'
 import type { Ranking } from './configured/batch.ts'
 import { backoffOf } from './configured/profiles.ts'
-import type { Clock } from './fact.ts'
+import type { TimerType } from './fact.ts'
 import type { Nominations } from './nominator.ts'
 import { type BackoffLimits, EMPTY_QUEUE, type Queue } from './scheduling-queue.ts'
 import type { Services } from './services.ts'
 
 /** A preemption in progress. `awaited` counts the pending deletions, after which `last` is evicted. */
 export interface Eviction {
-  readonly awaited: number
+  readonly pendingDeletions: number
   readonly last: { readonly key: Key; readonly uid: string }
   readonly node: string
 }
@@ -34,11 +34,11 @@ export interface Scheduler {
   /** Pods in PreBind, by key. */
   readonly reservations: Sorted<Reservation>
   /** A DeviceClass has been observed, so extended resources may be backed by DRA. */
-  readonly classes?: true
+  readonly hasDeviceClasses?: true
   /** The previous Pod's node ranking, for opportunistic batching. */
   readonly ranking?: Ranking
   /** Which timers are pending. */
-  readonly coming: Readonly<Record<Clock, boolean>>
+  readonly pendingTimers: Readonly<Record<TimerType, boolean>>
 }
 
 export const newScheduler = (configuration?: Configuration): Scheduler => ({
@@ -50,10 +50,10 @@ export const newScheduler = (configuration?: Configuration): Scheduler => ({
   start: 0,
   evictions: emptySorted(),
   reservations: emptySorted(),
-  coming: { 'cycle/due': false, 'backoff/flushed': false, 'unschedulable/flushed': false },
+  pendingTimers: { 'cycle/due': false, 'backoff/flushed': false, 'unschedulable/flushed': false },
 })
 
-const BACKOFF: BackoffLimits = { first: seconds(1), longest: seconds(10) }
+const BACKOFF: BackoffLimits = { initial: seconds(1), max: seconds(10) }
 
 export const backoffLimits = ({ configuration }: Pick<Scheduler, 'configuration'>): BackoffLimits =>
   configuration ? backoffOf(configuration, BACKOFF) : BACKOFF

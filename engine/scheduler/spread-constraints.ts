@@ -32,10 +32,10 @@ export const HOSTNAME = 'kubernetes.io/hostname'
 export interface Constraint {
   readonly maxSkew: number
   readonly minDomains: number
-  readonly label: string
-  readonly counted: PodMatcher
+  readonly topologyKey: string
+  readonly podMatcher: PodMatcher
   readonly countsItself: boolean
-  readonly choice: NodeMatcher
+  readonly nodeMatcher: NodeMatcher
 }
 
 export type Mode = 'DoNotSchedule' | 'ScheduleAnyway'
@@ -59,7 +59,7 @@ function podMatcherFor(namespace: string, selector: Selector | undefined): PodMa
   return {
     text: `spread;${namespace};${selectorText(selector)}`,
     matches: (attributes) =>
-      !attributes.leaving && attributes.namespace === namespace && matchesLabels(selector, attributes.labels),
+      !attributes.isTerminating && attributes.namespace === namespace && matchesLabels(selector, attributes.labels),
     ...(exact && { label: `${exact.key}=${exact.values[0]}` }),
   }
 }
@@ -88,10 +88,10 @@ function constraintOf(
   return {
     maxSkew: rule.maxSkew,
     minDomains: rule.minDomains ?? 1,
-    label: rule.topologyKey,
-    counted: podMatcherFor(pod.metadata.namespace ?? '', selector),
+    topologyKey: rule.topologyKey,
+    podMatcher: podMatcherFor(pod.metadata.namespace ?? '', selector),
     countsItself: selector !== undefined && matchesLabels(selector, labelsOf(pod)),
-    choice: nodeMatcherFor(pod, rule, needed),
+    nodeMatcher: nodeMatcherFor(pod, rule, needed),
   }
 }
 
@@ -222,4 +222,4 @@ export function defaultConstraints(
 }
 
 export const hasLabels = (node: NodeInfo, constraints: readonly Constraint[]): boolean =>
-  constraints.every(({ label }) => own(node.labels, label) !== undefined)
+  constraints.every(({ topologyKey: label }) => own(node.labels, label) !== undefined)

@@ -29,9 +29,15 @@ async function openWithMock(path: string) {
 }
 
 test('a link that contains a curl command replays without any request', async () => {
-  const { now, happened } = presetWorld('one-node', 1)
+  const { now, factCount } = presetWorld('one-node', 1)
   const fact = { type: 'line/entered', terminal: 'main', line: `curl -sS ${URL}` }
-  const shared = { version: 2, preset: 'one-node', seed: 1, until: now + 5000, deeds: [{ at: now, happened, fact }] }
+  const shared = {
+    version: 2,
+    preset: 'one-node',
+    seed: 1,
+    until: now + 5000,
+    deeds: [{ at: now, happened: factCount, fact }],
+  }
   const { page, requests } = await openWithMock(replayLink(shared, 'playground/'))
   await waitForOutput(page, /Could not resolve host/)
   await runCommand(page, 'echo still-$((1+1))')

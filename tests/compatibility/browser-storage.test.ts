@@ -68,6 +68,8 @@ test('an exam of version 3 whose grading was interrupted', () => {
 
 test('a terminal session', () => {
   const text = restore(1).sessionStorage!['kubefold.session.pods/your-first-pod']!
-  expect(readShared(openSlot('pods/your-first-pod').text!)).toEqual({ ...JSON.parse(text), version: 4 })
+  const { deeds, ...rest } = JSON.parse(text)
+  const actions = deeds.map(({ at, happened, fact }) => ({ at, factCount: happened, fact }))
+  expect(readShared(openSlot('pods/your-first-pod').text!)).toEqual({ ...rest, version: 5, actions })
   expect(sessionStorage.length).toBe(0)
 })

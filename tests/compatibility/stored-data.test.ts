@@ -66,8 +66,8 @@ test('a session of version 2 replays', () => {
 test('a link replays although this release counts more facts than the one that wrote it', async () => {
   const [, link] = entriesOf('share-links-1.json')[0]!
   const shared = readShared((await sessionInUrl(String(link)))!) as Shared
-  const fewer = shared.deeds.map((deed, index) => ({ ...deed, happened: deed.happened - 20 * (index + 1) }))
+  const fewer = shared.actions.map((action, index) => ({ ...action, factCount: action.factCount - 20 * (index + 1) }))
   const podsAfter = (record: Shared) =>
     clusterFrom(openShared(record, presetWorld(record.preset, record.seed)!).world).run('kubectl get pods').out
-  expect(podsAfter({ ...shared, deeds: fewer })).toBe(podsAfter(shared))
+  expect(podsAfter({ ...shared, actions: fewer })).toBe(podsAfter(shared))
 })

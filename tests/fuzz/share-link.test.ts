@@ -21,20 +21,20 @@ const FACTS: readonly Fact[] = [
   { type: 'line/entered', terminal: 'main', line: 'kubectl run a --image=a' },
   { type: 'key/pressed', terminal: 'main', press: 'interrupt' },
   { type: 'file/saved', terminal: 'main', path: '/tmp/a', text: 'a' },
-  { type: 'page/fetched', address: 'https://example.com/', page: { code: 200, headers: {}, body: 'a' } },
+  { type: 'url/fetched', url: 'https://example.com/', response: { code: 200, headers: {}, body: 'a' } },
   { type: 'http/arrived', request: { method: 'GET', path: '/api', headers: { accept: '*/*' }, body: '' } },
   { type: 'component/crashed', client, restartAfter: 100 },
   { type: 'requests/lost', client, count: 1 },
   { type: 'watch/dropped', client },
   { type: 'machine/crashed', machine: 'node-1' },
   { type: 'link/cut', between: ['node-1', 'node-2'] },
-  { type: 'cloud/touched', deed: { do: 'stop', machine: 'node-2' } },
-  { type: 'calm/restored' },
+  { type: 'cloud/changed', operation: { do: 'stop', machine: 'node-2' } },
+  { type: 'faults/healed' },
 ]
 
 const recordOf = (facts: readonly Fact[]) => ({
-  ...{ version: 4, preset: 'cloud', seed: 1, until: WORLD.now + 3000 },
-  deeds: facts.map((fact, index) => ({ at: WORLD.now + index * 100, happened: WORLD.happened + index, fact })),
+  ...{ version: 5, preset: 'cloud', seed: 1, until: WORLD.now + 3000 },
+  actions: facts.map((fact, index) => ({ at: WORLD.now + index * 100, factCount: WORLD.factCount + index, fact })),
 })
 
 function open(text: string): string {

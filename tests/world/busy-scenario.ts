@@ -37,7 +37,7 @@ export const BUSY_SCENARIO: readonly PlannedFact[] = [
   [seconds(8), line('inside', 'kubectl exec -it deployment/web -- sh')],
   [seconds(9), line('inside', 'for i in 1 2 3 4 5; do echo $i >> /tmp/counted; sleep 2; done; cat /tmp/counted')],
   [seconds(24), line('main', 'kubectl set image deployment/web nginx=nginx:1.28')],
-  [seconds(25), { type: 'requests/lost', client: 'replicaset-controller', count: 2, answer: true }],
+  [seconds(25), { type: 'requests/lost', client: 'replicaset-controller', count: 2, responseOnly: true }],
   [seconds(26), { type: 'component/crashed', client: 'deployment-controller', restartAfter: seconds(4) }],
   [seconds(27), { type: 'watch/stalled', client: 'endpointslice-controller' }],
   [seconds(30), { type: 'link/cut', between: ['node-1', 'node-3'] }],
@@ -50,7 +50,7 @@ export const BUSY_SCENARIO: readonly PlannedFact[] = [
   [seconds(110), { type: 'machine/booted', machine: 'node-2' }],
   [seconds(130), { type: 'component/crashed', client: 'kube-scheduler', restartAfter: seconds(3) }],
   [seconds(140), line('main', 'kubectl scale deployment web --replicas=2 && kubectl delete deployment broken')],
-  [seconds(150), { type: 'calm/restored' }],
+  [seconds(150), { type: 'faults/healed' }],
 ]
 
 export const BUSY_DURATION: Millis = seconds(240)
@@ -71,7 +71,7 @@ export function runBusyScenario(
   const startTime = history.world.now
   const advanceTo = (state: History, until: Millis): History => {
     let next = advanceHistory(state, until, batch)
-    for (let before = state; next.world.happened > before.world.happened; ) {
+    for (let before = state; next.world.factCount > before.world.factCount; ) {
       before = next
       next = advanceHistory(next, until, batch)
     }

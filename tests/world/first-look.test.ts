@@ -112,6 +112,6 @@ test('the cluster is the same whether bootstrap objects are read early or late',
   ]
   expect(listObjects(early.server.store, 'clusterroles.rbac.authorization.k8s.io')).toHaveLength(69)
   expect(listObjects(early.server.store, 'daemonsets.apps')).toHaveLength(1)
-  expect(early.happened).toBe(late.happened)
+  expect(early.factCount).toBe(late.factCount)
   expect(allObjects(early)).toEqual(allObjects(late))
 })

@@ -22,5 +22,5 @@ export function fixedScenario(): { readonly world: World; readonly facts: number
     afterCommands.now + minutes(1),
   )
   const world = run(act(afterCrash, { type: 'machine/booted', machine: 'node-2' }), afterCrash.now + minutes(2))
-  return { world, facts: world.happened }
+  return { world, facts: world.factCount }
 }

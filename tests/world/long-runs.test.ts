@@ -80,7 +80,7 @@ test('a complete Deployment that loses its Pods is not requeued every second', (
   run('kubectl create deployment web --image=nginx; kubectl rollout status deployment web; kubectl cordon node-1')
   run('kubectl delete pods -l app=web')
   advance('20m')
-  const before = world().happened
+  const before = world().factCount
   advance('1h')
-  expect(world().happened - before).toBeLessThan(300)
+  expect(world().factCount - before).toBeLessThan(300)
 })

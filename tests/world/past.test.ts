@@ -26,7 +26,7 @@ test('a link replays to the same world', () => {
   if (typeof shared === 'string') throw new Error(shared)
   const opened = openShared(shared, busyInitialWorld(shared.seed))
   expect(hashWorld(opened.world)).toBe(hashWorld(history.world))
-  expect(opened.deeds).toEqual(history.deeds)
+  expect(opened.actions).toEqual(history.actions)
 })
 
 test('a past state and a branch from it equal a run that stopped at that time', () => {
@@ -36,7 +36,7 @@ test('a past state and a branch from it equal a run that stopped at that time', 
     expect(hashWorld(worldAt(history, initialWorld.now + after)), `after ${after}ms`).toBe(expected)
     const branch = branchAt(history, initialWorld.now + after)
     expect(hashWorld(branch.world), `branch after ${after}ms`).toBe(expected)
-    expect(branch.deeds.every(({ at }) => at <= initialWorld.now + after)).toBe(true)
+    expect(branch.actions.every(({ at }) => at <= initialWorld.now + after)).toBe(true)
   }
 })
 
@@ -54,10 +54,10 @@ test('a truncated, edited or incompatible link is rejected with a reason', () =>
   const text = JSON.stringify(sharedFrom(history))
   for (let i = 0; i < 50; i++)
     expect(readShared(text.slice(0, Math.floor(draw(1, 'cut', i) * text.length)))).toBe('cut')
-  expect(readShared(text.replace('"version":4', '"version":5'))).toBe('other-version')
+  expect(readShared(text.replace('"version":5', '"version":6'))).toBe('other-version')
   for (const [from, to] of [
     ['"preset":"busy"', '"preset":7'],
-    ['"deeds":[', '"deeds":[5,'],
+    ['"actions":[', '"actions":[5,'],
     ['"seed":3', '"seed":"3"'],
     ['"type":"line/entered"', '"type":null'],
     ['"until":', '"until":9e15,"then":'],

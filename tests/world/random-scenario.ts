@@ -178,18 +178,18 @@ function actionsOn(nodes: readonly string[]): fc.Arbitrary<Action> {
     { type: 'machine/crashed', machine: node },
     { type: 'machine/booted', machine: node },
     { type: 'component/crashed', client: node, restartAfter: seconds(5) },
-    { type: 'requests/lost', client: node, count: 2, answer: true },
+    { type: 'requests/lost', client: node, count: 2, responseOnly: true },
   ]
   const onClient = (client: string): readonly Action[] => [
     { type: 'component/crashed', client, restartAfter: seconds(3), afterWrites: 1 },
-    { type: 'requests/lost', client, count: 2, answer: true },
+    { type: 'requests/lost', client, count: 2, responseOnly: true },
     { type: 'watch/stalled', client },
     { type: 'watch/dropped', client },
   ]
   return fc.oneof(
     { weight: 5, arbitrary: fc.constantFrom(...Object.values(WORKLOADS).flat(), ...COMMANDS) },
     { weight: 3, arbitrary: fc.constantFrom(...nodes.flatMap(onNode)) },
-    { weight: 1, arbitrary: fc.constantFrom<Action>(...CLIENTS.flatMap(onClient), { type: 'calm/restored' }) },
+    { weight: 1, arbitrary: fc.constantFrom<Action>(...CLIENTS.flatMap(onClient), { type: 'faults/healed' }) },
   )
 }
 
@@ -197,7 +197,7 @@ function actionsOn(nodes: readonly string[]): fc.Arbitrary<Action> {
 const PAUSE = fc.constantFrom(0, 20, 700, seconds(5), seconds(20), seconds(60))
 
 const EPILOGUE: readonly Step[] = [
-  { action: { type: 'calm/restored' }, pause: seconds(45) },
+  { action: { type: 'faults/healed' }, pause: seconds(45) },
   { action: 'kubectl get all,pvc,pv,nodes -o wide; kubectl get pods -o yaml; kubectl events', pause: seconds(1) },
 ]
 

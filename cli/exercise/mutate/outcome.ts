@@ -90,7 +90,7 @@ export function outcomeReader(initial: World, text: string): (world: World) => O
           .filter(([path]) => CONFIGURATION.test(path))
           .map(([path, file]) => [`${name}:${path}`, `${file.mode} ${stable(file.text)}`] as const),
       ]),
-      ...(world.ownImages ?? []).flatMap(({ names }) => names.map((name) => [`image ${name}`, ''] as const)),
+      ...(world.workstationImages ?? []).flatMap(({ names }) => names.map((name) => [`image ${name}`, ''] as const)),
     ])
 }
 

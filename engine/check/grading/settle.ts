@@ -38,7 +38,7 @@ function finishCommands(start: World): World {
   const busyIn = (world: World): readonly string[] =>
     names.filter((name) => !isReadyForLine(terminalOf(world, name), world.now))
   const isOver = (world: World): boolean =>
-    busyIn(world).length === 0 || world.happened - start.happened > MAX_COMMAND_FACTS
+    busyIn(world).length === 0 || world.factCount - start.factCount > MAX_COMMAND_FACTS
   const waited = runUntil(start, isOver, start.now + COMMAND_TIMEOUT)
   return busyIn(waited).reduce(
     (world, terminal) => act(world, { type: 'key/pressed', terminal, press: 'interrupt' }),

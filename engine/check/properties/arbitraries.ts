@@ -62,7 +62,12 @@ const lostRequests = ({ controllers, machines }: Scene): Actions =>
       count: fc.integer({ min: 1, max: MAX_LOST_REQUESTS }),
       answer: fc.boolean(),
     })
-    .map(({ client, count, answer }) => ({ type: 'requests/lost', client, count, ...(answer && { answer: true }) }))
+    .map(({ client, count, answer }) => ({
+      type: 'requests/lost',
+      client,
+      count,
+      ...(answer && { responseOnly: true }),
+    }))
 
 const powerFaults = ({ machines }: Scene): Actions =>
   fc.record({
@@ -89,7 +94,7 @@ export const cloudFaults = ({ machines }: Scene): Actions =>
       fc.record({ do: fc.constant('slowDown' as const), to: fc.nat(MAX_LOAD_BALANCER_DELAY) }),
       fc.record({ do: fc.constantFrom('recover' as const, 'create' as const) }),
     )
-    .map((action) => ({ type: 'cloud/touched', deed: action }))
+    .map((action) => ({ type: 'cloud/changed', operation: action }))
 
 export const IMAGES = ['nginx:1.25', 'nginx:1.26', 'nginx:1.27']
 const MAX_REPLICAS = 5
@@ -182,7 +187,7 @@ const uncordonAll = (machines: readonly string[]): string =>
 
 /** Starts the recovery phase: heals all faults, ends the terminal's jobs and uncordons the nodes. */
 export const healAllFaults = ({ machines, terminal }: Scene): readonly Fact[] => [
-  { type: 'calm/restored' },
+  { type: 'faults/healed' },
   { type: 'key/pressed', terminal, press: 'interrupt' },
   { type: 'line/entered', terminal, line: `kill $(jobs -p) 2>/dev/null; ${uncordonAll(machines)}` },
 ]

@@ -28,7 +28,7 @@ test.each<[string, Fact, Fact]>([
   ['a request was lost', { type: 'requests/lost', client, count: 1 }, scaleUp],
   [
     'a request took effect and its response was lost',
-    { type: 'requests/lost', client, count: 1, answer: true },
+    { type: 'requests/lost', client, count: 1, responseOnly: true },
     scaleUp,
   ],
   ['a stalled watch held back an event', { type: 'watch/stalled', client }, scaleUp],
@@ -38,10 +38,14 @@ test.each<[string, Fact, Fact]>([
     { type: 'component/crashed', client, restartAfter: 0, afterWrites: 1 },
     scaleUp,
   ],
-  ['a request to the cloud provider failed', { type: 'cloud/touched', deed: { do: 'fail', message: 'down' } }, expose],
+  [
+    'a request to the cloud provider failed',
+    { type: 'cloud/changed', operation: { do: 'fail', message: 'down' } },
+    expose,
+  ],
   [
     'a load balancer was provisioned late',
-    { type: 'cloud/touched', deed: { do: 'slowDown', to: seconds(20) } },
+    { type: 'cloud/changed', operation: { do: 'slowDown', to: seconds(20) } },
     expose,
   ],
 ])('%s: only if the component has work', (name, fault, work) => {

@@ -47,27 +47,29 @@ const kubeletCrashed: Fired = (before, after, fact) =>
 const lost =
   (answer: boolean): Fired =>
   (before, after, fact) => {
-    const client = fact.type === 'request/arrived' ? fact.client : fact.type === 'ask/arrived' ? fact.from : undefined
-    const loss = client === undefined ? undefined : getSorted(before.faults.losing, client)
-    return loss?.answer === answer && getSorted(after.faults.losing, client!) !== loss
+    const client =
+      fact.type === 'request/arrived' ? fact.client : fact.type === 'component/requested' ? fact.from : undefined
+    const loss = client === undefined ? undefined : getSorted(before.faults.pendingLosses, client)
+    return loss?.responseOnly === answer && getSorted(after.faults.pendingLosses, client!) !== loss
   }
 
 const isDelivering = (world: World, client: string): boolean =>
-  (getSorted(world.controllers, client)?.isDeliveryScheduled ?? getSorted(world.cohorts, client)?.delivering) === true
+  (getSorted(world.controllers, client)?.isDeliveryScheduled ??
+    getSorted(world.sharedInformers, client)?.delivering) === true
 
 /** Dispatches the step's writes again without the stall, to see whether a stalled client would have received one. */
 const eventHeldBack: Fired = (before, after, fact) => {
-  if (after.faults.stalled.size === 0 || storeOf(before).collections === storeOf(after).collections) return false
-  const resumed = { ...after, faults: { ...after.faults, stalled: NO_FAULTS.stalled } }
+  if (after.faults.stalledWatches.size === 0 || storeOf(before).collections === storeOf(after).collections) return false
+  const resumed = { ...after, faults: { ...after.faults, stalledWatches: NO_FAULTS.stalledWatches } }
   const dispatched = dispatchWatchEvents(before, resumed, 'client' in fact ? fact.client : undefined)
-  return sortedKeys(after.faults.stalled).some(
+  return sortedKeys(after.faults.stalledWatches).some(
     (client) => isDelivering(dispatched, client) && !isDelivering(after, client),
   )
 }
 
 const mustRelist = (world: World, client: string): boolean =>
-  ((getSorted(world.controllers, client)?.staleCache?.store ?? getSorted(world.cohorts, client)?.seen)?.revision ?? 0) <
-  0
+  ((getSorted(world.controllers, client)?.staleCache?.store ?? getSorted(world.sharedInformers, client)?.seen)
+    ?.revision ?? 0) < 0
 
 const relisted: Fired = (before, after, fact) =>
   fact.type === 'changes/delivered' && mustRelist(before, fact.client) && !mustRelist(after, fact.client)
@@ -83,7 +85,7 @@ const runsEtcd = (world: World, name: string): boolean =>
 /** Only these connections are in constant use, so a link that carries neither may be cut without any effect. */
 const partitioned: Fired = (before, after, fact) =>
   fact.type === 'link/cut' &&
-  after.faults.cut.size > before.faults.cut.size &&
+  after.faults.cutLinks.size > before.faults.cutLinks.size &&
   (fact.between.every((name) => runsEtcd(before, name)) ||
     fact.between.some((name) => isCutOff(after, name) && !isCutOff(before, name)))
 
@@ -129,7 +131,7 @@ export const FAULT_TYPES: readonly FaultType[] = [
   {
     name: 'a cloud instance was stopped',
     appliesTo: inCloud,
-    fired: (before, after, { type }) => type === 'cloud/touched' && after.faults.down.size > before.faults.down.size,
+    fired: (before, after, { type }) => type === 'cloud/changed' && after.faults.down.size > before.faults.down.size,
   },
   { name: 'a request to the cloud provider failed', appliesTo: inCloud, fired: cloudRequestFailed },
   { name: 'a load balancer was provisioned late', appliesTo: inCloud, fired: loadBalancerDelayed },

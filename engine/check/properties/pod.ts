@@ -46,9 +46,11 @@ function allocatableOf({ spec }: Pod, world: World, resource: string): string | 
  * does. It can then overcommit the node, and only the kubelet's admission enforces the limit.
  */
 function committedPods(world: World, node: string): readonly Pod[] {
-  const { unanswered } = world.faults
+  const { lostResponses } = world.faults
   const pods = podsOn(world, node)
-  return unanswered && hasSorted(unanswered, 'kube-scheduler') ? pods.filter(({ status }) => status?.startTime) : pods
+  return lostResponses && hasSorted(lostResponses, 'kube-scheduler')
+    ? pods.filter(({ status }) => status?.startTime)
+    : pods
 }
 
 function overcommitted(pod: Pod, world: World): string | undefined {

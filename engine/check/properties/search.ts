@@ -58,7 +58,7 @@ export interface SearchReport extends SearchTotals {
   readonly found: Counterexample | undefined
 }
 
-const HEAL_ALL: readonly Fact[] = [{ type: 'calm/restored' }]
+const HEAL_ALL: readonly Fact[] = [{ type: 'faults/healed' }]
 
 /** The recovery deadline: the longest `within`. */
 const recoveryDeadlineOf = (index: PropertyIndex): Millis =>

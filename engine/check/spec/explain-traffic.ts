@@ -32,7 +32,7 @@ function diagnosePod(world: World, pod: Pod, { error }: Failure): Problem {
   if (hasSorted(world.faults.down, spec.nodeName ?? ''))
     return { message: to(`whose node ${spec.nodeName} is down`), fix: UNAVOIDABLE }
   if (metadata.deletionTimestamp) return { message: to('which has shut down but is still an endpoint'), fix: PRE_STOP }
-  if (world.faults.cut.size > 0 && !error.includes('refused'))
+  if (world.faults.cutLinks.size > 0 && !error.includes('refused'))
     return { message: to('on the other side of the network partition'), fix: UNAVOIDABLE }
   const isNew = status?.containerStatuses?.every(({ restartCount }) => restartCount === 0)
   const lacksProbe = isNew && spec.containers.every(({ readinessProbe }) => !readinessProbe)

@@ -136,7 +136,7 @@ function moveTo(run: Run, world: World, fact: Fact): void {
 }
 
 function perform(run: Run, fact: Fact): void {
-  run.deeds.push({ at: run.world.now, happened: run.world.happened, fact })
+  run.deeds.push({ at: run.world.now, factCount: run.world.factCount, fact })
   moveTo(run, act(run.world, fact), fact)
 }
 
@@ -298,7 +298,7 @@ export function runOnce(
   openGate(run, GATES.deployed)
   followSchedule(run)
   advance(run, initial.world.now + durationOf(check))
-  if (!run.isStopped) perform(run, { type: 'calm/restored' })
+  if (!run.isStopped) perform(run, { type: 'faults/healed' })
   awaitCommands(run)
   if (!run.isStopped) openGate(run, GATES.end)
   while (!run.isStopped && Number.isFinite(nextDeadline(run)))
@@ -320,6 +320,6 @@ export function continueRun(run: Run, limit: Millis, stopWhen: (snapshot: Snapsh
 /** The run so far, as the site can replay it. */
 export const sharedOf = ({ initial: { shared }, deeds: actions, world }: Run): Shared => ({
   ...shared,
-  deeds: [...shared.deeds, ...actions],
+  actions: [...shared.actions, ...actions],
   until: world.now,
 })

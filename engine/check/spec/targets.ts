@@ -33,7 +33,7 @@ export function findTarget(world: World, { fault, target }: Fault): string | und
   const type = targetTypeOf(fault)
   if (type === 'Pod') return findPod(world, fault, target)
   if (type === 'pair of nodes') return findNodePair(world, target)
-  const isWatcher = type === 'controller' && hasSorted(world.cohorts, target)
+  const isWatcher = type === 'controller' && hasSorted(world.sharedInformers, target)
   return isWatcher || targetsOf(world, fault).includes(target) ? target : undefined
 }
 

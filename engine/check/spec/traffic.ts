@@ -147,7 +147,7 @@ function podClient(world: World, pod: Pod, host: string): Client {
   const from = { machine: spec.nodeName!, pod: metadata.uid }
   const client = { name: `Pod ${metadata.name}`, place: placeOfPod(world, from), pod }
   const addresses = addressesOf(world, metadata.namespace!, host)
-  const found = resolveHost({ ...world, happened: 0 }, from, host)
+  const found = resolveHost({ ...world, factCount: 0 }, from, host)
   if ('address' in found) return { ...client, addresses: addresses.length > 0 ? addresses : [found.address] }
   return { ...client, addresses, lookupError: `the DNS lookup of "${host}" ${found.after ? 'times out' : 'fails'}` }
 }
@@ -266,7 +266,7 @@ function haveSameListeners(before: World, world: World, listeners: readonly List
 const isSameNetwork = (one: World, other: World): boolean =>
   one.machines === other.machines &&
   one.faults === other.faults &&
-  one.cohorts === other.cohorts &&
+  one.sharedInformers === other.sharedInformers &&
   one.server.store.collections === other.server.store.collections
 
 /** Returns the same object for as long as nothing changes that could affect the connections. */

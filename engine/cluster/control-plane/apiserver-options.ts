@@ -55,9 +55,9 @@ function encryptionOn(machine: Machine): readonly Encryption[] {
 function withEncryption(world: World, machine: Machine): World {
   const { encryption = [], ...plane } = controlPlaneOf(world)
   const now = encryptionOn(machine)
-  const last = encryption.at(-1)?.how ?? []
+  const last = encryption.at(-1)?.providers ?? []
   if (JSON.stringify(now) === JSON.stringify(last)) return world
-  const period = { since: storeOf(world).revision, how: now }
+  const period = { since: storeOf(world).revision, providers: now }
   return { ...world, controlPlane: { ...plane, encryption: [...encryption, period] } }
 }
 
@@ -136,6 +136,6 @@ const scramble = (text: string): string =>
 export function encryptForStorage(world: World, resource: string, version: number, text: string): string {
   const { encryption = [] } = controlPlaneOf(world)
   const period = encryption.findLast(({ since }) => since < version)
-  const prefix = period?.how.find(({ resources }) => matchesResource(resource, resources))?.prefix
+  const prefix = period?.providers.find(({ resources }) => matchesResource(resource, resources))?.prefix
   return prefix ? prefix + scramble(text) : text
 }

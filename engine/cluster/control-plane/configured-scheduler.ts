@@ -65,7 +65,7 @@ function callExtender(ctx: { world: World }, { url, timeout, body }: ExtenderReq
   const machine = getSorted(world.machines, name)
   const { host, port, path, isSecure } = parseUrl(url)!
   const from = { machine: name, pod: (machine && podOf(machine, LEASE)?.metadata.uid) ?? HOST }
-  const to = destinationOf(world, from, host, port, { protocol: 'tcp', attempt: `${world.happened} ${url}` })
+  const to = destinationOf(world, from, host, port, { protocol: 'tcp', attempt: `${world.factCount} ${url}` })
   if ('error' in to) {
     if ((to.after ?? 0) > timeout) return { problem: CLIENT_TIMEOUT }
     const target = to.error === 'no-such-host' ? `: lookup ${host}` : ` ${to.address ?? host}:${port}`

@@ -22,7 +22,7 @@ export const raftNetworkOf = (world: World): RaftNetwork => ({
   canReach: (one, other) =>
     instanceIdOf(world, one, 'etcd') !== undefined &&
     instanceIdOf(world, other, 'etcd') !== undefined &&
-    (one === other || !hasSorted(world.faults.cut, linkName([one, other]))),
+    (one === other || !hasSorted(world.faults.cutLinks, linkName([one, other]))),
 })
 
 /** The state of an API server: refusing connections, hanging (`silent`) or healthy (`well`). */

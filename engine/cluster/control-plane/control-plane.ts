@@ -106,17 +106,17 @@ const withMembers = (world: World, [etcd, effects]: readonly [Members, readonly 
 function logWrites(world: World): World {
   const { revision } = storeOf(world)
   const network = raftNetworkOf(world)
-  let { etcd, logged } = controlPlaneOf(world)
+  let { etcd, loggedRevision } = controlPlaneOf(world)
   const leader = sortedValues(etcd).find(({ name }) => canServe(etcd, name, network))?.leader
   if (!leader) return world
   const pending: MemberEffect[] = []
-  while (logged < revision) {
-    const [members, effects] = propose(etcd, getSorted(etcd, leader)!, { data: ++logged }, network)
+  while (loggedRevision < revision) {
+    const [members, effects] = propose(etcd, getSorted(etcd, leader)!, { data: ++loggedRevision }, network)
     etcd = members
     for (const effect of effects)
       if (effect.kind !== 'apply' || typeof effect.entry.data !== 'number') pending.push(effect)
   }
-  return checkQuota(applyRaftEffects(withControlPlane(world, { etcd, logged }), pending), leader)
+  return checkQuota(applyRaftEffects(withControlPlane(world, { etcd, loggedRevision }), pending), leader)
 }
 
 /** The kubelet suspends probes of a healthy API server. They must resume when etcd becomes unavailable or recovers. */
@@ -140,12 +140,12 @@ const wakeProbers = (before: World, after: World): World =>
 export function syncControlPlane(before: World, reduced: World): World {
   const after = stopExpiredLeaders(before, syncStoppedProxies(before, flushAuditLog(reduced)))
   const started = controlPlaneOf(after).etcd.size === 0 ? firstMember(after) : after
-  let world = controlPlaneOf(started).logged < storeOf(started).revision ? logWrites(started) : started
+  let world = controlPlaneOf(started).loggedRevision < storeOf(started).revision ? logWrites(started) : started
   for (const name of sortedKeys(controlPlaneOf(world).etcd)) {
     const isTouched = getSorted(before.machines, name) !== getSorted(world.machines, name)
     if (isTouched || before.faults !== world.faults || !before.controlPlane) world = syncRunningComponents(world, name)
   }
-  if (before.controlPlane === world.controlPlane && before.faults.cut === world.faults.cut) return world
+  if (before.controlPlane === world.controlPlane && before.faults.cutLinks === world.faults.cutLinks) return world
   const listened = withMembers(world, checkConnectivity(controlPlaneOf(world).etcd, raftNetworkOf(world)))
   const probed = before.controlPlane ? wakeProbers(before, listened) : listened
   return tryAcquireExpiredLeases(
@@ -157,12 +157,12 @@ export function onControlPlaneEvent(world: World, event: ControlPlaneEvent): Wor
   switch (event.type) {
     case 'kubeadm/finished':
       return newControlPlane(world, event.machines)
-    case 'etcd/happened':
+    case 'etcd/raftEvent':
       return withMembers(
         world,
         dispatchToMember(controlPlaneOf(world).etcd, event.member, event.fact, raftNetworkOf(world)),
       )
-    case 'etcd/said':
+    case 'etcd/logged':
       return appendEtcdLog(world, event.member, event.text)
     case 'lease/expired':
       return onLeaseExpired(world, event.lease, event.since)

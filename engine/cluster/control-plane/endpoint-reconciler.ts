@@ -38,7 +38,7 @@ export function scheduleEndpointSync(world: World): World {
   if (endpointsDue >= world.now || now.length === 0 || isSame(now, endpoints)) return world
   const isGone = endpoints.some((address) => !now.includes(address))
   const delay = isGone ? LEASE_TTL : seconds(1)
-  const due = scheduleFact(world, delay, { type: 'control-plane/happened', event: { type: 'endpoints/due' } })
+  const due = scheduleFact(world, delay, { type: 'control-plane/event', event: { type: 'endpoints/due' } })
   return withDue(due, world.now + delay)
 }
 

@@ -104,8 +104,8 @@ export function disarmAlarm(world: World): World {
 const CHECK_INTERVAL = 16
 
 export function checkQuota(world: World, member: string): World {
-  const { logged } = controlPlaneOf(world)
-  if (quotaOf(world, member) === DEFAULT_QUOTA || logged % CHECK_INTERVAL > 0 || alarmIn(world) !== undefined)
+  const { loggedRevision } = controlPlaneOf(world)
+  if (quotaOf(world, member) === DEFAULT_QUOTA || loggedRevision % CHECK_INTERVAL > 0 || alarmIn(world) !== undefined)
     return world
   return fitsQuota(world, member, 0) ? world : raiseAlarm(world, member)
 }

@@ -38,7 +38,7 @@ export const NO_CONTROL_PLANE: ControlPlane = {
   etcd: emptySorted(),
   running: emptySorted(),
   leaders: { 'kube-controller-manager': { freeSince: 0 }, 'kube-scheduler': { freeSince: 0 } },
-  logged: 0,
+  loggedRevision: 0,
   endpoints: [],
   endpointsDue: -1,
 }
@@ -81,7 +81,7 @@ export function newControlPlane(world: World, machines: readonly string[]): Worl
       etcd: membersOf(machines, revision),
       running: sortedFrom(machines.map((name) => [name, {}] as const)),
       leaders: { 'kube-controller-manager': free, 'kube-scheduler': free },
-      logged: revision,
+      loggedRevision: revision,
       adminExpiry: kubeconfigExpiry(first, fileOn(first, '/etc/kubernetes/admin.conf')?.text),
       endpoints: [SERVER_HOST],
       endpointsDue: -1,

@@ -63,7 +63,7 @@ export function checkLeaseRenewals(before: World, world: World): World {
 /** Schedules the takeover, with jitter because candidates retry every 2 seconds. */
 const scheduleExpiry = (world: World, lease: ElectedComponent, after: Millis, since: Millis): World =>
   scheduleFact(world, after + Math.floor(atOf(world).draw('lease', lease, world.now) * RETRY_PERIOD), {
-    type: 'control-plane/happened',
+    type: 'control-plane/event',
     event: { type: 'lease/expired', lease, since },
   })
 
@@ -105,7 +105,7 @@ function getLease(world: World, lease: ElectedComponent): readonly [World, Lease
 
 function acquireLease(world: World, lease: ElectedComponent, machine: string): World {
   const isFirst = !controlPlaneOf(world).leaders[lease].holder
-  const holder: Holder = { machine, life: instanceIdOf(world, machine, lease)!, since: world.now }
+  const holder: Holder = { machine, instanceId: instanceIdOf(world, machine, lease)!, since: world.now }
   const [acquired, stored] = getLease(withLeadership(world, lease, { holder, freeSince: null }), lease)
   const [identity, now] = [identityOf(acquired, holder, isFirst ? stored.spec : {}), microTimestamp(world.now)]
   const leaseTransitions = (stored.spec?.leaseTransitions ?? 0) + 1
@@ -126,8 +126,8 @@ function acquireLease(world: World, lease: ElectedComponent, machine: string): W
 }
 
 /** Each process instance has a unique identity. The first leader keeps the identity of the bootstrap Lease. */
-const identityOf = (world: World, { machine, life }: Holder, { holderIdentity }: Lease['spec'] = {}) =>
-  holderIdentity?.replace(/^[^_]*/, machine) ?? `${machine}_${randomUid(atOf(world).draw, 'identity', life)}`
+const identityOf = (world: World, { machine, instanceId }: Holder, { holderIdentity }: Lease['spec'] = {}) =>
+  holderIdentity?.replace(/^[^_]*/, machine) ?? `${machine}_${randomUid(atOf(world).draw, 'identity', instanceId)}`
 
 const recordLeaderEvent = (
   world: World,

@@ -27,7 +27,7 @@ export function mayRun(world: World, client: string): boolean {
 }
 
 export const isRunning = (world: World, lease: ElectedComponent, holder: Holder | undefined): holder is Holder =>
-  holder !== undefined && instanceIdOf(world, holder.machine, lease) === holder.life
+  holder !== undefined && instanceIdOf(world, holder.machine, lease) === holder.instanceId
 
 /** The Lease with the `renewTime` that its holder would have written by now. */
 export function withRenewTime(world: World, object: Lease): Lease {

@@ -49,6 +49,6 @@ export function onMemberFault(world: World, fault: MemberFault): World {
   if (fault.type === 'member/killed') return killProcess(world, machine, fault.component)
   const isolated = isolate(world, machine, fault.duration)
   if (!fault.client) return isolated
-  const call = { type: 'control-plane/happened', event: fault.client } as const
+  const call = { type: 'control-plane/event', event: fault.client } as const
   return scheduleFact(scheduleFact(isolated, 0, call), fault.duration, call)
 }

@@ -14,20 +14,20 @@ const messageLatency = (world: World, { by, to }: { readonly by: string; readonl
   1 + Math.floor(atOf(world).draw('peer', by, to, world.now) * 3)
 
 const scheduleEvent = (world: World, event: ControlPlaneEvent, delay: Millis = 0): World =>
-  scheduleFact(world, delay, { type: 'control-plane/happened', event })
+  scheduleFact(world, delay, { type: 'control-plane/event', event })
 
 function sendRaftMessage(world: World, effect: Extract<MemberEffect, { readonly kind: 'send' }>): World {
   const { by, to, message } = effect
   if (!raftNetworkOf(world).canReach(by, to)) return world
   const fact = { type: 'message/arrived', from: by, message } as const
-  return scheduleEvent(world, { type: 'etcd/happened', member: to, fact }, messageLatency(world, effect))
+  return scheduleEvent(world, { type: 'etcd/raftEvent', member: to, fact }, messageLatency(world, effect))
 }
 
 function applyRaftEffect(world: World, effect: MemberEffect): World {
   const { by: member } = effect
   switch (effect.kind) {
     case 'after':
-      return scheduleEvent(world, { type: 'etcd/happened', member, fact: effect.fact }, effect.delay)
+      return scheduleEvent(world, { type: 'etcd/raftEvent', member, fact: effect.fact }, effect.delay)
     case 'send':
       return sendRaftMessage(world, effect)
     case 'apply':
@@ -35,7 +35,7 @@ function applyRaftEffect(world: World, effect: MemberEffect): World {
     case 'restore':
       return restoreUserKeys(world, member)
     case 'transition':
-      return scheduleEvent(world, { type: 'etcd/said', member, text: electionLines(world, effect) })
+      return scheduleEvent(world, { type: 'etcd/logged', member, text: electionLines(world, effect) })
   }
 }
 

@@ -94,5 +94,5 @@ export function onRegisterClient(world: World, client: RegisterClient): World {
   const recorded = withControlPlane(ctx.world, { history: setSorted(history, number, operation) })
   if (operations <= 1) return recorded
   const event = { ...client, operations: operations - 1 }
-  return scheduleFact(recorded, interval, { type: 'control-plane/happened', event })
+  return scheduleFact(recorded, interval, { type: 'control-plane/event', event })
 }

@@ -21,7 +21,7 @@ export type Running = Partial<Readonly<Record<Component, string>>>
 
 export interface Holder {
   readonly machine: string
-  readonly life: string
+  readonly instanceId: string
   readonly since: Millis
 }
 
@@ -83,7 +83,7 @@ export interface ControlPlane {
   readonly running: Sorted<Running>
   readonly leaders: Readonly<Record<ElectedComponent, Leadership>>
   /** The latest revision in the Raft log. */
-  readonly logged: number
+  readonly loggedRevision: number
   /** The log index of the last write that took effect after it had timed out. */
   readonly lastTimedOutWrite?: number
   /** The keys that users wrote directly, per member. */
@@ -92,7 +92,7 @@ export interface ControlPlane {
   readonly snapshots?: Sorted<Snapshot>
   readonly space?: StorageUsage
   /** The history of encryption configurations, each with the revision after which it applies. */
-  readonly encryption?: readonly { readonly since: number; readonly how: readonly Encryption[] }[]
+  readonly encryption?: readonly { readonly since: number; readonly providers: readonly Encryption[] }[]
   /** The data directory and snapshot hash of the last restore. */
   readonly restored?: string
   /** The expiry of the client certificate that each elected component has loaded, by `MACHINE COMPONENT`. */
@@ -130,14 +130,14 @@ export type ControlPlaneEvent =
   | RegisterClient
   /** The preset is complete and the machines take over. */
   | { readonly type: 'kubeadm/finished'; readonly machines: readonly string[] }
-  | { readonly type: 'etcd/happened'; readonly member: string; readonly fact: RaftFact }
+  | { readonly type: 'etcd/raftEvent'; readonly member: string; readonly fact: RaftFact }
   /** A member wrote to its container log. */
-  | { readonly type: 'etcd/said'; readonly member: string; readonly text: string }
+  | { readonly type: 'etcd/logged'; readonly member: string; readonly text: string }
   /** A Lease that has not been renewed since `since` can be acquired. */
   | { readonly type: 'lease/expired'; readonly lease: ElectedComponent; readonly since: Millis }
   | { readonly type: 'endpoints/due' }
 
 export interface ControlPlaneFact {
-  readonly type: 'control-plane/happened'
+  readonly type: 'control-plane/event'
   readonly event: ControlPlaneEvent
 }

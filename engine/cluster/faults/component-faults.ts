@@ -9,7 +9,7 @@ import { emptyStore } from '../../etcd/store.ts'
 import { newScheduler } from '../../scheduler/scheduler.ts'
 import { part } from '../../std/part.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys } from '../../std/sorted.ts'
-import { applyCloudOperation, migrateCloudOperation } from '../cloud-provider.ts'
+import { applyCloudOperation } from '../cloud-provider.ts'
 import { onMachineFact } from '../components.ts'
 import type { FaultFact } from '../fact.ts'
 import { sendWatchEvents } from '../watch-dispatch.ts'
@@ -35,7 +35,7 @@ function crashComponent(world: World, { client, restartAfter, afterWrites }: Cra
   if (getSorted(world.faults.down, client) === 'for good') return world
   if (afterWrites !== undefined)
     return withFaults(world, {
-      doomed: setSorted(world.faults.doomed, client, { writes: afterWrites - 1, restartAfter }),
+      pendingCrashes: setSorted(world.faults.pendingCrashes, client, { writes: afterWrites - 1, restartAfter }),
     })
   const stopped = hasSorted(world.machines, client) ? killKubelet(world, client) : killComponent(world, client)
   return scheduleFact(cancelPendingCrash(stopped, client), restartAfter, { type: 'component/started', client })
@@ -68,14 +68,14 @@ const startKubelet = (world: World, name: string): World =>
 
 /** Freezes a client's informer cache. */
 function stallWatch(world: World, client: string): World {
-  const stalled = withFaults(world, { stalled: setSorted(world.faults.stalled, client, true as const) })
+  const stalled = withFaults(world, { stalledWatches: setSorted(world.faults.stalledWatches, client, true as const) })
   const state = getSorted(world.controllers, client)
   if (!state || state.staleCache) return stalled
   return withController(stalled, client, { ...state, staleCache: staleCacheAt(storeOf(world)) })
 }
 
 const resumeWatch = (world: World, client: string): World =>
-  sendWatchEvents(withFaults(world, { stalled: deleteSorted(world.faults.stalled, client) }), client)
+  sendWatchEvents(withFaults(world, { stalledWatches: deleteSorted(world.faults.stalledWatches, client) }), client)
 
 /** A revision that no watch can resume from, which forces a relist. */
 const EXPIRED_REVISION = -1
@@ -96,12 +96,12 @@ function dropWatch(world: World, client: string): World {
 
 /** Clears all faults. A check does this before it tests that the cluster recovers. */
 function healAllFaults(world: World): World {
-  const { down, stalled } = world.faults
+  const { down, stalledWatches } = world.faults
   let next = withFaults(world.cloud ? { ...world, cloud: withoutCloudFaults(world.cloud) } : world, {
     ...NO_FAULTS,
     down,
   })
-  for (const name of sortedKeys(stalled)) next = sendWatchEvents(next, name)
+  for (const name of sortedKeys(stalledWatches)) next = sendWatchEvents(next, name)
   for (const name of sortedKeys(down))
     next = getSorted(world.machines, name) ? boot(next, name) : startComponent(next, name)
   return next
@@ -122,16 +122,16 @@ export function onComponentFault(world: World, fact: Exclude<FaultFact, MachineF
     case 'watch/dropped':
       return dropWatch(world, fact.client)
     case 'requests/lost': {
-      const lost = { count: fact.count, answer: fact.answer === true }
-      return withFaults(world, { losing: setSorted(world.faults.losing, fact.client, lost) })
+      const lost = { count: fact.count, responseOnly: fact.responseOnly === true }
+      return withFaults(world, { pendingLosses: setSorted(world.faults.pendingLosses, fact.client, lost) })
     }
-    case 'cloud/touched':
-      return applyCloudOperation(world, migrateCloudOperation(fact.deed))
+    case 'cloud/changed':
+      return applyCloudOperation(world, fact.operation)
     case 'apiserver/stalled':
     case 'apiserver/listed':
     case 'apiserver/resumed':
       return staleApiServer().onStaleApiServer(world, fact)
-    case 'calm/restored':
+    case 'faults/healed':
       return healAllFaults(world)
   }
 }

@@ -12,16 +12,16 @@ import { onComponentFault } from './component-faults.ts'
 import { boot, crash, withFaults } from './machine-faults.ts'
 
 export function onFault(world: World, fact: FaultFact): World {
-  const { cut } = world.faults
+  const { cutLinks } = world.faults
   switch (fact.type) {
     case 'machine/crashed':
       return crash(world, fact.machine)
     case 'machine/booted':
       return boot(world, fact.machine)
     case 'link/cut':
-      return withFaults(world, { cut: setSorted(cut, linkName(fact.between), true as const) })
+      return withFaults(world, { cutLinks: setSorted(cutLinks, linkName(fact.between), true as const) })
     case 'link/healed':
-      return withFaults(world, { cut: deleteSorted(cut, linkName(fact.between)) })
+      return withFaults(world, { cutLinks: deleteSorted(cutLinks, linkName(fact.between)) })
     default:
       return onComponentFault(world, fact)
   }

@@ -11,29 +11,32 @@ export interface LostRequest {
 
 /** Consumes one pending loss for this client; undefined if its request is not lost. */
 export function loseRequest(world: World, client: string): LostRequest | undefined {
-  const lost = getSorted(world.faults.losing, client)
+  const lost = getSorted(world.faults.pendingLosses, client)
   if (!lost) return undefined
   const remaining = lost.count - 1
-  const losing =
+  const pendingLosses =
     remaining > 0
-      ? setSorted(world.faults.losing, client, { ...lost, count: remaining })
-      : deleteSorted(world.faults.losing, client)
-  const unanswered = lost.answer && {
-    unanswered: setSorted(world.faults.unanswered ?? emptySorted<true>(), client, true),
+      ? setSorted(world.faults.pendingLosses, client, { ...lost, count: remaining })
+      : deleteSorted(world.faults.pendingLosses, client)
+  const lostResponses = lost.responseOnly && {
+    lostResponses: setSorted(world.faults.lostResponses ?? emptySorted<true>(), client, true),
   }
-  return { world: { ...world, faults: { ...world.faults, losing, ...unanswered } }, answer: lost.answer }
+  return {
+    world: { ...world, faults: { ...world.faults, pendingLosses, ...lostResponses } },
+    answer: lost.responseOnly,
+  }
 }
 
 /** Whether the client has made its last write before a pending crash. It then sends nothing more. */
 export const isCrashing = (world: World, client: string): boolean =>
-  (getSorted(world.faults.doomed, client)?.writes ?? 0) < 0
+  (getSorted(world.faults.pendingCrashes, client)?.writes ?? 0) < 0
 
 /** Counts a write toward a pending crash, and schedules the crash after the last one. */
 export function countWriteTowardCrash(world: World, client: string): World {
-  const crash = getSorted(world.faults.doomed, client)
+  const crash = getSorted(world.faults.pendingCrashes, client)
   if (!crash) return world
-  const doomed = setSorted(world.faults.doomed, client, { ...crash, writes: crash.writes - 1 })
-  const counted = { ...world, faults: { ...world.faults, doomed } }
+  const pendingCrashes = setSorted(world.faults.pendingCrashes, client, { ...crash, writes: crash.writes - 1 })
+  const counted = { ...world, faults: { ...world.faults, pendingCrashes } }
   if (crash.writes > 0) return counted
   const { restartAfter } = crash
   return {

@@ -30,8 +30,8 @@ export const cancelScheduledFacts = (world: World, name: string): World => ({
 })
 
 export const cancelPendingCrash = (world: World, client: string): World =>
-  hasSorted(world.faults.doomed, client)
-    ? withFaults(world, { doomed: deleteSorted(world.faults.doomed, client) })
+  hasSorted(world.faults.pendingCrashes, client)
+    ? withFaults(world, { pendingCrashes: deleteSorted(world.faults.pendingCrashes, client) })
     : world
 
 export function crash(world: World, name: string): World {

@@ -26,6 +26,21 @@ const matches = ({ has = [], where = {}, under }: Renaming, node: Fields, holder
   Object.entries(where).every(([key, value]) => own(node, key) === value) &&
   (under?.includes(holder) ?? true)
 
+function renameEntry(node: Fields, holder: string, key: string, renamings: readonly Renaming[]): [string, unknown] {
+  const value = node[key]
+  const applying = renamings.filter((renaming) => matches(renaming, node, holder))
+  const newKey = applying.map(({ keys = {} }) => own(keys, key)).find(Boolean)
+  const newValue = applying.map(({ values = {} }) => typeof value === 'string' && own(own(values, key) ?? {}, value))
+  return [newKey ?? key, newValue.find(Boolean) || value]
+}
+
+/** Renames the keys of one object, and leaves the objects inside it alone. */
+export const renameOwnKeys = (node: Fields, holder: string, renamings: readonly Renaming[]): Fields =>
+  Object.fromEntries(Object.keys(node).map((key) => renameEntry(node, holder, key, renamings)))
+
+/** A node of a sorted map, whose `values` are held under the key of the map itself. */
+const isSortedNode = (node: Fields): boolean => hasOwn(node, 'height') && Array.isArray(node.keys)
+
 /** @param isUsersData Whether an object, which is held under that key, is stored as a user gave it. */
 export function renameKeys(
   root: unknown,
@@ -37,11 +52,9 @@ export function renameKeys(
   )
   const byKey = groupBy(changes, ({ key }) => key)
   const renamedEntry = (node: Fields, holder: string, key: string): readonly [string, unknown] => {
-    const value = visit(node[key], key)
-    const applying = (byKey.get(key) ?? []).map((one) => one.renaming).filter((one) => matches(one, node, holder))
-    const newKey = applying.map(({ keys = {} }) => own(keys, key)).find(Boolean)
-    const newValue = applying.map(({ values = {} }) => typeof value === 'string' && own(own(values, key) ?? {}, value))
-    return [newKey ?? key, newValue.find(Boolean) || value]
+    const candidates = (byKey.get(key) ?? []).map((change) => change.renaming)
+    const [newKey, value] = renameEntry(node, holder, key, candidates)
+    return [newKey, visit(value, key === 'values' && isSortedNode(node) ? holder : key)]
   }
   // Objects stay shared, because controllers compare versions by identity.
   const results = new Map<object, unknown>()

@@ -86,7 +86,7 @@ export function emptyWorld({
   return {
     seed,
     now,
-    happened: 0,
+    factCount: 0,
     agenda: emptyAgenda(),
     server,
     controllers: inOneLeaf(
@@ -95,7 +95,7 @@ export function emptyWorld({
       ),
     ),
     controllerSettings,
-    cohorts: sortedFrom(SHARED_INFORMERS.map((name) => [name, { seen: store, delivering: false }] as const)),
+    sharedInformers: sortedFrom(SHARED_INFORMERS.map((name) => [name, { seen: store, delivering: false }] as const)),
     scheduler: newScheduler(),
     machines: sortedFrom(machines.map((machine) => [machine.name, newMachine(machine, draw)] as const)),
     terminals: sortedFrom([['main', newTerminal(files)] as const]),

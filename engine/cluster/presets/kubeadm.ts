@@ -138,5 +138,5 @@ function initialWorld({
     empty,
   )
   const event = { type: 'kubeadm/finished', machines: controlPlaneNodes.map(({ name }) => name) } as const
-  return scheduleFact(dispatchWatchEvents(empty, filled), STARTUP_TIME, { type: 'control-plane/happened', event })
+  return scheduleFact(dispatchWatchEvents(empty, filled), STARTUP_TIME, { type: 'control-plane/event', event })
 }

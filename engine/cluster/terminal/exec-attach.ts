@@ -118,7 +118,7 @@ export function execInContainer(world: World, target: KubeletRequest, request: S
   const dispatch: Dispatch = (state, fact) => onMachineFact(state, node, fact)
   const stream =
     request.stream === undefined
-      ? { session: `exec-${world.happened}`, stdout: 0, stderr: 0 }
+      ? { session: `exec-${world.factCount}`, stdout: 0, stderr: 0 }
       : streamOf(request.stream)
   const opened = request.stream === undefined ? openExecSession(world, target, stream.session, dispatch) : world
   const typed = request.stdin ? dispatch(opened, writeToSession(pod, stream.session, request.stdin)) : opened

@@ -10,13 +10,13 @@ interface CommandContext {
   world: World
 }
 
-const imageStoreOf = ({ ownImages = [], machines }: World): ImageStore => ({
-  images: ownImages,
+const imageStoreOf = ({ workstationImages = [], machines }: World): ImageStore => ({
+  images: workstationImages,
   pushed: sortedValues(machines)[0]?.mirror ?? [],
 })
 
 function withImageStore(world: World, { images, pushed }: ImageStore): World {
-  const updated = { ...world, ownImages: images }
+  const updated = { ...world, workstationImages: images }
   if (pushed === imageStoreOf(world).pushed) return updated
   const machines = sortedEntries(world.machines).reduce(
     (all, [name, machine]) => setSorted(all, name, { ...machine, mirror: pushed }),

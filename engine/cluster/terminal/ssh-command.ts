@@ -28,10 +28,10 @@ interface Connected {
   readonly machine: string
   readonly bootId: string
   readonly session: string
-  readonly told: { readonly stdout: number; readonly stderr: number }
+  readonly outputRead: { readonly stdout: number; readonly stderr: number }
   readonly terminal: boolean
   /** Stdin has ended. Reading again would return immediately, in an endless loop. */
-  readonly isOver?: true
+  readonly isStdinClosed?: true
   readonly isQuiet?: true
 }
 
@@ -58,7 +58,7 @@ function connect(ctx: CommandContext, destination: Destination, host: CommandHos
     ]
   if (port !== 22) return fail(`ssh: connect to host ${name} port ${port}: Connection refused`)
   if (user !== 'root') return fail(`${user}@${name}: Permission denied (publickey).`)
-  const session = `ssh-${ctx.world.happened}-${host.now()}`
+  const session = `ssh-${ctx.world.factCount}-${host.now()}`
   const terminal = host.isTerminal.input && !ignoresInput && wantsTerminal
   ctx.world = onMachineFact(ctx.world, machine, {
     type: 'login/opened',
@@ -72,11 +72,11 @@ function connect(ctx: CommandContext, destination: Destination, host: CommandHos
     machine,
     bootId,
     session,
-    told: { stdout: 0, stderr: 0 },
+    outputRead: { stdout: 0, stderr: 0 },
     terminal,
     ...(isQuiet && { isQuiet }),
   }
-  return ignoresInput ? sendInput(ctx, { ...state, isOver: true }, END_OF_INPUT, host) : poll(ctx, state, host)
+  return ignoresInput ? sendInput(ctx, { ...state, isStdinClosed: true }, END_OF_INPUT, host) : poll(ctx, state, host)
 }
 
 function start(ctx: CommandContext, host: CommandHost): StepResult {
@@ -92,14 +92,15 @@ function start(ctx: CommandContext, host: CommandHost): StepResult {
 const POLL_INTERVAL: Millis = 100
 
 function poll(ctx: CommandContext, state: Connected, host: CommandHost): StepResult {
-  const { machine, session, told, name, terminal, isOver } = state
+  const { machine, session, outputRead, name, terminal, isStdinClosed } = state
   const found = machineOf(ctx.world, machine)
   if (hasSorted(ctx.world.faults.down, machine) || found.identity.bootId !== state.bootId)
     return [null, { stderr: `Connection to ${name} closed by remote host.\n`, exit: SSH_ERROR_EXIT }]
   const { stdout, stderr, code, isWorking } = sessionState(PROGRAM_REGISTRY, found, HOST, session)
-  const output = { stdout: copySuffix(stdout, told.stdout), stderr: copySuffix(stderr, told.stderr) }
-  const next = { ...state, told: { stdout: stdout.length, stderr: stderr.length } }
-  if (code === undefined) return [next, { ...output, reads: !isOver, isWorking, wakeAt: host.now() + POLL_INTERVAL }]
+  const output = { stdout: copySuffix(stdout, outputRead.stdout), stderr: copySuffix(stderr, outputRead.stderr) }
+  const next = { ...state, outputRead: { stdout: stdout.length, stderr: stderr.length } }
+  if (code === undefined)
+    return [next, { ...output, reads: !isStdinClosed, isWorking, wakeAt: host.now() + POLL_INTERVAL }]
   ctx.world = onMachineFact(ctx.world, machine, { type: 'session/closed', pod: HOST, session })
   const closed = terminal && !state.isQuiet ? `Connection to ${name} closed.\n` : ''
   return [null, { ...output, stderr: output.stderr + closed, exit: code }]
@@ -118,7 +119,7 @@ export const sshCommand = (ctx: CommandContext): Command<State> => ({
     if (input.type === 'signal') return state.terminal ? sendInput(ctx, state, INTERRUPT, host) : [null, { exit: 130 }]
     if (input.type !== 'input') return poll(ctx, state, host)
     return input.end
-      ? sendInput(ctx, { ...state, isOver: true }, input.text + END_OF_INPUT, host)
+      ? sendInput(ctx, { ...state, isStdinClosed: true }, input.text + END_OF_INPUT, host)
       : sendInput(ctx, state, input.text, host)
   },
 })

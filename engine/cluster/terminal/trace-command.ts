@@ -56,7 +56,7 @@ export function traceFrom(world: World, [, pod = '', target = '']: readonly stri
     protocol: 'tcp',
     address: address.address,
     port: Number(port),
-    attempt: world.happened,
+    attempt: world.factCount,
   })
   const reply = hops.slice(turn).flatMap(hopLines)
   const lines = [...hops.slice(0, turn).flatMap(hopLines), ...(reply.length > 0 ? ['reply:', ...reply] : [])]

@@ -38,7 +38,7 @@ import type { ExternalCommand } from '../external-client.ts'
 import type { UserFact } from '../fact.ts'
 import { serverHooksOf } from '../heartbeats.ts'
 import { TOKENS } from '../identities.ts'
-import { withPage } from '../internet.ts'
+import { withFetchedResponse } from '../internet.ts'
 import { isLogAtEnd, kubeletDialError, logOptions, logText } from '../kubelet-logs.ts'
 import { LAZY_ROUTES, networkPart } from '../lazy-routes.ts'
 import { atOf, scheduleFact, terminalOf, type World, withTerminal } from '../world.ts'
@@ -235,7 +235,7 @@ function wakeLater(world: World, name: string, terminal: Terminal, output: Shell
   const updated = withTerminal(world, name, { ...terminal, wakeAt })
   return known
     ? updated
-    : scheduleFact(updated, Math.max(0, wakeAt - world.now), { type: 'program/woke', terminal: name })
+    : scheduleFact(updated, Math.max(0, wakeAt - world.now), { type: 'terminal/timerFired', terminal: name })
 }
 
 const typed = (world: World, text: string): PrintedText => ({ at: world.now, stream: 'typed', text })
@@ -291,7 +291,7 @@ function onSaved(world: World, name: string, path: string, text: string): World 
   return withTerminal(world, name, { ...terminal, files: taken() })
 }
 
-function onWoke(world: World, name: string): World {
+function onTimer(world: World, name: string): World {
   const terminal = terminalOf(world, name)
   if (terminal.wakeAt === 0 || world.now < terminal.wakeAt) return world
   return resumeShell(world, name, { ...terminal, wakeAt: 0 }, { type: 'go' })
@@ -305,10 +305,10 @@ function applyUserFact(world: World, fact: UserFact): World {
       return onPress(world, fact.terminal, fact.press)
     case 'file/saved':
       return onSaved(world, fact.terminal, fact.path, fact.text)
-    case 'page/fetched':
-      return withPage(world, fact.address, fact.page)
-    case 'program/woke':
-      return onWoke(world, fact.terminal)
+    case 'url/fetched':
+      return withFetchedResponse(world, fact.url, fact.response)
+    case 'terminal/timerFired':
+      return onTimer(world, fact.terminal)
   }
 }
 

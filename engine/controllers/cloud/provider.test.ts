@@ -29,7 +29,7 @@ const eventsOf = (service: string): readonly string[] =>
 const UPDATE_FAILED = `Error updating load balancer with new hosts [node-1] [node names limited, total number of nodes: 1], error: ${PROVIDER_ERROR}`
 
 test('a failed load balancer creation is retried with backoff', () => {
-  it.act({ type: 'cloud/touched', deed: { do: 'fail', message: PROVIDER_ERROR } })
+  it.act({ type: 'cloud/changed', operation: { do: 'fail', message: PROVIDER_ERROR } })
   it.run('kubectl create service loadbalancer two --tcp=80')
   it.advance(seconds(18))
   const failed = `Error syncing load balancer: failed to ensure load balancer: ${PROVIDER_ERROR}`
@@ -37,7 +37,7 @@ test('a failed load balancer creation is retried with backoff', () => {
     'EnsuringLoadBalancer 3 Ensuring load balancer',
     `SyncLoadBalancerFailed 3 ${failed}`,
   ])
-  it.act({ type: 'cloud/touched', deed: { do: 'recover' } })
+  it.act({ type: 'cloud/changed', operation: { do: 'recover' } })
   it.advance(seconds(40))
   expect(eventsOf('two')).toContain('EnsuredLoadBalancer 1 Ensured load balancer')
 })
@@ -55,7 +55,7 @@ test('the operation names of earlier releases still work', () => {
 test('a failed host update is followed by a full ensure of the load balancer', () => {
   it.run('kubectl create service loadbalancer web --tcp=80')
   it.settle()
-  it.act({ type: 'cloud/touched', deed: { do: 'fail', message: PROVIDER_ERROR } })
+  it.act({ type: 'cloud/changed', operation: { do: 'fail', message: PROVIDER_ERROR } })
   it.run('kubectl label node node-2 node.kubernetes.io/exclude-from-external-load-balancers=true')
   it.advance(seconds(3))
   expect(eventsOf('web')).toEqual([

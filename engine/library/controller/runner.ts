@@ -72,7 +72,7 @@ function enqueue(
 }
 
 function onDelivered(world: World, definition: ControllerDefinition, state: ControllerState): World {
-  if (!state.staleCache || hasSorted(world.faults.stalled, definition.name))
+  if (!state.staleCache || hasSorted(world.faults.stalledWatches, definition.name))
     return withController(world, definition.name, { ...state, isDeliveryScheduled: false })
   const { store: seen } = state.staleCache
   // A controller that has just started lists, so it learns nothing about objects that are already gone.
@@ -166,7 +166,7 @@ function onInformerFact(
   if (fact.type === 'cache/rewound') {
     const old = rewind(store, Math.min(fact.revision, store.revision))
     if (!old) return world
-    const faults = { ...world.faults, stalled: setSorted(world.faults.stalled, client, true as const) }
+    const faults = { ...world.faults, stalled: setSorted(world.faults.stalledWatches, client, true as const) }
     const restarted = { ...cancelScheduledFacts(world, client), faults }
     return enqueue(restarted, definition, newControllerState(old), changesByListing(emptyStore(), old))
   }

@@ -76,7 +76,9 @@ type Outage = Extract<ControllerFault, { untilStep: string }>
 const outagesOf = ({ recording, world }: Run): readonly Outage[] =>
   [...recording.fired]
     .filter((fault) => 'untilStep' in fault)
-    .filter(({ type, controller }) => hasSorted(world.faults[type === 'downtime' ? 'down' : 'stalled'], controller))
+    .filter(({ type, controller }) =>
+      hasSorted(world.faults[type === 'downtime' ? 'down' : 'stalledWatches'], controller),
+    )
 
 function endOutages(current: Run, outages: readonly Outage[]): void {
   for (const { type, controller: client } of outages) {
@@ -110,7 +112,7 @@ function restartOnOldCaches(current: Run, { controllers }: ExploreOptions, step:
     const change = log && changesOf(log, watched)[fault.beforeEvent - 1]?.change
     const rewound = change && act(current.world, { type: 'cache/rewound', client, revision: change.revision - 1 })
     // The fact has no effect if the revision has been compacted.
-    if (!rewound || !hasSorted(rewound.faults.stalled, client)) continue
+    if (!rewound || !hasSorted(rewound.faults.stalledWatches, client)) continue
     fire(
       recording,
       fault,

@@ -24,10 +24,10 @@ const CACHE = '[ALPHA] Number of nodes, pods, and assumed (bound) pods in the sc
 const PROFILE = 'default-scheduler'
 
 export function schedulerMetrics({ queue, snapshot }: Scheduler): readonly MetricFamily[] {
-  const { active, backoff, errors } = queue.lines
+  const { active, backoff, errors } = queue.subqueues
   const waiting = unschedulablePods(queue)
-  const gated = waiting.filter(({ held }) => held !== undefined)
-  const failedPlugins = sortedValues(queue.pods).flatMap(({ refusedBy }) => refusedBy)
+  const gated = waiting.filter(({ gate }) => gate !== undefined)
+  const failedPlugins = sortedValues(queue.pods).flatMap(({ unschedulablePlugins }) => unschedulablePlugins)
   const unschedulableByPlugin = [...new Set(failedPlugins)].map((plugin) => ({
     labels: { plugin, profile: PROFILE },
     value: failedPlugins.filter((one) => one === plugin).length,

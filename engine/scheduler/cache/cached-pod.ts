@@ -13,7 +13,7 @@ export interface PodAttributes {
   readonly namespace: string
   readonly labels: Labels
   /** The Pod is terminating, so topology spread ignores it. */
-  readonly leaving: boolean
+  readonly isTerminating: boolean
   readonly podAffinity?: Affinity['podAffinity']
   readonly podAntiAffinity?: Affinity['podAntiAffinity']
 }
@@ -22,9 +22,9 @@ export interface PodAttributes {
 export type GroupKey = string
 
 export interface CachedPod {
-  readonly load: PodUsage
-  readonly crowd: GroupKey
-  readonly looks: PodAttributes
+  readonly usage: PodUsage
+  readonly groupKey: GroupKey
+  readonly attributes: PodAttributes
   readonly priority: number
 }
 
@@ -36,9 +36,12 @@ function formatLabels(labels: Labels): string {
   return text
 }
 
-function groupKeyOf({ namespace, labels, leaving, podAffinity, podAntiAffinity }: PodAttributes): GroupKey {
+/** Saved group keys contain this text. */
+const TERMINATING_MARK = 'leaving'
+
+function groupKeyOf({ namespace, labels, isTerminating, podAffinity, podAntiAffinity }: PodAttributes): GroupKey {
   const terms = podAffinity || podAntiAffinity ? JSON.stringify([podAffinity ?? null, podAntiAffinity ?? null]) : ''
-  return `${namespace};${formatLabels(labels)};${leaving ? 'leaving' : ''};${terms}`
+  return `${namespace};${formatLabels(labels)};${isTerminating ? TERMINATING_MARK : ''};${terms}`
 }
 
 function attributesOf({ metadata, spec }: Pod): PodAttributes {
@@ -46,7 +49,7 @@ function attributesOf({ metadata, spec }: Pod): PodAttributes {
   return {
     namespace: metadata.namespace ?? '',
     labels: metadata.labels ?? NO_LABELS,
-    leaving: metadata.deletionTimestamp !== undefined,
+    isTerminating: metadata.deletionTimestamp !== undefined,
     ...(podAffinity && { podAffinity }),
     ...(podAntiAffinity && { podAntiAffinity }),
   }
@@ -54,13 +57,13 @@ function attributesOf({ metadata, spec }: Pod): PodAttributes {
 
 export const cachedPodOf = memoizeByEquivalence((pod): CachedPod => {
   const attributes = attributesOf(pod)
-  return { load: podUsageOf(pod), crowd: groupKeyOf(attributes), looks: attributes, priority: pod.spec.priority ?? 0 }
+  return { usage: podUsageOf(pod), groupKey: groupKeyOf(attributes), attributes, priority: pod.spec.priority ?? 0 }
 })
 
-export const hasPodAffinity = ({ looks: attributes }: CachedPod): boolean =>
+export const hasPodAffinity = ({ attributes }: CachedPod): boolean =>
   attributes.podAffinity !== undefined || attributes.podAntiAffinity !== undefined
 
 const sameJson = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
 export const sameCachedPod = (a: CachedPod, b: CachedPod): boolean =>
-  a === b || (a.crowd === b.crowd && sameJson(a.load, b.load))
+  a === b || (a.groupKey === b.groupKey && sameJson(a.usage, b.usage))

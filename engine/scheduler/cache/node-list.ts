@@ -10,7 +10,7 @@ import { type Snapshot, type Usage, visitUsage } from './snapshot.ts'
 
 export interface NodeState {
   readonly slot: number
-  readonly facts: NodeInfo
+  readonly nodeInfo: NodeInfo
   readonly usage: Usage
 }
 
@@ -23,25 +23,25 @@ export type NodeStates = readonly (NodeState | undefined)[]
  */
 export type ChangeLog = readonly number[]
 
-export function nodeStateAt({ facts, usage }: Snapshot, slot: number): NodeState | undefined {
-  const info = getSorted(facts, slot)
-  return info && { slot, facts: info, usage: getSorted(usage, slot)! }
+export function nodeStateAt({ nodeInfos, usage }: Snapshot, slot: number): NodeState | undefined {
+  const info = getSorted(nodeInfos, slot)
+  return info && { slot, nodeInfo: info, usage: getSorted(usage, slot)! }
 }
 
 export interface NodeList {
-  readonly places: NodeStates
+  readonly nodes: NodeStates
   readonly changes: ChangeLog
 }
 
 export const uncachedNodeList = (snapshot: Snapshot): NodeList => ({
-  places: Array.from({ length: snapshot.nextSlot }, (_, slot) => nodeStateAt(snapshot, slot)),
+  nodes: Array.from({ length: snapshot.nextSlot }, (_, slot) => nodeStateAt(snapshot, slot)),
   changes: [],
 })
 
 interface NodeListCache {
-  facts: Sorted<NodeInfo, number>
+  nodeInfos: Sorted<NodeInfo, number>
   usage: Sorted<Usage, number>
-  readonly places: (NodeState | undefined)[]
+  readonly nodes: (NodeState | undefined)[]
   changes: number[]
 }
 
@@ -52,24 +52,24 @@ const MAX_CHANGES = 100_000
 
 function updateCache(cache: NodeListCache, snapshot: Snapshot): void {
   if (cache.changes.length > MAX_CHANGES) cache.changes = []
-  const { places, changes } = cache
-  visitDifferences(cache.facts, snapshot.facts, (slot) => {
-    places[slot] = nodeStateAt(snapshot, slot)
+  const { nodes, changes } = cache
+  visitDifferences(cache.nodeInfos, snapshot.nodeInfos, (slot) => {
+    nodes[slot] = nodeStateAt(snapshot, slot)
     changes.push(slot)
   })
   visitUsage(cache.usage, snapshot.usage, (slot, usage) => {
-    const facts = places[slot]?.facts
-    places[slot] = facts && usage && { slot, facts, usage }
+    const nodeInfo = nodes[slot]?.nodeInfo
+    nodes[slot] = nodeInfo && usage && { slot, nodeInfo, usage }
     changes.push(slot)
   })
-  cache.facts = snapshot.facts
+  cache.nodeInfos = snapshot.nodeInfos
   cache.usage = snapshot.usage
 }
 
 /** The result is valid until the next call with a different snapshot. */
 export function cachedNodeList(snapshot: Snapshot): NodeList {
   const list =
-    latestList.get() ?? latestList.set({ facts: emptySorted(), usage: emptySorted(), places: [], changes: [] })
-  if (list.facts !== snapshot.facts || list.usage !== snapshot.usage) updateCache(list, snapshot)
+    latestList.get() ?? latestList.set({ nodeInfos: emptySorted(), usage: emptySorted(), nodes: [], changes: [] })
+  if (list.nodeInfos !== snapshot.nodeInfos || list.usage !== snapshot.usage) updateCache(list, snapshot)
   return list
 }

@@ -12,7 +12,7 @@ import { type Snapshot, type Usage, visitMoves } from './snapshot.ts'
 /** A Pod predicate. `text` is its cache key: equal keys must match the same Pods. */
 export interface PodMatcher {
   readonly text: string
-  readonly matches: (looks: PodAttributes, key: GroupKey) => boolean
+  readonly matches: (attributes: PodAttributes, key: GroupKey) => boolean
   /** A label that every matching Pod has, as `name=value`. Only Pods with this label are tested. */
   readonly label?: string
 }
@@ -20,7 +20,7 @@ export interface PodMatcher {
 /** A node predicate. `text` is its cache key: equal keys must match the same nodes. */
 export interface NodeMatcher {
   readonly text: string
-  readonly has: (facts: NodeInfo) => boolean
+  readonly has: (nodeInfos: NodeInfo) => boolean
 }
 
 export const EVERY_NODE: NodeMatcher = { text: '', has: () => true }
@@ -56,11 +56,11 @@ interface MutableTotals {
   sum: number
 }
 
-function chosenDomains(facts: NodeInfos, label: string, nodeMatcher: NodeMatcher): Int32Array {
-  const { bySlot } = domainsOf(facts, label)
+function chosenDomains(nodeInfos: NodeInfos, label: string, nodeMatcher: NodeMatcher): Int32Array {
+  const { bySlot } = domainsOf(nodeInfos, label)
   if (nodeMatcher === EVERY_NODE) return bySlot
   const chosen = new Int32Array(bySlot.length).fill(NO_DOMAIN)
-  visitSorted(facts, (node, slot) => {
+  visitSorted(nodeInfos, (node, slot) => {
     if (nodeMatcher.has(node)) chosen[slot] = bySlot[slot]!
     return true
   })
@@ -74,9 +74,9 @@ function add(totals: MutableTotals, slot: number, count: number): void {
   totals.sum += count
 }
 
-function countDomains(facts: NodeInfos, label: string, nodeMatcher: NodeMatcher, bySlot: Counts): MutableTotals {
-  const domainOf = chosenDomains(facts, label, nodeMatcher)
-  const byDomain = new Int32Array(domainsOf(facts, label).count).fill(NOT_CHOSEN)
+function countDomains(nodeInfos: NodeInfos, label: string, nodeMatcher: NodeMatcher, bySlot: Counts): MutableTotals {
+  const domainOf = chosenDomains(nodeInfos, label, nodeMatcher)
+  const byDomain = new Int32Array(domainsOf(nodeInfos, label).count).fill(NOT_CHOSEN)
   for (const domain of domainOf) if (domain !== NO_DOMAIN) byDomain[domain] = 0
   const domains = byDomain.filter((count) => count !== NOT_CHOSEN).length
   const totals: MutableTotals = { byDomain, domainOf, domains, sum: 0 }
@@ -86,8 +86,8 @@ function countDomains(facts: NodeInfos, label: string, nodeMatcher: NodeMatcher,
 
 function countPods({ usage, nextSlot }: Snapshot, { matches }: PodMatcher): Counts {
   const bySlot = new Int32Array(nextSlot)
-  visitSorted(usage, ({ footprints }, slot) => {
-    bySlot[slot] = footprints.filter(({ looks, crowd }) => matches(looks, crowd)).length
+  visitSorted(usage, ({ cachedPods }, slot) => {
+    bySlot[slot] = cachedPods.filter(({ attributes, groupKey }) => matches(attributes, groupKey)).length
     return true
   })
   return bySlot
@@ -97,11 +97,11 @@ export const uncachedPodCounter =
   (snapshot: Snapshot): PodCounter =>
   (matcher) => {
     const bySlot = countPods(snapshot, matcher)
-    return { bySlot, totals: (label, nodeMatcher) => countDomains(snapshot.facts, label, nodeMatcher, bySlot) }
+    return { bySlot, totals: (label, nodeMatcher) => countDomains(snapshot.nodeInfos, label, nodeMatcher, bySlot) }
   }
 
 interface CachedTotals extends MutableTotals {
-  readonly facts: NodeInfos
+  readonly nodeInfos: NodeInfos
 }
 
 /** A counter that is updated incrementally. */
@@ -116,7 +116,7 @@ interface CachedCounter {
 /** Pods with identical attributes, and the counters that match them. */
 interface PodGroup {
   readonly key: GroupKey
-  readonly looks: PodAttributes
+  readonly attributes: PodAttributes
   /** The node slot of each Pod. */
   readonly slots: number[]
   readonly counters: Set<CachedCounter>
@@ -172,14 +172,14 @@ const bucketKeysOf = ({ labels }: PodAttributes): readonly string[] => [
   ...Object.keys(labels).map((name) => `${name}=${labels[name]}`),
 ]
 
-function groupOf(index: PodIndex, { crowd: key, looks }: CachedPod): PodGroup {
+function groupOf(index: PodIndex, { groupKey: key, attributes }: CachedPod): PodGroup {
   const existing = index.groups.get(key)
   if (existing) return existing
-  const fresh: PodGroup = { key, looks, slots: [], counters: new Set() }
-  for (const label of bucketKeysOf(looks)) {
+  const fresh: PodGroup = { key, attributes, slots: [], counters: new Set() }
+  for (const label of bucketKeysOf(attributes)) {
     const { groups, counters } = bucketOf(index, label)
     groups.add(fresh)
-    for (const counter of counters) if (counter.matcher.matches(looks, key)) fresh.counters.add(counter)
+    for (const counter of counters) if (counter.matcher.matches(attributes, key)) fresh.counters.add(counter)
   }
   index.groups.set(key, fresh)
   return fresh
@@ -187,7 +187,7 @@ function groupOf(index: PodIndex, { crowd: key, looks }: CachedPod): PodGroup {
 
 function removeGroup(index: PodIndex, group: PodGroup): void {
   index.groups.delete(group.key)
-  for (const label of bucketKeysOf(group.looks)) {
+  for (const label of bucketKeysOf(group.attributes)) {
     bucketOf(index, label).groups.delete(group)
     forgetIfEmpty(index, label)
   }
@@ -220,17 +220,17 @@ const MAX_TOTALS = 16
 
 function cachedTotals(
   { totals, bySlot }: CachedCounter,
-  facts: NodeInfos,
+  nodeInfos: NodeInfos,
   label: string,
   nodeMatcher: NodeMatcher,
 ): Totals {
   const text = `${label};${nodeMatcher.text}`
   const cached = totals.get(text)
-  if (cached?.facts === facts) return cached
-  const hasSameDomains = nodeMatcher === EVERY_NODE && cached?.domainOf === domainsOf(facts, label).bySlot
+  if (cached?.nodeInfos === nodeInfos) return cached
+  const hasSameDomains = nodeMatcher === EVERY_NODE && cached?.domainOf === domainsOf(nodeInfos, label).bySlot
   if (cached && hasSameDomains) return cached
   if (totals.size >= MAX_TOTALS) totals.clear()
-  const fresh = { facts, ...countDomains(facts, label, nodeMatcher, bySlot) }
+  const fresh = { nodeInfos, ...countDomains(nodeInfos, label, nodeMatcher, bySlot) }
   totals.set(text, fresh)
   return fresh
 }
@@ -258,8 +258,8 @@ function createCounter(index: PodIndex, matcher: PodMatcher): CachedCounter {
   const bySlot = index.counters.size < MAX_COUNTERS ? NO_COUNTS : evictOldest(index)
   const fresh: CachedCounter = { matcher, bySlot, totals: new Map(), lastUsed: index.generation }
   const bucket = bucketOf(index, matcher.label ?? ANY_LABEL)
-  for (const { key, looks, slots, counters } of bucket.groups) {
-    if (!matcher.matches(looks, key)) continue
+  for (const { key, attributes, slots, counters } of bucket.groups) {
+    if (!matcher.matches(attributes, key)) continue
     counters.add(fresh)
     for (const slot of slots) count(fresh, slot, 1)
   }
@@ -278,11 +278,14 @@ function indexAt(usage: Snapshot['usage']): PodIndex {
 }
 
 export const cachedPodCounter =
-  ({ usage, facts, nextSlot }: Snapshot): PodCounter =>
+  ({ usage, nodeInfos, nextSlot }: Snapshot): PodCounter =>
   (matcher) => {
     const index = indexAt(usage)
     const counter = index.counters.get(matcher.text) ?? createCounter(index, matcher)
     counter.lastUsed = index.generation
     if (counter.bySlot.length < nextSlot) counter.bySlot = grown(counter.bySlot, nextSlot)
-    return { bySlot: counter.bySlot, totals: (label, nodeMatcher) => cachedTotals(counter, facts, label, nodeMatcher) }
+    return {
+      bySlot: counter.bySlot,
+      totals: (label, nodeMatcher) => cachedTotals(counter, nodeInfos, label, nodeMatcher),
+    }
   }

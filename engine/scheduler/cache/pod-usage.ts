@@ -16,7 +16,7 @@ export interface HostPort {
 export interface PodUsage {
   readonly requests: Resources
   /** Upstream's NonZeroRequested: containers without requests count as 100m and 200 MiB. */
-  readonly counted: Resources
+  readonly nonZeroRequests: Resources
   readonly ports: readonly HostPort[]
 }
 
@@ -38,17 +38,17 @@ function hostPorts({ spec }: Pod): readonly HostPort[] {
   return longRunning.some((container) => container.ports) ? longRunning.flatMap(portsOfContainer) : NO_PORTS
 }
 
-export interface Demand {
-  readonly load: PodUsage
+export interface PodResources {
+  readonly usage: PodUsage
   /** The requests used when scoring nodes for this Pod. */
-  readonly scored: Resources
+  readonly scoringRequests: Resources
 }
 
-export const demandOf = memoizeByEquivalence((pod): Demand => {
-  const { requests, counted, scored } = podRequests(pod)
-  const onNode = resourcesOf(counted)
-  const load = { requests: resourcesOf(requests), counted: onNode, ports: hostPorts(pod) }
-  return { load, scored: scored === counted ? onNode : resourcesOf(scored) }
+export const podResourcesOf = memoizeByEquivalence((pod): PodResources => {
+  const { requests, nonZeroRequests, scoringRequests } = podRequests(pod)
+  const onNode = resourcesOf(nonZeroRequests)
+  const usage = { requests: resourcesOf(requests), nonZeroRequests: onNode, ports: hostPorts(pod) }
+  return { usage, scoringRequests: scoringRequests === nonZeroRequests ? onNode : resourcesOf(scoringRequests) }
 })
 
-export const podUsageOf = (pod: Pod): PodUsage => demandOf(pod).load
+export const podUsageOf = (pod: Pod): PodUsage => podResourcesOf(pod).usage

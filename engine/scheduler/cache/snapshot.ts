@@ -35,21 +35,21 @@ import { type HostPort, NO_PORTS, type PodUsage } from './pod-usage.ts'
 /** The Pods on a node and their total resource usage. */
 export interface Usage {
   readonly requests: Resources
-  readonly counted: Resources
+  readonly nonZeroRequests: Resources
   readonly ports: readonly HostPort[]
   readonly pods: readonly Key[]
   /** Parallel to `pods`. */
-  readonly footprints: readonly CachedPod[]
+  readonly cachedPods: readonly CachedPod[]
 }
 
 interface Placement {
   readonly node: string
-  readonly footprint: CachedPod
+  readonly cachedPod: CachedPod
 }
 
 /** A group of identical Pods with Pod affinity or anti-affinity. */
 interface AffinityGroup {
-  readonly looks: PodAttributes
+  readonly attributes: PodAttributes
   readonly pods: number
 }
 
@@ -64,42 +64,42 @@ export interface Snapshot {
   readonly slots: Sorted<number>
   readonly freeSlots: readonly number[]
   readonly nextSlot: number
-  readonly facts: Sorted<NodeInfo, number>
+  readonly nodeInfos: Sorted<NodeInfo, number>
   readonly usage: Sorted<Usage, number>
   readonly zones: Zones
   readonly images: Sorted<ImageSummary>
   /** Pods that this scheduler has placed, but whose binding the informer has not delivered yet. */
   readonly assumed: Sorted<Placement>
   /** Pods bound to a node that is not in the cache. */
-  readonly strays: Sorted<Placement>
+  readonly podsOnUnknownNodes: Sorted<Placement>
   /** Pods with Pod affinity or anti-affinity. */
-  readonly choosy: Sorted<AffinityGroup, GroupKey>
+  readonly podsWithAffinity: Sorted<AffinityGroup, GroupKey>
 }
 
 export const EMPTY_USAGE: Usage = {
   requests: ZERO_RESOURCES,
-  counted: ZERO_RESOURCES,
+  nonZeroRequests: ZERO_RESOURCES,
   ports: NO_PORTS,
   pods: [],
-  footprints: [],
+  cachedPods: [],
 }
 
 export const emptySnapshot = (): Snapshot => ({
   slots: emptySorted(),
   freeSlots: [],
   nextSlot: 0,
-  facts: emptySorted(),
+  nodeInfos: emptySorted(),
   usage: emptySorted(),
   zones: [],
   images: emptySorted(),
   assumed: emptySorted(),
-  strays: emptySorted(),
-  choosy: emptySorted(),
+  podsOnUnknownNodes: emptySorted(),
+  podsWithAffinity: emptySorted(),
 })
 
 export const getNodeInfo = (snapshot: Snapshot, name: string): NodeInfo | undefined => {
   const slot = getSorted(snapshot.slots, name)
-  return slot === undefined ? undefined : getSorted(snapshot.facts, slot)
+  return slot === undefined ? undefined : getSorted(snapshot.nodeInfos, slot)
 }
 
 /** The most recent usage change: one Pod added or removed. */
@@ -108,7 +108,7 @@ interface UsageChange {
   readonly to: Snapshot['usage']
   readonly slot: number
   readonly usage: Usage
-  readonly footprint: CachedPod
+  readonly cachedPod: CachedPod
   readonly sign: 1 | -1
 }
 
@@ -122,7 +122,7 @@ function withUsage(
   sign: 1 | -1,
 ): Snapshot['usage'] {
   const to = setSorted(from, slot, usage)
-  latestChange.set({ from, to, slot, usage, footprint: cachedPod, sign })
+  latestChange.set({ from, to, slot, usage, cachedPod, sign })
   return to
 }
 
@@ -153,10 +153,10 @@ export type VisitMove = (cachedPod: CachedPod, slot: number, sign: 1 | -1) => vo
 /** Visits each Pod added (+1) or removed (-1) between two snapshots. */
 export function visitMoves(from: Snapshot['usage'], to: Snapshot['usage'], visit: VisitMove): void {
   const last = latestChange.get()
-  if (last?.from === from && last.to === to) visit(last.footprint, last.slot, last.sign)
+  if (last?.from === from && last.to === to) visit(last.cachedPod, last.slot, last.sign)
   else
     visitDifferences(from, to, (slot, before, after) =>
-      visitList(before?.footprints ?? NO_PODS, after?.footprints ?? NO_PODS, slot, visit),
+      visitList(before?.cachedPods ?? NO_PODS, after?.cachedPods ?? NO_PODS, slot, visit),
     )
 }
 
@@ -180,32 +180,36 @@ function withoutPorts(ports: readonly HostPort[], removed: readonly HostPort[]):
 const withLast = <T>(list: readonly T[], item: T): readonly T[] => inserted(list, list.length, item)
 
 function addUsage(usage: Usage, key: Key, cachedPod: CachedPod): Usage {
-  const { requests, counted, ports }: PodUsage = cachedPod.load
+  const { requests, nonZeroRequests, ports }: PodUsage = cachedPod.usage
   return {
     requests: addResources(usage.requests, requests),
-    counted: addResources(usage.counted, counted),
+    nonZeroRequests: addResources(usage.nonZeroRequests, nonZeroRequests),
     ports: ports.length > 0 ? [...usage.ports, ...ports] : usage.ports,
     pods: withLast(usage.pods, key),
-    footprints: withLast(usage.footprints, cachedPod),
+    cachedPods: withLast(usage.cachedPods, cachedPod),
   }
 }
 
 function removeUsage(usage: Usage, index: number): Usage {
-  const { requests, counted, ports }: PodUsage = usage.footprints[index]!.load
+  const { requests, nonZeroRequests, ports }: PodUsage = usage.cachedPods[index]!.usage
   return {
     requests: addResources(usage.requests, requests, -1),
-    counted: addResources(usage.counted, counted, -1),
+    nonZeroRequests: addResources(usage.nonZeroRequests, nonZeroRequests, -1),
     ports: ports.length > 0 ? withoutPorts(usage.ports, ports) : usage.ports,
     pods: without(usage.pods, index),
-    footprints: without(usage.footprints, index),
+    cachedPods: without(usage.cachedPods, index),
   }
 }
 
-function countAffinityGroup(choosy: Snapshot['choosy'], cachedPod: CachedPod, sign: 1 | -1): Snapshot['choosy'] {
+function countAffinityGroup(
+  choosy: Snapshot['podsWithAffinity'],
+  cachedPod: CachedPod,
+  sign: 1 | -1,
+): Snapshot['podsWithAffinity'] {
   if (!hasPodAffinity(cachedPod)) return choosy
-  const { crowd, looks } = cachedPod
-  const pods = (getSorted(choosy, crowd)?.pods ?? 0) + sign
-  return pods > 0 ? setSorted(choosy, crowd, { looks, pods }) : deleteSorted(choosy, crowd)
+  const { groupKey, attributes } = cachedPod
+  const pods = (getSorted(choosy, groupKey)?.pods ?? 0) + sign
+  return pods > 0 ? setSorted(choosy, groupKey, { attributes, pods }) : deleteSorted(choosy, groupKey)
 }
 
 /**
@@ -221,33 +225,37 @@ export function addPod(
   slot = getSorted(snapshot.slots, node),
 ): Snapshot {
   if (slot === undefined)
-    return { ...snapshot, assumed, strays: setSorted(snapshot.strays, key, { node, footprint: cachedPod }) }
+    return {
+      ...snapshot,
+      assumed,
+      podsOnUnknownNodes: setSorted(snapshot.podsOnUnknownNodes, key, { node, cachedPod }),
+    }
   const usage = getSorted(snapshot.usage, slot)!
   return {
     ...snapshot,
     assumed,
     usage: withUsage(snapshot.usage, slot, addUsage(usage, key, cachedPod), cachedPod, 1),
-    choosy: countAffinityGroup(snapshot.choosy, cachedPod, 1),
+    podsWithAffinity: countAffinityGroup(snapshot.podsWithAffinity, cachedPod, 1),
   }
 }
 
 export function removePod(snapshot: Snapshot, key: Key, node: string): Snapshot {
   const slot = getSorted(snapshot.slots, node)
-  if (slot === undefined) return { ...snapshot, strays: deleteSorted(snapshot.strays, key) }
+  if (slot === undefined) return { ...snapshot, podsOnUnknownNodes: deleteSorted(snapshot.podsOnUnknownNodes, key) }
   const usage = getSorted(snapshot.usage, slot)!
   const index = usage.pods.indexOf(key)
   if (index < 0) return snapshot
-  const cachedPod = usage.footprints[index]!
+  const cachedPod = usage.cachedPods[index]!
   return {
     ...snapshot,
     usage: withUsage(snapshot.usage, slot, removeUsage(usage, index), cachedPod, -1),
-    choosy: countAffinityGroup(snapshot.choosy, cachedPod, -1),
+    podsWithAffinity: countAffinityGroup(snapshot.podsWithAffinity, cachedPod, -1),
   }
 }
 
 /** Counts the Pod on the node before the binding is confirmed. */
 export const assumePod = (snapshot: Snapshot, key: Key, node: string, cachedPod: CachedPod, slot?: number): Snapshot =>
-  addPod(snapshot, key, node, cachedPod, setSorted(snapshot.assumed, key, { node, footprint: cachedPod }), slot)
+  addPod(snapshot, key, node, cachedPod, setSorted(snapshot.assumed, key, { node, cachedPod }), slot)
 
 export function forgetPod(snapshot: Snapshot, key: Key): Snapshot {
   const assumed = getSorted(snapshot.assumed, key)
@@ -255,11 +263,11 @@ export function forgetPod(snapshot: Snapshot, key: Key): Snapshot {
   return { ...removePod(snapshot, key, assumed.node), assumed: deleteSorted(snapshot.assumed, key) }
 }
 
-function getCachedPod({ slots, usage, strays }: Snapshot, key: Key, node: string): CachedPod | undefined {
+function getCachedPod({ slots, usage, podsOnUnknownNodes }: Snapshot, key: Key, node: string): CachedPod | undefined {
   const slot = getSorted(slots, node)
-  if (slot === undefined) return getSorted(strays, key)?.footprint
-  const { pods, footprints } = getSorted(usage, slot)!
-  return footprints[pods.lastIndexOf(key)]
+  if (slot === undefined) return getSorted(podsOnUnknownNodes, key)?.cachedPod
+  const { pods, cachedPods } = getSorted(usage, slot)!
+  return cachedPods[pods.lastIndexOf(key)]
 }
 
 /** Confirms an assumed Pod or applies a Pod update. Usage is untouched if no relevant field changed. */
@@ -267,7 +275,7 @@ export function confirmPod(snapshot: Snapshot, key: Key, pod: Pod): Snapshot {
   const node = pod.spec.nodeName!
   const cachedPod = cachedPodOf(pod)
   const assumed = getSorted(snapshot.assumed, key)
-  if (assumed?.node === node && sameCachedPod(assumed.footprint, cachedPod))
+  if (assumed?.node === node && sameCachedPod(assumed.cachedPod, cachedPod))
     return { ...snapshot, assumed: deleteSorted(snapshot.assumed, key) }
   if (assumed) return addPod(forgetPod(snapshot, key), key, node, cachedPod)
   const cached = getCachedPod(snapshot, key, node)
@@ -289,9 +297,14 @@ function countImages(spread: Sorted<ImageSummary>, images: Images, sign: 1 | -1)
 
 /** Adds the Pods that were observed before their node. */
 function addEarlyPods(snapshot: Snapshot, name: string): Snapshot {
-  for (const [key, { node, footprint: cachedPod }] of sortedEntries(snapshot.strays)) {
+  for (const [key, { node, cachedPod }] of sortedEntries(snapshot.podsOnUnknownNodes)) {
     if (node !== name) continue
-    snapshot = addPod({ ...snapshot, strays: deleteSorted(snapshot.strays, key) }, key, node, cachedPod)
+    snapshot = addPod(
+      { ...snapshot, podsOnUnknownNodes: deleteSorted(snapshot.podsOnUnknownNodes, key) },
+      key,
+      node,
+      cachedPod,
+    )
   }
   return snapshot
 }
@@ -303,12 +316,12 @@ export function addNode(snapshot: Snapshot, facts: NodeInfo): Snapshot {
     slots: setSorted(snapshot.slots, facts.name, slot),
     freeSlots: snapshot.freeSlots.slice(1),
     nextSlot: Math.max(snapshot.nextSlot, slot + 1),
-    facts: setSorted(snapshot.facts, slot, facts),
+    nodeInfos: setSorted(snapshot.nodeInfos, slot, facts),
     usage: setSorted(snapshot.usage, slot, EMPTY_USAGE),
     zones: withNode(snapshot.zones, zoneName(facts.labels), slot),
     images: countImages(snapshot.images, facts.images, 1),
   }
-  return snapshot.strays.size > 0 ? addEarlyPods(grown, facts.name) : grown
+  return snapshot.podsOnUnknownNodes.size > 0 ? addEarlyPods(grown, facts.name) : grown
 }
 
 function moveZone(zones: Zones, slot: number, from: string, to: string): Zones {
@@ -321,7 +334,7 @@ export function updateNode(snapshot: Snapshot, before: NodeInfo, after: NodeInfo
   const { images } = snapshot
   return {
     ...snapshot,
-    facts: setSorted(snapshot.facts, slot, after),
+    nodeInfos: setSorted(snapshot.nodeInfos, slot, after),
     zones: moveZone(snapshot.zones, slot, zoneName(before.labels), zoneName(after.labels)),
     images:
       before.images === after.images ? images : countImages(countImages(images, before.images, -1), after.images, 1),
@@ -332,22 +345,22 @@ export function updateNode(snapshot: Snapshot, before: NodeInfo, after: NodeInfo
 export function removeNode(snapshot: Snapshot, name: string): Snapshot {
   const slot = getSorted(snapshot.slots, name)
   if (slot === undefined) return snapshot
-  const facts = getSorted(snapshot.facts, slot)!
-  const { pods, footprints } = getSorted(snapshot.usage, slot)!
-  let { choosy, strays } = snapshot
-  for (const [index, cachedPod] of footprints.entries()) {
-    choosy = countAffinityGroup(choosy, cachedPod, -1)
-    strays = setSorted(strays, pods[index]!, { node: name, footprint: cachedPod })
+  const facts = getSorted(snapshot.nodeInfos, slot)!
+  const { pods, cachedPods } = getSorted(snapshot.usage, slot)!
+  let { podsWithAffinity, podsOnUnknownNodes } = snapshot
+  for (const [index, cachedPod] of cachedPods.entries()) {
+    podsWithAffinity = countAffinityGroup(podsWithAffinity, cachedPod, -1)
+    podsOnUnknownNodes = setSorted(podsOnUnknownNodes, pods[index]!, { node: name, cachedPod })
   }
   return {
     ...snapshot,
     slots: deleteSorted(snapshot.slots, name),
     freeSlots: [slot, ...snapshot.freeSlots],
-    facts: deleteSorted(snapshot.facts, slot),
+    nodeInfos: deleteSorted(snapshot.nodeInfos, slot),
     usage: deleteSorted(snapshot.usage, slot),
     zones: withoutNode(snapshot.zones, zoneName(facts.labels), slot),
     images: countImages(snapshot.images, facts.images, -1),
-    choosy,
-    strays,
+    podsWithAffinity,
+    podsOnUnknownNodes,
   }
 }

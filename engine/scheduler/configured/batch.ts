@@ -19,7 +19,7 @@ export interface Ranking {
   readonly nodes: readonly string[]
   readonly since: Millis
   /** The node that the previous Pod was assigned to. */
-  readonly taken: string
+  readonly chosenNode: string
 }
 
 const MAX_BATCH_AGE: Millis = seconds(0.5)

@@ -63,8 +63,8 @@ function makeProfile(configuration: Configuration, profile: ProfileConfiguration
       make ? [[name, make(pluginArgsOf(configuration, profile, name))]] : [],
     ),
   )
-  const everywhere = mergePluginSet(DEFAULT_PLUGINS, profile.plugins?.['multiPoint'])
-  const at = (point: string) => mergePluginSet(everywhere, profile.plugins?.[point])
+  const multiPoint = mergePluginSet(DEFAULT_PLUGINS, profile.plugins?.['multiPoint'])
+  const at = (point: string) => mergePluginSet(multiPoint, profile.plugins?.[point])
   const weighted = (choices: readonly PluginEntry[]): readonly WeightedPlugin[] =>
     choices.flatMap((choice) => {
       const plugin = plugins.get(choice.name)
@@ -75,7 +75,7 @@ function makeProfile(configuration: Configuration, profile: ProfileConfiguration
     profile.schedulerName ?? DEFAULT_SCHEDULER,
     profile.percentageOfNodesToScore ?? configuration.percentageOfNodesToScore ?? 0,
     {
-      everywhere: [...weighted(everywhere), ...others],
+      multiPoint: [...weighted(multiPoint), ...others],
       filtering: weighted(at('filter')),
       scoring: weighted(at('score')),
       postFilters: at('postFilter').flatMap(({ name }) => (POST_FILTERS.includes(name) ? name : [])),
@@ -92,8 +92,8 @@ export const profilesOf = memoize((configuration: Configuration): Profiles => {
 
 export const backoffOf = (
   { podInitialBackoffSeconds, podMaxBackoffSeconds }: Configuration,
-  { first, longest }: BackoffLimits,
+  { initial, max }: BackoffLimits,
 ): BackoffLimits => ({
-  first: podInitialBackoffSeconds ? seconds(podInitialBackoffSeconds) : first,
-  longest: podMaxBackoffSeconds ? seconds(podMaxBackoffSeconds) : longest,
+  initial: podInitialBackoffSeconds ? seconds(podInitialBackoffSeconds) : initial,
+  max: podMaxBackoffSeconds ? seconds(podMaxBackoffSeconds) : max,
 })

@@ -54,15 +54,15 @@ export interface ExtendedResult extends ScheduleResult {
   readonly found: SearchResult
   readonly extenderScores: readonly ExtenderScore[]
   /** The cluster as the Score plugins saw it. */
-  readonly seen: Cluster
+  readonly scoredCluster: Cluster
   readonly ranking: Ranking | undefined
   /** The node hint from the previous Pod's ranking, whether or not it was used. */
   readonly hinted?: string
 }
 
 interface Cycle extends ExtenderContext {
-  readonly situation: CycleState
-  readonly incoming: PodInfo
+  readonly state: CycleState
+  readonly podInfo: PodInfo
   readonly cluster: Cluster
   readonly signature: string | undefined
 }
@@ -74,7 +74,7 @@ interface FilteredNodes {
   readonly isBare: boolean
 }
 
-const nameAt = ({ places }: Cluster, slot: number): string => places[slot]!.facts.name
+const nameAt = ({ nodes }: Cluster, slot: number): string => nodes[slot]!.nodeInfo.name
 
 const nodesAt = (cluster: Cluster, slots: readonly number[]): readonly KubeObject[] =>
   slots.flatMap((slot) => cluster.view.get('nodes', nameAt(cluster, slot)) ?? [])
@@ -94,7 +94,7 @@ function extenderStatus({ failed, unresolvable: permanent }: ExtenderFilterResul
 
 /** Runs each extender's filter in order. */
 function findNodesThatPassExtenders(
-  { extenders, call, cluster, incoming: podInfo }: Cycle,
+  { extenders, call, cluster, podInfo }: Cycle,
   slots: readonly number[],
 ): FilteredNodes | Failed {
   const statuses = new Map<number, PluginStatus>()
@@ -115,15 +115,15 @@ function findNodesThatPassExtenders(
   return { slots: remaining, statuses, isBare }
 }
 
-const withoutPodsAndImages = ({ slot, facts }: NodeState): NodeState => ({
+const withoutPodsAndImages = ({ slot, nodeInfo }: NodeState): NodeState => ({
   slot,
-  facts: { ...facts, images: {} },
+  nodeInfo: { ...nodeInfo, images: {} },
   usage: EMPTY_USAGE,
 })
 
 const withEmptyNodes = (cluster: Cluster): Cluster => ({
   ...cluster,
-  places: cluster.places.map((nodeState) => nodeState && withoutPodsAndImages(nodeState)),
+  nodes: cluster.nodes.map((nodeState) => nodeState && withoutPodsAndImages(nodeState)),
 })
 
 /**
@@ -131,15 +131,15 @@ const withEmptyNodes = (cluster: Cluster): Cluster => ({
  * scores.
  */
 function totalsOf(
-  { situation: state, incoming: podInfo }: Cycle,
-  seen: Cluster,
+  { state, podInfo }: Cycle,
+  scoredCluster: Cluster,
   slots: readonly number[],
   results: readonly ExtenderScore[],
 ): Scores {
   const { profile, view } = state
-  const totals = sumScores(runScorePlugins(profile, podInfo, seen, slots), slots.length)
+  const totals = sumScores(runScorePlugins(profile, podInfo, scoredCluster, slots), slots.length)
   for (const { node, points } of results) {
-    const at = slots.findIndex((slot) => nameAt(seen, slot) === node)
+    const at = slots.findIndex((slot) => nameAt(scoredCluster, slot) === node)
     if (at >= 0) totals[at]! += points
   }
   if (results.length > 0)
@@ -149,64 +149,64 @@ function totalsOf(
 
 /** A single feasible node is not scored. */
 function choose(cycle: Cycle, { slots, isBare }: FilteredNodes, evaluated: number, start: number): ExtendedResult {
-  const { situation: state, incoming: podInfo, extenders, call, signature } = cycle
-  const seen = isBare ? withEmptyNodes(cycle.cluster) : cycle.cluster
-  const names = slots.map((slot) => nameAt(seen, slot))
+  const { state, podInfo, extenders, call, signature } = cycle
+  const scoredCluster = isBare ? withEmptyNodes(cycle.cluster) : cycle.cluster
+  const names = slots.map((slot) => nameAt(scoredCluster, slot))
   const isAlone = slots.length === 1
-  const nodes = isAlone ? [] : nodesAt(seen, slots)
+  const nodes = isAlone ? [] : nodesAt(scoredCluster, slots)
   const extenderScores = isAlone
     ? []
     : extenders.flatMap((extender) => callPrioritize(extender, podInfo.pod, nodes, call))
-  const [best, ...others] = isAlone ? [0] : rankByHeap(totalsOf(cycle, seen, slots, extenderScores))
+  const [best, ...others] = isAlone ? [0] : rankByHeap(totalsOf(cycle, scoredCluster, slots, extenderScores))
   const [node, rest] = [names[best!]!, others.map((at) => names[at]!)]
   const ranking =
     signature !== undefined && rest.length > 0
-      ? { signature, nodes: rest, since: state.view.now, taken: node }
+      ? { signature, nodes: rest, since: state.view.now, chosenNode: node }
       : undefined
   const found = { feasible: slots, evaluated }
-  return { fits: true, node, slot: slots[best!]!, start, found, extenderScores, seen, ranking }
+  return { fits: true, node, slot: slots[best!]!, start, found, extenderScores, scoredCluster, ranking }
 }
 
 /** Returns the next node of the ranking, if the previous Pod filled its node. */
 function nextBest(
-  { ranking, signature, cluster, situation: state }: Cycle,
-  verdict: NodeEvaluator['verdict'],
+  { ranking, signature, cluster, state }: Cycle,
+  verdict: NodeEvaluator['filterNode'],
 ): string | undefined {
   if (!ranking || !isFresh(ranking, signature, state.view.now)) return undefined
-  const taken = getSorted(cluster.snapshot.slots, ranking.taken)
-  return taken !== undefined && verdict(taken) ? ranking.nodes[0] : undefined
+  const chosenSlot = getSorted(cluster.snapshot.slots, ranking.chosenNode)
+  return chosenSlot !== undefined && verdict(chosenSlot) ? ranking.nodes[0] : undefined
 }
 
 /** Tries the nominated or hinted node. */
 function tryPreferredNode(
   cycle: Cycle,
   hinted: string | undefined,
-  verdict: NodeEvaluator['verdict'],
+  verdict: NodeEvaluator['filterNode'],
 ): ExtendedResult | undefined {
-  const { incoming: podInfo, cluster, situation: state, ranking } = cycle
+  const { podInfo, cluster, state, ranking } = cycle
   const name = podInfo.pod.status?.nominatedNodeName || hinted
   const slot = name ? getSorted(cluster.snapshot.slots, name) : undefined
   if (slot === undefined || verdict(slot)) return undefined
   const remaining = findNodesThatPassExtenders(cycle, [slot])
   if (hasFailed(remaining) || remaining.slots.length === 0) return undefined
   const fit = choose(cycle, remaining, 1, state.start)
-  return hinted ? { ...fit, ranking: { ...ranking!, nodes: ranking!.nodes.slice(1), taken: name! } } : fit
+  return hinted ? { ...fit, ranking: { ...ranking!, nodes: ranking!.nodes.slice(1), chosenNode: name! } } : fit
 }
 
 const errorOutcome = (start: number, error: string): ScheduleOutcome => ({
   fits: false,
   start,
-  verdicts: new Map(),
+  nodeToStatus: new Map(),
   rejectingPlugins: [],
   error,
 })
 
-function searchAll(cycle: Cycle, verdict: NodeEvaluator['verdict']): ScheduleOutcome | ExtendedResult {
-  const { situation: state, incoming: podInfo, cluster, extenders } = cycle
+function searchAll(cycle: Cycle, verdict: NodeEvaluator['filterNode']): ScheduleOutcome | ExtendedResult {
+  const { state, podInfo, cluster, extenders } = cycle
   const { profile, start } = state
   const candidates = namedSlots(cluster, profile, podInfo) ?? cluster.order
   let error: string | undefined
-  const filterAndRecordError: NodeEvaluator['verdict'] = (slot) => {
+  const filterAndRecordError: NodeEvaluator['filterNode'] = (slot) => {
     const results = verdict(slot)
     error ??= results?.failure.error
     return results
@@ -221,7 +221,7 @@ function searchAll(cycle: Cycle, verdict: NodeEvaluator['verdict']): ScheduleOut
   const remaining = findNodesThatPassExtenders(cycle, found.feasible)
   if (hasFailed(remaining)) return errorOutcome(next, remaining.error)
   if (remaining.slots.length > 0) return choose(cycle, remaining, found.evaluated, next)
-  const results: NodeEvaluator['verdict'] = (slot) => verdict(slot) ?? remaining.statuses.get(slot)
+  const results: NodeEvaluator['filterNode'] = (slot) => verdict(slot) ?? remaining.statuses.get(slot)
   return buildFitError(candidates, results, excludedNodesStatus(profile, podInfo), next)
 }
 
@@ -233,14 +233,14 @@ export function schedulePodWithExtenders(
 ): ScheduleOutcome | ExtendedResult {
   const { profile, nominations } = state
   const cluster = algorithm.cluster(state)
-  const evaluator = algorithm.judge(profile, podInfo, cluster)
+  const evaluator = algorithm.evaluatorFor(profile, podInfo, cluster)
   if ('failure' in evaluator) return preFilterError(state.start, evaluator)
   const verdict = withNominatedPods(nominations, evaluator, profile, podInfo, cluster, algorithm)
   const hasNoExtenders = ctx.extenders.length === 0
   const signature = hasNoExtenders ? signatureOf(profile, ctx.configuration, podInfo) : undefined
   const extenders = ctx.extenders.filter((extender) => isInterested(extender, podInfo.pod))
-  const cycle: Cycle = { ...ctx, extenders, situation: state, incoming: podInfo, cluster, signature }
-  const hinted = podInfo.pod.status?.nominatedNodeName ? undefined : nextBest(cycle, evaluator.verdict)
+  const cycle: Cycle = { ...ctx, extenders, state, podInfo, cluster, signature }
+  const hinted = podInfo.pod.status?.nominatedNodeName ? undefined : nextBest(cycle, evaluator.filterNode)
   const outcome = tryPreferredNode(cycle, hinted, verdict) ?? searchAll(cycle, verdict)
   return hinted && outcome.fits ? { ...outcome, hinted } : outcome
 }

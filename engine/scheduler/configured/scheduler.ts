@@ -83,7 +83,7 @@ function processPreemption(
 }
 
 const callExtenders =
-  ({ extenders, call }: Pick<ExtenderContext, 'extenders' | 'call'>): SchedulerHooks['spare'] =>
+  ({ extenders, call }: Pick<ExtenderContext, 'extenders' | 'call'>): SchedulerHooks['filterCandidates'] =>
   (state, podInfo, candidates) => {
     let remaining = candidates
     for (const extender of extenders) {
@@ -141,15 +141,15 @@ export function configuredScheduler(
   call: Call,
 ): Step {
   let { ranking } = slice
-  const advice: SchedulerHooks = {
-    attempt(state, podInfo) {
+  const hooks: SchedulerHooks = {
+    schedulePod(state, podInfo) {
       const outcome = schedulePodWithExtenders(state, podInfo, extenderContextFor(slice, podInfo.pod, call))
       ranking = 'ranking' in outcome ? outcome.ranking : undefined
       return outcome
     },
-    spare: callExtenders({ extenders: orderedExtenders(slice.configuration ?? {}), call }),
+    filterCandidates: callExtenders({ extenders: orderedExtenders(slice.configuration ?? {}), call }),
   }
-  const ctx: SchedulerContext = { ...at, advice }
+  const ctx: SchedulerContext = { ...at, hooks }
   const [after, effects] = scheduler(slice, fact, ctx)
   return [ranking === after.ranking ? after : withRanking(after, ranking), effects]
 }

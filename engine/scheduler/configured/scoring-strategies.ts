@@ -7,7 +7,7 @@
 import {
   CPU_AND_MEMORY,
   leastAllocated,
-  type Rating,
+  type ResourceScoreFunction,
   type ResourceScorer,
   type WeightedResource,
   weightedMean,
@@ -24,7 +24,8 @@ export interface ScoringStrategy {
   readonly requestedToCapacityRatio?: { readonly shape?: readonly UtilizationShapePoint[] }
 }
 
-const mostAllocated: Rating = (requested, capacity) => Math.trunc((Math.min(requested, capacity) * 100) / capacity)
+const mostAllocated: ResourceScoreFunction = (requested, capacity) =>
+  Math.trunc((Math.min(requested, capacity) * 100) / capacity)
 
 /** Shape scores range from 0 to 10, node scores from 0 to 100. */
 const CURVE_SCALE = 10
@@ -40,7 +41,7 @@ function interpolate(shape: readonly UtilizationShapePoint[], utilization: numbe
 }
 
 const requestedToCapacityRatioScore =
-  (shape: readonly UtilizationShapePoint[]): Rating =>
+  (shape: readonly UtilizationShapePoint[]): ResourceScoreFunction =>
   (requested, capacity) =>
     interpolate(shape, requested > capacity ? 100 : Math.trunc((requested * 100) / capacity))
 

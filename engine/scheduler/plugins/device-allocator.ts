@@ -42,7 +42,7 @@ type DeviceRequest = ExactDeviceRequest | DeviceSubRequest
 /** A request or subrequest, with its device count and candidate devices. */
 interface Option {
   readonly request: string
-  readonly wanted: DeviceRequest
+  readonly deviceRequest: DeviceRequest
   readonly selectors: readonly Selector[]
   readonly count: number
   readonly items: readonly PoolDevice[]
@@ -66,7 +66,7 @@ const assignmentFor = (claim: ResourceClaim, option: Option, item: PoolDevice): 
   claim,
   option,
   item,
-  share: consumedCapacityOf(item.device, option.wanted.capacity?.requests),
+  share: consumedCapacityOf(item.device, option.deviceRequest.capacity?.requests),
 })
 
 /** `allocationMode: All`: every matching device with enough capacity. At least one is required. */
@@ -101,7 +101,7 @@ function optionFor(
     ...selectorsOf(`class ${deviceRequest.deviceClassName}`, kind?.spec.selectors),
     ...selectorsOf(`claim ${keyOf(claim)}`, deviceRequest.selectors),
   ]
-  const option = { request, wanted: deviceRequest, selectors, count: deviceRequest.count ?? 1, items: available.items }
+  const option = { request, deviceRequest, selectors, count: deviceRequest.count ?? 1, items: available.items }
   return deviceRequest.allocationMode === 'All' ? allMatchingDevices(inventory, claim, option, available) : option
 }
 
@@ -144,7 +144,7 @@ function isInUse(
 ): boolean {
   if (item.device.allowMultipleAllocations) return false
   const sameDevice = assignments.filter((assignment) => assignment.item.id === item.id)
-  return hasAdminAccess(option.wanted)
+  return hasAdminAccess(option.deviceRequest)
     ? sameDevice.some((assignment) => assignment.claim === claim)
     : taken.has(item.id) || sameDevice.length > 0
 }
@@ -231,11 +231,11 @@ function isSuitable(
   const isFree =
     hasCapacity(inventory, assignment, assignments) &&
     hasCounters(inventory, assignment, assignments) &&
-    !hasUntolerated(item.device.taints ?? [], option.wanted.tolerations)
+    !hasUntolerated(item.device.taints ?? [], option.deviceRequest.tolerations)
   if (!isFree || satisfiesConstraints(assignment, assignments)) return isFree
   // With `allocationMode: All`, a violated constraint is an error.
   return (
-    option.wanted.allocationMode === 'All' &&
+    option.deviceRequest.allocationMode === 'All' &&
     pluginError(
       `${nameOf(assignment.claim, option.request)}: cannot add device ${item.id} because a claim constraint would not be satisfied`,
     )
@@ -318,11 +318,7 @@ function configurationOf(claim: ResourceClaim, requests: readonly string[], view
 }
 
 /** Builds the DeviceRequestAllocationResult. */
-function resultOf(
-  { claim, option: { request, wanted: deviceRequest }, item, share }: Assignment,
-  ordinal: number,
-  view: View,
-) {
+function resultOf({ claim, option: { request, deviceRequest }, item, share }: Assignment, ordinal: number, view: View) {
   const { device, slice } = item
   const { bindingConditions, bindingFailureConditions } = device
   const consumed = Object.entries(share ?? {}).map(([name, amount]) => [name, quantityText(amount)])

@@ -68,7 +68,7 @@ function validateDeviceClasses({ spec }: ResourceClaim, view: View): FilterFailu
   return undefined
 }
 
-interface Prepared {
+interface PreFilterState {
   readonly pod: Pod
   readonly claims: readonly ResourceClaim[]
   /** The Pod's extended resources that DRA drivers can provide. */
@@ -76,7 +76,7 @@ interface Prepared {
   readonly inventory: DeviceInventory
 }
 
-function prepare(pod: Pod, view: View): Prepared | FilterFailure {
+function preFilter(pod: Pod, view: View): PreFilterState | FilterFailure {
   const claims = deviceClaimsOf(pod, view).filter(exists)
   const served = draBackedResources(pod, view)
   for (const claim of claims) {
@@ -106,7 +106,7 @@ const unallocated = (claims: readonly ResourceClaim[]): readonly ResourceClaim[]
  * comes last.
  */
 function allocateOnNode(
-  { pod, claims, served, inventory }: Prepared,
+  { pod, claims, served, inventory }: PreFilterState,
   node: NodeInfo,
 ): readonly Allocation[] | FilterFailure {
   if (served.size > 0 && findExtendedClaim(pod, inventory.view)) return STALE_EXTENDED_CLAIM
@@ -120,7 +120,7 @@ function allocateOnNode(
 const MAX_SUBREQUESTS = 8
 
 /** Earlier `firstAvailable` subrequests score higher. */
-function scoreNode(prepared: Prepared, node: NodeInfo): number {
+function scoreNode(prepared: PreFilterState, node: NodeInfo): number {
   const { claims } = prepared
   const fresh = allocateOnNode(prepared, node)
   if ('reasons' in fresh) return 0
@@ -143,26 +143,26 @@ function isSchedulableAfterClaimChange(event: StorageOrDeviceEvent, pod: Pod): b
   return after !== undefined && after.metadata.namespace === pod.metadata.namespace && isPodClaim(event, pod)
 }
 
-const devices: Plugin<Prepared, Prepared> = {
+const devices: Plugin<PreFilterState, PreFilterState> = {
   name: 'DynamicResources',
   dependsOn: 'cluster',
-  holds: (pod, view) => (deviceClaimsOf(pod, view).every(exists) ? undefined : 'a claim is missing'),
-  prepare({ pod }, { view }) {
-    const prepared = prepare(pod, view)
+  preEnqueue: (pod, view) => (deviceClaimsOf(pod, view).every(exists) ? undefined : 'a claim is missing'),
+  preFilter({ pod }, { view }) {
+    const prepared = preFilter(pod, view)
     return 'reasons' in prepared || prepared.claims.length + prepared.served.size > 0 ? prepared : undefined
   },
-  filter(_, { facts }, prepared) {
-    const found = allocateOnNode(prepared, facts)
+  filter(_, { nodeInfo }, prepared) {
+    const found = allocateOnNode(prepared, nodeInfo)
     return 'reasons' in found ? found : undefined
   },
-  rate({ pod }, { view }) {
-    const prepared = prepare(pod, view)
+  preScore({ pod }, { view }) {
+    const prepared = preFilter(pod, view)
     return 'reasons' in prepared ? undefined : prepared
   },
-  score: (_, { facts }, prepared) => scoreNode(prepared, facts),
-  spread: (scores, count) => defaultNormalizeScore(scores, count, false),
+  score: (_, { nodeInfo }, prepared) => scoreNode(prepared, nodeInfo),
+  normalizeScore: (scores, count) => defaultNormalizeScore(scores, count, false),
   // A new object disables caching, because free devices change with every Pod.
-  predicates: () => ({}),
+  cacheKey: () => ({}),
   queueingHint: (event) => isNodeAddOrLabelChange(event) || event.change === 'UpdatePodGeneratedResourceClaim',
   storageOrDeviceHint: (event, pod) =>
     event.of === 'ResourceClaim'
@@ -179,15 +179,15 @@ interface FitState {
 const withDraResources = (fit: Plugin<ResourceRequests>): Plugin<FitState> => ({
   ...fit,
   dependsOn: 'cluster',
-  prepare: (podInfo, cluster) => ({
-    resourceRequests: fit.prepare!(podInfo, cluster) as ResourceRequests,
+  preFilter: (podInfo, cluster) => ({
+    resourceRequests: fit.preFilter!(podInfo, cluster) as ResourceRequests,
     served: draBackedResources(podInfo.pod, cluster.view),
   }),
   filter: (podInfo, nodeState, { resourceRequests, served }) =>
     fit.filter!(
       podInfo,
       nodeState,
-      resourceRequests.filter(({ resource }) => !isProvidedByDra(served, resource, nodeState.facts)),
+      resourceRequests.filter(({ resource }) => !isProvidedByDra(served, resource, nodeState.nodeInfo)),
     ),
   storageOrDeviceHint: ({ of, change }) => of === 'DeviceClass' && change !== 'Delete',
 })
@@ -201,7 +201,7 @@ const substituteDevicePlugins = memoize((profile: Profile): Profile => {
     ...profile,
     claims: true,
     all,
-    holding: isEnabled ? [...profile.holding, devices] : profile.holding,
+    preEnqueue: isEnabled ? [...profile.preEnqueue, devices] : profile.preEnqueue,
     filters: isEnabled ? [...profile.filters.map(substitute), devices] : profile.filters,
     scorers: profile.scorers.map(({ plugin, weight }) => ({ plugin: substitute(plugin), weight })),
   }
@@ -225,10 +225,10 @@ export const deallocate = (claim: ResourceClaim): ResourceClaim => {
 export function findClaimToDeallocate(
   { snapshot, view }: Pick<CycleState, 'snapshot' | 'view'>,
   pod: Pod,
-  { verdicts }: FitError,
+  { nodeToStatus }: FitError,
 ): ResourceClaim | undefined {
-  const nodes = [...verdicts].flatMap(([slot, { failure: status }]) =>
-    status === CLAIM_NOT_AVAILABLE ? (nodeStateAt(snapshot, slot)?.facts ?? []) : [],
+  const nodes = [...nodeToStatus].flatMap(([slot, { failure: status }]) =>
+    status === CLAIM_NOT_AVAILABLE ? (nodeStateAt(snapshot, slot)?.nodeInfo ?? []) : [],
   )
   return deviceClaimsOf(pod, view)
     .filter(exists)

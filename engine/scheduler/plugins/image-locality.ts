@@ -27,7 +27,7 @@ const imagesOf = memoizeByEquivalence(({ spec }): readonly string[] =>
 /** The image size, scaled by the fraction of nodes that have it. */
 function scaledImageScore({ snapshot }: Cluster, image: string): number {
   const spread = getSorted(snapshot.images, image)
-  return spread ? Math.trunc(spread.size * (spread.nodes / snapshot.facts.size)) : 0
+  return spread ? Math.trunc(spread.size * (spread.nodes / snapshot.nodeInfos.size)) : 0
 }
 
 export function calculatePriority(bytes: number, containers: number): number {
@@ -43,14 +43,14 @@ export function calculatePriority(bytes: number, containers: number): number {
 export const imageLocality: Plugin<unknown, readonly string[]> = {
   name: 'ImageLocality',
   dependsOn: 'node',
-  rate: ({ pod }) => imagesOf(pod),
-  score(_, { facts }, images) {
+  preScore: ({ pod }) => imagesOf(pod),
+  score(_, { nodeInfo }, images) {
     let bits = 0
-    for (let i = 0; i < images.length; i++) if (own(facts.images, images[i]!) !== undefined) bits += 2 ** i
+    for (let i = 0; i < images.length; i++) if (own(nodeInfo.images, images[i]!) !== undefined) bits += 2 ** i
     return bits
   },
   isAbsolute: true,
-  spread(scores, count, images, cluster) {
+  normalizeScore(scores, count, images, cluster) {
     const scaledSizes = images.map((image) => scaledImageScore(cluster, image))
     if (scaledSizes.every((bytes) => bytes === 0)) scores.fill(0, 0, count)
     else

@@ -32,9 +32,9 @@ const hasMatchInDomain = ({ totals, domainOf }: TermCounts, slot: number): boole
   return domain !== NO_DOMAIN && totals.byDomain[domain]! > 0
 }
 
-function countTerm({ podCounter, snapshot }: Cluster, counted: PodMatcher, label: string, weight: number): TermCounts {
-  const totals = podCounter(counted).totals(label, EVERY_NODE)
-  return { totals, domainOf: domainsOf(snapshot.facts, label).bySlot, weight }
+function countTerm({ podCounter, snapshot }: Cluster, matcher: PodMatcher, label: string, weight: number): TermCounts {
+  const totals = podCounter(matcher).totals(label, EVERY_NODE)
+  return { totals, domainOf: domainsOf(snapshot.nodeInfos, label).bySlot, weight }
 }
 
 /** Matches the Pods that satisfy all of the new Pod's terms. */
@@ -45,12 +45,12 @@ function matcherForTerms(terms: readonly PodAffinityTerm[], ownNamespace: string
     : ''
   return {
     text: `terms;${ownNamespace};${JSON.stringify(terms)};${namespaces}`,
-    matches: (looks) =>
-      terms.every((term) => termMatches(term, ownNamespace, looks, namespaceLabels(view, looks.namespace))),
+    matches: (attributes) =>
+      terms.every((term) => termMatches(term, ownNamespace, attributes, namespaceLabels(view, attributes.namespace))),
   }
 }
 
-const matcherForGroup = (key: GroupKey): PodMatcher => ({ text: `crowd;${key}`, matches: (_, other) => other === key })
+const matcherForGroup = (key: GroupKey): PodMatcher => ({ text: `group;${key}`, matches: (_, other) => other === key })
 
 const podNamespace = ({ metadata }: Pod): string => metadata.namespace ?? ''
 
@@ -67,24 +67,24 @@ function countExistingPodTerms(
   pod: Pod,
   termsOf: (group: PodAttributes) => readonly (readonly [term: PodAffinityTerm, weight: number])[],
 ): readonly TermCounts[] {
-  const { choosy } = cluster.snapshot
-  if (choosy.size === 0) return NO_COUNTS
+  const { podsWithAffinity } = cluster.snapshot
+  if (podsWithAffinity.size === 0) return NO_COUNTS
   const counts: TermCounts[] = []
   const target = targetOf(pod)
   const labels = namespaceLabels(cluster.view, target.namespace)
-  for (const [key, { looks }] of sortedEntries(choosy))
-    for (const [term, weight] of termsOf(looks))
-      if (termMatches(term, looks.namespace, target, labels))
+  for (const [key, { attributes }] of sortedEntries(podsWithAffinity))
+    for (const [term, weight] of termsOf(attributes))
+      if (termMatches(term, attributes.namespace, target, labels))
         counts.push(countTerm(cluster, matcherForGroup(key), term.topologyKey, weight))
   return counts
 }
 
 export interface AffinityFilterState {
-  readonly near: readonly TermCounts[]
+  readonly affinity: readonly TermCounts[]
   /** No Pod matches the terms, but the new Pod matches them itself, so it may be the first of its group. */
   readonly isFirst: boolean
   readonly antiAffinity: readonly TermCounts[]
-  readonly others: readonly TermCounts[]
+  readonly existingAntiAffinity: readonly TermCounts[]
 }
 
 const antiAffinityTermsOf = (group: PodAttributes) =>
@@ -95,31 +95,38 @@ function matchesOwnTerms(terms: readonly PodAffinityTerm[], pod: Pod, { view }: 
   return terms.every((term) => termMatches(term, podNamespace(pod), target, namespaceLabels(view, target.namespace)))
 }
 
-function affinityCounts(cluster: Cluster, pod: Pod): Pick<AffinityFilterState, 'near' | 'isFirst'> {
+function affinityCounts(cluster: Cluster, pod: Pod): Pick<AffinityFilterState, 'affinity' | 'isFirst'> {
   const terms = requiredTerms(pod.spec.affinity?.podAffinity)
-  if (terms.length === 0) return { near: [], isFirst: false }
-  const counted = matcherForTerms(terms, podNamespace(pod), cluster)
-  const near = terms.map((term) => countTerm(cluster, counted, term.topologyKey, 1))
-  return { near, isFirst: near.every(({ totals }) => totals.sum === 0) && matchesOwnTerms(terms, pod, cluster) }
+  if (terms.length === 0) return { affinity: [], isFirst: false }
+  const matcher = matcherForTerms(terms, podNamespace(pod), cluster)
+  const affinity = terms.map((term) => countTerm(cluster, matcher, term.topologyKey, 1))
+  return {
+    affinity,
+    isFirst: affinity.every(({ totals }) => totals.sum === 0) && matchesOwnTerms(terms, pod, cluster),
+  }
 }
 
 export function affinityFilterStateOf(cluster: Cluster, pod: Pod): AffinityFilterState | undefined {
-  const others = countExistingPodTerms(cluster, pod, antiAffinityTermsOf).filter(({ totals }) => totals.sum > 0)
+  const existingAntiAffinity = countExistingPodTerms(cluster, pod, antiAffinityTermsOf).filter(
+    ({ totals }) => totals.sum > 0,
+  )
   const antiAffinity = requiredTerms(pod.spec.affinity?.podAntiAffinity).map((term) =>
     countTerm(cluster, matcherForTerms([term], podNamespace(pod), cluster), term.topologyKey, 1),
   )
-  const { near, isFirst } = affinityCounts(cluster, pod)
-  return others.length + antiAffinity.length + near.length > 0 ? { near, isFirst, antiAffinity, others } : undefined
+  const { affinity, isFirst } = affinityCounts(cluster, pod)
+  return existingAntiAffinity.length + antiAffinity.length + affinity.length > 0
+    ? { affinity, isFirst, antiAffinity, existingAntiAffinity }
+    : undefined
 }
 
-const satisfiesPodAffinity = ({ near, isFirst }: AffinityFilterState, slot: number): boolean =>
-  near.every(({ domainOf }) => domainOf[slot] !== NO_DOMAIN) &&
-  (isFirst || near.every((pods) => hasMatchInDomain(pods, slot)))
+const satisfiesPodAffinity = ({ affinity, isFirst }: AffinityFilterState, slot: number): boolean =>
+  affinity.every(({ domainOf }) => domainOf[slot] !== NO_DOMAIN) &&
+  (isFirst || affinity.every((pods) => hasMatchInDomain(pods, slot)))
 
 export function filterByAffinity(slot: number, state: AffinityFilterState): FilterFailure | undefined {
   if (!satisfiesPodAffinity(state, slot)) return AFFINITY_NOT_MATCHED
   if (state.antiAffinity.some((pods) => hasMatchInDomain(pods, slot))) return ANTI_AFFINITY_NOT_MATCHED
-  return state.others.some((pods) => hasMatchInDomain(pods, slot)) ? EXISTING_ANTI_AFFINITY : undefined
+  return state.existingAntiAffinity.some((pods) => hasMatchInDomain(pods, slot)) ? EXISTING_ANTI_AFFINITY : undefined
 }
 
 export interface AffinityScoreState {
@@ -205,9 +212,9 @@ const isItself = ({ of, after }: PodEvent, pod: Pod): boolean =>
 
 function isSchedulableAfterPodChange(event: PodEvent, pod: Pod): boolean {
   const { change, before, after } = event
-  const near = requiredTerms(pod.spec.affinity?.podAffinity)
+  const affinity = requiredTerms(pod.spec.affinity?.podAffinity)
   const antiAffinity = requiredTerms(pod.spec.affinity?.podAntiAffinity)
-  const [matchesAffinity, matchesAntiAffinity] = [near, antiAffinity].map(
+  const [matchesAffinity, matchesAntiAffinity] = [affinity, antiAffinity].map(
     (terms) => (other: Pod | undefined) => other !== undefined && matchesAllTerms(terms, podNamespace(pod), other),
   ) as [(other: Pod | undefined) => boolean, (other: Pod | undefined) => boolean]
   if (change === 'Add') return matchesAffinity(after)

@@ -24,14 +24,15 @@ export interface InterPodAffinityArgs {
 const hasAffinityTerms = ({ spec: { affinity } }: Pod): boolean =>
   affinity?.podAffinity !== undefined || affinity?.podAntiAffinity !== undefined
 
-const isApplicable = (pod: Pod, { snapshot }: Cluster): boolean => hasAffinityTerms(pod) || snapshot.choosy.size > 0
+const isApplicable = (pod: Pod, { snapshot }: Cluster): boolean =>
+  hasAffinityTerms(pod) || snapshot.podsWithAffinity.size > 0
 
 export const interPodAffinity = (args: InterPodAffinityArgs): Plugin<AffinityFilterState, AffinityScoreState> => ({
   name: 'InterPodAffinity',
   dependsOn: 'cluster',
-  prepare: ({ pod }, cluster) => (isApplicable(pod, cluster) ? affinityFilterStateOf(cluster, pod) : undefined),
+  preFilter: ({ pod }, cluster) => (isApplicable(pod, cluster) ? affinityFilterStateOf(cluster, pod) : undefined),
   filter: (_, { slot }, state) => filterByAffinity(slot, state),
-  rate: ({ pod }, cluster) => (isApplicable(pod, cluster) ? affinityScoreStateOf(args, pod, cluster) : undefined),
+  preScore: ({ pod }, cluster) => (isApplicable(pod, cluster) ? affinityScoreStateOf(args, pod, cluster) : undefined),
   scoreAll: (scores, feasible, rated) => scoreAll(scores, feasible, rated),
   queueingHint: (event, pod) => affinityQueueingHint(event, pod),
 })

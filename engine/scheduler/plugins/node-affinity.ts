@@ -44,16 +44,16 @@ export function nodeAffinity({ addedAffinity }: NodeAffinityArgs): Plugin<unknow
   return {
     name: 'NodeAffinity',
     dependsOn: 'node',
-    prepare: ({ pod }) => (namedNodes(pod)?.length === 0 ? CONFLICT : true),
-    only: ({ pod }) => namedNodes(pod),
-    filter: ({ pod }, { facts }) =>
-      !allows(facts) ? NOT_ENFORCED : matchesRequiredNodeAffinity(pod, facts) ? undefined : NOT_MATCHED,
-    rate({ pod }) {
+    preFilter: ({ pod }) => (namedNodes(pod)?.length === 0 ? CONFLICT : true),
+    preFilterNodeNames: ({ pod }) => namedNodes(pod),
+    filter: ({ pod }, { nodeInfo }) =>
+      !allows(nodeInfo) ? NOT_ENFORCED : matchesRequiredNodeAffinity(pod, nodeInfo) ? undefined : NOT_MATCHED,
+    preScore({ pod }) {
       const preferences = [...preferred(addedAffinity), ...preferred(pod.spec.affinity?.nodeAffinity)]
       return preferences.length > 0 ? preferences : undefined
     },
-    score: (_, { facts }, preferences) => scorePreferences(preferences, facts),
-    spread: (scores, count) => defaultNormalizeScore(scores, count, false),
+    score: (_, { nodeInfo }, preferences) => scorePreferences(preferences, nodeInfo),
+    normalizeScore: (scores, count) => defaultNormalizeScore(scores, count, false),
     queueingHint: isSchedulableAfterNodeChange,
   }
 }

@@ -41,10 +41,10 @@ function isSchedulableAfterNodeChange({ of, change, after }: NodeOrPodEvent, pod
 export const nodeDeclaredFeatures: Plugin<readonly string[]> = {
   name: 'NodeDeclaredFeatures',
   dependsOn: 'node',
-  prepare({ pod }) {
+  preFilter({ pod }) {
     const required = requiredFeatures(pod)
     return required.length > 0 ? required : undefined
   },
-  filter: (_, { facts }, required) => (declares(facts, required) ? undefined : NOT_DECLARED),
+  filter: (_, { nodeInfo }, required) => (declares(nodeInfo, required) ? undefined : NOT_DECLARED),
   queueingHint: isSchedulableAfterNodeChange,
 }

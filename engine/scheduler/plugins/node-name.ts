@@ -11,6 +11,7 @@ const ANOTHER_NODE = unresolvable("node(s) didn't match the requested node name"
 export const nodeName: Plugin = {
   name: 'NodeName',
   dependsOn: 'node',
-  filter: ({ pod }, { facts }) => (pod.spec.nodeName && pod.spec.nodeName !== facts.name ? ANOTHER_NODE : undefined),
+  filter: ({ pod }, { nodeInfo }) =>
+    pod.spec.nodeName && pod.spec.nodeName !== nodeInfo.name ? ANOTHER_NODE : undefined,
   queueingHint: ({ of, change }) => of === 'Node' && change === 'Add',
 }

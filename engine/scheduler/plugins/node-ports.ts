@@ -28,9 +28,9 @@ function portsFreed({ change, before }: NodeOrPodEvent, pod: Pod): boolean {
 
 export const nodePorts: Plugin = {
   name: 'NodePorts',
-  dependsOn: 'place',
-  prepare: ({ load }) => (load.ports.length > 0 ? true : undefined),
-  filter: ({ load }, { usage }) => (hasConflict(load.ports, usage.ports) ? PORT_IN_USE : undefined),
+  dependsOn: 'nodeAndPods',
+  preFilter: ({ usage: load }) => (load.ports.length > 0 ? true : undefined),
+  filter: ({ usage: load }, { usage }) => (hasConflict(load.ports, usage.ports) ? PORT_IN_USE : undefined),
   queueingHint: (event, pod) =>
     event.of === 'Node' ? event.change === 'Add' : event.of === 'AssignedPod' && portsFreed(event, pod),
 }

@@ -32,9 +32,9 @@ export function nodeResourcesBalancedAllocation(args: NodeResourcesBalancedAlloc
   const resources = args.resources ?? CPU_AND_MEMORY
   return {
     name: 'NodeResourcesBalancedAllocation',
-    dependsOn: 'place',
-    rate: ({ load }) => resources.some(({ name }) => resourceValue(load.requests, name) > 0) || undefined,
-    score({ load: { requests } }, nodeState) {
+    dependsOn: 'nodeAndPods',
+    preScore: ({ usage }) => resources.some(({ name }) => resourceValue(usage.requests, name) > 0) || undefined,
+    score({ usage: { requests } }, nodeState) {
       const withPod: number[] = []
       const without: number[] = []
       for (const { name } of resources) {

@@ -36,12 +36,12 @@ export const nonZeroRequests = (requests: Resources): ResourceRequests =>
     .filter(({ amount }) => amount > 0)
 
 /** Lists the insufficient resources. The status is unresolvable if the Pod would not fit even on the empty node. */
-function fitsRequest({ facts, usage }: NodeState, requested: ResourceRequests): FilterFailure | undefined {
+function fitsRequest({ nodeInfo, usage }: NodeState, requested: ResourceRequests): FilterFailure | undefined {
   let reasons: string[] | undefined
   let unresolvable = false
-  if (usage.pods.length + 1 > facts.allowedPods) reasons = ['Too many pods']
+  if (usage.pods.length + 1 > nodeInfo.allowedPods) reasons = ['Too many pods']
   for (const { resource, amount } of requested) {
-    const capacity = resourceValue(facts.allocatable, resource)
+    const capacity = resourceValue(nodeInfo.allocatable, resource)
     if (amount <= capacity - resourceValue(usage.requests, resource)) continue
     ;(reasons ??= []).push(`Insufficient ${resource}`)
     unresolvable ||= amount > capacity
@@ -100,10 +100,10 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<ResourceReq
   const requestedBy = (pod: Pod): ResourceRequests => requested(podUsageOf(pod).requests)
   return {
     name: 'NodeResourcesFit',
-    dependsOn: 'place',
-    prepare: ({ load }) => requested(load.requests),
+    dependsOn: 'nodeAndPods',
+    preFilter: ({ usage: load }) => requested(load.requests),
     filter: (_, nodeState, requested) => fitsRequest(nodeState, requested),
-    score: ({ scored }, nodeState) => score(scored, nodeState),
+    score: ({ scoringRequests }, nodeState) => score(scoringRequests, nodeState),
     queueingHint: (event, pod) => fitQueueingHint(event, pod, requestedBy(pod)),
   }
 }

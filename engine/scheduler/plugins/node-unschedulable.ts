@@ -18,7 +18,7 @@ const toleratesUnschedulable = ({ spec }: Pod): boolean => isTolerated(UNSCHEDUL
 export const nodeUnschedulable: Plugin = {
   name: 'NodeUnschedulable',
   dependsOn: 'node',
-  filter: ({ pod }, { facts }) => (facts.unschedulable && !toleratesUnschedulable(pod) ? CORDONED : undefined),
+  filter: ({ pod }, { nodeInfo }) => (nodeInfo.unschedulable && !toleratesUnschedulable(pod) ? CORDONED : undefined),
   queueingHint(event, pod) {
     if (event.of === 'UnschedulablePod')
       return event.change === 'UpdatePodToleration' && toleratesUnschedulable(event.after ?? pod)

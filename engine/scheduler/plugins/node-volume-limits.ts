@@ -70,15 +70,15 @@ const hasClaims = (pod: KubeObject): boolean =>
   volumesOf(pod).some(({ persistentVolumeClaim, ephemeral }) => persistentVolumeClaim ?? ephemeral)
 
 export const nodeVolumeLimits: VolumePlugin = {
-  prepare({ pod }, { view }) {
+  preFilter({ pod }, { view }) {
     const requested = attachedBy(pod, view)
     if (requested.size === 0) return undefined
-    return ({ facts, usage }) => {
-      const limits = limitsOf(view.get<CSINode>('csinodes.storage.k8s.io', facts.name))
+    return ({ nodeInfo, usage }) => {
+      const limits = limitsOf(view.get<CSINode>('csinodes.storage.k8s.io', nodeInfo.name))
       if (limits.size === 0) return undefined
       const others = usage.pods.flatMap((key) => view.get<Pod>('pods', key) ?? [])
       const attached = new Map([
-        ...attachmentsTo(facts.name, view),
+        ...attachmentsTo(nodeInfo.name, view),
         ...others.flatMap((other) => [...attachedBy(other, view)]),
       ])
       return exceedsLimit(requested, limits, attached) ? TOO_MANY : undefined

@@ -53,20 +53,20 @@ interface PreScoreState {
   readonly everyLabelNeeded: boolean
 }
 
-type NodeInfos = Cluster['snapshot']['facts']
+type NodeInfos = Cluster['snapshot']['nodeInfos']
 
 const cache = boundedWeakCache<
   readonly Constraint[],
-  { readonly facts: NodeInfos; readonly activeConstraints: readonly ActiveConstraint[] }
+  { readonly nodeInfos: NodeInfos; readonly activeConstraints: readonly ActiveConstraint[] }
 >()
 
-function activeConstraints(constraints: readonly Constraint[], facts: NodeInfos): readonly ActiveConstraint[] {
+function activeConstraints(constraints: readonly Constraint[], nodeInfos: NodeInfos): readonly ActiveConstraint[] {
   const last = cache.get(constraints)
-  if (last?.facts === facts) return last.activeConstraints
+  if (last?.nodeInfos === nodeInfos) return last.activeConstraints
   const dividing = constraints
-    .map((constraint) => ({ constraint, domains: domainsOf(facts, constraint.label) }))
+    .map((constraint) => ({ constraint, domains: domainsOf(nodeInfos, constraint.topologyKey) }))
     .filter(({ domains }) => domains.count > 0)
-  cache.set(constraints, { facts, activeConstraints: dividing })
+  cache.set(constraints, { nodeInfos, activeConstraints: dividing })
   return dividing
 }
 
@@ -91,13 +91,13 @@ function softConstraintOf(
   feasible: readonly number[],
   ignored: ReadonlySet<number>,
 ): SoftConstraint {
-  const { label, choice, counted, maxSkew } = constraint
-  const selectorCounts = podCounter(counted)
-  const ownDomain = label === HOSTNAME
+  const { topologyKey, nodeMatcher, podMatcher, maxSkew } = constraint
+  const selectorCounts = podCounter(podMatcher)
+  const ownDomain = topologyKey === HOSTNAME
   const domainCount = ownDomain ? feasible.length - ignored.size : countDomains(domains, feasible, ignored)
   return {
     allowance: maxSkew - 1,
-    counts: ownDomain ? selectorCounts.bySlot : selectorCounts.totals(label, choice).byDomain,
+    counts: ownDomain ? selectorCounts.bySlot : selectorCounts.totals(topologyKey, nodeMatcher).byDomain,
     byDomain: !ownDomain,
     domainOf: domains.bySlot,
     weight: Math.log(domainCount + 2),
@@ -105,10 +105,10 @@ function softConstraintOf(
 }
 
 const nodesMissingLabels = (
-  { places }: Cluster,
+  { nodes }: Cluster,
   constraints: readonly Constraint[],
   feasible: readonly number[],
-): ReadonlySet<number> => new Set(feasible.filter((slot) => !hasLabels(places[slot]!.facts, constraints)))
+): ReadonlySet<number> => new Set(feasible.filter((slot) => !hasLabels(nodes[slot]!.nodeInfo, constraints)))
 
 function addScores(
   { allowance, counts, byDomain, domainOf, weight }: SoftConstraint,
@@ -155,10 +155,10 @@ function byCount({ activeConstraints, everyLabelNeeded }: PreScoreState): ByCoun
   const [only] = activeConstraints
   if (!only || activeConstraints.length > 1 || everyLabelNeeded) return undefined
   const { constraint, domains } = only
-  if (constraint.label !== HOSTNAME || domains.incomplete) return undefined
+  if (constraint.topologyKey !== HOSTNAME || domains.incomplete) return undefined
   return {
-    counted: constraint.counted,
-    points(feasible, min, max) {
+    matcher: constraint.podMatcher,
+    scorerFor(feasible, min, max) {
       const weight = Math.log(feasible + 2)
       const score = (pods: number) => Math.round(pods * weight + constraint.maxSkew - 1)
       return (count) => invertScore(score(count), score(min), score(max))
@@ -182,7 +182,7 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly 
   return {
     name: 'PodTopologySpread',
     dependsOn: 'cluster',
-    prepare({ pod }, cluster) {
+    preFilter({ pod }, cluster) {
       const constraints = constraintsOf(pod, 'DoNotSchedule', cluster)
       return constraints.length > 0
         ? constraints.map((constraint) => spreadFilterStateOf(cluster, constraint))
@@ -195,20 +195,20 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly 
       }
       return undefined
     },
-    rate({ pod }, cluster) {
+    preScore({ pod }, cluster) {
       const constraints = constraintsOf(pod, 'ScheduleAnyway', cluster)
       if (constraints.length === 0) return undefined
       const everyLabelNeeded = !systemDefaulted || (pod.spec.topologySpreadConstraints?.length ?? 0) > 0
       return {
         cluster,
         constraints,
-        activeConstraints: activeConstraints(constraints, cluster.snapshot.facts),
+        activeConstraints: activeConstraints(constraints, cluster.snapshot.nodeInfos),
         everyLabelNeeded,
       }
     },
     scoreAll,
     byCount,
-    predicates: ({ pod }, { view }) => workloadBasis(pod, view),
+    cacheKey: ({ pod }, { view }) => workloadBasis(pod, view),
     queueingHint: hint,
   }
 }

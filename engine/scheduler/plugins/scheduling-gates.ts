@@ -10,7 +10,7 @@ const formatList = (names: readonly string[]): string => `[${names.join(' ')}]`
 export const schedulingGates: Plugin = {
   name: 'SchedulingGates',
   dependsOn: 'node',
-  holds({ spec }) {
+  preEnqueue({ spec }) {
     const gates = (spec.schedulingGates ?? []).map(({ name }) => name)
     return gates.length > 0 ? `waiting for scheduling gates: ${formatList(gates)}` : undefined
   },

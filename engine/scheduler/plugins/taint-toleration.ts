@@ -23,11 +23,11 @@ function isSchedulableAfterNodeChange(event: NodeOrPodEvent, { spec }: Pod): boo
 export const taintToleration: Plugin<unknown, Pod['spec']['tolerations'] & object> = {
   name: 'TaintToleration',
   dependsOn: 'node',
-  filter: ({ pod }, { facts }) => (hasUntolerated(facts.taints, pod.spec.tolerations) ? UNTOLERATED : undefined),
-  rate: ({ pod }) => (pod.spec.tolerations ?? []).filter(({ effect }) => !effect || effect === 'PreferNoSchedule'),
-  score: (_, { facts }, tolerations) =>
-    facts.taints.filter((taint) => taint.effect === 'PreferNoSchedule' && !isTolerated(taint, tolerations)).length,
-  spread: (scores, count) => defaultNormalizeScore(scores, count, true),
+  filter: ({ pod }, { nodeInfo }) => (hasUntolerated(nodeInfo.taints, pod.spec.tolerations) ? UNTOLERATED : undefined),
+  preScore: ({ pod }) => (pod.spec.tolerations ?? []).filter(({ effect }) => !effect || effect === 'PreferNoSchedule'),
+  score: (_, { nodeInfo }, tolerations) =>
+    nodeInfo.taints.filter((taint) => taint.effect === 'PreferNoSchedule' && !isTolerated(taint, tolerations)).length,
+  normalizeScore: (scores, count) => defaultNormalizeScore(scores, count, true),
   queueingHint: (event, pod) =>
     event.of === 'UnschedulablePod' ? event.change === 'UpdatePodToleration' : isSchedulableAfterNodeChange(event, pod),
 }

@@ -31,8 +31,8 @@ function minMatchNum({ byDomain, domains }: Totals, minDomains: number): number 
 }
 
 export function spreadFilterStateOf({ podCounter, snapshot }: Cluster, constraint: Constraint): SpreadFilterState {
-  const totals = podCounter(constraint.counted).totals(constraint.label, constraint.choice)
-  const domainOf = domainsOf(snapshot.facts, constraint.label).bySlot
+  const totals = podCounter(constraint.podMatcher).totals(constraint.topologyKey, constraint.nodeMatcher)
+  const domainOf = domainsOf(snapshot.nodeInfos, constraint.topologyKey).bySlot
   return { constraint, totals, domainOf, minCount: minMatchNum(totals, constraint.minDomains) }
 }
 
@@ -46,8 +46,8 @@ export function checkSkew(
   return pods - minimum > constraint.maxSkew ? SKEW_EXCEEDED : undefined
 }
 
-const matchesConstraint = ({ counted }: Constraint, { metadata }: Pod): boolean =>
-  counted.matches({ namespace: metadata.namespace ?? '', labels: metadata.labels ?? {}, leaving: false }, '')
+const matchesConstraint = ({ podMatcher }: Constraint, { metadata }: Pod): boolean =>
+  podMatcher.matches({ namespace: metadata.namespace ?? '', labels: metadata.labels ?? {}, isTerminating: false }, '')
 
 const isAnother = (other: Pod | undefined, pod: Pod): boolean => other?.metadata.uid !== pod.metadata.uid
 
@@ -79,7 +79,7 @@ function isSchedulableAfterNodeChange(
   if (!matchedBefore) return false
   return (
     before.taints !== after!.taints ||
-    constraints.some(({ label }) => own(before.labels, label) !== own(after!.labels, label))
+    constraints.some(({ topologyKey }) => own(before.labels, topologyKey) !== own(after!.labels, topologyKey))
   )
 }
 

@@ -180,7 +180,7 @@ const isRelevantStorageEvent = ({ of, change }: ClusterEvent): boolean =>
   (RELEVANT_KINDS.has(of) && change !== 'Delete') || (of === 'CSINode' && change === 'Add')
 
 export const volumeBinding: VolumePlugin = {
-  prepare({ pod }, { view }) {
+  preFilter({ pod }, { view }) {
     const named = claimsOf(pod, view)
     if (named.length === 0) return undefined
     for (const claim of named) {
@@ -192,9 +192,9 @@ export const volumeBinding: VolumePlugin = {
     if (!unbound.every((claim) => isDelayBinding(view, claim))) return UNBOUND
     const volumes = unbound.length > 0 ? view.list<PersistentVolume>(VOLUMES) : []
     const bound = claims.filter(isBound)
-    return ({ facts }) => {
-      const result = findPodVolumes(view, unbound, facts, volumes)
-      return toStatus([checkBoundClaims(view, bound, facts), typeof result === 'string' ? result : undefined])
+    return ({ nodeInfo }) => {
+      const result = findPodVolumes(view, unbound, nodeInfo, volumes)
+      return toStatus([checkBoundClaims(view, bound, nodeInfo), typeof result === 'string' ? result : undefined])
     }
   },
   queueingHint: (event, pod) =>

@@ -67,7 +67,7 @@ function isSchedulableAfterPodDeleted({ of, change, before }: ClusterEvent, pod:
 }
 
 export const volumeRestrictions: VolumePlugin = {
-  prepare({ pod }, cluster) {
+  preFilter({ pod }, cluster) {
     const claims = claimsOf(pod, cluster.view).filter(({ isEphemeral }) => !isEphemeral)
     const missing = claims.find(({ claim }) => !claim)
     if (missing) return unresolvable(`persistentvolumeclaim ${JSON.stringify(missing.name)} not found`)

@@ -13,7 +13,7 @@ import { volumeZone } from './volume-zone.ts'
 
 export interface VolumePlugin {
   /** Returns a node filter, a status that rejects every node, or undefined to skip the plugin. */
-  readonly prepare: (
+  readonly preFilter: (
     podInfo: PodInfo,
     cluster: Cluster,
   ) => FilterFailure | ((nodeState: NodeState) => FilterFailure | undefined) | undefined

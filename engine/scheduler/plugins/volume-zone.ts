@@ -33,14 +33,14 @@ const topologiesOf = ({ metadata }: PersistentVolume): readonly VolumeTopology[]
   })
 
 export const volumeZone: VolumePlugin = {
-  prepare({ pod }, { view }) {
+  preFilter({ pod }, { view }) {
     const claims = claimsOf(pod, view).filter(({ isEphemeral }) => !isEphemeral)
     const topologies = claims.flatMap(({ claim }) => {
       const volume = claim && volumeOf(view, claim)
       return volume ? topologiesOf(volume) : []
     })
     if (topologies.length === 0) return undefined
-    return ({ facts: { labels } }) => {
+    return ({ nodeInfo: { labels } }) => {
       if (!Object.keys(LABELS).some((label) => hasOwn(labels, label))) return undefined
       const matchesNode = ({ label, values }: VolumeTopology) =>
         values.includes(labels[label] ?? own(labels, LABELS[label]!) ?? '')

@@ -23,15 +23,16 @@ export const hasVolumes = ({ spec }: Pod): boolean => spec.volumes?.some(constra
 
 const volumePlugin = (
   name: keyof VolumePlugins,
-): Plugin<ReturnType<VolumePlugins[typeof name]['prepare']> & object> => ({
+): Plugin<ReturnType<VolumePlugins[typeof name]['preFilter']> & object> => ({
   name,
   dependsOn: 'cluster',
-  prepare: (podInfo, cluster) => (hasVolumes(podInfo.pod) ? VOLUME_RULES[name].prepare(podInfo, cluster) : undefined),
+  preFilter: (podInfo, cluster) =>
+    hasVolumes(podInfo.pod) ? VOLUME_RULES[name].preFilter(podInfo, cluster) : undefined,
   filter: (_, nodeState, check) => ('reasons' in check ? check : check(nodeState)),
   queueingHint: (event, pod) => VOLUME_RULES[name].queueingHint(event, pod),
   storageOrDeviceHint: (event, pod) => VOLUME_RULES[name].queueingHint(event, pod),
   // A new object disables caching for Pods with volumes.
-  predicates: ({ pod }) => (hasVolumes(pod) ? {} : undefined),
+  cacheKey: ({ pod }) => (hasVolumes(pod) ? {} : undefined),
 })
 
 export const volumeRestrictions = volumePlugin('VolumeRestrictions')

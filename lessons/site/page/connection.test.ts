@@ -32,8 +32,12 @@ test('a session that cannot be opened is kept until the user acts in the fresh c
   }
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)
   const sessionOf = (preset: string, ...lines: string[]) => {
-    const deeds = lines.map((line) => ({ at: 1, happened: 1, fact: { type: 'line/entered', terminal: 'main', line } }))
-    return { version: 4, preset, seed: 1, until: 1, deeds }
+    const actions = lines.map((line) => ({
+      at: 1,
+      factCount: 1,
+      fact: { type: 'line/entered', terminal: 'main', line },
+    }))
+    return { version: 5, preset, seed: 1, until: 1, actions }
   }
   const receive = (shared: object) =>
     worker.dispatchEvent(new MessageEvent('message', { data: { type: 'frame', frame: { shared, second: {} } } }))

@@ -167,7 +167,7 @@ function onFrame(frame: Frame): void {
   if (frame.shared && stage) {
     savedSession = frame.shared
     // A fresh cluster may stand in for a saved session that could not be opened, which is kept until the user acts.
-    if (state.preset !== undefined || frame.shared.deeds.length > 0) slot?.save(frame.shared)
+    if (state.preset !== undefined || frame.shared.actions.length > 0) slot?.save(frame.shared)
     checkConflict()
     const { preset } = stage.origin
     if (state.preset === undefined) setState({ isOutdated: isScene(preset) && frame.shared.preset !== preset })
@@ -178,7 +178,7 @@ function onFrame(frame: Frame): void {
     frame,
     opening: false,
     ...(frame.scene && { scene: frame.scene }),
-    ...(frame.shared && { actionCount: frame.shared.deeds.length, preset: frame.shared.preset }),
+    ...(frame.shared && { actionCount: frame.shared.actions.length, preset: frame.shared.preset }),
   })
 }
 
@@ -312,12 +312,12 @@ export function openRecording(text: string): void {
 
 /** After a crash, replays all actions except the last. */
 export function reopenWithoutLast(): void {
-  const actions = savedSession?.deeds.slice(0, -1) ?? []
+  const actions = savedSession?.actions.slice(0, -1) ?? []
   if (!stage || !savedSession || actions.length === 0) {
     startOver()
     return
   }
-  const text = JSON.stringify({ ...savedSession, deeds: actions, until: actions.at(-1)!.at })
+  const text = JSON.stringify({ ...savedSession, actions, until: actions.at(-1)!.at })
   setState({ ...INITIAL_STATE, pane: state.pane })
   restart({ type: 'open', text, origin: stage.origin })
 }
@@ -337,19 +337,19 @@ export const notify = (notice: string): void => setState({ notice })
 
 /** The command history, oldest first. */
 export const commandHistory = (): readonly string[] =>
-  (savedSession?.deeds ?? []).flatMap(({ fact }) =>
+  (savedSession?.actions ?? []).flatMap(({ fact }) =>
     fact.type === 'line/entered' && fact.line.trim() !== '' ? [fact.line] : [],
   )
 
 /** The texts that were saved under a name in the home directory, oldest first. */
 export const savedVersions = (name: string): readonly string[] =>
-  (savedSession?.deeds ?? []).flatMap(({ fact }) =>
+  (savedSession?.actions ?? []).flatMap(({ fact }) =>
     fact.type === 'file/saved' && fact.path.replace(/^\/home\/[^/]+\//, '') === name ? [fact.text] : [],
   )
 
 /** Saves the simulated time when the tab is hidden, because browsers give no reliable event on close. */
 function saveTime(): void {
-  if (!savedSession || savedSession.deeds.length === 0 || !state.frame) return
+  if (!savedSession || savedSession.actions.length === 0 || !state.frame) return
   slot?.save({ ...savedSession, until: state.frame.end })
 }
 

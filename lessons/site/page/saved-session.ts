@@ -3,6 +3,7 @@
  * actions. Otherwise the tab is in conflict: it saves to its own sessionStorage until the user chooses a version.
  */
 import type { Shared } from '../../../engine/cluster/history.ts'
+import { migrateSession } from '../../../engine/cluster/migrations/session-5.ts'
 import { loadText, migrateTabStorage, namesIn, readArea, retryUnsaved, store } from './storage.ts'
 
 export const sessionName = (name: string): string => `session.${name}`
@@ -21,13 +22,13 @@ export interface SessionSlot {
 
 /** The actions of a session, one per line. The elapsed time is left out, because it changes in any open tab. */
 function actionsOf(session: Shared | undefined): string {
-  const line = ({ at, fact }: Shared['deeds'][number]) => JSON.stringify([session?.preset, session?.seed, at, fact])
-  return session?.deeds.map((action) => `${line(action)}\n`).join('') ?? ''
+  const line = ({ at, fact }: Shared['actions'][number]) => JSON.stringify([session?.preset, session?.seed, at, fact])
+  return session?.actions.map((action) => `${line(action)}\n`).join('') ?? ''
 }
 
 function actionsIn(text: string | undefined): string {
   try {
-    return text === undefined ? '' : actionsOf(JSON.parse(text) as Shared)
+    return text === undefined ? '' : actionsOf(migrateSession(JSON.parse(text)) as Shared)
   } catch {
     return ''
   }
@@ -46,7 +47,7 @@ export function openSlot(page: string, linked?: string): SessionSlot {
   let base = actionsIn(text).startsWith(sharedActions()) ? sharedActions() : undefined
   const hasConflict = () => sharedActions() !== base && sharedActions() !== ''
   const write = (area: 'localStorage' | 'sessionStorage', session: Shared | undefined) =>
-    store(area, name, session?.deeds.length ? session : undefined)
+    store(area, name, session?.actions.length ? session : undefined)
   const overwrite = (session: Shared | undefined) => {
     write('localStorage', session)
     base = sharedActions()

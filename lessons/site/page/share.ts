@@ -3,11 +3,11 @@ import type { Shared } from '../../../engine/cluster/history.ts'
 import { linkFor } from './link.ts'
 import type { Strings } from './strings.ts'
 
-const embeddedFiles = ({ deeds: actions }: Shared): readonly string[] => [
+const embeddedFiles = ({ actions }: Shared): readonly string[] => [
   ...new Set(
     actions.flatMap(({ fact }) => {
       if (fact.type === 'file/saved') return fact.path.replace('/home/learner/', '')
-      return fact.type === 'page/fetched' && 'body' in fact.page ? fact.address : []
+      return fact.type === 'url/fetched' && 'body' in fact.response ? fact.url : []
     }),
   ),
 ]

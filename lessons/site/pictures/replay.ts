@@ -32,10 +32,10 @@ const LOOK_BACK: Millis = minutes(60)
 const results = new WeakMap<World, Map<string, unknown>>()
 
 function foldBetween<State>(fold: Fold<State>, state: State, from: World, to: World, history: History): State {
-  const actions = history.deeds.filter(({ happened }) => happened >= from.happened && happened < to.happened)
+  const actions = history.actions.filter(({ factCount }) => factCount >= from.factCount && factCount < to.factCount)
   if (actions.length === 0 && fold.isQuiet(from, to)) return state
-  for (let before = from; before.happened < to.happened; ) {
-    const action = actions.find(({ happened }) => happened === before.happened)
+  for (let before = from; before.factCount < to.factCount; ) {
+    const action = actions.find(({ factCount }) => factCount === before.factCount)
     const step = action
       ? ([act({ ...before, now: action.at }, action.fact), action.fact] as const)
       : stepWithFact(before)
@@ -47,9 +47,9 @@ function foldBetween<State>(fold: Fold<State>, state: State, from: World, to: Wo
 }
 
 export function foldHistory<State>(world: World, history: History, fold: Fold<State>): State {
-  const checkpoints = sortedEntries(history.kept)
+  const checkpoints = sortedEntries(history.checkpoints)
     .map(([, checkpoint]) => checkpoint)
-    .filter(({ now, happened }) => now <= world.now && happened <= world.happened)
+    .filter(({ now, factCount }) => now <= world.now && factCount <= world.factCount)
   const cached = checkpoints.findLastIndex((checkpoint) => results.get(checkpoint)?.has(fold.name))
   const start = cached >= 0 ? cached : checkpoints.findLastIndex(({ now }) => now < world.now - LOOK_BACK)
   const [first = world, ...rest] = checkpoints.slice(Math.max(start, 0))

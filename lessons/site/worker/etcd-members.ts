@@ -46,7 +46,10 @@ export function membersOf(world: World): readonly MemberView[] | undefined {
   const last = Math.max(...members.map(({ log }) => lastIndex(log)))
   const indexes = Array.from({ length: ENTRIES_SHOWN }, (_none, at) => last - ENTRIES_SHOWN + 1 + at)
   const canReach = (from: string, to: string) =>
-    from !== to && isRunning(world, from) && isRunning(world, to) && !hasSorted(world.faults.cut, linkName([from, to]))
+    from !== to &&
+    isRunning(world, from) &&
+    isRunning(world, to) &&
+    !hasSorted(world.faults.cutLinks, linkName([from, to]))
   return members.map((member) => ({
     name: member.name,
     role: roleOf(world, member),

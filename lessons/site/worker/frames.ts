@@ -96,9 +96,9 @@ function baseFrame(
     isViewingPast: looking !== undefined,
     speed,
     settling: settling !== undefined,
-    factCount: seen.happened,
+    factCount: seen.factCount,
     ...(looking === undefined ? shownEditor(seen, sent.editingIn) : { editing: undefined }),
-    undoable: history.deeds.length > 0,
+    undoable: history.actions.length > 0,
     redoable: undone.length > 0,
   }
 }
@@ -118,11 +118,11 @@ export function frameOf(session: Session, sent: SentState, includeScene = true):
     second: { ...secondFrame, isUsed: second.number > 0 },
     ...(changed && { scene: sceneOf(seen, activityOf(seen, sent.from)) }),
     ...(stepped !== undefined && { stepped }),
-    ...(history.deeds.length !== sent.actionCount && { shared: sharedFrom(history) }),
+    ...(history.actions.length !== sent.actionCount && { shared: sharedFrom(history) }),
   }
   const sceneInputs = changed ? { store, faults, controlPlane } : {}
   return [
     frame,
-    { ...sent, ...sceneInputs, main, second, editingIn: frame.editingIn, actionCount: history.deeds.length },
+    { ...sent, ...sceneInputs, main, second, editingIn: frame.editingIn, actionCount: history.actions.length },
   ]
 }

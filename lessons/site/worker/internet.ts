@@ -1,5 +1,5 @@
 /** Fetches a real URL when a command references one, and only after the user has agreed. */
-import type { Page } from '../../../engine/cluster/internet.ts'
+import type { FetchedResponse } from '../../../engine/cluster/internet.ts'
 
 /** Rewrites URLs that do not allow cross-origin requests to equivalent ones that do. */
 const CORS_MIRRORS: readonly (readonly [usual: RegExp, open: string])[] = [
@@ -15,12 +15,12 @@ const corsFriendlyUrl = (url: string): string =>
 
 const FETCH_TIMEOUT_MILLIS = 20_000
 
-const FETCH_FAILED: Page = {
+const FETCH_FAILED: FetchedResponse = {
   error: 'no-such-host',
   why: 'the browser blocked the request or could not connect. Open the URL in a tab, and paste its text into a file',
 }
 
-async function fetchPage(url: string): Promise<Page> {
+async function fetchPage(url: string): Promise<FetchedResponse> {
   try {
     const response = await fetch(url, {
       credentials: 'omit',
@@ -36,7 +36,7 @@ async function fetchPage(url: string): Promise<Page> {
 /** `host` also allows later requests to the same origin, until the cluster is restarted. */
 export type FetchAnswer = 'once' | 'host' | 'deny'
 
-const DENIED: Page = { error: 'no-such-host', why: 'you did not allow the request' }
+const DENIED: FetchedResponse = { error: 'no-such-host', why: 'you did not allow the request' }
 
 const allowedOrigins = new Set<string>()
 /** After a denial, a loop or a background job cannot ask again until the user enters another command. */
@@ -50,7 +50,7 @@ export function forgetDenials(): void {
 }
 
 /** `ask` shows the user the URL that would really be requested. */
-export async function fetchIfAllowed(url: string, ask: (url: string) => void): Promise<Page> {
+export async function fetchIfAllowed(url: string, ask: (url: string) => void): Promise<FetchedResponse> {
   const target = corsFriendlyUrl(url)
   if (!URL.canParse(target)) return FETCH_FAILED
   const { origin } = new URL(target)

@@ -295,7 +295,7 @@ const ingressView = memoize(makeIngressView)
 
 function componentState(world: World, name: string): ComponentView['state'] {
   if (hasSorted(world.faults.down, name)) return 'down'
-  return hasSorted(world.faults.stalled, name) ? 'stalled' : 'up'
+  return hasSorted(world.faults.stalledWatches, name) ? 'stalled' : 'up'
 }
 
 const STATIC_PODS = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'] as const

@@ -81,10 +81,10 @@ describe('a session', () => {
   })
 
   it('records a fetched URL with its command, shares it in links, and undoes both together', () => {
-    const address = 'https://example.com/one.yaml'
+    const url = 'https://example.com/one.yaml'
     const body = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one}\n'
-    const fetched = applyAction(begin(), { type: 'page/fetched', address, page: { code: 200, body } })
-    const applied = enter(fetched, [`kubectl create -f ${address}`])
+    const fetched = applyAction(begin(), { type: 'url/fetched', url, response: { code: 200, body } })
+    const applied = enter(fetched, [`kubectl create -f ${url}`])
     expect(hashOf(undo(applied))).toBe(hashWorld(INITIAL_WORLD))
     const { world } = openShared(sharedFrom(applied.history), INITIAL_WORLD)
     expect(getObject(world.server.store, 'configmaps', 'default/one')).toBeDefined()
@@ -116,7 +116,7 @@ describe('a session', () => {
   it('steps one fact and names it', () => {
     const before = enter(begin(), ['kubectl run one --image=nginx'])
     const after = stepOnce(before)
-    expect(after.history.world.happened).toBe(before.history.world.happened + 1)
+    expect(after.history.world.factCount).toBe(before.history.world.factCount + 1)
     expect(after.stepped).toMatch(/^\w+\/\w+/)
   })
 })
@@ -163,7 +163,7 @@ describe('finishing the input', () => {
   it('enters the lines that wait behind a running command', () => {
     const pasted = enter(begin(), ['sleep 60', 'kubectl create namespace shop'])
     expect(pasted.waiting).toHaveLength(1)
-    expect(finishInput(pasted).history.deeds).toHaveLength(2)
+    expect(finishInput(pasted).history.actions).toHaveLength(2)
   })
 
   it('gives up behind an endless command', () => {

@@ -154,9 +154,9 @@ const MAX_INPUT_FACTS = 20_000
 
 /** Advances time until the queued lines have been entered, unless they wait behind an endless command. */
 export function finishInput(session: Session): Session {
-  const { now, happened } = session.history.world
+  const { now, factCount } = session.history.world
   const limit = now + MAX_INPUT_WAIT
-  const canGoOn = ({ world }: History): boolean => world.now < limit && world.happened < happened + MAX_INPUT_FACTS
+  const canGoOn = ({ world }: History): boolean => world.now < limit && world.factCount < factCount + MAX_INPUT_FACTS
   let next = session
   while (next.waiting.length > 0 && canGoOn(next.history)) next = advanceOne(next, limit)
   return next
@@ -233,23 +233,23 @@ export function branch(session: Session): Session {
 
 /** The history just before its last action. Other actions at the same instant are kept. */
 function beforeLastAction(history: History): History {
-  const last = history.deeds.at(-1)!
+  const last = history.actions.at(-1)!
   let earlier = branchAt(history, last.at - 1)
-  for (const action of history.deeds.slice(earlier.deeds.length, -1))
-    earlier = doNow(advanceHistory(earlier, action.at, action.happened - earlier.world.happened), action.fact)
-  return advanceHistory(earlier, last.at, last.happened - earlier.world.happened)
+  for (const action of history.actions.slice(earlier.actions.length, -1))
+    earlier = doNow(advanceHistory(earlier, action.at, action.factCount - earlier.world.factCount), action.fact)
+  return advanceHistory(earlier, last.at, last.factCount - earlier.world.factCount)
 }
 
 /** Also undoes the URL fetches that belong to the last action. */
 function beforeLastUserAction(history: History): History {
   const earlier = beforeLastAction(history)
-  return earlier.deeds.at(-1)?.fact.type === 'page/fetched' ? beforeLastUserAction(earlier) : earlier
+  return earlier.actions.at(-1)?.fact.type === 'url/fetched' ? beforeLastUserAction(earlier) : earlier
 }
 
 /** Undoes the last action. */
 export function undo(session: Session): Session {
   const { history, undone } = session
-  return history.deeds.length === 0
+  return history.actions.length === 0
     ? session
     : { ...switchHistory(session, beforeLastUserAction(history)), undone: [...undone, history] }
 }

@@ -4,7 +4,7 @@
  */
 import { DESCRIPTIONS } from '../../../engine/api/descriptions.ts'
 import { openShared, readShared, sharedFrom } from '../../../engine/cluster/history.ts'
-import { urlOfMissingPage, withInternet, withoutInternet } from '../../../engine/cluster/internet.ts'
+import { urlToFetch, withInternet, withoutInternet } from '../../../engine/cluster/internet.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { isValidFact } from '../../../engine/library/facts.ts'
@@ -167,12 +167,12 @@ function handleCommand(command: WorkerCommand): void {
 /** The response is recorded in the history, so that a share link replays without network access. */
 async function recordFetchedPage(url: string): Promise<void> {
   const page = await fetchIfAllowed(url, (address) => post({ type: 'fetch-request', url: address }))
-  if (session) session = applyAction(session, { type: 'page/fetched', address: url, page })
+  if (session) session = applyAction(session, { type: 'url/fetched', url, response: page })
 }
 
 /** A failure to fetch descriptions is tolerated. A failure to load code is not. */
 async function load(part: string): Promise<void> {
-  const url = urlOfMissingPage(part)
+  const url = urlToFetch(part)
   if (url !== undefined) await recordFetchedPage(url)
   else if (isPicturePart(part)) await loadPicturePart(part)
   else if (isScene(part)) await fetchExercise(part)

@@ -58,7 +58,7 @@ function warmWorld(seed: number): World {
  * The field manager in the recorder's format. It only needs to identify kubelet writes, which may have been coalesced.
  */
 function writerOf(fact: Fact): readonly string[] {
-  if (fact.type !== 'ask/arrived') return ['unknown Update']
+  if (fact.type !== 'component/requested') return ['unknown Update']
   if (fact.from !== 'kube-scheduler')
     return [fact.ask.subresource === 'status' ? 'kubelet Update status' : 'kubelet Update']
   return fact.ask.subresource === 'binding' ? [] : ['kube-scheduler Update status']
@@ -114,10 +114,12 @@ export class RecordedCluster {
   }
 
   #steered(fact: Fact): Fact {
-    if (fact.type !== 'ask/arrived' || fact.ask.subresource !== 'binding') return fact
+    if (fact.type !== 'component/requested' || fact.ask.subresource !== 'binding') return fact
     const node = this.#nodeFor(fact.ask.name!)
     const body = fact.ask.body as { readonly target: object }
-    return node ? { ...fact, ask: { ...fact.ask, body: { ...body, target: { ...body.target, name: node } } } } : fact
+    return node
+      ? { ...fact, request: { ...fact.ask, body: { ...body, target: { ...body.target, name: node } } } }
+      : fact
   }
 
   /** Runs until the given time, or until `done` returns true. */

@@ -79,9 +79,9 @@ function scoresOf(
 ): Json {
   const { feasible } = outcome.found!
   const profile = profileOf(slice, podInfo.pod)!
-  const { seen, extenderScores = [] } = outcome as Partial<ExtendedResult>
-  const world = seen ?? uncachedAlgorithm.cluster(cycleStateOf(slice, profile, viewOf(cluster)))
-  const names = feasible.map((slot) => world.places[slot]!.facts.name)
+  const { scoredCluster, extenderScores = [] } = outcome as Partial<ExtendedResult>
+  const world = scoredCluster ?? uncachedAlgorithm.cluster(cycleStateOf(slice, profile, viewOf(cluster)))
+  const names = feasible.map((slot) => world.nodes[slot]!.nodeInfo.name)
   const sorted = [...names].sort()
   if (feasible.length === 1) return { feasible: sorted, best: sorted }
   const pluginScores = runScorePlugins(profile, podInfo, world, feasible)
@@ -128,15 +128,15 @@ function resourcesOf(
   const inputs: Json = {}
   for (const { plugin } of profile.scorers) {
     if (plugin.name !== 'NodeResourcesFit' && plugin.name !== 'NodeResourcesBalancedAllocation') continue
-    if (plugin.rate && plugin.rate(podInfo, world) === undefined) continue
+    if (plugin.preScore && plugin.preScore(podInfo, world) === undefined) continue
     const fit = plugin.name === 'NodeResourcesFit'
     const args = argumentsOf(slice, podInfo, plugin.name)
     const resources = (fit ? args.scoringStrategy?.resources : args.resources) ?? DEFAULTS
     inputs[plugin.name] = Object.fromEntries(
       names.map((name) => {
-        const at = world.places[getSorted(slice.snapshot.slots, name)!]!
-        const load = fit ? podInfo.scored : podInfo.load.requests
-        const counted = fit ? at.usage.counted : at.usage.requests
+        const at = world.nodes[getSorted(slice.snapshot.slots, name)!]!
+        const load = fit ? podInfo.scoringRequests : podInfo.usage.requests
+        const counted = fit ? at.usage.nonZeroRequests : at.usage.requests
         const capacity = resources.map((entry: Json) => capacityFor(load, entry.name, at))
         const requested = resources.map((entry: Json, index: number) =>
           capacity[index] === 0 ? 0 : requestedOnNode(entry.name, at, counted) + resourceValue(load, entry.name),
@@ -161,7 +161,7 @@ function predictAttempt(cluster: Cluster): Attempted | undefined {
   const pod = taken && (collection(cluster, 'pods').get(taken.queued.key) as Pod | undefined)
   if (!taken || !pod) return undefined
   const key = taken.queued.key
-  if (slice.snapshot.facts.size === 0)
+  if (slice.snapshot.nodeInfos.size === 0)
     return { key, decision: { outcome: 'unschedulable', message: 'no nodes available to schedule pods' } }
   const podInfo = podInfoOf(pod)
   const cycleState = cycleStateOf(slice, profileOf(slice, pod)!, viewOf(cluster))
@@ -176,7 +176,7 @@ function predictAttempt(cluster: Cluster): Attempted | undefined {
       decision: {
         outcome: 'unschedulable',
         unschedulablePlugins: outcome.rejectingPlugins,
-        message: formatFitError(slice.snapshot.facts.size, outcome),
+        message: formatFitError(slice.snapshot.nodeInfos.size, outcome),
       },
     }
   }
@@ -201,10 +201,10 @@ function feasibleNodes(cluster: Cluster, podInfo: PodInfo): readonly string[] {
   const world = uncachedAlgorithm.cluster(cycleState)
   const filterRunner = uncachedEvaluator(profile, podInfo, world)
   if ('failure' in filterRunner) return []
-  return [...world.order].flatMap((slot) => (filterRunner.verdict(slot) ? [] : [world.places[slot]!.facts.name]))
+  return [...world.order].flatMap((slot) => (filterRunner.filterNode(slot) ? [] : [world.nodes[slot]!.nodeInfo.name]))
 }
 
-const QUEUES: Readonly<Record<QueuedPod['line'], string>> = {
+const QUEUES: Readonly<Record<QueuedPod['subqueue'], string>> = {
   active: 'Active',
   backoff: 'Backoff',
   errors: 'Backoff',
@@ -321,7 +321,7 @@ export class Observer {
     const placed = {
       ...slice,
       snapshot: assumePod(forgetPod(slice.snapshot, key), key, node, cachedPodOf(pod)),
-      ...(ranking && nodes && { ranking: { ...ranking, nodes, taken: node } }),
+      ...(ranking && nodes && { ranking: { ...ranking, nodes, chosenNode: node } }),
     }
     if (!getSorted(slice.reservations, key)) return [placed, moved]
     const free = { ...placed, reservations: deleteSorted(slice.reservations, key) }
@@ -339,7 +339,7 @@ export class Observer {
       const opening = currentAttempt.decision.message
       summary.message = failed.message
       const queued = getSorted(after.queue.pods, currentAttempt.key)
-      summary.queue = queued && QUEUES[queued.line]
+      summary.queue = queued && QUEUES[queued.subqueue]
       const condition = effects.find(
         (effect) =>
           effect.kind === 'request' &&
@@ -363,8 +363,8 @@ export class Observer {
       const old = getSorted(before.queue.pods, now.key)
       if (old === now || (old && old.priority !== now.priority)) continue
       const inBackoff = isBackingOff(now, backoffLimits(after), this.cluster.now)
-      const gated = now.held !== undefined && !inBackoff
-      this.storyOf(now.key).moves.push({ event: now.event, queue: QUEUES[now.line], ...(gated && { gated }) })
+      const gated = now.gate !== undefined && !inBackoff
+      this.storyOf(now.key).moves.push({ event: now.event, queue: QUEUES[now.subqueue], ...(gated && { gated }) })
     }
   }
 }

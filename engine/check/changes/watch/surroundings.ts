@@ -45,7 +45,7 @@ function wantedMachines(from: Installation, to: Installation): readonly MachineS
 
 /** Adds the nodes that the new revision needs. None is removed. */
 export function withNodes(history: History, from: Installation, to: Installation): History {
-  const present = history.deeds.flatMap(({ fact }) => (fact.type === 'machine/added' ? fact.specification : []))
+  const present = history.actions.flatMap(({ fact }) => (fact.type === 'machine/added' ? fact.specification : []))
   const unmatched = groupBy(present, shapeOf)
   const lacking = [...groupBy(wantedMachines(from, to), shapeOf)].flatMap(([shape, same]) =>
     same.slice(unmatched.get(shape)?.length ?? 0),

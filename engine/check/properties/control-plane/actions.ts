@@ -41,8 +41,7 @@ const isolations = (members: readonly string[]): Events =>
     .tuple(targets(members), fc.oneof(fc.nat(2500), fc.nat(2500), fc.nat(30_000)), fc.option(bursts(members)))
     .map(([target, duration, client]) => ({ type: 'member/isolated', ...target, duration, ...(client && { client }) }))
 
-const happened = (events: Events): fc.Arbitrary<Fact> =>
-  events.map((event) => ({ type: 'control-plane/happened', event }))
+const happened = (events: Events): fc.Arbitrary<Fact> => events.map((event) => ({ type: 'control-plane/event', event }))
 
 const powerFaults = (members: readonly string[]): fc.Arbitrary<Fact> =>
   fc.record({

@@ -38,7 +38,7 @@ const client = (operations: number, interval: number, members?: readonly string[
   ({ type: 'client/called', ...(members && { members }), operations, interval }) as const
 
 function run(seed: number, ...steps: readonly (readonly [after: number, event: ControlPlaneEvent])[]) {
-  const plan = steps.map(([after, event]) => ({ after, fact: { type: 'control-plane/happened', event } as const }))
+  const plan = steps.map(([after, event]) => ({ after, fact: { type: 'control-plane/event', event } as const }))
   return runPlan(indexProperties(ALL_PROPERTIES), presetWorld('three-control-planes', seed)!, plan)
 }
 

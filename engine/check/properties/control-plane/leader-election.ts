@@ -25,7 +25,8 @@ const violation = (name: ElectedComponent, says: string | undefined): Violation 
 /** The Lease of the component that wrote to the API in this step. */
 function writerIn(before: World, after: World, fact: Fact): ElectedComponent | undefined {
   if (!before.controlPlane || storeOf(before).revision === storeOf(after).revision) return undefined
-  const client = fact.type === 'request/arrived' ? fact.client : fact.type === 'ask/arrived' ? fact.from : undefined
+  const client =
+    fact.type === 'request/arrived' ? fact.client : fact.type === 'component/requested' ? fact.from : undefined
   return client === undefined ? undefined : ELECTED.find((name) => LEADER_CLIENTS[name].includes(client))
 }
 
@@ -35,7 +36,8 @@ function whyNotLeading(world: World, name: ElectedComponent): string | undefined
   const identity = storedLease(world, name).spec?.holderIdentity
   if (!holder || !identity?.startsWith(`${holder.machine}_`))
     return `it names ${identity}, but the active instance is on ${holder?.machine ?? 'no machine'}`
-  if (instanceIdOf(world, holder.machine, name) !== holder.life) return `its holder on ${holder.machine} has exited`
+  if (instanceIdOf(world, holder.machine, name) !== holder.instanceId)
+    return `its holder on ${holder.machine} has exited`
   return healthOf(world, holder.machine) === 'well' ? undefined : `its holder on ${holder.machine} cannot renew it`
 }
 

@@ -74,7 +74,7 @@ function lostWrites(world: World): readonly Violation[] {
 
 /** The last revision that was logged in this step. */
 function loggedIn({ controlPlane: before }: World, { controlPlane: after }: World): number | undefined {
-  return before && after && after.logged > before.logged ? after.logged : undefined
+  return before && after && after.loggedRevision > before.loggedRevision ? after.loggedRevision : undefined
 }
 
 function uncommittedRevision(before: World, after: World): Violation | undefined {

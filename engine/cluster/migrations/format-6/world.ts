@@ -1,4 +1,53 @@
 /** The keys that format 6 renamed in the world itself, its facts and the scheduler. */
 import type { Renaming } from '../rename-keys.ts'
+import { FACTS } from './facts.ts'
 
-export const WORLD: readonly Renaming[] = []
+const CLUSTER: readonly Renaming[] = [
+  {
+    has: ['happened', 'agenda', 'cohorts'],
+    keys: {
+      happened: 'factCount',
+      cohorts: 'sharedInformers',
+      pages: 'fetchedResponses',
+      ownImages: 'workstationImages',
+      disks: 'detachedDisks',
+    },
+  },
+  { under: ['cohorts'], keys: { restsUntil: 'nextSyncAt' } },
+  {
+    has: ['down', 'losing', 'doomed'],
+    keys: {
+      stalled: 'stalledWatches',
+      losing: 'pendingLosses',
+      unanswered: 'lostResponses',
+      doomed: 'pendingCrashes',
+      cut: 'cutLinks',
+    },
+  },
+  { under: ['losing'], keys: { answer: 'responseOnly' } },
+  { has: ['etcd', 'leaders'], keys: { logged: 'loggedRevision' } },
+  { under: ['holder'], has: ['machine', 'since'], keys: { life: 'instanceId' } },
+  { under: ['encryption'], has: ['since'], keys: { how: 'providers' } },
+  // The state of the ssh command.
+  { has: ['machine', 'bootId', 'session', 'told'], keys: { told: 'outputRead', isOver: 'isStdinClosed' } },
+]
+
+const SCHEDULER: readonly Renaming[] = [
+  { has: ['snapshot', 'nominations'], keys: { coming: 'pendingTimers', classes: 'hasDeviceClasses' } },
+  { has: ['last', 'node'], under: ['evictions'], keys: { awaited: 'pendingDeletions' } },
+  { has: ['signature', 'nodes'], under: ['ranking'], keys: { taken: 'chosenNode' } },
+  { has: ['freeSlots'], keys: { facts: 'nodeInfos', strays: 'podsOnUnknownNodes', choosy: 'podsWithAffinity' } },
+  { has: ['requests', 'ports'], keys: { counted: 'nonZeroRequests', footprints: 'cachedPods' } },
+  { has: ['node'], keys: { footprint: 'cachedPod' } },
+  { has: ['crowd', 'looks'], keys: { load: 'usage', crowd: 'groupKey', looks: 'attributes' } },
+  { under: ['choosy'], keys: { looks: 'attributes' } },
+  { under: ['looks'], has: ['namespace', 'labels'], keys: { leaving: 'isTerminating' } },
+  { has: ['lastOrdinal'], keys: { lines: 'subqueues' } },
+  {
+    has: ['ordinal', 'misses', 'refusedBy'],
+    keys: { misses: 'unschedulableCount', refusedBy: 'unschedulablePlugins', held: 'gate', line: 'subqueue' },
+  },
+  { under: ['held'], has: ['plugin'], keys: { why: 'message' } },
+]
+
+export const WORLD: readonly Renaming[] = [...CLUSTER, ...FACTS, ...SCHEDULER]

@@ -54,8 +54,8 @@ test('runs a static Pod before the Node is registered', () => {
 test('recreates a deleted mirror Pod without restarting the static Pod', () => {
   const world = startCluster()
   const before = mirrorIn(world)!
-  const ask = { verb: 'delete', resource: 'pods', namespace: 'default', name: 'web-node-1' } as const
-  const after = run(act(world, { type: 'ask/arrived', from: 'node-1', ask }), world.now + seconds(1))
+  const request = { verb: 'delete', resource: 'pods', namespace: 'default', name: 'web-node-1' } as const
+  const after = run(act(world, { type: 'component/requested', from: 'node-1', request }), world.now + seconds(1))
   expect(mirrorIn(after)!.status?.phase).toBe('Pending')
   const mirror = mirrorIn(run(after, after.now + seconds(10)))!
   expect(mirror.metadata.uid).not.toBe(before.metadata.uid)

@@ -70,8 +70,8 @@ function withEffect(log: Log, effect: Effect, at: Millis): Log {
 }
 
 function inputOf({ fact, before, after, isAction }: Transition, previous: Command | undefined): Command | undefined {
-  if (!isAction || ('terminal' in fact && fact.type !== 'line/entered') || fact.type === 'page/fetched') return previous
-  const command = { id: before.happened, at: after.now }
+  if (!isAction || ('terminal' in fact && fact.type !== 'line/entered') || fact.type === 'url/fetched') return previous
+  const command = { id: before.factCount, at: after.now }
   if (fact.type !== 'line/entered')
     return { ...command, text: `${fact.type} ${'machine' in fact ? fact.machine : ''}`.trim() }
   const terminal = getSorted(before.terminals, fact.terminal)

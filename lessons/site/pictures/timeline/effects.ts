@@ -22,7 +22,7 @@ const ownersOf = ({ metadata }: KubeObject): readonly string[] =>
 function writerOf(fact: Fact, { metadata }: KubeObject): Actor {
   if ('terminal' in fact && !('machine' in fact)) return USER
   if (fact.type === 'request/arrived') return { role: 'controller', name: fact.client }
-  if (fact.type === 'ask/arrived') return fact.from === 'kube-scheduler' ? SCHEDULER : kubeletOn(fact.from)
+  if (fact.type === 'component/requested') return fact.from === 'kube-scheduler' ? SCHEDULER : kubeletOn(fact.from)
   return { role: 'client', name: metadata.managedFields?.at(-1)?.manager ?? 'client' }
 }
 

@@ -1,0 +1,66 @@
+/** The former names of facts. Saved worlds and share links contain them, and callers of the library may still use them. */
+
+import type { Key } from '../../../api/object.ts'
+import type { ApiRequest } from '../../../client/controller.ts'
+import type { ControlPlaneEvent } from '../../control-plane/state.ts'
+import type { CloudOperation, Fact } from '../../fact.ts'
+import type { FetchedResponse } from '../../internet.ts'
+import { type Renaming, renameOwnKeys } from '../rename-keys.ts'
+
+type LegacyCloudOperation =
+  | { readonly do: 'rent' | 'mend' }
+  | { readonly do: 'giveBack'; readonly machine: string }
+  | { readonly do: 'fail'; readonly saying: string }
+
+/** @deprecated These facts keep working, but each has a standard name. */
+export type LegacyFact =
+  | { readonly type: 'calm/restored' }
+  | { readonly type: 'cloud/touched'; readonly deed: CloudOperation | LegacyCloudOperation }
+  | { readonly type: 'ask/arrived'; readonly from: string; readonly ask: ApiRequest; readonly tag?: string }
+  | { readonly type: 'request/arrived'; readonly client: string; readonly key: Key; readonly asks: number }
+  | { readonly type: 'requests/lost'; readonly client: string; readonly count: number; readonly answer?: true }
+  | { readonly type: 'program/woke'; readonly terminal: string }
+  | { readonly type: 'page/fetched'; readonly address: string; readonly page: FetchedResponse }
+  | { readonly type: 'control-plane/happened'; readonly event: ControlPlaneEvent | LegacyControlPlaneEvent }
+
+type LegacyControlPlaneEvent =
+  | { readonly type: 'etcd/happened'; readonly member: string; readonly fact: unknown }
+  | { readonly type: 'etcd/said'; readonly member: string; readonly text: string }
+
+const renamedFact = (oldType: string, type: string, keys: Renaming['keys'] = {}): Renaming => ({
+  where: { type: oldType },
+  keys,
+  values: { type: { [oldType]: type } },
+})
+
+export const FACTS: readonly Renaming[] = [
+  renamedFact('calm/restored', 'faults/healed'),
+  renamedFact('cloud/touched', 'cloud/changed', { deed: 'operation' }),
+  renamedFact('ask/arrived', 'component/requested', { ask: 'request' }),
+  renamedFact('program/woke', 'terminal/timerFired'),
+  renamedFact('page/fetched', 'url/fetched', { address: 'url', page: 'response' }),
+  renamedFact('control-plane/happened', 'control-plane/event'),
+  renamedFact('etcd/happened', 'etcd/raftEvent'),
+  renamedFact('etcd/said', 'etcd/logged'),
+  { where: { type: 'request/arrived' }, keys: { asks: 'count' } },
+  { where: { type: 'requests/lost' }, keys: { answer: 'responseOnly' } },
+  {
+    under: ['deed'],
+    keys: { saying: 'message' },
+    values: { do: { rent: 'create', giveBack: 'delete', mend: 'recover' } },
+  },
+]
+
+/** The fields of a fact that hold an object with former names of its own. */
+const NESTED = ['deed', 'event']
+
+/** Gives a fact from outside its current names. It validates nothing, and keeps whatever it does not know. */
+export function migrateFact(fact: Fact | LegacyFact): Fact {
+  const fields: Record<string, unknown> = { ...fact }
+  for (const key of NESTED) {
+    const nested = fields[key]
+    const isObject = typeof nested === 'object' && nested !== null && !Array.isArray(nested)
+    if (isObject) fields[key] = renameOwnKeys({ ...nested }, key, FACTS)
+  }
+  return renameOwnKeys(fields, '', FACTS) as unknown as Fact
+}

@@ -1,0 +1,28 @@
+/**
+ * Migrates a share link or a saved session to version 5, which has the standard names for its keys and facts.
+ *
+ * Version 2 added the facts `machine/added` and `images/configured`, version 3 `controllers` and more faults, and version 4 the
+ * terminal `second` and the version of a scene, as in the preset `exercise:pods/probes@2`. A scene without that suffix is version 1.
+ */
+import type { Shared } from '../history.ts'
+import { type LegacyFact, migrateFact } from './format-6/facts.ts'
+
+const EARLIER_VERSIONS: readonly unknown[] = [1, 2, 3, 4]
+
+interface LegacyAction {
+  readonly at?: unknown
+  readonly happened?: unknown
+  readonly fact: LegacyFact
+}
+
+function migrateAction(action: LegacyAction | null): unknown {
+  return action && { at: action.at, factCount: action.happened, fact: migrateFact(action.fact) }
+}
+
+/** Takes parsed JSON, which may have been edited. The caller validates the result. */
+export function migrateSession(session: Readonly<Record<string, unknown>>): Partial<Shared> {
+  if (!EARLIER_VERSIONS.includes(session.version)) return session
+  const { deeds, ...rest } = session
+  const actions = Array.isArray(deeds) ? deeds.map(migrateAction) : deeds
+  return { ...rest, version: 5, actions } as Partial<Shared>
+}
