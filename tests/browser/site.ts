@@ -170,11 +170,16 @@ interface Violation {
   readonly nodes: readonly { readonly html: string }[]
 }
 
+interface Axe {
+  readonly run: (options: object) => Promise<{ violations: Violation[] }>
+}
+
 /** Runs axe-core and returns the serious and critical accessibility violations. */
 export async function seriousViolations(page: Page): Promise<readonly string[]> {
   await page.evaluate(AXE)
+  // Every rule runs. Without `resultTypes`, axe also builds a selector for each element that passes.
   const { violations } = await page.evaluate(() =>
-    (globalThis as unknown as { axe: { run: () => Promise<{ violations: Violation[] }> } }).axe.run(),
+    (globalThis as unknown as { axe: Axe }).axe.run({ resultTypes: ['violations'] }),
   )
   return violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
