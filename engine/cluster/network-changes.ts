@@ -6,9 +6,9 @@ import type { World } from './world.ts'
 
 /** Only a command can change kernel settings, and only a reboot resets them. */
 const MAY_CHANGE_KERNEL: ReadonlySet<Fact['type']> = new Set([
-  'process/woke',
+  'process/timerFired',
   'container/started',
-  'container/typed',
+  'container/input',
   'login/opened',
   'machine/crashed',
   'machine/booted',

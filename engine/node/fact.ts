@@ -29,20 +29,20 @@ export type MachineFact =
       readonly terminal?: true
     }
   /**
-   * A systemd operation. `retry` is an automatic kubelet restart; `found` means that the kubelet connected to its
-   * runtime.
+   * A systemd operation. `retry` is an automatic kubelet restart; `runtimeConnected` means that the kubelet
+   * connected to its container runtime.
    */
   | {
-      readonly type: 'service/asked'
+      readonly type: 'service/requested'
       readonly service: ServiceName
-      readonly verb: 'start' | 'stop' | 'restart' | 'enable' | 'disable' | 'retry' | 'found'
+      readonly verb: 'start' | 'stop' | 'restart' | 'enable' | 'disable' | 'retry' | 'runtimeConnected'
     }
   /** The kubelet re-evaluates the node conditions after a change. */
-  | { readonly type: 'node/judged' }
+  | { readonly type: 'node/conditionsDue' }
   /** A static Pod may be missing its mirror Pod. */
-  | { readonly type: 'mirror/missed'; readonly pod: string }
+  | { readonly type: 'mirrorPod/retried'; readonly pod: string }
   /** A pod worker's scheduled sync is due. */
-  | { readonly type: 'pod/due'; readonly pod: string; readonly at: Millis }
+  | { readonly type: 'pod/syncDue'; readonly pod: string; readonly at: Millis }
   /** A PLEG relist, which runs once a second and detects container state changes. */
   | { readonly type: 'pod/relisted'; readonly pod: string }
   /** A deferred in-place resize is retried. */
@@ -50,10 +50,10 @@ export type MachineFact =
   /** A failed status update is retried. */
   | { readonly type: 'status/retried'; readonly pod: string }
   /** Cleanup of a removed Pod is complete. */
-  | { readonly type: 'pod/forgotten'; readonly pod: string }
+  | { readonly type: 'pod/cleanedUp'; readonly pod: string }
   /** ConfigMap, Secret and similar volumes are refreshed. */
   | { readonly type: 'volumes/refreshed'; readonly pod: string }
-  | { readonly type: 'deadline/passed'; readonly pod: string }
+  | { readonly type: 'activeDeadline/exceeded'; readonly pod: string }
   /** The kubelet measures a Pod's ephemeral storage usage. */
   | { readonly type: 'disk/measured'; readonly pod: string }
   /** The eviction manager measures the node's memory and disk. */
@@ -67,7 +67,7 @@ export type MachineFact =
   | { readonly type: 'image/pullFailed'; readonly image: string; readonly message: string }
   | { readonly type: 'container/started'; readonly pod: string; readonly container: string }
   /** A process's timer expired, or the process exits. */
-  | { readonly type: 'process/woke'; readonly pod: string; readonly process: string; readonly at: Millis }
+  | { readonly type: 'process/timerFired'; readonly pod: string; readonly process: string; readonly at: Millis }
   /** A container's main process was killed from the host. */
   | {
       readonly type: 'process/killed'
@@ -86,18 +86,18 @@ export type MachineFact =
       readonly terminal?: true
     }
   /** Input for the stdin of a container's main process. */
-  | { readonly type: 'container/typed'; readonly pod: string; readonly container: string; readonly text: string }
-  | { readonly type: 'session/typed'; readonly pod: string; readonly session: string; readonly text: string }
+  | { readonly type: 'container/input'; readonly pod: string; readonly container: string; readonly text: string }
+  | { readonly type: 'session/input'; readonly pod: string; readonly session: string; readonly text: string }
   | { readonly type: 'session/closed'; readonly pod: string; readonly session: string }
   /** The termination grace period expired. */
-  | { readonly type: 'grace/ended'; readonly pod: string; readonly container: string }
-  /** `problem`: why the hook failed. */
+  | { readonly type: 'gracePeriod/expired'; readonly pod: string; readonly container: string }
+  /** A lifecycle hook finished. `error` is set if it failed. */
   | {
       readonly type: 'hook/finished'
       readonly pod: string
       readonly container: string
       readonly hook: HookName
-      readonly problem?: string
+      readonly error?: string
     }
   | {
       readonly type: 'probe/due'
@@ -108,12 +108,12 @@ export type MachineFact =
     }
   /** A delayed probe result or a probe timeout. */
   | {
-      readonly type: 'probe/answered'
+      readonly type: 'probe/finished'
       readonly pod: string
       readonly container: string
       readonly probe: ProbeKind
-      readonly askedAt: Millis
-      readonly answer: ProbeResult
+      readonly startedAt: Millis
+      readonly result: ProbeResult
     }
 
 export type HookName = 'postStart' | 'preStop'
@@ -121,5 +121,5 @@ export type HookName = 'postStart' | 'preStop'
 /** The facts that systemd and the login service handle, whether or not the kubelet runs. */
 export type HostFact = Extract<
   MachineFact,
-  { readonly type: 'files/changed' | 'login/opened' | 'service/asked' | 'node/judged' }
+  { readonly type: 'files/changed' | 'login/opened' | 'service/requested' | 'node/conditionsDue' }
 >

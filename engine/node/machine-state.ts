@@ -89,11 +89,11 @@ export interface Machine {
   readonly services?: Services
   /** The machine started without a cluster: the kubelet is installed but not configured. */
   readonly bare?: true
-  /** The static Pods. Absent if the machine never had a manifest. */
+  /** Absent if the machine never had a manifest. */
   readonly staticPods?: readonly Pod[]
   readonly network: MachineNetwork
   /**
-   * It stands in for a node of the user's cluster, whose set-up is unknown. It provides what Pods ask of a host (paths,
+   * It stands in for a node of the user's cluster, whose set-up is unknown. It provides what Pods need from a host (paths,
    * volume plugins, runtime handlers, seccomp profiles, sysctls) and enforces NetworkPolicies without an agent.
    */
   readonly isStandIn?: true
@@ -133,7 +133,7 @@ export interface Kubelet {
   readonly resolvConf?: string | undefined
   /** When it became Ready. */
   readonly readyAt: Millis | null
-  /** Why and since when a configured node is NotReady. */
+  /** Why and since when the kubelet of a configured node reports NotReady. */
   readonly notReady?: { readonly since: Millis; readonly message: string } | null
   /** Whether a Node status update is scheduled. */
   readonly statusDue: boolean

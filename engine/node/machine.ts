@@ -10,13 +10,13 @@ import type { MachineFact } from './fact.ts'
 import { isNodeLeaseDeletion } from './heartbeat.ts'
 import { onResizeRetried } from './kubelet/allocation/resize.ts'
 import { onPodChange } from './kubelet/config/pod-watch.ts'
-import { ensureMirror, onMirrorResponse, onStaticPodForgotten } from './kubelet/config/static-pods.ts'
+import { ensureMirror, onMirrorResponse, onStaticPodCleanedUp } from './kubelet/config/static-pods.ts'
 import { onDiskMeasured } from './kubelet/eviction/local-storage.ts'
 import { onImagePulled, onPullFailed } from './kubelet/images/pull-result.ts'
 import { containerExited, signalContainer } from './kubelet/kuberuntime/container-process.ts'
-import { onProcessWoke } from './kubelet/kuberuntime/process-finished.ts'
+import { onProcessTimer } from './kubelet/kuberuntime/process-finished.ts'
 import { onContainerStarted } from './kubelet/kuberuntime/start-containers.ts'
-import { onGraceEnded } from './kubelet/kuberuntime/stop-container.ts'
+import { onGracePeriodExpired } from './kubelet/kuberuntime/stop-container.ts'
 import { onHookFinished } from './kubelet/lifecycle/hook-result.ts'
 import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
 import { onRelisted, onSyncDue, requestSync } from './kubelet/pod-worker.ts'
@@ -65,14 +65,14 @@ const withContainerOf =
   }
 
 const POD_HANDLERS: PodHandlers = {
-  'pod/due': (ctx, record, { at }) => onSyncDue(ctx, record, at),
+  'pod/syncDue': (ctx, record, { at }) => onSyncDue(ctx, record, at),
   'pod/relisted': onRelisted,
-  'pod/forgotten': (_ctx, record) => record,
-  'mirror/missed': (ctx, record) => ensureMirror(ctx, record),
+  'pod/cleanedUp': (_ctx, record) => record,
+  'mirrorPod/retried': (ctx, record) => ensureMirror(ctx, record),
   'resize/retried': (ctx, record) => requestSync(ctx, onResizeRetried(ctx, record)),
   'status/retried': retryStatusUpdate,
   'volumes/refreshed': (ctx, record) => onVolumesRefreshed(ctx, record),
-  'deadline/passed': (ctx, record) => (record.worker.phase === 'syncing' ? requestSync(ctx, record) : record),
+  'activeDeadline/exceeded': (ctx, record) => (record.worker.phase === 'syncing' ? requestSync(ctx, record) : record),
   'disk/measured': (ctx, record) => onDiskMeasured(ctx, record),
   'mount/retried': (ctx, record, { at }) => {
     const { step } = record.worker
@@ -83,33 +83,33 @@ const POD_HANDLERS: PodHandlers = {
   'sandbox/created': onSandboxCreated,
   'sandbox/stopped': onSandboxStopped,
   'container/started': withContainerOf(onContainerStarted),
-  'process/woke': (ctx, record, { process, at }) => onProcessWoke(ctx, record, process, at),
-  'grace/ended': withContainerOf(onGraceEnded),
+  'process/timerFired': (ctx, record, { process, at }) => onProcessTimer(ctx, record, process, at),
+  'gracePeriod/expired': withContainerOf(onGracePeriodExpired),
   'process/killed': withContainerOf((ctx, record, container, { signal = 'SIGKILL' }) =>
     signalContainer(ctx, record, container, signal),
   ),
   'container/oomKilled': withContainerOf((ctx, record, container) =>
     container.state === 'running' ? containerExited(ctx, record, container, 137, 'OOMKilled') : record,
   ),
-  'container/typed': (ctx, record, { container, text }) => onContainerInput(ctx, record, container, text),
+  'container/input': (ctx, record, { container, text }) => onContainerInput(ctx, record, container, text),
   'session/opened': (ctx, record, fact) => onSessionOpened(ctx, record, fact),
-  'session/typed': (ctx, record, { session, text }) => onSessionInput(ctx, record, session, text),
+  'session/input': (ctx, record, { session, text }) => onSessionInput(ctx, record, session, text),
   'session/closed': (_ctx, record, { session }) => onSessionClosed(record, session),
-  'hook/finished': withContainerOf((ctx, record, container, { hook, problem }) =>
-    onHookFinished(ctx, record, container, hook, problem),
+  'hook/finished': withContainerOf((ctx, record, container, { hook, error }) =>
+    onHookFinished(ctx, record, container, hook, error),
   ),
   'probe/due': (ctx, record, { container, probe, at }) => onProbeDue(ctx, record, container, probe, at),
-  'probe/answered': (ctx, record, { container, probe, askedAt, answer }) =>
-    onProbeResult(ctx, record, container, probe, askedAt, answer),
+  'probe/finished': (ctx, record, { container, probe, startedAt, result }) =>
+    onProbeResult(ctx, record, container, probe, startedAt, result),
 }
 
 /** Facts that the container runtime handles even while the kubelet is down. */
 const RUNTIME_FACTS: ReadonlySet<string> = new Set([
-  'process/woke',
+  'process/timerFired',
   'process/killed',
   'container/oomKilled',
-  'grace/ended',
-  'session/typed',
+  'gracePeriod/expired',
+  'session/input',
   'session/closed',
 ])
 
@@ -117,15 +117,16 @@ const RUNTIME_FACTS: ReadonlySet<string> = new Set([
 const canSyncPods = ({ machine }: NodeContext): boolean => machine.kubelet.running && machine.runtimeUp
 
 /** A kubelet that cannot reach the API server still serves exec and attach. */
-const isSessionWhileCutOff = ({ machine }: NodeContext, { type }: PodFact): boolean =>
+const isSessionWhileDisconnected = ({ machine }: NodeContext, { type }: PodFact): boolean =>
   machine.kubelet.disconnected !== undefined && machine.runtimeUp && type.startsWith('session/')
 
 function onPodFact(ctx: NodeContext, fact: PodFact): void {
   const record = recordOf(ctx, fact.pod)
-  if (!record || (!canSyncPods(ctx) && !RUNTIME_FACTS.has(fact.type) && !isSessionWhileCutOff(ctx, fact))) return
-  if (fact.type === 'pod/forgotten') {
+  const canHandle = canSyncPods(ctx) || RUNTIME_FACTS.has(fact.type) || isSessionWhileDisconnected(ctx, fact)
+  if (!record || !canHandle) return
+  if (fact.type === 'pod/cleanedUp') {
     deleteRecord(ctx, fact.pod)
-    if (ctx.machine.staticPods) onStaticPodForgotten(ctx, record.pod)
+    if (ctx.machine.staticPods) onStaticPodCleanedUp(ctx, record.pod)
     return
   }
   const handler = POD_HANDLERS[fact.type] as (ctx: NodeContext, record: PodRecord, fact: PodFact) => PodRecord
@@ -173,8 +174,8 @@ function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
       break
     case 'files/changed':
     case 'login/opened':
-    case 'service/asked':
-    case 'node/judged':
+    case 'service/requested':
+    case 'node/conditionsDue':
       ctx.deps.host().onHostFact(ctx, fact)
       break
     case 'resources/measured':
@@ -194,8 +195,8 @@ function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
   }
 }
 
-export const machine: Component<Machine, MachineFact> = (slice, fact, at: ClientContext) => {
-  const ctx = newNodeContext(slice, at)
+export const machine: Component<Machine, MachineFact> = (state, fact, at: ClientContext) => {
+  const ctx = newNodeContext(state, at)
   dispatch(ctx, fact)
   if (ctx.hasUsageGrown || ctx.machine.eviction) ctx.deps.evictionManager().checkUsage(ctx)
   return [ctx.machine, ctx.effects]

@@ -59,6 +59,7 @@ export interface KernelRules {
   readonly policySelectedIps: readonly string[] | undefined
 }
 
+/** What a process on a machine can reach beyond it: the network, DNS, the API server and other machines. */
 export interface ClusterAccess {
   readonly dial: Dial
   /** Opens a TCP connection and sends nothing. Undefined if it succeeds. */
@@ -80,6 +81,7 @@ export interface ClusterAccess {
   readonly filesElsewhere: (machine: string, path: string) => Files
 }
 
+/** The read-only inputs of a machine: the time, random draws, the kubelet's view of the API, and the cluster. */
 export interface MachineEnvironment extends ClientContext {
   /** The network outside the machine. Lazy, because most facts do not need it. */
   readonly outside?: () => ClusterAccess
@@ -95,6 +97,7 @@ export interface NodeContext {
   hasUsageGrown?: true
 }
 
+/** The kubelet's record of the Pod with this UID. */
 export const recordOf = (ctx: NodeContext, uid: string): PodRecord | undefined => recordIn(ctx.machine, uid)
 
 export function storeRecord(ctx: NodeContext, record: PodRecord): void {
@@ -110,6 +113,7 @@ export function deleteRecord(ctx: NodeContext, uid: string): void {
   ctx.machine = { ...ctx.machine, pods: deleteSorted(ctx.machine.pods, uid) }
 }
 
+/** Sets a timer that delivers a fact to this machine. */
 export const scheduleAfter = (ctx: NodeContext, delay: Millis, fact: MachineFact): void =>
   void ctx.effects.push({ kind: 'after', delay, fact })
 

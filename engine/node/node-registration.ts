@@ -70,12 +70,12 @@ export function kubeletStarted(ctx: NodeContext): void {
     recordNodeEvent(ctx, reason, `Node ${ctx.machine.name} status is now: ${reason}`)
   recordNodeEvent(ctx, 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
   register(ctx)
-  forgetBackOffs(ctx)
+  resetBackOffs(ctx)
   resumePods(ctx)
 }
 
 /** The kubelet keeps its back-offs in memory, so a new one retries every container and pull at once. */
-function forgetBackOffs(ctx: NodeContext): void {
+function resetBackOffs(ctx: NodeContext): void {
   for (const uid of sortedKeys(ctx.machine.pods)) {
     const record = recordOf(ctx, uid)!
     if (!isEmpty(record.backOff) || !isEmpty(record.pullBackOff))
@@ -133,7 +133,7 @@ function nodeBody(ctx: NodeContext): Draft {
 
 /** Resumes after a kubelet restart: resets the pod workers, and terminates Pods that were deleted in the meantime. */
 export function resumePods(ctx: NodeContext): void {
-  // Pulls end with the kubelet that asked for them. Otherwise both the old and the new one would create a container.
+  // Pulls end with the kubelet that requested them. Otherwise both the old and the new one would create a container.
   if (ctx.machine.pulls.length > 0) ctx.machine = { ...ctx.machine, pulls: [] }
   const bound = ctx.at.view.byIndex<Pod>('pods', 'node', ctx.machine.name)
   const pods = ctx.machine.staticPods ? withStaticPods(ctx, bound) : bound
@@ -164,13 +164,14 @@ function resumePod(ctx: NodeContext, record: PodRecord, pod: Pod | undefined): v
     else deleteRecord(ctx, record.pod.metadata.uid)
     return
   }
-  const ending = !pod || pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod)
+  const isTerminating = !pod || pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod)
   // A terminated Pod has already released its resources.
   const hasStopped = record.worker.phase === 'terminated'
-  const fresh: PodRecord = {
+  const activePhase = isTerminating ? 'terminating' : 'syncing'
+  const resumed: PodRecord = {
     ...(pod ? withUpdatedPod(ctx, record, pod) : record),
     status: withoutAddress(record.status),
-    worker: { ...IDLE_WORKER, phase: hasStopped ? 'terminated' : ending ? 'terminating' : 'syncing' },
+    worker: { ...IDLE_WORKER, phase: hasStopped ? 'terminated' : activePhase },
     observed: record.runtime,
     relistAt: null,
     // A status that was in flight may have been lost with the old kubelet.
@@ -181,7 +182,7 @@ function resumePod(ctx: NodeContext, record: PodRecord, pod: Pod | undefined): v
     stopping: NONE,
     failures: NONE,
   }
-  storeRecord(ctx, requestSync(ctx, pod ? withStoredReadiness(fresh, pod) : fresh))
+  storeRecord(ctx, requestSync(ctx, pod ? withStoredReadiness(resumed, pod) : resumed))
 }
 
 /** After a restart, the Pod IP is known only if the sandbox still exists. */
@@ -256,8 +257,8 @@ export function onNodeChange(ctx: NodeContext, { after: node }: Change): void {
   if (!node) return
   syncNodeUid(ctx, node)
   const { spec, status } = node as Node
-  if (Object.keys(status?.capacity ?? {}).length > Object.keys(status?.allocatable ?? {}).length)
-    syncExtendedResources(ctx, node)
+  const hasNewResources = Object.keys(status?.capacity ?? {}).length > Object.keys(status?.allocatable ?? {}).length
+  if (hasNewResources) syncExtendedResources(ctx, node)
   const podCidr = spec?.podCIDR
   const { network, kubelet, bare } = ctx.machine
   if (podCidr === undefined || network.podCidr === podCidr || !kubelet.running || bare) return

@@ -35,14 +35,14 @@ export const openSession = (
 
 /** Writes to the stdin of a container's main process, as `kubectl attach` does. */
 export const writeToContainer = (pod: string, container: string, text: string): MachineFact => ({
-  type: 'container/typed',
+  type: 'container/input',
   pod,
   container,
   text,
 })
 
 export const writeToSession = (pod: string, session: string, text: string): MachineFact => ({
-  type: 'session/typed',
+  type: 'session/input',
   pod,
   session,
   text,

@@ -66,7 +66,7 @@ export const failureKey = (run: Run): string | undefined =>
   (stepError(run)?.path ?? trustedViolation(run)?.monitor.expectation.path)?.join('.')
 
 function writerOf({ server }: World, fact: Fact): string | undefined {
-  if (fact.type !== 'process/woke') return 'client' in fact ? fact.client : 'from' in fact ? fact.from : undefined
+  if (fact.type !== 'process/timerFired') return 'client' in fact ? fact.client : 'from' in fact ? fact.from : undefined
   const pod = listObjects(server.store, 'pods').find(({ metadata }) => metadata.uid === fact.pod)
   return pod && `${pod.metadata.namespace}/${pod.metadata.name}`
 }

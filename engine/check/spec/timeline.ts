@@ -24,7 +24,7 @@ export interface RecordedEntry extends TimelineEntry {
 
 function actorOf(world: World, fact: Fact): string {
   if ('terminal' in fact) return 'kubectl'
-  if (fact.type === 'process/woke')
+  if (fact.type === 'process/timerFired')
     return (
       listObjects(world.server.store, 'pods').find(({ metadata }) => metadata.uid === fact.pod)?.metadata.name ?? ''
     )

@@ -37,5 +37,5 @@ export function installRuntimePackage(ctx: NodeContext, files: ShellFiles, { ser
     files.chmod?.(program, 0o755)
   }
   if (service === 'crio') return
-  for (const verb of ['enable', 'start'] as const) scheduleAfter(ctx, 0, { type: 'service/asked', service, verb })
+  for (const verb of ['enable', 'start'] as const) scheduleAfter(ctx, 0, { type: 'service/requested', service, verb })
 }

@@ -123,14 +123,14 @@ const QUERIES: Readonly<Record<string, (host: NodeHost, name: ServiceName, optio
   },
 }
 
-type Verb = Extract<MachineFact, { readonly type: 'service/asked' }>['verb']
+type Verb = Extract<MachineFact, { readonly type: 'service/requested' }>['verb']
 
 const CONTROL_VERBS: readonly string[] = ['start', 'stop', 'restart', 'enable', 'disable']
 
 const JOB_DURATION: Millis = 300
 
 function enqueueJob(host: NodeHost, service: ServiceName, verb: Verb): void {
-  scheduleAfter(host.kernel().ctx, 0, { type: 'service/asked', service, verb })
+  scheduleAfter(host.kernel().ctx, 0, { type: 'service/requested', service, verb })
 }
 
 const LINK = '/etc/systemd/system/multi-user.target.wants'

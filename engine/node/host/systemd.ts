@@ -37,7 +37,7 @@ import { isUp, RESTART_DELAY, type ServiceName, serviceOn, servicesOf, withServi
 import { SERVICE_NAMES } from './units.ts'
 import { recordUnmodelledSettings } from './unmodelled-settings.ts'
 
-type ServiceRequest = Extract<MachineFact, { readonly type: 'service/asked' }>
+type ServiceRequest = Extract<MachineFact, { readonly type: 'service/requested' }>
 
 const serviceOf = ({ machine }: NodeContext, name: ServiceName): Service => serviceOn(machine, name)
 
@@ -128,7 +128,7 @@ function retryKubelet(ctx: NodeContext): void {
   const { problem, since } = serviceOf(ctx, 'kubelet')
   if (problem === undefined) return
   const wait = RESTART_DELAY - ((ctx.at.now - since) % RESTART_DELAY)
-  scheduleAfter(ctx, wait, { type: 'service/asked', service: 'kubelet', verb: 'retry' })
+  scheduleAfter(ctx, wait, { type: 'service/requested', service: 'kubelet', verb: 'retry' })
 }
 
 const isOwnRuntimeUp = ({ machine }: NodeContext): boolean => isRuntimeUp(machine, runtimeOf(machine))
@@ -157,7 +157,7 @@ function startRuntimeService(ctx: NodeContext, name: ServiceName): void {
   recordUnmodelledSettings(ctx, name)
   if (name === 'docker' && serviceOf(ctx, 'cri-docker').problem) startRuntimeService(ctx, 'cri-docker')
   retryKubelet(ctx)
-  scheduleAfter(ctx, untilRuntimeCheck(ctx), { type: 'service/asked', service: name, verb: 'found' })
+  scheduleAfter(ctx, untilRuntimeCheck(ctx), { type: 'service/requested', service: name, verb: 'runtimeConnected' })
 }
 
 /** Reconnects the kubelet to the runtime and resumes its Pods. */
@@ -188,7 +188,7 @@ const untilRuntimeCheck = (ctx: NodeContext): number => untilNext(ctx, RUNTIME_C
 function scheduleReadinessUpdate(ctx: NodeContext, timeout = 0): void {
   const { now } = ctx.at
   const noticed = now + untilRuntimeCheck(ctx) + (timeout && timeout - RUNTIME_CHECK_INTERVAL)
-  scheduleAfter(ctx, noticed - now + untilNext(ctx, STATUS_UPDATE_INTERVAL, noticed), { type: 'node/judged' })
+  scheduleAfter(ctx, noticed - now + untilNext(ctx, STATUS_UPDATE_INTERVAL, noticed), { type: 'node/conditionsDue' })
 }
 
 const hasNetworkConfig = (machine: Machine): boolean =>
@@ -222,7 +222,11 @@ const KUBELET_ACTIONS: Actions = {
   retry: (ctx) => serviceOf(ctx, 'kubelet').problem && kubeletStarted(ctx),
 }
 
-const RUNTIME_ACTIONS: Actions = { start: startRuntimeService, stop: stopRuntimeService, found: reconnectRuntime }
+const RUNTIME_ACTIONS: Actions = {
+  start: startRuntimeService,
+  stop: stopRuntimeService,
+  runtimeConnected: reconnectRuntime,
+}
 
 function onServiceRequest(ctx: NodeContext, { service, verb }: ServiceRequest): void {
   const actions = service === 'kubelet' ? KUBELET_ACTIONS : RUNTIME_ACTIONS
@@ -255,10 +259,10 @@ export function onHostFact(ctx: NodeContext, fact: HostFact): void {
     case 'login/opened':
       onLogin(ctx, fact)
       break
-    case 'service/asked':
+    case 'service/requested':
       onServiceRequest(ctx, fact)
       break
-    case 'node/judged':
+    case 'node/conditionsDue':
       updateReadiness(ctx)
   }
 }

@@ -69,7 +69,7 @@ function configureKubelet(ctx: KubeadmContext): void {
 
 const start: Step = (ctx) => {
   configureKubelet(ctx)
-  scheduleAfter(nodeContextOf(ctx), 0, { type: 'service/asked', service: 'kubelet', verb: 'restart' })
+  scheduleAfter(nodeContextOf(ctx), 0, { type: 'service/requested', service: 'kubelet', verb: 'restart' })
   return { out: '[kubelet-start] Starting the kubelet\n', takes: seconds(0.5) }
 }
 

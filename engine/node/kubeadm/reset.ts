@@ -42,7 +42,7 @@ const requireForce: Step = ({ flags }) =>
   flags.on('force') ? {} : { fails: 'kubefold does not prompt for confirmation; run kubeadm reset --force' }
 
 const stop: Step = (ctx) => {
-  scheduleAfter(nodeContextOf(ctx), 0, { type: 'service/asked', service: 'kubelet', verb: 'stop' })
+  scheduleAfter(nodeContextOf(ctx), 0, { type: 'service/requested', service: 'kubelet', verb: 'stop' })
   return { out: '[reset] Stopping the kubelet service\n', takes: seconds(1) }
 }
 

@@ -76,15 +76,15 @@ const isSettled = (record: PodRecord): boolean =>
 const ownAddress = ({ spec, status }: Pod): string => (spec.hostNetwork ? '' : (status?.podIP ?? ''))
 
 /** Whether the Pod has its first sandbox, and each container runs one process that has been silent since it started. */
-function isQuiet({ pod, runtime, observed, processes }: PodRecord): boolean {
+function isInFirstRun({ pod, runtime, observed, processes }: PodRecord): boolean {
   const { sandboxes, containers } = runtime
   const sandbox = sandboxes[0]
   if (!sandbox?.ready || sandboxes.length > 1 || sandbox.attempt > 0 || sandbox.ip !== ownAddress(pod)) return false
   if (sandbox.resolver || containers.length !== processes.length || !isSameRuntimeState(runtime, observed)) return false
-  return containers.every((container, at) => isQuietIn(container, processes[processes.length - 1 - at]!))
+  return containers.every((container, at) => isIdleSinceStart(container, processes[processes.length - 1 - at]!))
 }
 
-const isQuietIn = (
+const isIdleSinceStart = (
   { id, state, startedAt }: ContainerRecord,
   { container, purpose, wakeAt, output }: Process,
 ): boolean =>
@@ -153,14 +153,14 @@ function compact({ pod, worker, runtime, processes, probes }: PodRecord): Compac
   const { createdAt, startedAt } = containers[0]!
   const template = internTemplate(containers[0]!, processes[latest]!)
   const syncedAt = worker.syncedAt!
-  const isPlain = latest === 0 && syncedAt === startedAt && isEmpty(probes)
-  const extras = isPlain ? null : { syncedAt, probes, olderContainers: olderOf(containers, processes) }
+  const hasNoExtras = latest === 0 && syncedAt === startedAt && isEmpty(probes)
+  const extras = hasNoExtras ? null : { syncedAt, probes, olderContainers: olderOf(containers, processes) }
   return { pod, sandboxCreatedAt: sandboxes[0]!.createdAt, createdAt, startedAt, template, extras }
 }
 
 /** Returns the form in which a record is stored: compact if possible. */
 export const toStoredPod = (record: PodRecord): StoredPod =>
-  optimizationsEnabled() && isSettled(record) && record.worker.syncedAt !== null && isQuiet(record)
+  optimizationsEnabled() && isSettled(record) && record.worker.syncedAt !== null && isInFirstRun(record)
     ? compact(record)
     : record
 
@@ -197,6 +197,7 @@ function expandPod(compact: CompactPodState): PodRecord {
   return { ...newRecord(pod), worker, runtime, observed: runtime, processes, mounted: true, probes }
 }
 
+/** Expands a stored Pod if it is compact. */
 export const recordFrom = (stored: StoredPod): PodRecord => ('worker' in stored ? stored : expandPod(stored))
 
 /** Looks up a Pod's record by UID, expanding it if necessary. */
@@ -206,4 +207,5 @@ export function recordIn({ pods, host }: Pods, uid: string): PodRecord | undefin
   return host?.pod.metadata.uid === uid ? host : undefined
 }
 
+/** The records of all Pods on a machine, ordered by UID. */
 export const recordsIn = ({ pods }: Pods): readonly PodRecord[] => sortedValues(pods).map(recordFrom)

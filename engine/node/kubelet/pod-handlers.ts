@@ -7,14 +7,7 @@
 import type { Pod } from '../../api/types.generated.ts'
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import { seconds, timestamp } from '../../std/time.ts'
-import {
-  deleteRecord,
-  scheduleAfter as later,
-  type NodeContext,
-  recordEvent,
-  recordOf,
-  storeRecord,
-} from '../node-context.ts'
+import { deleteRecord, type NodeContext, recordEvent, recordOf, scheduleAfter, storeRecord } from '../node-context.ts'
 import { withUpdatedPod } from './allocation/resize.ts'
 import { accountRequests, admissionFailure } from './lifecycle/admission.ts'
 import { warnUnmodelledFields } from './not-modelled.ts'
@@ -53,7 +46,7 @@ export function handlePodUpdate(ctx: NodeContext, current: PodRecord, pod: Pod):
   if (isDeleting(pod) && !wasDeleting) return beginDeletion(ctx, record)
   if (isFinished(record)) return deleteIfTerminated(ctx, record)
   if (current.mounted && hasDownwardApiVolume(pod) && metadataChanged(current.pod, pod))
-    later(ctx, REMOUNT_DELAY, refreshFact(pod))
+    scheduleAfter(ctx, REMOUNT_DELAY, refreshFact(pod))
   if (wasDeleting) return withGracePeriod(record, pod.metadata.deletionGracePeriodSeconds)
   return record.worker.phase === 'syncing' ? requestSync(ctx, record) : record
 }
@@ -87,8 +80,8 @@ function beginDeletion(ctx: NodeContext, record: PodRecord): PodRecord {
   if (phase === 'terminated') return record
   const step = record.worker.step?.kind === 'mounting' ? null : record.worker.step
   const limited = withGracePeriod(record, record.pod.metadata.deletionGracePeriodSeconds)
-  const ending = withWorker(resumeProbes(ctx, limited), { step, phase: 'terminating' })
-  return phase === 'terminating' ? ending : requestSync(ctx, ending)
+  const terminating = withWorker(resumeProbes(ctx, limited), { step, phase: 'terminating' })
+  return phase === 'terminating' ? terminating : requestSync(ctx, terminating)
 }
 
 /** Handles removal of the API object by terminating whatever still runs. */
@@ -96,13 +89,13 @@ export function handlePodRemoval(ctx: NodeContext, { metadata }: Pod): void {
   const record = recordOf(ctx, metadata.uid)
   if (!record) return
   if (isFinished(record)) deleteRecord(ctx, metadata.uid)
-  else storeRecord(ctx, withoutObject(ctx, record, metadata))
+  else storeRecord(ctx, terminateRemovedPod(ctx, record, metadata))
 }
 
-function withoutObject(ctx: NodeContext, record: PodRecord, metadata: Pod['metadata']): PodRecord {
+function terminateRemovedPod(ctx: NodeContext, record: PodRecord, metadata: Pod['metadata']): PodRecord {
   const { phase } = record.worker
   if (phase === 'terminated') return { ...record, removed: true }
   const graceSeconds = metadata.deletionGracePeriodSeconds ?? record.pod.spec.terminationGracePeriodSeconds ?? 30
-  const gone = withWorker(withGracePeriod({ ...record, removed: true }, graceSeconds), { phase: 'terminating' })
-  return phase === 'terminating' ? gone : requestSync(ctx, gone)
+  const terminating = withWorker(withGracePeriod({ ...record, removed: true }, graceSeconds), { phase: 'terminating' })
+  return phase === 'terminating' ? terminating : requestSync(ctx, terminating)
 }

@@ -20,6 +20,7 @@ export interface Failure {
   readonly message: string
 }
 
+/** Why the kubelet itself terminates a Pod: an eviction, or an exceeded activeDeadlineSeconds. */
 export interface Eviction extends Failure {
   /** The Pod is Failed regardless of its containers' exit codes. */
   readonly failsPod?: true
@@ -33,6 +34,7 @@ export interface StartResult {
   readonly failure?: Failure
 }
 
+/** What a busy pod worker is waiting for. */
 export type Step =
   /** Waiting for volumes. */
   | { readonly kind: 'mounting'; readonly volume: string; readonly retries: number; readonly retryAt: Millis }
@@ -79,6 +81,7 @@ export interface Stopping {
   readonly respondsAt?: Millis
 }
 
+/** Everything that a machine keeps about one Pod. Handlers take a record and return its next version. */
 export interface PodRecord {
   readonly pod: Pod
   readonly worker: PodWorkerState
@@ -89,9 +92,8 @@ export interface PodRecord {
   readonly relistAt: Millis | null
   /** The kubelet's current status for the Pod. */
   readonly status: PodStatus
-  /** The reported status: the last one sent to the API server. */
+  /** The last status that was sent to the API server. */
   readonly reportedStatus: PodStatus
-  /** Whether a status update is in flight. */
   readonly isStatusInFlight: boolean
   /** A deferred resize and its reason. */
   readonly deferredResize: { readonly pod: Pod; readonly failure: Failure } | null
@@ -118,6 +120,7 @@ export interface PodRecord {
   readonly stopping: Readonly<Record<string, Stopping>>
 }
 
+/** The shared empty map, which fast paths recognise by identity. */
 export const NONE: Readonly<Record<string, never>> = {}
 
 export function isEmpty(map: object): boolean {
@@ -193,4 +196,5 @@ export function withEntry<T>(map: Readonly<Record<string, T>>, key: string, valu
   return rest
 }
 
+/** Whether the pod worker has nothing left to do. */
 export const isFinished = ({ worker }: PodRecord): boolean => worker.phase === 'finished' || worker.phase === 'rejected'

@@ -13,15 +13,16 @@ import { isSameRuntimeState } from '../runtime/cri.ts'
 import { type PodRecord, withWorker } from './pod-record.ts'
 
 function scheduleSync(ctx: NodeContext, record: PodRecord, when: Millis): PodRecord {
-  scheduleAt(ctx, when, { type: 'pod/due', pod: record.pod.metadata.uid, at: when })
+  scheduleAt(ctx, when, { type: 'pod/syncDue', pod: record.pod.metadata.uid, at: when })
   return withWorker(record, { dueAt: when })
 }
 
-/** Requests a sync. `fresh` means that the runtime state was just relisted. */
-export function requestSync(ctx: NodeContext, record: PodRecord, fresh = false): PodRecord {
+/** Requests a sync. `isJustRelisted` means that the runtime state was just relisted. */
+export function requestSync(ctx: NodeContext, record: PodRecord, isJustRelisted = false): PodRecord {
   const { step, syncedAt } = record.worker
   if (step) return record.worker.hasPendingUpdate ? record : withWorker(record, { hasPendingUpdate: true })
-  if (!fresh && syncedAt !== null && lastRelist(ctx) <= syncedAt) return scheduleSync(ctx, record, nextRelist(ctx))
+  const isCacheStale = !isJustRelisted && syncedAt !== null && lastRelist(ctx) <= syncedAt
+  if (isCacheStale) return scheduleSync(ctx, record, nextRelist(ctx))
   return ctx.deps.podWorker.run(ctx, record)
 }
 

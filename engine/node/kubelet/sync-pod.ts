@@ -104,13 +104,11 @@ export function onSandboxCreated(ctx: NodeContext, record: PodRecord): PodRecord
   const problem = record.pod.spec.runtimeClassName && ctx.deps.host().runtimeHandlerError(ctx, record.pod, step.attempt)
   if (problem) return sandboxFailed(ctx, record, problem)
   const { kubelet, files, identity } = ctx.machine
-  const onNode =
-    kubelet.resolvConf !== undefined || hasSorted(files, NODE_RESOLV_CONF)
-      ? ctx.deps.host().nodeResolver(ctx.machine)
-      : undefined
-  if (typeof onNode === 'string') return sandboxFailed(ctx, record, onNode, '')
+  const hasCustomResolvConf = kubelet.resolvConf !== undefined || hasSorted(files, NODE_RESOLV_CONF)
+  const nodeDns = hasCustomResolvConf ? ctx.deps.host().nodeResolver(ctx.machine) : undefined
+  if (typeof nodeDns === 'string') return sandboxFailed(ctx, record, nodeDns, '')
   const cluster = kubelet.settings?.dns
-  const resolver = cluster ? { ...(onNode ?? hostResolver(identity)), cluster } : onNode
+  const resolver = cluster ? { ...(nodeDns ?? hostResolver(identity)), cluster } : nodeDns
   const ip = setUpPodNetwork(ctx, record)
   if (ip === undefined) return sandboxFailed(ctx, record, sandboxNetworkError(ctx, record, step.attempt))
   const sandbox = { attempt: step.attempt, ready: true, createdAt: ctx.at.now, ip, ...(resolver && { resolver }) }

@@ -69,14 +69,14 @@ export function syncTerminatedPod(ctx: NodeContext, record: PodRecord): PodRecor
   const checked = enforceActiveDeadline(ctx, record)
   const last = setPodStatus(ctx, checked, withFinalPhase(checked, generatePodStatus(ctx, checked, true).status))
   const { eviction } = record.worker
-  const left = eviction && !eviction.failsPod ? withoutContainers(last) : last
-  const cleared = withWorker({ ...left, volumes: NONE, probes: NONE }, { phase: 'finished', step: null })
-  return record.removed ? scheduleForget(ctx, cleared) : deleteIfTerminated(ctx, cleared)
+  const remaining = eviction && !eviction.failsPod ? withoutContainers(last) : last
+  const cleared = withWorker({ ...remaining, volumes: NONE, probes: NONE }, { phase: 'finished', step: null })
+  return record.removed ? scheduleCleanUp(ctx, cleared) : deleteIfTerminated(ctx, cleared)
 }
 
 /** Schedules removal of the record of a Pod whose API object is already gone. */
-const scheduleForget = (ctx: NodeContext, record: PodRecord): PodRecord => {
-  scheduleAfter(ctx, 0, { type: 'pod/forgotten', pod: record.pod.metadata.uid })
+const scheduleCleanUp = (ctx: NodeContext, record: PodRecord): PodRecord => {
+  scheduleAfter(ctx, 0, { type: 'pod/cleanedUp', pod: record.pod.metadata.uid })
   return record
 }
 

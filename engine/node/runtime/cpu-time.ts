@@ -1,5 +1,5 @@
 /**
- * Shares a machine's CPUs between its containers. A container gets what it asks for, up to its limit. When that is more
+ * Shares a machine's CPUs between its containers. A container gets its demand, up to its limit. When that is more
  * than the machine has, each level of the cgroup tree divides its share by weight.
  *
  * Upstream: Linux CFS (group scheduling and bandwidth control), pkg/kubelet/cm/qos_container_manager_linux.go
@@ -27,7 +27,7 @@ interface Cgroup {
   readonly id?: string
 }
 
-const parentOf = (children: readonly Cgroup[], shares = sumOf(children, (child) => child.shares)): Cgroup => ({
+const parentCgroup = (children: readonly Cgroup[], shares = sumOf(children, (child) => child.shares)): Cgroup => ({
   shares: Math.max(MIN_SHARES, shares),
   demand: sumOf(children, ({ demand }) => demand),
   children,
@@ -42,20 +42,24 @@ function cgroupTree(machine: Machine, demandOf: (running: RunningContainer) => n
       demand: Math.min(demandOf(running), cpuLimitOf(running)),
       children: [],
     }))
-    const cgroup = parentOf(containers, (podRequests(record.pod).milliCpu * 1024) / 1000)
+    const cgroup = parentCgroup(containers, (podRequests(record.pod).milliCpu * 1024) / 1000)
     return containers.length === 0 ? [] : { qosClass: qualityOfService(record.pod), cgroup }
   })
   const ofClass = (name: string) => pods.flatMap(({ qosClass, cgroup }) => (qosClass === name ? cgroup : []))
-  return parentOf([...ofClass('Guaranteed'), parentOf(ofClass('Burstable')), parentOf(ofClass('BestEffort'), 0)])
+  return parentCgroup([
+    ...ofClass('Guaranteed'),
+    parentCgroup(ofClass('Burstable')),
+    parentCgroup(ofClass('BestEffort'), 0),
+  ])
 }
 
 /** What a cgroup does not need of its share goes to its siblings. */
-function divide({ id, children }: Cgroup, milliCpu: number, granted: Map<string, number>): Map<string, number> {
+function distributeCpu({ id, children }: Cgroup, milliCpu: number, granted: Map<string, number>): Map<string, number> {
   if (id !== undefined) granted.set(id, milliCpu)
   let [left, shares] = [milliCpu, sumOf(children, (child) => child.shares)]
   for (const child of children.toSorted((one, other) => one.demand / one.shares - other.demand / other.shares)) {
     const share = Math.min(child.demand, (left * child.shares) / shares)
-    divide(child, share, granted)
+    distributeCpu(child, share, granted)
     left -= share
     shares -= child.shares
   }
@@ -67,14 +71,14 @@ const cpuForPods = ({ capacity }: Machine): number => Math.max(1, capacity.milli
 /** The millicores of each container by ID, or undefined if the machine has enough for all. */
 function contendedShares(machine: Machine, demandOf: (running: RunningContainer) => number) {
   const root = isFiniteNode(machine) ? cgroupTree(machine, demandOf) : undefined
-  return root && root.demand > cpuForPods(machine) ? divide(root, cpuForPods(machine), new Map()) : undefined
+  return root && root.demand > cpuForPods(machine) ? distributeCpu(root, cpuForPods(machine), new Map()) : undefined
 }
 
 const sharesInPeriod = memoizeWithDependency((machine: Machine, since: Millis) => ({
   granted: contendedShares(machine, (running) => cpuDemand(running, since)),
 }))
 
-/** Even the lowest weight gets about this much, so an idle container needs no look at its neighbours. */
+/** Even the lowest weight gets about this much, so an idle container does not depend on the other containers. */
 const IDLE_MILLI_CPU = 2
 
 /** The millicores that a container gets in the metrics period that starts at `since`. */
@@ -84,7 +88,7 @@ export function cpuUsage(machine: Machine, running: RunningContainer, since: Mil
   return sharesInPeriod(machine, since).granted?.get(running.container.id) ?? demand
 }
 
-/** The shares from each start of a busy container on, so that a new neighbour does not change the past. */
+/** The shares from each start of a busy container on, so that a new container does not change the past. */
 const sharesOverTime = memoizeWithDependency((machine: Machine, now: Millis) => {
   const busy = recordsIn(machine)
     .flatMap(runningContainers)

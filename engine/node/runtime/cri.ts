@@ -28,6 +28,7 @@ export interface Sandbox {
 
 export type ContainerKind = 'init' | 'regular' | 'ephemeral'
 
+/** One instance of a container. A restart creates a new one. */
 export interface ContainerRecord {
   /** Absent for containerd. */
   readonly runtime?: RuntimeName
@@ -51,9 +52,11 @@ export interface ContainerRecord {
   readonly uid: number
   readonly gid: number
   readonly groups: readonly number[]
+  /** Set if a generic program simulates the container, because kubefold has no model of its image. */
   readonly standIn?: StandIn
 }
 
+/** The sandboxes and containers of one Pod, like upstream's kubecontainer.PodStatus. */
 export interface PodRuntime {
   /** Newest first. */
   readonly sandboxes: readonly Sandbox[]

@@ -37,7 +37,7 @@ export interface Process {
   readonly workingDirectory: string
   readonly state: unknown
   readonly wakeAt?: Millis
-  /** The steps that its sleeps have not paid for. See `step-throttle.ts`. */
+  /** The recent work of the process, in interpreter steps. See `step-throttle.ts`. */
   readonly load?: number
   /** Set on the main process if the container's exec probes are expensive. */
   readonly probeLoad?: ProbeLoad
@@ -58,7 +58,7 @@ export interface Process {
   readonly killedBy?: SignalName | 'OOM'
 }
 
-/** Request counts: `now` in the period starting at `since`, `before` in the previous period, and `all` in total. */
+/** Request counts: `current` in the period that starts at `since`, `previous` in the period before it. */
 export interface RequestCounts {
   readonly since: Millis
   readonly current: number

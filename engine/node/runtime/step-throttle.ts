@@ -2,7 +2,7 @@
  * Bounds the real work that a container causes per second of simulated time. A program's steps take no simulated time,
  * so a loop with a short sleep would otherwise do more work than any CPU can.
  *
- * The load of a process is the work that its sleeps have not paid for. Above the limit, its timers fire late.
+ * This is a leaky bucket. Each step adds to the load of a process, and sleeping drains it. Above the limit, timers fire late.
  */
 import { type Limit, limitMessage } from '../../std/budget.ts'
 import { type Millis, seconds } from '../../std/time.ts'
@@ -18,8 +18,11 @@ const SLOWED_STEPS_PER_MILLISECOND = 2
 
 const LONGEST_DELAY: Millis = seconds(60)
 
-const loadAfter = (load: number, steps: number, idle: Millis): number =>
-  Math.min(2 * STEP_BURST.max, Math.max(0, Math.round(load + steps + STEPS_PER_WAKE - (STEP_RATE.max * idle) / 1000)))
+const loadAfter = (load: number, steps: number, idle: Millis): number => {
+  const refilled = (STEP_RATE.max * idle) / 1000
+  const total = Math.round(load + steps + STEPS_PER_WAKE - refilled)
+  return Math.min(2 * STEP_BURST.max, Math.max(0, total))
+}
 
 export const isOverloaded = (load = 0): boolean => load > STEP_BURST.max
 
@@ -31,7 +34,7 @@ export interface ThrottledSleep {
   readonly sleep: Millis
 }
 
-/** The pace of a process that took `steps` and now asks to sleep. Only the sleep that it asks for lowers its load. */
+/** Throttles a process that took `steps` and now sleeps. Only the requested sleep lowers its load, not the added delay. */
 export function throttleSleep(before: number, steps: number, sleep: Millis): ThrottledSleep {
   const load = loadAfter(before, steps, sleep)
   if (!isOverloaded(load)) return { load, sleep }
@@ -48,6 +51,6 @@ export interface ProbeLoad {
 /** Undefined for work that is too small to matter. One large run is not enough to exceed the limit. */
 export function probeLoadAfter(before: ProbeLoad | undefined, steps: number, now: Millis): ProbeLoad | undefined {
   if (steps < STEP_RATE.max / 10) return undefined
-  const left = before ? loadAfter(before.load, 0, now - before.at) : 0
-  return { load: left + Math.min(steps, STEP_BURST.max / 2), at: now }
+  const remainingLoad = before ? loadAfter(before.load, 0, now - before.at) : 0
+  return { load: remainingLoad + Math.min(steps, STEP_BURST.max / 2), at: now }
 }

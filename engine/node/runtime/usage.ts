@@ -1,5 +1,5 @@
 /**
- * The memory that a container uses and the CPU that it asks for, computed on demand from each program's baseline, its
+ * The memory that a container uses and its CPU demand, computed on demand from each program's baseline, its
  * arguments and the requests that it served.
  *
  * Left out: page cache and kernel memory; which container wrote to a shared memory-backed volume.

@@ -2,6 +2,10 @@
 
 import type { Key } from '../../../api/object.ts'
 import type { ApiRequest } from '../../../client/controller.ts'
+import type { HookName } from '../../../node/fact.ts'
+import type { ServiceName } from '../../../node/host/units.ts'
+import type { ProbeKind, ProbeResult } from '../../../node/kubelet/prober/worker.ts'
+import type { Millis } from '../../../std/time.ts'
 import type { ControlPlaneEvent } from '../../control-plane/state.ts'
 import type { CloudOperation, Fact } from '../../fact.ts'
 import type { FetchedResponse } from '../../internet.ts'
@@ -14,6 +18,7 @@ type LegacyCloudOperation =
 
 /** @deprecated These facts keep working, but each has a standard name. */
 export type LegacyFact =
+  | LegacyMachineFact
   | { readonly type: 'calm/restored' }
   | { readonly type: 'cloud/touched'; readonly deed: CloudOperation | LegacyCloudOperation }
   | { readonly type: 'ask/arrived'; readonly from: string; readonly ask: ApiRequest; readonly tag?: string }
@@ -22,6 +27,33 @@ export type LegacyFact =
   | { readonly type: 'program/woke'; readonly terminal: string }
   | { readonly type: 'page/fetched'; readonly address: string; readonly page: FetchedResponse }
   | { readonly type: 'control-plane/happened'; readonly event: ControlPlaneEvent | LegacyControlPlaneEvent }
+
+type LegacyPodFact = { readonly pod: string } & (
+  | { readonly type: 'mirror/missed' | 'pod/forgotten' | 'deadline/passed' }
+  | { readonly type: 'pod/due'; readonly at: Millis }
+  | { readonly type: 'process/woke'; readonly process: string; readonly at: Millis }
+  | { readonly type: 'grace/ended'; readonly container: string }
+  | { readonly type: 'container/typed'; readonly container: string; readonly text: string }
+  | { readonly type: 'session/typed'; readonly session: string; readonly text: string }
+  | { readonly type: 'hook/finished'; readonly container: string; readonly hook: HookName; readonly problem: string }
+  | {
+      readonly type: 'probe/answered'
+      readonly container: string
+      readonly probe: ProbeKind
+      readonly askedAt: Millis
+      readonly answer: ProbeResult
+    }
+)
+
+type LegacyMachineFact = { readonly machine: string } & (
+  | LegacyPodFact
+  | { readonly type: 'node/judged' }
+  | {
+      readonly type: 'service/asked'
+      readonly service: ServiceName
+      readonly verb: 'start' | 'stop' | 'restart' | 'enable' | 'disable' | 'retry' | 'found'
+    }
+)
 
 type LegacyControlPlaneEvent =
   | { readonly type: 'etcd/happened'; readonly member: string; readonly fact: unknown }
@@ -42,6 +74,19 @@ export const FACTS: readonly Renaming[] = [
   renamedFact('control-plane/happened', 'control-plane/event'),
   renamedFact('etcd/happened', 'etcd/raftEvent'),
   renamedFact('etcd/said', 'etcd/logged'),
+  renamedFact('node/judged', 'node/conditionsDue'),
+  renamedFact('service/asked', 'service/requested'),
+  renamedFact('mirror/missed', 'mirrorPod/retried'),
+  renamedFact('pod/due', 'pod/syncDue'),
+  renamedFact('pod/forgotten', 'pod/cleanedUp'),
+  renamedFact('probe/answered', 'probe/finished', { askedAt: 'startedAt', answer: 'result' }),
+  renamedFact('session/typed', 'session/input'),
+  renamedFact('container/typed', 'container/input'),
+  renamedFact('deadline/passed', 'activeDeadline/exceeded'),
+  renamedFact('grace/ended', 'gracePeriod/expired'),
+  renamedFact('process/woke', 'process/timerFired'),
+  { where: { type: 'service/asked' }, values: { verb: { found: 'runtimeConnected' } } },
+  { where: { type: 'hook/finished' }, keys: { problem: 'error' } },
   { where: { type: 'request/arrived' }, keys: { asks: 'count' } },
   { where: { type: 'requests/lost' }, keys: { answer: 'responseOnly' } },
   {

@@ -36,10 +36,10 @@ function withResourcesOf(pod: Pod, source: Pod): Pod {
 
 /** Formats the resources for resize Events, in upstream's key order. */
 const resizeSummary = (pod: Pod, error?: string): string => {
-  const amounts = (list: object | undefined) => list && Object.fromEntries(Object.entries(list).sort())
+  const sortedList = (list: object | undefined) => list && Object.fromEntries(Object.entries(list).sort())
   const containerSummary = ({ name, resources }: Container) => ({
     name,
-    resources: { limits: amounts(resources?.limits), requests: amounts(resources?.requests) },
+    resources: { limits: sortedList(resources?.limits), requests: sortedList(resources?.requests) },
   })
   const inits = initContainersOf(pod).filter(({ resources }) => resources?.requests ?? resources?.limits)
   return JSON.stringify({
@@ -63,9 +63,9 @@ function allocateResize(ctx: NodeContext, record: PodRecord, pod: Pod): PodRecor
   accountRequests(ctx, pod, 1)
   recordEvent(ctx, pod, 'Normal', 'ResizeStarted', `Pod resize started: ${resizeSummary(pod)}`)
   const before = [...containersOf(record.pod), ...initContainersOf(record.pod)]
-  const now = [...containersOf(pod), ...initContainersOf(pod)]
+  const after = [...containersOf(pod), ...initContainersOf(pod)]
   const changed = before.filter(({ name, resources }) =>
-    now.some((container) => container.name === name && !equalJson(container.resources, resources)),
+    after.some((container) => container.name === name && !equalJson(container.resources, resources)),
   )
   const previous = Object.fromEntries(changed.map((container) => [container.name, resourcesOf(container)]))
   return { ...record, pod, deferredResize: null, actuatedResources: { ...previous, ...record.actuatedResources } }
@@ -128,15 +128,12 @@ export const actualPod = ({ pod, actuatedResources }: PodRecord): Pod =>
     },
   } as Pod)
 
-const sameResources = (containerSummary: readonly Container[], other: readonly Container[]): boolean =>
-  containerSummary === other ||
-  containerSummary.every(
-    (container, at) => other[at] === undefined || equalJson(container.resources, other[at].resources),
-  )
+const sameResources = (containers: readonly Container[], other: readonly Container[]): boolean =>
+  containers === other ||
+  containers.every((container, at) => other[at] === undefined || equalJson(container.resources, other[at].resources))
 
-const hasSameResources = (containerSummary: Pod, other: Pod): boolean =>
-  sameResources(containersOf(containerSummary), containersOf(other)) &&
-  sameResources(initContainersOf(containerSummary), initContainersOf(other))
+const hasSameResources = (pod: Pod, other: Pod): boolean =>
+  sameResources(containersOf(pod), containersOf(other)) && sameResources(initContainersOf(pod), initContainersOf(other))
 
 /** Stores an updated Pod in the record, starting a resize if its resources changed. */
 export function withUpdatedPod(ctx: NodeContext, record: PodRecord, pod: Pod): PodRecord {

@@ -36,10 +36,10 @@ export function readManifests(ctx: NodeContext): void {
     (pod) => previous.find(({ metadata }) => metadata.uid === pod.metadata.uid) ?? pod,
   )
   ctx.machine = { ...ctx.machine, staticPods: desired }
-  const gone = previous.filter((pod) => !desired.includes(pod))
-  for (const pod of gone) handlePodRemoval(ctx, pod)
+  const removed = previous.filter((pod) => !desired.includes(pod))
+  for (const pod of removed) handlePodRemoval(ctx, pod)
   for (const pod of desired) startStaticPod(ctx, pod)
-  for (const pod of gone) if (!recordOf(ctx, pod.metadata.uid)) onStaticPodForgotten(ctx, pod)
+  for (const pod of removed) if (!recordOf(ctx, pod.metadata.uid)) onStaticPodCleanedUp(ctx, pod)
 }
 
 /** The kubelet's housekeeping period. */
@@ -62,7 +62,7 @@ function startStaticPod(ctx: NodeContext, pod: Pod): void {
 }
 
 /** Deletes the mirror of a cleaned-up static Pod, unless a new version exists. */
-export function onStaticPodForgotten(ctx: NodeContext, pod: Pod): void {
+export function onStaticPodCleanedUp(ctx: NodeContext, pod: Pod): void {
   if (!manifestsIn(ctx).some((desired) => nameOf(desired) === nameOf(pod))) deleteMirror(ctx, mirrorOf(ctx, pod))
 }
 
@@ -93,8 +93,8 @@ function createMirror(ctx: NodeContext, { metadata, spec }: Pod, node: Node): vo
     metadata: { ...others, name, namespace, annotations, ownerReferences: [owner] },
     spec,
   }
-  const ask = { verb: 'create', resource: 'pods', namespace: namespace!, name, body } as const
-  ctx.effects.push({ kind: 'request', request: ask, tag: `${MIRROR_TAG_PREFIX}${uid}` })
+  const request = { verb: 'create', resource: 'pods', namespace: namespace!, name, body } as const
+  ctx.effects.push({ kind: 'request', request, tag: `${MIRROR_TAG_PREFIX}${uid}` })
 }
 
 const isMirrorOf = (mirror: Pod, { metadata }: Pod): boolean =>
@@ -128,7 +128,7 @@ function adoptMirror(ctx: NodeContext, record: PodRecord, { metadata, status }: 
 const MIRROR_RETRY_DELAY = seconds(15)
 
 const retryMirrorLater = (ctx: NodeContext, pod: string): void =>
-  scheduleAfter(ctx, MIRROR_RETRY_DELAY, { type: 'mirror/missed', pod })
+  scheduleAfter(ctx, MIRROR_RETRY_DELAY, { type: 'mirrorPod/retried', pod })
 
 /** Retries a failed mirror creation. A successful one is picked up from the watch. */
 export function onMirrorResponse(

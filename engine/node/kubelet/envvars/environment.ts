@@ -24,18 +24,18 @@ const EXPANDED_TEXT: Limit = {
 export function expand(
   text: string,
   variables: ReadonlyMap<string, string>,
-  added: Budget = newBudget(EXPANDED_TEXT),
+  budget: Budget = newBudget(EXPANDED_TEXT),
 ): string {
   if (!text.includes('$')) return text
   return text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name: string | undefined) => {
     if (name === undefined) return '$'
-    spend(added, variables.get(name)?.length ?? 0)
+    spend(budget, variables.get(name)?.length ?? 0)
     return variables.get(name) ?? whole
   })
 }
 
 /** Runs expansions that share one budget. An exceeded limit is returned as a problem of `field`. */
-function withinLimit<Result>(field: string, run: (added: Budget) => Result): Result | MissingReference {
+function withinLimit<Result>(field: string, run: (budget: Budget) => Result): Result | MissingReference {
   try {
     return run(newBudget(EXPANDED_TEXT))
   } catch (thrown) {
@@ -52,8 +52,8 @@ const expandedTexts = ({ command = [], args = [], volumeMounts = [] }: Container
 
 /** Why the command line and the subPathExprs of a container cannot be expanded. */
 export function expansionProblem(container: Container, variables: ReadonlyMap<string, string>): string | undefined {
-  const expanded = withinLimit('command, args and subPathExpr', (added) =>
-    expandedTexts(container).map((text) => expand(text, variables, added)),
+  const expanded = withinLimit('command, args and subPathExpr', (budget) =>
+    expandedTexts(container).map((text) => expand(text, variables, budget)),
   )
   return isMissing(expanded) ? expanded.problem : undefined
 }
@@ -92,14 +92,14 @@ function addVariables(
   container: Container,
   context: FieldContext,
   into: Map<string, string>,
-  added: Budget,
+  budget: Budget,
 ): ResolvedValue {
   const variables = new Map(serviceVariables(linkedServices(ctx, context.pod)))
   for (const [name, value] of into) variables.set(name, value)
   for (const variable of container.env ?? []) {
     const value = variable.valueFrom
       ? resolveValueFrom(ctx, container, variable, context)
-      : expand(variable.value ?? '', variables, added)
+      : expand(variable.value ?? '', variables, budget)
     if (isMissing(value)) return value
     if (value === undefined) continue
     into.set(variable.name, value)
@@ -117,7 +117,7 @@ export function containerEnvironment(
   const values = new Map<string, string>()
   const problem =
     addEnvFrom(ctx, container, context, values) ??
-    withinLimit('env', (added) => addVariables(ctx, container, context, values, added))
+    withinLimit('env', (budget) => addVariables(ctx, container, context, values, budget))
   return isMissing(problem) ? problem : values
 }
 

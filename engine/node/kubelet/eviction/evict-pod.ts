@@ -25,7 +25,7 @@ export const evictablePods = (machine: Machine): readonly PodRecord[] =>
 
 export const resourceOf = (threshold: Threshold): string => (isMemory(threshold) ? 'memory' : 'ephemeral-storage')
 
-function firstInOrder(machine: Machine, threshold: Threshold): PodRecord | undefined {
+function firstPodToEvict(machine: Machine, threshold: Threshold): PodRecord | undefined {
   const ranked = evictablePods(machine).map((record) => {
     const { memoryBytes, ephemeralBytes } = podRequests(record.pod)
     const excess = isMemory(threshold)
@@ -65,7 +65,7 @@ const HARD_EVICTION_GRACE_SECONDS = 1
 
 /** Evicts at most one Pod. PodDisruptionBudgets do not apply. */
 export function evictOnePod(ctx: NodeContext, threshold: Threshold, observation: Observation): void {
-  const record = firstInOrder(ctx.machine, threshold)
+  const record = firstPodToEvict(ctx.machine, threshold)
   if (!record) return
   const message = evictionMessage(ctx.machine, record, threshold, observation)
   recordEvent(ctx, record.pod, 'Warning', 'Evicted', message)
@@ -73,11 +73,11 @@ export function evictOnePod(ctx: NodeContext, threshold: Threshold, observation:
     settingsOf(ctx.machine).maxPodGraceSeconds,
     record.pod.spec.terminationGracePeriodSeconds ?? 30,
   )
-  const ending = withWorker(record, {
+  const terminating = withWorker(record, {
     phase: 'terminating',
     step: record.worker.step?.kind === 'mounting' ? null : record.worker.step,
     graceSeconds: Math.max(HARD_EVICTION_GRACE_SECONDS, threshold.gracePeriod === undefined ? 0 : softGrace),
     eviction: { reason: 'Evicted', message, isDisruption: true },
   })
-  storeRecord(ctx, requestSync(ctx, ending))
+  storeRecord(ctx, requestSync(ctx, terminating))
 }

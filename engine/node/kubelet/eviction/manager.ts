@@ -37,7 +37,7 @@ import type { EvictionState, Pressure, Threshold } from './types.ts'
 
 const MONITORING_INTERVAL: Millis = seconds(10)
 
-/** After an eviction, the manager looks again as soon as it sees that the Pod is cleaned up. */
+/** After an eviction, the manager measures again as soon as the Pod is cleaned up. */
 const CLEANUP_POLL_INTERVAL: Millis = seconds(1)
 
 /** The current state, with its image records up to date. */

@@ -34,7 +34,7 @@ const NO_PRESSURE: readonly Pressure[] = []
 export const pressureOn = ({ eviction, kubelet }: Machine): readonly Pressure[] =>
   eviction?.startedAt === kubelet.startedAt ? eviction.conditions : NO_PRESSURE
 
-/** Asks for the machine's usage to be compared with its thresholds when the current fact has been handled. */
+/** Makes the eviction manager compare the machine's usage with its thresholds after the current fact. */
 export function requestUsageCheck(ctx: NodeContext): void {
   ctx.hasUsageGrown = true
 }

@@ -126,20 +126,20 @@ export function fetchFromRegistry(
 /** Starts the first queued pull if none is running. `record` is the Pod that just queued one, if any. */
 export function startNextPull(ctx: NodeContext, record?: PodRecord): void {
   const { pulls } = ctx.machine
-  const first = pulls[0]
-  if (!first || first.startedAt !== null) return
-  ctx.machine = { ...ctx.machine, pulls: replaced(pulls, 0, { ...first, startedAt: ctx.at.now }) }
-  const requester = record?.pod.metadata.uid === first.pod ? record : recordOf(ctx, first.pod)
-  const reference = parseImage(first.image) as ImageReference
+  const nextPull = pulls[0]
+  if (!nextPull || nextPull.startedAt !== null) return
+  ctx.machine = { ...ctx.machine, pulls: replaced(pulls, 0, { ...nextPull, startedAt: ctx.at.now }) }
+  const requester = record?.pod.metadata.uid === nextPull.pod ? record : recordOf(ctx, nextPull.pod)
+  const reference = parseImage(nextPull.image) as ImageReference
   const { images } = ctx.machine
-  const fetched = fetchFromRegistry(ctx, requester, first)
-  const purpose = ['pull', first.image, first.pod, ctx.at.now] as const
+  const fetched = fetchFromRegistry(ctx, requester, nextPull)
+  const purpose = ['pull', nextPull.image, nextPull.pod, ctx.at.now] as const
   if ('problem' in fetched) {
     const delay = randomLatency(ctx, REJECTED_PULL_TIME, ...purpose)
-    scheduleAfter(ctx, delay, { type: 'image/pullFailed', image: first.image, message: fetched.problem })
+    scheduleAfter(ctx, delay, { type: 'image/pullFailed', image: nextPull.image, message: fetched.problem })
   } else {
     const isPresent = imageOnDisk(images, { ...reference, digest: fetched.image.digest }) !== undefined
     const time = isPresent ? CACHED_PULL_TIME : pullTime(fetched.image)
-    scheduleAfter(ctx, randomLatency(ctx, time, ...purpose), { type: 'image/pulled', image: first.image })
+    scheduleAfter(ctx, randomLatency(ctx, time, ...purpose), { type: 'image/pulled', image: nextPull.image })
   }
 }

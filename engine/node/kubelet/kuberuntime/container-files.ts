@@ -90,7 +90,7 @@ function sourceOf(
   }
 }
 
-/** A read-only volume is generated when a process first looks into it. Most never read their ServiceAccount token. */
+/** A read-only volume is generated when a process first reads it. Most never read their ServiceAccount token. */
 function readOnlyMount(at: string, source: Source, now: Millis): Mount {
   const files = lazy(() => withRoot(source.files(), noFiles, now))
   return {
@@ -142,6 +142,7 @@ function newSubPathRoot(files: Files, now: Millis): FileNode {
   return { ...directory(mode, now), gid: mode & SETGID ? gid : 0 }
 }
 
+/** A mount's source is `volume NAME`, a newline and the subPath. A new subPath contains only its root directory. */
 const isNewSubPath = (mount: Mount): boolean => /^volume [^\n]*\n./.test(mount.source) && mount.files.size === 1
 
 export const hasSubPaths = ({ volumeMounts: mounts = [] }: Container): boolean =>

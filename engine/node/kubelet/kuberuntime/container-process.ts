@@ -205,9 +205,10 @@ export interface DeliveryResult {
   readonly record: PodRecord
   readonly output: ProgramOutput
   /** Whether repeating the input would give the same output. */
-  readonly steady: boolean
+  readonly isRepeatable: boolean
 }
 
+/** Runs a process's program on one input (start, timer, signal, stdin or request), and applies its output. */
 export const deliverInput = (ctx: NodeContext, record: PodRecord, id: string, input: ProgramInput): PodRecord =>
   deliverWithOutput(ctx, record, id, input).record
 
@@ -230,8 +231,9 @@ export function deliverWithOutput(
   const instance = processById(record.processes, id)
   const running = instance && containerById(record.runtime, instance.container)
   const container = running && containerNamed(record.pod, running.name)
-  const dead = { record, output: EMPTY_OUTPUT, steady: true }
-  if (!instance || !running || !container || instance.exitCode !== undefined || running.state !== 'running') return dead
+  const undelivered = { record, output: EMPTY_OUTPUT, isRepeatable: true }
+  if (!instance || !running || !container || instance.exitCode !== undefined || running.state !== 'running')
+    return undelivered
   let hasReadClock = false
   let current = record
   let mainStdout = ''
@@ -282,7 +284,7 @@ export function deliverWithOutput(
   )
   if (mainStdout) next = writeToMainProcess(ctx, next, running.id, mainStdout)
   if (output.steps) next = chargeProbe(next, instance, output.steps, ctx.at.now)
-  return { record: next, output, steady: !hasReadClock && state === instance.state }
+  return { record: next, output, isRepeatable: !hasReadClock && state === instance.state }
 }
 
 /**
@@ -333,14 +335,14 @@ function applyOutput(
   output: ProgramOutput,
   hasReadClock: boolean,
 ): PodRecord {
-  const killed = output.memory !== undefined && exceedsMemoryLimit(record, instance, output.memory)
-  const silent =
-    !output.stdout && !output.stderr && !output.printed && output.listens === undefined && output.memory === undefined
-  if (silent && state === instance.state && output.exit === undefined && output.wakeAt === instance.wakeAt)
-    return record
+  const isOomKilled = output.memory !== undefined && exceedsMemoryLimit(record, instance, output.memory)
+  const hasPrinted = Boolean(output.stdout || output.stderr || output.printed)
+  const hasEffects = output.listens !== undefined || output.memory !== undefined || output.exit !== undefined
+  const isUnchanged = state === instance.state && output.wakeAt === instance.wakeAt
+  if (isUnchanged && !hasPrinted && !hasEffects) return record
   const { now } = ctx.at
-  let logged = killed ? instance.output : appendOutput(instance.output, now, 'stdout', output.stdout)
-  if (!killed) logged = appendOutput(logged, now, 'stderr', output.stderr)
+  let logged = isOomKilled ? instance.output : appendOutput(instance.output, now, 'stdout', output.stdout)
+  if (!isOomKilled) logged = appendOutput(logged, now, 'stderr', output.stderr)
   for (const { stream, text } of output.printed ?? []) logged = appendOutput(logged, now, stream, text)
   let next: Process = {
     ...(instance.wakeAt === undefined ? instance : withoutTimer(instance)),
@@ -352,22 +354,27 @@ function applyOutput(
   if (output.milliCpu !== undefined) next = { ...next, milliCpu: output.milliCpu }
   if (output.unmetNeed !== undefined) next = { ...next, unmetNeed: output.unmetNeed }
   if (output.unmetNeed && output.unmetNeed !== instance.unmetNeed)
-    reportUnmetNeed(ctx, record, instance, output.unmetNeed)
+    reportUnreachableDependency(ctx, record, instance, output.unmetNeed)
   if (hasReadClock) next = { ...next, hasReadClock }
-  const exit = killed ? 137 : output.exit
+  const exit = isOomKilled ? 137 : output.exit
   const wakeAt = exit === undefined ? output.wakeAt : now + EXIT_DELAY
-  if (exit !== undefined) next = { ...next, exitCode: exit, ...(killed && { killedBy: 'OOM' as const }) }
+  if (exit !== undefined) next = { ...next, exitCode: exit, ...(isOomKilled && { killedBy: 'OOM' as const }) }
   if (wakeAt !== undefined) next = { ...next, wakeAt }
   if (wakeAt !== undefined && wakeAt !== instance.wakeAt) {
-    scheduleAt(ctx, wakeAt, { type: 'process/woke', pod: record.pod.metadata.uid, process: instance.id, at: wakeAt })
+    scheduleAt(ctx, wakeAt, {
+      type: 'process/timerFired',
+      pod: record.pod.metadata.uid,
+      process: instance.id,
+      at: wakeAt,
+    })
   }
   const changed = { ...record, processes: withProcess(record.processes, next) }
-  noteGrowth(ctx, changed, instance, next)
+  checkUsageAfterGrowth(ctx, changed, instance, next)
   return instance.purpose.kind === 'probe' ? changed : resumeProbes(ctx, changed)
 }
 
-/** Has usage measured after a process allocated memory, or logged another mebibyte. */
-function noteGrowth(ctx: NodeContext, record: PodRecord, before: Process, after: Process): void {
+/** Requests a usage check after a process allocated memory, or logged another mebibyte. */
+function checkUsageAfterGrowth(ctx: NodeContext, record: PodRecord, before: Process, after: Process): void {
   if (after.memory > before.memory) requestUsageCheck(ctx)
   if (Math.floor(after.output.length / MEBIBYTE) > Math.floor(before.output.length / MEBIBYTE))
     scheduleDiskCheck(ctx, record)
@@ -391,7 +398,12 @@ export const imageProgram = (
   return executable && programNamed(ctx, executable.program)
 }
 
-function reportUnmetNeed(ctx: NodeContext, { pod, runtime }: PodRecord, instance: Process, unmetNeed: string): void {
+function reportUnreachableDependency(
+  ctx: NodeContext,
+  { pod, runtime }: PodRecord,
+  instance: Process,
+  unmetNeed: string,
+): void {
   const container = containerNamed(pod, containerById(runtime, instance.container)!.name)!
   if (container.readinessProbe) return
   recordEvent(
@@ -421,6 +433,7 @@ export const logsOnly = (processes: Processes, container?: string): Processes =>
     return instance.id === instance.container ? { ...instance, state: null, ports: [], memory: 0, exitCode: 0 } : []
   })
 
+/** Records the exit of a container, and lets the pod worker continue if it was stopping the container. */
 export function containerExited(
   ctx: NodeContext,
   record: PodRecord,
@@ -439,8 +452,8 @@ export function containerExited(
     processes: logsOnly(record.processes, container.id),
     stopping: isStopped ? withEntry(record.stopping, container.id, undefined) : record.stopping,
   }
-  const noticed = scheduleRelist(ctx, record.worker.step?.kind === 'killingPod' ? resumeProbes(ctx, exited) : exited)
-  return isStopped ? ctx.deps.podWorker.continueAfterStop(ctx, noticed) : noticed
+  const relisting = scheduleRelist(ctx, record.worker.step?.kind === 'killingPod' ? resumeProbes(ctx, exited) : exited)
+  return isStopped ? ctx.deps.podWorker.continueAfterStop(ctx, relisting) : relisting
 }
 
 /** Runs an additional process in a container: an exec probe, a lifecycle hook or a session. */
@@ -458,8 +471,8 @@ export function execInContainer(
   const found = programFor(context, argv, purpose.kind)
   if ('problem' in found) return { problem: found.problem }
   const instance = processOf(context, argv, id, purpose)
-  const markRunning = { ...record, processes: withProcess(record.processes, instance) }
-  return deliverInput(ctx, markRunning, id, { type: 'start' })
+  const withNewProcess = { ...record, processes: withProcess(record.processes, instance) }
+  return deliverInput(ctx, withNewProcess, id, { type: 'start' })
 }
 
 const REFUSED: FetchFailure = { error: 'refused' }
@@ -467,7 +480,7 @@ const REFUSED: FetchFailure = { error: 'refused' }
 /** Sends a request to the process that listens on the port. */
 export function sendToPod(ctx: NodeContext, record: PodRecord, port: number, request: HttpRequest): PodResponse {
   const server = listenerOn(record, port)
-  if (!server) return { record, response: REFUSED, steady: true }
-  const given = deliverWithOutput(ctx, record, server.id, { type: 'http', port, request })
-  return { record: given.record, response: given.output.response ?? REFUSED, steady: given.steady }
+  if (!server) return { record, response: REFUSED, isRepeatable: true }
+  const delivery = deliverWithOutput(ctx, record, server.id, { type: 'http', port, request })
+  return { record: delivery.record, response: delivery.output.response ?? REFUSED, isRepeatable: delivery.isRepeatable }
 }

@@ -39,7 +39,7 @@ export interface PodActions {
 
 export const NO_ACTIONS: PodActions = { sandbox: 'none', kill: [], start: [], killPod: false }
 
-const hasRegular = (record: PodRecord): boolean =>
+const hasRegularContainerRun = (record: PodRecord): boolean =>
   record.observed.containers.some(({ kind, state }) => kind === 'regular' && state !== 'created')
 
 const restartable = (container: Container, record: PodRecord): boolean => {
@@ -70,7 +70,7 @@ interface InitActions {
 function checkSidecar(record: PodRecord, container: Container, actions: InitActions): boolean {
   const latest = latestContainer(record.observed, container.name)
   const isRunning = latest?.state === 'running'
-  const toKill = isRunning ? killOf(record, container, latest) : undefined
+  const toKill = isRunning ? containerToKill(record, container, latest) : undefined
   if (toKill) actions.kill.push(toKill)
   if (toKill || !isRunning) actions.start.push(container.name)
   return isRunning && isStarted(record.probes, container, statusContainerId(latest))
@@ -95,16 +95,16 @@ function initActions(podRecord: PodRecord): InitActions {
   const { pod, observed } = record
   const inits = initContainersOf(pod)
   const actions: InitActions = { start: [], kill: [], progress: 'pending' }
-  const wasInitialized = hasRegular(record)
+  const wasInitialized = hasRegularContainerRun(record)
   const current = wasInitialized ? inits.length - 1 : inits.findLastIndex(({ name }) => latestContainer(observed, name))
-  let isPassed = true
+  let canProceed = true
   for (const [i, container] of inits.slice(0, current + 1).entries()) {
-    if (isSidecar(container)) isPassed = checkSidecar(record, container, actions)
-    else isPassed = i < current || wasInitialized || checkInit(record, container, actions)
+    if (isSidecar(container)) canProceed = checkSidecar(record, container, actions)
+    else canProceed = i < current || wasInitialized || checkInit(record, container, actions)
   }
   const next = inits[current + 1]
-  if (isPassed && next) actions.start.push(next.name)
-  else if (isPassed || observed.containers.some(({ kind, state }) => kind === 'regular' && state === 'running'))
+  if (canProceed && next) actions.start.push(next.name)
+  else if (canProceed || observed.containers.some(({ kind, state }) => kind === 'regular' && state === 'running'))
     actions.progress = 'done'
   return actions
 }
@@ -112,7 +112,11 @@ function initActions(podRecord: PodRecord): InitActions {
 const changedImage = (container: Container, latest: ContainerRecord): boolean => latest.image !== container.image
 
 /** Returns the reason to kill a running container, if there is one. */
-function killOf(record: PodRecord, container: Container, latest: ContainerRecord): ContainerToKill | undefined {
+function containerToKill(
+  record: PodRecord,
+  container: Container,
+  latest: ContainerRecord,
+): ContainerToKill | undefined {
   const isInit = latest.kind === 'init'
   const subject = `${isInit ? 'Init container' : 'Container'} ${container.name}`
   if (changedImage(container, latest))
@@ -140,7 +144,7 @@ function isInDesiredState(record: PodRecord): boolean {
   if (pod.spec.initContainers || pod.spec.ephemeralContainers || !readySandbox(observed)) return false
   for (const container of containersOf(pod)) {
     const latest = latestContainer(observed, container.name)
-    if (latest?.state !== 'running' || killOf(record, container, latest)) return false
+    if (latest?.state !== 'running' || containerToKill(record, container, latest)) return false
   }
   return true
 }
@@ -181,7 +185,7 @@ function containerActions(record: PodRecord): PodActions {
       if (shouldRestart(pod, container, observed)) start.push(container.name)
       continue
     }
-    const toKill = killOf(record, container, latest)
+    const toKill = containerToKill(record, container, latest)
     if (!toKill) keepCount++
     else {
       kill.push(toKill)

@@ -39,6 +39,7 @@ const EMPTY_IMAGE: ImageContent = { shell: false }
 const contentOf = ({ machine }: NodeContext, container: ContainerRecord): ImageContent =>
   imageOf(machine.images, container.imageDigest)?.content ?? EMPTY_IMAGE
 
+/** Creates the context for one step of a container's process. */
 export const contextOf = (
   ctx: NodeContext,
   record: PodRecord,
@@ -82,6 +83,7 @@ const variablesIn = (context: ContainerContext): ReadonlyMap<string, string> =>
 const findFiles = (context: ContainerContext): ContainerTree =>
   containerTree(context.ctx, context.record, context.container, context.running, variablesIn(context))
 
+/** The container's filesystem, with all its mounts. */
 export const treeOf = (context: ContainerContext): FileTree => (context.files ??= findFiles(context)).tree
 
 /** Stores any filesystem changes in the record. */

@@ -32,7 +32,7 @@ function resumeProcess(ctx: NodeContext, record: PodRecord, { id, unmetNeed }: P
 }
 
 /** Handles a process's timer, which may be its scheduled exit. */
-export function onProcessWoke(ctx: NodeContext, record: PodRecord, id: string, when: Millis): PodRecord {
+export function onProcessTimer(ctx: NodeContext, record: PodRecord, id: string, when: Millis): PodRecord {
   const instance = processById(record.processes, id)
   if (instance?.wakeAt !== when) return record
   if (instance.exitCode === undefined) return resumeProcess(ctx, record, instance)

@@ -34,7 +34,7 @@ const waitFor = (record: PodRecord, queue: Queue, results: readonly StartResult[
   withWorker(record, { step: { kind: 'starting', queue, results } })
 
 /** Resolves a queue entry, which is a container or an image volume. */
-const imageUserNamed = (pod: Pod, name: string): Container | undefined =>
+const queueEntryNamed = (pod: Pod, name: string): Container | undefined =>
   isImageVolume(name) ? volumeAsContainer(pod, name) : containerNamed(pod, name)
 
 /** Starts the head of the queue, which stays there until it has started or failed. */
@@ -46,7 +46,7 @@ export function startNextContainer(
 ): PodRecord {
   const name = queue[0]
   if (name === undefined) return finishStarts(ctx, record, results)
-  const container = imageUserNamed(record.pod, name)
+  const container = queueEntryNamed(record.pod, name)
   if (!container) return startNextContainer(ctx, record, queue.slice(1), results)
   const waiting = waitFor(record, queue, results)
   const volumeError = results[0] && isImageVolume(results[0].container) && volumeFailure(container, results)
@@ -105,21 +105,21 @@ function pullAndCreate(ctx: NodeContext, record: PodRecord, container: Container
 /** Continues after a successful pull. */
 export function continueAfterPull(ctx: NodeContext, record: PodRecord, image: ImageOnDisk): PodRecord {
   const { step } = record.worker
-  const container = step?.kind === 'starting' ? imageUserNamed(record.pod, step.queue[0]!) : undefined
+  const container = step?.kind === 'starting' ? queueEntryNamed(record.pod, step.queue[0]!) : undefined
   return container ? createContainer(ctx, record, container, image) : record
 }
 
 export function continueAfterFailedPull(ctx: NodeContext, record: PodRecord, failure: Failure): PodRecord {
   const { step } = record.worker
-  const container = step?.kind === 'starting' ? imageUserNamed(record.pod, step.queue[0]!) : undefined
+  const container = step?.kind === 'starting' ? queueEntryNamed(record.pod, step.queue[0]!) : undefined
   return container ? handleImageFailure(ctx, record, container, failure) : record
 }
 
 /** An image volume's failure is reported on the containers that mount it. */
-const handleImageFailure = (ctx: NodeContext, record: PodRecord, imageUser: Container, failure: Failure): PodRecord =>
-  isImageVolume(imageUser.name)
+const handleImageFailure = (ctx: NodeContext, record: PodRecord, entry: Container, failure: Failure): PodRecord =>
+  isImageVolume(entry.name)
     ? failCurrentStart(ctx, record, failure)
-    : reportStartFailure(ctx, record, imageUser, failure, failure.reason)
+    : reportStartFailure(ctx, record, entry, failure, failure.reason)
 
 function reportStartFailure(
   ctx: NodeContext,
@@ -169,7 +169,7 @@ function startFailed(
   problem: string,
 ): PodRecord {
   const message = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${problem}`
-  const dead: ContainerRecord = {
+  const failed: ContainerRecord = {
     ...created,
     state: 'exited',
     startedAt: -1,
@@ -178,7 +178,7 @@ function startFailed(
     reason: 'StartError',
     message,
   }
-  const recorded = { ...record, runtime: withContainer(record.runtime, dead) }
+  const recorded = { ...record, runtime: withContainer(record.runtime, failed) }
   return reportStartFailure(ctx, recorded, container, { reason: 'RunContainerError', message }, message)
 }
 
@@ -198,8 +198,8 @@ export function postStartFailed(
   const path = fieldPathOf(record.pod, container.name)
   recordEvent(ctx, record.pod, 'Warning', 'FailedPostStartHook', 'PostStartHook failed', path)
   const failing = { reason: HOOK_ERROR, message }
-  const ending = withWorker(record, { step: { ...step, failing } })
-  return stopContainers(ctx, ending, [{ container, message: 'FailedPostStartHook' }])
+  const stopping = withWorker(record, { step: { ...step, failing } })
+  return stopContainers(ctx, stopping, [{ container, message: 'FailedPostStartHook' }])
 }
 
 const isBackOff = ({ failure }: StartResult): boolean => failure?.reason === 'CrashLoopBackOff'

@@ -18,12 +18,12 @@ import type { ContainerToKill } from './pod-actions.ts'
 /** The minimum grace period, which avoids unnecessary SIGKILLs. */
 const MIN_GRACE_SECONDS = 2
 
-const graceOf = (pod: Pod, record: PodRecord): number =>
+const podGraceSeconds = (pod: Pod, record: PodRecord): number =>
   record.worker.graceSeconds ?? pod.metadata.deletionGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30
 
-function graceFor(record: PodRecord, container: Container | undefined, kill: ContainerToKill): number {
+function containerGraceSeconds(record: PodRecord, container: Container | undefined, kill: ContainerToKill): number {
   const probe = kill.probe === 'startup' ? container?.startupProbe : kill.probe && container?.livenessProbe
-  return probe?.terminationGracePeriodSeconds ?? graceOf(record.pod, record)
+  return probe?.terminationGracePeriodSeconds ?? podGraceSeconds(record.pod, record)
 }
 
 const withStopping = (record: PodRecord, id: string, stopping: Stopping | undefined): PodRecord => ({
@@ -43,7 +43,7 @@ function beginStopping(ctx: NodeContext, record: PodRecord, kill: ContainerToKil
   if (record.stopping[id]) return record
   recordEvent(ctx, record.pod, 'Normal', 'Killing', kill.message, fieldPathOf(record.pod, name))
   const container = containerNamed(record.pod, name)
-  const graceSeconds = graceFor(record, container, kill)
+  const graceSeconds = containerGraceSeconds(record, container, kill)
   const deadline = ctx.at.now + Math.max(0, wrappedSeconds(graceSeconds))
   const hook = graceSeconds > 0 ? container?.lifecycle?.preStop : undefined
   const stopping: Stopping = { since: ctx.at.now, graceSeconds, stage: hook ? 'hook' : 'waiting', deadline }
@@ -55,7 +55,7 @@ function beginStopping(ctx: NodeContext, record: PodRecord, kill: ContainerToKil
 }
 
 const scheduleStageDeadline = (ctx: NodeContext, record: PodRecord, container: string, when: Millis): void =>
-  scheduleAt(ctx, when, { type: 'grace/ended', pod: record.pod.metadata.uid, container })
+  scheduleAt(ctx, when, { type: 'gracePeriod/expired', pod: record.pod.metadata.uid, container })
 
 /** A sidecar may stop once the regular containers and all later sidecars have stopped, and their hooks have ended. */
 function mayStop(record: PodRecord, { name, kind }: ContainerRecord): boolean {
@@ -99,7 +99,7 @@ export function onPreStopFinished(ctx: NodeContext, record: PodRecord, container
 }
 
 /** Stops waiting for a preStop hook, which keeps running, or for a sidecar's turn. After the stop signal, sends SIGKILL. */
-export function onGraceEnded(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
+export function onGracePeriodExpired(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
   const stopping = record.stopping[container.id]
   if (!stopping || stopping.deadline > ctx.at.now) return record
   if (stopping.stage !== 'signalled')

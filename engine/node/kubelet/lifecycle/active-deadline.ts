@@ -20,7 +20,7 @@ function deadline({ pod, status }: PodRecord): number | undefined {
 export function scheduleActiveDeadline(ctx: NodeContext, record: PodRecord): void {
   const when = deadline(record)
   if (when !== undefined)
-    scheduleAt(ctx, Math.max(when, ctx.at.now), { type: 'deadline/passed', pod: record.pod.metadata.uid })
+    scheduleAt(ctx, Math.max(when, ctx.at.now), { type: 'activeDeadline/exceeded', pod: record.pod.metadata.uid })
 }
 
 /** Marks the Pod as failed if its deadline has passed. As upstream, this records an Event on every sync. */

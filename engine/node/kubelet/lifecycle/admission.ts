@@ -50,13 +50,13 @@ export function resourceFitFailure({ machine }: NodeContext, pod: Pod): Failure 
 /** Adds the Pod's requests to the node's allocated resources (`sign` 1), or releases them (-1). */
 export function accountRequests(ctx: NodeContext, pod: Pod, sign: 1 | -1): void {
   const { allocated } = ctx.machine
-  const claim = podRequests(pod)
+  const requests = podRequests(pod)
   ctx.machine = {
     ...ctx.machine,
     allocated: {
-      milliCpu: allocated.milliCpu + sign * claim.milliCpu,
-      memoryBytes: allocated.memoryBytes + sign * claim.memoryBytes,
-      ephemeralBytes: allocated.ephemeralBytes + sign * claim.ephemeralBytes,
+      milliCpu: allocated.milliCpu + sign * requests.milliCpu,
+      memoryBytes: allocated.memoryBytes + sign * requests.memoryBytes,
+      ephemeralBytes: allocated.ephemeralBytes + sign * requests.ephemeralBytes,
       pods: allocated.pods + sign,
     },
   }
@@ -72,7 +72,7 @@ function nodeAffinityFailure(ctx: NodeContext, { spec }: Pod): Failure | undefin
   if (!spec.nodeSelector && !terms) return undefined
   const node = ctx.at.view.get('nodes', ctx.machine.name)
   const labels = node?.metadata.labels ?? ctx.machine.labels
-  const selected = Object.entries(spec.nodeSelector ?? {}).every(([key, value]) => own(labels, key) === value)
-  const affine = !terms || matchesNodeSelectorTerms(terms, labels, ctx.machine.name)
-  return selected && affine ? undefined : NODE_AFFINITY
+  const matchesSelector = Object.entries(spec.nodeSelector ?? {}).every(([key, value]) => own(labels, key) === value)
+  const matchesAffinity = !terms || matchesNodeSelectorTerms(terms, labels, ctx.machine.name)
+  return matchesSelector && matchesAffinity ? undefined : NODE_AFFINITY
 }

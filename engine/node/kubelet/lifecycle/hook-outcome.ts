@@ -27,7 +27,7 @@ export const hookFinisher =
       pod: record.pod.metadata.uid,
       container: container.id,
       hook,
-      ...(error !== undefined && { problem: failureMessage(record, container.name, hook, error, output) }),
+      ...(error !== undefined && { error: failureMessage(record, container.name, hook, error, output) }),
     })
 
 /** Reports the exit of an exec hook's process. */

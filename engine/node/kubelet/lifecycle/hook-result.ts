@@ -11,15 +11,15 @@ export function onHookFinished(
   record: PodRecord,
   container: ContainerRecord,
   hook: HookName,
-  problem: string | undefined,
+  error: string | undefined,
 ): PodRecord {
   if (hook === 'preStop') {
-    if (problem !== undefined) recordPreStopFailure(ctx, record, container)
+    if (error !== undefined) recordPreStopFailure(ctx, record, container)
     return onPreStopFinished(ctx, record, container)
   }
   const { step } = record.worker
   // A kubelet that has restarted no longer waits for this hook.
   if (step?.kind !== 'starting' || step.queue[0] !== container.name) return record
-  if (problem !== undefined) return postStartFailed(ctx, record, container, problem)
+  if (error !== undefined) return postStartFailed(ctx, record, container, error)
   return onPostStartFinished(ctx, record)
 }

@@ -1,4 +1,7 @@
-/** A stand-in with `needs` is not ready while it cannot reach one of them, with or without a readiness probe. */
+/**
+ * A stand-in is a generic program that simulates an unknown image. It is not ready while it cannot reach a dependency
+ * that its `needs` setting lists, with or without a readiness probe.
+ */
 import { latestContainer, processById } from '../../runtime/cri.ts'
 import type { PodRecord } from '../pod-record.ts'
 

@@ -44,20 +44,20 @@ export function runExecProbe(
   probe: Probe,
 ): ProbeAttempt {
   // Deletion cancels the context with which the probe workers call the runtime.
-  if (record.pod.metadata.deletionTimestamp !== undefined) return { record, result: CANCELED, steady: false }
-  if (running.state === 'exited') return { record, result: unknownResult(EXEC_IN_EXITED), steady: false }
+  if (record.pod.metadata.deletionTimestamp !== undefined) return { record, result: CANCELED, isRepeatable: false }
+  if (running.state === 'exited') return { record, result: unknownResult(EXEC_IN_EXITED), isRepeatable: false }
   const overload = probeOverload(record, running.id)
-  if (overload) return { record, result: failureResult(overload), steady: false }
+  if (overload) return { record, result: failureResult(overload), isRepeatable: false }
   const command = probe.exec?.command ?? []
   const { now } = ctx.at
   const deadline = now + timeoutOf(probe)
   const purpose = { kind: 'probe', probe: kind, deadline } as const
   const execution = execInContainer(ctx, record, running, probeProcess(running.id, kind), purpose, command)
   if ('problem' in execution)
-    return { record, result: unknownResult(execStartError(ctx, running.id, execution.problem)), steady: false }
+    return { record, result: unknownResult(execStartError(ctx, running.id, execution.problem)), isRepeatable: false }
   const timeoutMessage = `command timed out: "${command.join(' ')}" timed out after ${formatDuration(timeoutOf(probe))}`
   scheduleProbeResult(ctx, record, running.name, kind, deadline, failureResult(timeoutMessage))
-  return { record: execution, result: undefined, steady: false }
+  return { record: execution, result: undefined, isRepeatable: false }
 }
 
 export function runSocketProbe(
@@ -70,10 +70,10 @@ export function runSocketProbe(
   if (probe.grpc) return runGrpcProbe(ctx, record, container.name, kind, probe)
   const portRef = probe.tcpSocket?.port ?? 0
   const port = portNumber(container, portRef)
-  if (port === undefined) return { record, result: invalidPortResult(portRef), steady: false }
-  if (listenerOn(record, port)) return { record, result: SUCCESS, steady: true }
+  if (port === undefined) return { record, result: invalidPortResult(portRef), isRepeatable: false }
+  if (listenerOn(record, port)) return { record, result: SUCCESS, isRepeatable: true }
   const ip = probe.tcpSocket?.host || addressOf(ctx, record)
-  return { record, result: failureResult(`dial tcp ${ip}:${port}: connect: connection refused`), steady: true }
+  return { record, result: failureResult(`dial tcp ${ip}:${port}: connect: connection refused`), isRepeatable: true }
 }
 
 const NOT_FOUND = 'error: health rpc probe failed: rpc error: code = NotFound desc = unknown service'
@@ -85,7 +85,7 @@ function runGrpcProbe(ctx: NodeContext, record: PodRecord, name: string, kind: P
   const {
     record: updated,
     response,
-    steady,
+    isRepeatable,
   } = sendToPod(ctx, record, port, {
     method: 'POST',
     path: HEALTH_CHECK,
@@ -95,12 +95,12 @@ function runGrpcProbe(ctx: NodeContext, record: PodRecord, name: string, kind: P
     local: address,
   })
   const health = isFetchFailure(response) ? undefined : servingStatusOf(response)
-  if (health === 'SERVING') return { record: updated, result: SUCCESS, steady }
-  if (health === UNKNOWN_SERVICE) return { record: updated, result: failureResult(NOT_FOUND), steady }
+  if (health === 'SERVING') return { record: updated, result: SUCCESS, isRepeatable }
+  if (health === UNKNOWN_SERVICE) return { record: updated, result: failureResult(NOT_FOUND), isRepeatable }
   if (health)
-    return { record: updated, result: failureResult(`service unhealthy (responded with "${health}")`), steady }
+    return { record: updated, result: failureResult(`service unhealthy (responded with "${health}")`), isRepeatable }
   const timeout = timeoutOf(probe)
   const timeoutMessage = `timeout: failed to connect service "${address}" within ${formatDuration(timeout)}: context deadline exceeded`
   scheduleProbeResult(ctx, record, name, kind, ctx.at.now + timeout, failureResult(timeoutMessage))
-  return { record: updated, result: undefined, steady: false }
+  return { record: updated, result: undefined, isRepeatable: false }
 }

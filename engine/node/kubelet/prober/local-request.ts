@@ -24,7 +24,8 @@ export function listenerOn(record: PodRecord, port: number): Process | undefined
 export interface PodResponse {
   readonly record: PodRecord
   readonly response: HttpResponse | FetchFailure
-  readonly steady: boolean
+  /** Whether the same request would get the same response. */
+  readonly isRepeatable: boolean
 }
 
 const isLocal = (record: PodRecord, host: string): boolean =>

@@ -75,7 +75,9 @@ function shouldProbe(
   if (kind !== 'readiness' && isTerminating && kindOf(record.pod, name) === 'regular') return 'stop'
   const age = Math.floor((ctx.at.now - (instantOf(startedAt as string) ?? 0)) / 1000)
   if (age < (probe.initialDelaySeconds ?? 0)) return 'later'
-  return (kind === 'startup') === (status.started ?? false) ? 'stop' : 'probe'
+  // The startup probe runs only until the container has started, and the other probes only afterwards.
+  const isActive = status.started ? kind !== 'startup' : kind === 'startup'
+  return isActive ? 'probe' : 'stop'
 }
 
 const isDeleting = ({ pod }: PodRecord): boolean => pod.metadata.deletionTimestamp !== undefined
@@ -86,13 +88,12 @@ function runProbe(ctx: NodeContext, record: PodRecord, container: Container, kin
   if (!running || (running.state !== 'running' && record.worker.step?.kind !== 'killingPod')) return record
   const unmetNeed = kind === 'readiness' && unmetNeedOf(record, container.name)
   if (unmetNeed) return handleProbeResult(ctx, record, container, kind, failureResult(unmetNeed), false)
+  const runNetworkProbe = probe.httpGet ? runHttpProbe : runSocketProbe
   const attempt = probe.exec
     ? runExecProbe(ctx, record, running, kind, probe)
-    : probe.httpGet
-      ? runHttpProbe(ctx, record, container, kind, probe)
-      : runSocketProbe(ctx, record, container, kind, probe)
+    : runNetworkProbe(ctx, record, container, kind, probe)
   if (!attempt.result) return markInFlight(ctx, attempt.record, container.name, kind)
-  return handleProbeResult(ctx, attempt.record, container, kind, attempt.result, attempt.steady)
+  return handleProbeResult(ctx, attempt.record, container, kind, attempt.result, attempt.isRepeatable)
 }
 
 function markInFlight(ctx: NodeContext, record: PodRecord, name: string, kind: ProbeKind): PodRecord {
@@ -109,7 +110,7 @@ function runHttpProbe(
 ): ProbeAttempt {
   const { path = '/', port: portRef, scheme = 'HTTP', host, httpHeaders } = probe.httpGet!
   const port = portNumber(container, portRef)
-  if (port === undefined) return { record, result: invalidPortResult(portRef), steady: false }
+  if (port === undefined) return { record, result: invalidPortResult(portRef), isRepeatable: false }
   const ip = host || addressOf(ctx, record)
   const request = {
     method: 'GET',
@@ -119,23 +120,23 @@ function runHttpProbe(
     remote: `${sourceAddressOf(ctx, record)}:${40_000 + (ctx.at.now % 20_000)}`,
     local: `${ip}:${port}`,
   }
-  const { record: attempt, response, steady } = sendToPod(ctx, record, port, request)
+  const { record: attempt, response, isRepeatable } = sendToPod(ctx, record, port, request)
   const url = `${scheme.toLowerCase()}://${ip}:${port}${path}`
   if (isFetchFailure(response))
     return {
       record: attempt,
       result: failureResult(`Get "${url}": dial tcp ${ip}:${port}: connect: connection refused`),
-      steady,
+      isRepeatable,
     }
   const statusResult = resultForStatusCode(response.code)
   const delay = response.after ?? 0
-  if (delay === 0) return { record: attempt, result: statusResult, steady }
+  if (delay === 0) return { record: attempt, result: statusResult, isRepeatable }
   const isTimedOut = delay > timeoutOf(probe)
   const reported = isTimedOut
     ? failureResult(`Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`)
     : statusResult
   scheduleProbeResult(ctx, record, container.name, kind, ctx.at.now + Math.min(delay, timeoutOf(probe)), reported)
-  return { record: attempt, result: undefined, steady: false }
+  return { record: attempt, result: undefined, isRepeatable: false }
 }
 
 const resultForStatusCode = (code: number): ProbeResult =>
@@ -150,13 +151,13 @@ function recordUnhealthy(
   kind: ProbeKind,
   { result, output }: ProbeResult,
 ): void {
-  const what = result === 'unknown' ? 'errored and resulted in unknown state' : 'failed'
+  const outcome = result === 'unknown' ? 'errored and resulted in unknown state' : 'failed'
   recordEvent(
     ctx,
     record.pod,
     'Warning',
     'Unhealthy',
-    `${TITLE[kind]} probe ${what}: ${output}`,
+    `${TITLE[kind]} probe ${outcome}: ${output}`,
     fieldPathOf(record.pod, name),
   )
 }
@@ -168,7 +169,7 @@ export function handleProbeResult(
   container: Container,
   kind: ProbeKind,
   response: ProbeResult,
-  steady: boolean,
+  isRepeatable: boolean,
 ): PodRecord {
   const { name } = container
   const key = probeKey(kind, name)
@@ -179,7 +180,7 @@ export function handleProbeResult(
     response.result === 'unknown'
       ? { ...before, probeStartedAt: null }
       : recordResult(before, probe, kind, response.result === 'success')
-  const canSuspend = steady && response.result === 'success' && worker.result === 'success'
+  const canSuspend = isRepeatable && response.result === 'success' && worker.result === 'success'
   const updated = withProbeWorker(record, key, worker)
   const scheduled =
     canSuspend || worker.onHold ? updated : scheduleProbe(ctx, updated, kind, name, nextTick(worker, probe, ctx.at.now))
@@ -257,6 +258,8 @@ export function onProbeResult(
   if (!container || worker?.probeStartedAt !== startedAt) return record
   const id = containerIdIn(record.pod, name, worker.containerId)
   const running = containerById(record.runtime, id)
-  const given = running ? { ...record, processes: withoutProcess(record.processes, probeProcess(id, kind)) } : record
-  return handleProbeResult(ctx, given, container, kind, response, false)
+  const withoutProbeProcess = running
+    ? { ...record, processes: withoutProcess(record.processes, probeProcess(id, kind)) }
+    : record
+  return handleProbeResult(ctx, withoutProbeProcess, container, kind, response, false)
 }

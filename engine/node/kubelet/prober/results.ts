@@ -14,7 +14,8 @@ export interface ProbeAttempt {
   readonly record: PodRecord
   /** Undefined if the result arrives later. */
   readonly result: ProbeResult | undefined
-  readonly steady: boolean
+  /** Whether the same probe would give the same result until something changes in the Pod. */
+  readonly isRepeatable: boolean
 }
 
 export const addressOf = (ctx: NodeContext, record: PodRecord): string =>
@@ -36,16 +37,16 @@ export function scheduleProbeResult(
   name: string,
   kind: ProbeKind,
   when: Millis,
-  answer: ProbeResult,
+  result: ProbeResult,
 ): void {
   const { uid } = record.pod.metadata
   scheduleAt(ctx, when, {
-    type: 'probe/answered',
+    type: 'probe/finished',
     pod: uid,
     container: name,
     probe: kind,
-    askedAt: ctx.at.now,
-    answer,
+    startedAt: ctx.at.now,
+    result,
   })
 }
 
@@ -55,16 +56,16 @@ type Header = readonly [name: string, value: string]
 
 /** The headers of an httpGet probe or hook. Those in the spec replace the defaults, and an empty Accept is not sent. */
 export function requestHeaders(
-  given: readonly HTTPHeader[] | undefined,
+  fromSpec: readonly HTTPHeader[] | undefined,
   userAgent: string,
   transport: Header,
 ): readonly Header[] {
   const defaults: readonly Header[] = [['User-Agent', userAgent], ['Accept', '*/*'], transport]
-  if (!given) return defaults
-  const own = given.map(({ name, value }): Header => [name, value])
+  if (!fromSpec) return defaults
+  const headers = fromSpec.map(({ name, value }): Header => [name, value])
   return [
-    ...own.filter(([name, value]) => value !== '' || name.toLowerCase() !== 'accept'),
-    ...defaults.filter(([header]) => !own.some(([name]) => name.toLowerCase() === header.toLowerCase())),
+    ...headers.filter(([name, value]) => value !== '' || name.toLowerCase() !== 'accept'),
+    ...defaults.filter(([header]) => !headers.some(([name]) => name.toLowerCase() === header.toLowerCase())),
   ]
 }
 

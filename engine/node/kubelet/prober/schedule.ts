@@ -104,8 +104,8 @@ export function resumeProbes(ctx: NodeContext, record: PodRecord): PodRecord {
   let next = record
   for (const { container, kind, key, probe } of probesIn(record)) {
     const worker = record.probes[key]
-    const sleeps = worker && worker.containerId !== '' && worker.dueAt === null && worker.probeStartedAt === null
-    if (sleeps && !worker.onHold)
+    const isSuspended = worker && worker.containerId !== '' && worker.dueAt === null && worker.probeStartedAt === null
+    if (isSuspended && !worker.onHold)
       next = scheduleProbe(ctx, next, kind, container.name, nextTick(worker, probe, ctx.at.now))
   }
   return next

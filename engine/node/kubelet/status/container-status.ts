@@ -82,12 +82,12 @@ const NO_STATUSES: readonly ContainerStatus[] = []
 
 const NO_RESOURCES: NonNullable<ContainerStatus['resources']> = {}
 
-type Amounts = Readonly<Record<string, string>>
+type ResourceList = Readonly<Record<string, string>>
 
 /** Sets the allocated and actual resources. `actuated` holds the old values during a resize. */
 function addResources(status: StatusDraft, { resources }: Container, actuated: ContainerStatus['resources']): void {
   const hasResources = resources?.limits !== undefined || resources?.requests !== undefined
-  if (hasResources && resources.requests) status.allocatedResources = resources.requests as Amounts
+  if (hasResources && resources.requests) status.allocatedResources = resources.requests as ResourceList
   status.resources = actuated ?? (hasResources ? resources : NO_RESOURCES)
 }
 
@@ -166,8 +166,8 @@ function statusOf(
   const waiting = initContainersOf(pod).length > 0 ? INITIALIZING : CREATING
   const latest = latestContainer(observed, container.name)
   const actuated = own(record.actuatedResources, container.name)
-  const isPlain = latest && !latest.runtime && !isInit && !actuated && !latest.standIn?.rule?.needs
-  if (isPlain && optimizationsEnabled() && isUnprobedFirstRun(container, latest, old))
+  const canUseFastPath = latest && !latest.runtime && !isInit && !actuated && !latest.standIn?.rule?.needs
+  if (canUseFastPath && optimizationsEnabled() && isUnprobedFirstRun(container, latest, old))
     return firstRunStatus(container, latest)
   const previous = observed.containers.find((other) => other.name === container.name && other !== latest)
   const status = latest

@@ -32,8 +32,8 @@ const falseCondition = (type: string, reason?: string, message?: string): Condit
 })
 
 const NO_SANDBOX = falseCondition('PodReadyToStartContainers')
-const INITIALIZED_AND_DONE: ConditionDraft = { type: 'Initialized', status: 'True', reason: 'PodCompleted' }
-const DONE = falseCondition('ContainersReady', 'PodCompleted')
+const INITIALIZED_AND_COMPLETED: ConditionDraft = { type: 'Initialized', status: 'True', reason: 'PodCompleted' }
+const COMPLETED = falseCondition('ContainersReady', 'PodCompleted')
 const FAILED = falseCondition('ContainersReady', 'PodFailed')
 
 const CONTAINERS_READY = trueCondition('ContainersReady')
@@ -42,55 +42,55 @@ const UNREADY = ['ContainersReady', 'ContainersNotReady'] as const
 
 /** Memoized by the space-separated names of the unready containers. */
 const unready = memoizeByString((names) =>
-  falseCondition(...UNREADY, formatMessage('unready', { unknown: [], missingNames: [names] })),
+  falseCondition(...UNREADY, formatMessage('unready', { unknown: [], failing: [names] })),
 )
 
 const named = (statuses: readonly ContainerStatus[], name: string): ContainerStatus | undefined =>
   statuses.find((status) => status.name === name)
 
 /** Containers without a status, and containers that do not meet the condition. */
-interface Missing {
+interface UnmetContainers {
   readonly unknown: readonly string[]
-  readonly missingNames: readonly string[]
+  readonly failing: readonly string[]
 }
 
-const NOTHING_MISSING: Missing = { unknown: [], missingNames: [] }
+const ALL_MET: UnmetContainers = { unknown: [], failing: [] }
 
-const isMissing = ({ unknown, missingNames }: Missing): boolean => unknown.length + missingNames.length > 0
+const hasUnmet = ({ unknown, failing }: UnmetContainers): boolean => unknown.length + failing.length > 0
 
-function formatMessage(adjective: string, { unknown, missingNames }: Missing): string {
+function formatMessage(adjective: string, { unknown, failing }: UnmetContainers): string {
   const parts: string[] = []
   if (unknown.length > 0) parts.push(`containers with unknown status: [${unknown.join(' ')}]`)
-  if (missingNames.length > 0) parts.push(`containers with ${adjective} status: [${missingNames.join(' ')}]`)
+  if (failing.length > 0) parts.push(`containers with ${adjective} status: [${failing.join(' ')}]`)
   return parts.join(', ')
 }
 
-function missingOf(
+function unmetContainers(
   containers: readonly Container[],
   statuses: readonly ContainerStatus[],
-  isGood: (status: ContainerStatus, container: Container) => boolean,
-): Missing {
-  let missing: { readonly unknown: string[]; readonly missingNames: string[] } | undefined
+  meetsCondition: (status: ContainerStatus, container: Container) => boolean,
+): UnmetContainers {
+  let unmet: { readonly unknown: string[]; readonly failing: string[] } | undefined
   for (const container of containers) {
     const status = named(statuses, container.name)
-    if (status && isGood(status, container)) continue
-    missing ??= { unknown: [], missingNames: [] }
-    missing[status ? 'missingNames' : 'unknown'].push(container.name)
+    if (status && meetsCondition(status, container)) continue
+    unmet ??= { unknown: [], failing: [] }
+    unmet[status ? 'failing' : 'unknown'].push(container.name)
   }
-  return missing ?? NOTHING_MISSING
+  return unmet ?? ALL_MET
 }
 
 const hasBecomeReady = ({ ready }: ContainerStatus): boolean => ready
 
-function missingReady(
+function unreadyContainers(
   pod: Pod,
   initStatuses: readonly ContainerStatus[],
   statuses: readonly ContainerStatus[],
-): Missing {
+): UnmetContainers {
   const inits = initContainersOf(pod)
-  if (inits.length === 0) return missingOf(containersOf(pod), statuses, hasBecomeReady)
+  if (inits.length === 0) return unmetContainers(containersOf(pod), statuses, hasBecomeReady)
   const containers = [...inits.filter(isSidecar), ...containersOf(pod)]
-  return missingOf(containers, [...initStatuses, ...statuses], hasBecomeReady)
+  return unmetContainers(containers, [...initStatuses, ...statuses], hasBecomeReady)
 }
 
 export function containersReadyCondition(
@@ -99,13 +99,13 @@ export function containersReadyCondition(
   statuses: readonly ContainerStatus[],
   phase: Phase,
 ): ConditionDraft {
-  const missing = missingReady(pod, initStatuses, statuses)
-  if (phase === 'Succeeded' && missing.unknown.length === 0) return DONE
+  const unmet = unreadyContainers(pod, initStatuses, statuses)
+  if (phase === 'Succeeded' && unmet.unknown.length === 0) return COMPLETED
   if (phase === 'Failed') return FAILED
-  if (missing.unknown.length > 0) return falseCondition(...UNREADY, formatMessage('unready', missing))
-  const { missingNames } = missing
-  if (missingNames.length === 0) return CONTAINERS_READY
-  return unready(missingNames.length === 1 ? missingNames[0]! : missingNames.join(' '))
+  if (unmet.unknown.length > 0) return falseCondition(...UNREADY, formatMessage('unready', unmet))
+  const { failing } = unmet
+  if (failing.length === 0) return CONTAINERS_READY
+  return unready(failing.length === 1 ? failing[0]! : failing.join(' '))
 }
 
 /** Derives Ready from ContainersReady, with the same reason. */
@@ -132,17 +132,17 @@ export function initializedCondition(
   old: readonly PodCondition[],
 ): ConditionDraft {
   const inits = initContainersOf(pod)
-  if (phase === 'Succeeded') return INITIALIZED_AND_DONE
+  if (phase === 'Succeeded') return INITIALIZED_AND_COMPLETED
   if (inits.length === 0) return trueCondition('Initialized')
-  const missing = missingOf(inits, initStatuses, ({ started, ready }, init) => (isSidecar(init) ? started! : ready))
+  const unmet = unmetContainers(inits, initStatuses, ({ started, ready }, init) => (isSidecar(init) ? started! : ready))
   // A Pod stays initialized, even while all its containers restart.
   const isDone =
-    !isMissing(missing) ||
+    !hasUnmet(unmet) ||
     statuses.some(({ state }) => state?.running ?? state?.terminated) ||
     conditionOf(old, 'Initialized')?.status === 'True'
   return isDone
     ? trueCondition('Initialized')
-    : falseCondition('Initialized', 'ContainersNotInitialized', formatMessage('incomplete', missing))
+    : falseCondition('Initialized', 'ContainersNotInitialized', formatMessage('incomplete', unmet))
 }
 
 export const readyToStartCondition = (hasSandbox: boolean): ConditionDraft =>

@@ -111,8 +111,8 @@ const sameTerminated = (one: Terminated, other: Terminated): boolean =>
   one?.reason === other?.reason
 
 /** A terminal phase is reported only after all containers have stopped. */
-function reportedPhase(record: PodRecord, phase: Phase, ended: boolean): Phase {
-  if (!isTerminalPhase(phase) || ended || isTerminalPhase(record.status.phase)) return phase
+function reportedPhase(record: PodRecord, phase: Phase, isTerminated: boolean): Phase {
+  if (!isTerminalPhase(phase) || isTerminated || isTerminalPhase(record.status.phase)) return phase
   return (record.status.phase as Phase | undefined) ?? 'Pending'
 }
 
@@ -134,8 +134,8 @@ function addDisruptionTarget(status: StatusDraft, record: PodRecord, message: st
   status.conditions = [mergedCondition(before, draft, record.pod.metadata.generation, now), ...others]
 }
 
-/** `ended` means that all containers have stopped permanently. */
-export function generatePodStatus(ctx: NodeContext, record: PodRecord, ended: boolean): GeneratedStatus {
+/** `isTerminated` means that all containers have stopped permanently. */
+export function generatePodStatus(ctx: NodeContext, record: PodRecord, isTerminated: boolean): GeneratedStatus {
   const { pod, status: old } = record
   const now = timestamp(ctx.at.now)
   const inits = reuseStatuses(old.initContainerStatuses, initStatuses(record))
@@ -143,13 +143,13 @@ export function generatePodStatus(ctx: NodeContext, record: PodRecord, ended: bo
   const { eviction } = record.worker
   const phase: Phase = eviction?.failsPod
     ? 'Failed'
-    : phaseOf(pod, inits, regular, ended || record.worker.phase !== 'syncing')
+    : phaseOf(pod, inits, regular, isTerminated || record.worker.phase !== 'syncing')
   const { address } = ctx.machine.identity
   const { allocatedResources, resources } = resourceStatus(record)
   const status: StatusDraft = {
     ...old,
     observedGeneration: pod.metadata.generation ?? 1,
-    phase: reportedPhase(record, phase, ended),
+    phase: reportedPhase(record, phase, isTerminated),
     conditions: conditionsOf(record, inits, regular, phase, now),
     hostIP: address,
     startTime: old.startTime ?? now,
@@ -162,11 +162,11 @@ export function generatePodStatus(ctx: NodeContext, record: PodRecord, ended: bo
   if (initContainersOf(pod).length > 0) status.initContainerStatuses = inits
   if (pod.spec.ephemeralContainers)
     status.ephemeralContainerStatuses = reuseStatuses(old.ephemeralContainerStatuses, ephemeralStatuses(record))
-  if (eviction && ended && phase === 'Failed') {
+  if (eviction && isTerminated && phase === 'Failed') {
     status.reason = eviction.reason
     status.message = eviction.message
   }
-  if (eviction?.isDisruption && ended) addDisruptionTarget(status, record, eviction.message, now)
+  if (eviction?.isDisruption && isTerminated) addDisruptionTarget(status, record, eviction.message, now)
   addAddress(status, record, address)
   const generated = { status, phase }
   return hasRestartRules(pod) ? withRestartAllCondition(ctx, record, generated) : generated
@@ -210,8 +210,8 @@ function conditionsOf(record: PodRecord, inits: Statuses, statuses: Statuses, ph
     last.phase === phase &&
     last.generation === generation &&
     last.now === now
-  const isPlain = !pod.spec.initContainers && !pod.spec.readinessGates && !deferredResize && !isResizing(record)
-  if (isSame && isPlain) return last.conditions
+  const isCacheable = !pod.spec.initContainers && !pod.spec.readinessGates && !deferredResize && !isResizing(record)
+  if (isSame && isCacheable) return last.conditions
   const containers = containersReadyCondition(pod, inits, statuses, phase)
   const drafts = [
     readyToStartCondition(hasSandbox),
@@ -222,7 +222,7 @@ function conditionsOf(record: PodRecord, inits: Statuses, statuses: Statuses, ph
     ...resizeConditions(record),
   ]
   const conditions = mergeConditions(current, drafts, generation, now)
-  if (isPlain) lastConditions.set(statuses, { before: current, phase, hasSandbox, generation, now, conditions })
+  if (isCacheable) lastConditions.set(statuses, { before: current, phase, hasSandbox, generation, now, conditions })
   return conditions
 }
 

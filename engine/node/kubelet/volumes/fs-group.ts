@@ -55,7 +55,9 @@ export function applyFsGroup(ctx: NodeContext, pod: Pod, volume: Volume, path: s
   if (fsGroup === undefined || claim === undefined || volume.persistentVolumeClaim?.readOnly) return
   const bound = boundVolumeOf(ctx, pod.metadata.namespace, claim)
   if (typeof bound === 'string') return
-  if (!(bound.spec.csi ? driverAllows(ctx, bound.spec) : bound.spec.local && !isMountedAlready(ctx, pod, claim))) return
+  const { csi, local } = bound.spec
+  const supportsFsGroup = csi ? driverAllows(ctx, bound.spec) : local && !isMountedAlready(ctx, pod, claim)
+  if (!supportsFsGroup) return
   const files = hostFiles(ctx, path)
   const root = getSorted(files, '')
   const requiredBits = READ_WRITE | DIRECTORY_BITS

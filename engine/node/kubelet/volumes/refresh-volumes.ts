@@ -63,6 +63,6 @@ export function onVolumesRefreshed(ctx: NodeContext, record: PodRecord): PodReco
 /** Wakes a process that watches its files, unless it will wake anyway. */
 function wakeWatcher(ctx: NodeContext, { pod }: PodRecord, instance: Process): Process {
   if (instance.wakeAt !== undefined || !ctx.deps.programs.get(instance.program).watchesFiles) return instance
-  scheduleAfter(ctx, 0, { type: 'process/woke', pod: pod.metadata.uid, process: instance.id, at: ctx.at.now })
+  scheduleAfter(ctx, 0, { type: 'process/timerFired', pod: pod.metadata.uid, process: instance.id, at: ctx.at.now })
   return { ...instance, wakeAt: ctx.at.now }
 }

@@ -28,7 +28,7 @@ function subPathOf(mount: VolumeMount, variables: ReadonlyMap<string, string>): 
   return mount.subPath ? normalizePath(mount.subPath) : ''
 }
 
-const resolvedSub = (files: Files, sub: string): string => {
+const followLink = (files: Files, sub: string): string => {
   let found = sub
   visitSorted(files, (node, key) => void (key === sub && node.kind === 'link' && (found = `/${node.text}`)))
   return found
@@ -38,11 +38,12 @@ const rootMount = (files: Files): Mount => ({ at: '', files, readOnly: false, fi
 
 /** Resolves a path through the `..data` symlink. */
 function realPath(files: Files, path: string): string {
-  const first = resolvedSub(files, `/${path.split('/')[1]}`)
-  const data = resolvedSub(files, '/..data')
-  return first.startsWith('/..data')
-    ? `${data}${first.slice('/..data'.length)}${path.slice(path.indexOf('/', 1) < 0 ? path.length : path.indexOf('/', 1))}`
-    : path
+  const first = followLink(files, `/${path.split('/')[1]}`)
+  const data = followLink(files, '/..data')
+  if (!first.startsWith('/..data')) return path
+  const secondSlash = path.indexOf('/', 1)
+  const rest = secondSlash < 0 ? '' : path.slice(secondSlash)
+  return data + first.slice('/..data'.length) + rest
 }
 
 /** Returns the files at a mount's subPath, and the resolved path within the volume. */
