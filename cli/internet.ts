@@ -1,8 +1,8 @@
 /** Internet access for `kubefold shell`. The engine is synchronous, so URLs are fetched in a blocking child process. */
 
 import { spawnSync } from 'node:child_process'
-import type { Fact } from '../engine/cluster/fact.ts'
-import { type FetchedResponse, urlToFetch, withFetchedResponse } from '../engine/cluster/internet.ts'
+import type { Fact, FetchedResponse } from '../engine/cluster/fact.ts'
+import { urlToFetch, withFetchedResponse } from '../engine/cluster/internet.ts'
 import { act, run } from '../engine/cluster/run.ts'
 import type { World } from '../engine/cluster/world.ts'
 import { isMissingPart } from '../engine/std/part.ts'

@@ -108,3 +108,9 @@ test('engine/node has no import cycle, even of types', () => {
   expect(files.length).toBeGreaterThan(300)
   expect(cyclesAmong(files, 'all')).toEqual([])
 })
+
+test.each(['cluster', 'scheduler', 'metrics', 'std'])('engine/%s has no import cycle, even of types', (folder) => {
+  const files = sources.filter((path) => path.startsWith(`engine/${folder}/`))
+  expect(files.length).toBeGreaterThan(10)
+  expect(cyclesAmong(files, 'all')).toEqual([])
+})

@@ -11,7 +11,7 @@ import type { IncomingMessage } from 'node:http'
 import { Agent, request } from 'node:https'
 import { BlockList, isIP, type LookupFunction } from 'node:net'
 import type { WebhookResult } from '../../engine/apiserver/admission/policies/webhooks.ts'
-import type { HostCall } from '../../engine/cluster/host-webhooks.ts'
+import type { HostCall } from '../../engine/cluster/webhook-call.ts'
 import { readBytes } from './node-http.ts'
 import { checkHostName, goErrorText } from './webhooks-errors.ts'
 

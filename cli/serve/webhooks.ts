@@ -2,15 +2,10 @@
 
 import { randomUUID } from 'node:crypto'
 import type { Watch, WatchStep } from '../../engine/apiserver/watch.ts'
-import { attemptWatch, type HttpFact } from '../../engine/cluster/api-endpoint.ts'
-import {
-  type Attempted,
-  type HostCall,
-  type WebhookAnswers,
-  type WebhookProgress,
-  withHostWebhooks,
-  withoutHostWebhooks,
-} from '../../engine/cluster/host-webhooks.ts'
+import { attemptWatch } from '../../engine/cluster/api-endpoint.ts'
+import type { HttpFact } from '../../engine/cluster/fact.ts'
+import { type Attempted, withHostWebhooks, withoutHostWebhooks } from '../../engine/cluster/host-webhooks.ts'
+import type { HostCall, WebhookAnswers, WebhookProgress } from '../../engine/cluster/webhook-call.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { sortedEntries } from '../../engine/std/sorted.ts'
 import type { Millis } from '../../engine/std/time.ts'

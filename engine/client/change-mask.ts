@@ -3,7 +3,8 @@
  * events, such as most Pod status updates.
  */
 import type { KubeObject } from '../api/object.ts'
-import { conditionOf, type Pod } from '../kinds/core/pod/pod-state.ts'
+import type { Pod } from '../api/types.generated.ts'
+import { conditionOf } from '../kinds/core/pod/pod-state.ts'
 import type { Change } from './controller.ts'
 
 /** The object was created, deleted or replaced by one with the same name. */

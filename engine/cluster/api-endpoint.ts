@@ -19,31 +19,16 @@ import { stringifyJson } from '../std/int64.ts'
 import { isEgressCall, performEgressCall } from './apiserver-egress.ts'
 import { NOT_SECURE } from './component-endpoints/handler.ts'
 import { serveEndpoint, serveForApiServer } from './component-endpoints/index.ts'
+import type { HttpFact } from './fact.ts'
 import { sendGuarded } from './guarded-request.ts'
 import { serverHooksOf } from './heartbeats.ts'
-import {
-  type Attempted,
-  apiServerAtOf,
-  attemptWith,
-  type WebhookProgress,
-  withoutHostCalls,
-  withoutHostWebhooks,
-} from './host-webhooks.ts'
+import { type Attempted, apiServerAtOf, attemptWith, withoutHostCalls, withoutHostWebhooks } from './host-webhooks.ts'
 import { networkOf } from './pod-connections.ts'
 import type { Routes } from './routes.ts'
 import { isGuarded, sendUnguarded } from './unguarded-request.ts'
 import { dispatchWatchEvents } from './watch-dispatch.ts'
+import type { WebhookProgress } from './webhook-call.ts'
 import { atOf, type World } from './world.ts'
-
-export interface HttpFact {
-  readonly type: 'http/arrived'
-  readonly request: HttpRequest
-  /** The user that a static token on the connection identifies. */
-  readonly user?: User
-  readonly certificate?: string
-  /** The answers of the webhooks on the host that the request has waited for. */
-  readonly webhooks?: WebhookProgress
-}
 
 /** No static tokens. The API server still accepts the tokens that it issued. */
 const NO_TOKENS: Tokens = () => undefined

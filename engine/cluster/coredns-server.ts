@@ -2,6 +2,7 @@
  * Answers a DNS query that has reached a CoreDNS Pod, from the configuration that its process has loaded. A lookup does
  * not change the world; the log lines and cache entries that it causes follow as a fact.
  */
+
 import type { Pod } from '../api/types.generated.ts'
 import { getObject, listObjects } from '../etcd/store.ts'
 import type { DnsResponse, Query } from '../images/dns/message.ts'
@@ -17,18 +18,9 @@ import { listenerOn } from '../node/kubelet/prober/local-request.ts'
 import { processById, withProcess } from '../node/runtime/cri.ts'
 import { appendOutput } from '../node/runtime/output.ts'
 import { getSorted, setSorted } from '../std/sorted.ts'
+import type { DnsFact } from './fact.ts'
 import type { Server } from './routes.ts'
 import { atOf, machineOf, sharedInformerOf, storeOf, type World, withMachine } from './world.ts'
-
-/** CoreDNS has answered a query that it logs or caches. */
-export interface DnsFact {
-  readonly type: 'dns/answered'
-  readonly machine: string
-  readonly pod: string
-  readonly process: string
-  readonly log: string
-  readonly cached: readonly CacheEntry[]
-}
 
 /** Receives the facts of a lookup. Lookups that only observe the cluster have none. */
 export type DnsRecorder = (fact: DnsFact) => void

@@ -3,18 +3,21 @@
  * API kinds: creating a ConfigMap and creating a Pod are both a request that arrives. Facts cannot fail; a rejected
  * request produces an error response, which is also a fact.
  */
+
 import type { Key } from '../api/object.ts'
+import type { HttpRequest } from '../apiserver/http/message.ts'
+import type { User } from '../apiserver/request.ts'
 import type { ApiRequest } from '../client/controller.ts'
+import type { FetchFailure } from '../images/program.ts'
 import type { ImageSettings } from '../images/registry/image-settings.ts'
+import type { CacheEntry } from '../node/dns/cache-plugin.ts'
 import type { MachineFact } from '../node/fact.ts'
 import type { MachineSpecification } from '../node/machine-state.ts'
 import type { SchedulerFact } from '../scheduler/fact.ts'
+import type { HttpResponse } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
-import type { HttpFact } from './api-endpoint.ts'
 import type { ControlPlaneFact } from './control-plane/state.ts'
-import type { DnsFact } from './coredns-server.ts'
-import type { FetchedResponse } from './internet.ts'
-import type { WebhookFact } from './waiting-work.ts'
+import type { WebhookAnswers, WebhookProgress } from './webhook-call.ts'
 
 /** Faults in the cache of a controller that a user has defined. */
 export type InformerFact =
@@ -125,6 +128,38 @@ export interface MachineAddedFact {
   readonly specification: MachineSpecification
 }
 
+/** An HTTP request from outside the simulation reaches the API server. */
+export interface HttpFact {
+  readonly type: 'http/arrived'
+  readonly request: HttpRequest
+  /** The user that a static token on the connection identifies. */
+  readonly user?: User
+  readonly certificate?: string
+  /** The answers of the webhooks on the host that the request has waited for. */
+  readonly webhooks?: WebhookProgress
+}
+
+/** CoreDNS has answered a query that it logs or caches. */
+export interface DnsFact {
+  readonly type: 'dns/answered'
+  readonly machine: string
+  readonly pod: string
+  readonly process: string
+  readonly log: string
+  readonly cached: readonly CacheEntry[]
+}
+
+/** The host application has made the calls that the work with this id waits for. */
+export interface WebhookFact {
+  readonly type: 'webhook/answered'
+  readonly id: string
+  readonly answers: WebhookAnswers
+}
+
+/** The result of fetching a URL from the internet. */
+export type FetchedResponse = HttpResponse | FetchFailure
+
+/** One input of the reducer. */
 export type Fact =
   | MachineAddedFact
   | ImagesFact

@@ -5,52 +5,13 @@
  */
 
 import type { WebhookCall, WebhookResult } from '../apiserver/admission/policies/webhooks.ts'
-import type { Request } from '../apiserver/request.ts'
 import type { At } from '../std/at.ts'
 import { type Draw, randomUid } from '../std/draw.ts'
 import { own } from '../std/own.ts'
-import { emptySorted, type Sorted, sortedEntries } from '../std/sorted.ts'
-import type { Millis } from '../std/time.ts'
-import type { Fact } from './fact.ts'
+import { emptySorted, sortedEntries } from '../std/sorted.ts'
+import type { HostCall, WebhookProgress } from './webhook-call.ts'
+import type { Attempt } from './webhook-state.ts'
 import { atOf, scheduleFact, type World } from './world.ts'
-
-/** A call that the host application is to make. */
-export type HostCall = Pick<
-  WebhookCall,
-  'key' | 'phase' | 'url' | 'externalName' | 'body' | 'timeoutSeconds' | 'caBundle'
->
-
-/** The results of calls, by their keys. */
-export type WebhookAnswers = Readonly<Record<string, WebhookResult>>
-
-/** What all attempts of one request share. */
-export interface WebhookProgress {
-  /** Unique to the request. Generated names and UIDs are drawn from it, so that every attempt has the same. */
-  readonly id: string
-  /** The time in the request's timestamps. */
-  readonly startedAt: Millis
-  readonly answers: WebhookAnswers
-}
-
-interface Attempt {
-  /** Absent until the request is known to need a webhook. */
-  readonly progress?: WebhookProgress
-  readonly used: readonly string[]
-  readonly missing: readonly HostCall[]
-}
-
-/** A fact of a simulated component, or the write of an Event, that waits for the answers to `calls`. */
-export interface WaitingWork {
-  readonly work: { readonly fact: Fact } | { readonly event: Request }
-  readonly progress: WebhookProgress
-  readonly calls: readonly HostCall[]
-}
-
-export interface HostWebhooks {
-  readonly waiting: Sorted<WaitingWork>
-  /** Exists only while a fact is reduced. */
-  readonly attempt?: Attempt | undefined
-}
 
 /** Declares that the host application calls the webhooks that have a URL. */
 export const withHostWebhooks = (world: World): World =>

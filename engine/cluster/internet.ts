@@ -6,13 +6,11 @@
  * Left out: methods other than GET, and binary content. Pods can reach only the URLs bundled with the engine.
  */
 
-import type { FetchFailure } from '../images/program.ts'
-import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import type { HttpRequest } from '../std/http.ts'
 import { own } from '../std/own.ts'
 import { missing } from '../std/part.ts'
+import type { FetchedResponse } from './fact.ts'
 import type { World } from './world.ts'
-
-export type FetchedResponse = HttpResponse | FetchFailure
 
 const OFFLINE: FetchedResponse = { error: 'no-such-host', why: 'the simulation has no internet' }
 

@@ -2,11 +2,12 @@
  * Runs the scheduler's Filter and Score plugins for one Pod, as if it were scheduled now, and keeps every result. A Pod
  * that is already bound is first removed from its node, so that it does not compete with itself.
  */
+
+import type { Pod } from '../api/types.generated.ts'
 import { viewOf } from '../client/view.ts'
 import { uncachedAlgorithm } from '../scheduler/algorithm.ts'
 import { forgetPod, removePod } from '../scheduler/cache/snapshot.ts'
 import { runFilterPlugins, runPreFilterPlugins, runScorePlugins, sumScores } from '../scheduler/framework.ts'
-import type { Pod } from '../scheduler/objects.ts'
 import { podInfoOf } from '../scheduler/pod-info.ts'
 import { profileOf } from '../scheduler/requeue.ts'
 import { cycleStateOf } from '../scheduler/schedule-one.ts'

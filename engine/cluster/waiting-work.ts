@@ -2,22 +2,11 @@
 
 import type { Request } from '../apiserver/request.ts'
 import { deleteSorted, getSorted, setSorted } from '../std/sorted.ts'
-import type { Fact } from './fact.ts'
-import {
-  attemptWith,
-  type WaitingWork,
-  type WebhookAnswers,
-  type WebhookProgress,
-  withoutHostCalls,
-} from './host-webhooks.ts'
+import type { Fact, WebhookFact } from './fact.ts'
+import { attemptWith, withoutHostCalls } from './host-webhooks.ts'
+import type { WebhookProgress } from './webhook-call.ts'
+import type { WaitingWork } from './webhook-state.ts'
 import type { World } from './world.ts'
-
-/** The host application has made the calls that the work with this id waits for. */
-export interface WebhookFact {
-  readonly type: 'webhook/answered'
-  readonly id: string
-  readonly answers: WebhookAnswers
-}
 
 type Work = WaitingWork['work']
 

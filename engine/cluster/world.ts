@@ -23,10 +23,9 @@ import type { HostKeys } from '../std/host-keys.ts'
 import { emptySorted, getNamed, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { ControlPlane } from './control-plane/state.ts'
-import type { ControllerFact, Fact } from './fact.ts'
-import type { HostWebhooks } from './host-webhooks.ts'
-import type { FetchedResponse } from './internet.ts'
+import type { ControllerFact, Fact, FetchedResponse } from './fact.ts'
 import type { Terminal } from './terminal/terminal.ts'
+import type { HostWebhooks } from './webhook-state.ts'
 
 /** An informer cache shared by all clients of one type, such as all kubelets. */
 export interface SharedInformer {

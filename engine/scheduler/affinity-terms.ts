@@ -6,9 +6,9 @@
 
 import type { KubeObject } from '../api/object.ts'
 import { type LabelSelector, type Labels, matchesSelector, selectorOf } from '../api/selector.ts'
+import type { PodAffinity, PodAffinityTerm, WeightedPodAffinityTerm } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import type { PodAttributes } from './cache/cached-pod.ts'
-import type { PodAffinity, PodAffinityTerm, WeightedPodAffinityTerm } from './objects.ts'
 
 const NO_TERMS: readonly PodAffinityTerm[] = []
 const NO_PREFERENCES: readonly WeightedPodAffinityTerm[] = []

@@ -6,12 +6,12 @@ import { searchOrder } from './cache/node-tree.ts'
 import { cachedPodCounter, type PodCounter, uncachedPodCounter } from './cache/pod-counts.ts'
 import type { Snapshot } from './cache/snapshot.ts'
 import { cachedEvaluator } from './cached-evaluator.ts'
+import type { CycleState } from './cycle-state.ts'
 import { type NodeEvaluator, type PluginStatus, uncachedEvaluator } from './framework.ts'
 import { type Simulator, simulator } from './nominator.ts'
 import type { Cluster } from './plugin.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { Profile } from './profile.ts'
-import type { CycleState } from './schedule-pod.ts'
 import { getCachedSelector } from './selector-cache.ts'
 
 export interface Algorithm {

@@ -5,17 +5,18 @@
  * Upstream: pkg/scheduler/schedule_one.go (bindingCycle), pkg/scheduler/framework/plugins/volumebinding/binder.go
  * (BindPodVolumes)
  */
+
 import { type Draft, type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
-import type { PersistentVolumeClaim, ResourceClaim } from '../api/types.generated.ts'
+import type { PersistentVolumeClaim, Pod, ResourceClaim } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import { bindVolumeToClaim, withMissingAnnotations } from '../kinds/core/persistentvolume/match.ts'
 import { isProtected, protectedClaim } from '../kinds/resource/protection.ts'
 import { deleteSorted, getSorted, type Sorted, setSorted, sortedValues } from '../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../std/time.ts'
 import { getNodeInfo } from './cache/snapshot.ts'
+import type { CycleState } from './cycle-state.ts'
 import { bind, type Effects, nominate, patchStatus, reservationTag } from './effects.ts'
 import { handleBindingFailure } from './failure.ts'
-import type { Pod } from './objects.ts'
 import { bindingErrorOf, isClaimReadyForBinding } from './plugins/binding-conditions.ts'
 import { claimsOf } from './plugins/claims.ts'
 import {
@@ -27,39 +28,12 @@ import {
   isReservedFor,
 } from './plugins/devices.ts'
 import { hasResourceClaims, NOTHING_TO_DEALLOCATE } from './plugins/dynamic-resources.ts'
-import {
-  buildExtendedClaim,
-  draBackedResources,
-  type ExtendedResourceClaim,
-  findExtendedClaim,
-} from './plugins/extended-resources.ts'
+import { buildExtendedClaim, draBackedResources, findExtendedClaim } from './plugins/extended-resources.ts'
 import { isBound, type PodVolumes, podVolumesFor, SELECTED_NODE } from './plugins/volume-binding.ts'
 import type { PodInfo } from './pod-info.ts'
-import type { CycleState, FitError } from './schedule-pod.ts'
+import type { AssumedObject, Reservation } from './reservation.ts'
+import type { FitError } from './schedule-pod.ts'
 import type { Scheduler } from './slice.ts'
-
-/** An assumed object: the pending update, or the stored result once `isStored` is set. */
-interface AssumedObject {
-  readonly resource: ResourceName
-  readonly subresource?: 'status'
-  readonly object: KubeObject
-  readonly isStored?: true
-  /** The scheduler creates this object, so it may not be in the informer cache yet. */
-  readonly isOwn?: true
-}
-
-/** The PreBind state of an assumed Pod. */
-export interface Reservation {
-  readonly node: string
-  readonly since: Millis
-  readonly written: readonly AssumedObject[]
-  /** Maps containers to the requests of the extended resource claim. */
-  readonly mappings?: ExtendedResourceClaim['mappings']
-  /** The binding was sent. The assumed objects are kept until the informer has caught up. */
-  readonly isBinding?: true
-  /** The time of the next poll. Earlier timers are ignored. */
-  readonly next: Millis
-}
 
 const POLL_INTERVAL: Millis = seconds(1)
 const DEVICE_POLL_INTERVAL: Millis = seconds(5)

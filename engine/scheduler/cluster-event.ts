@@ -4,8 +4,8 @@
  * Upstream: pkg/scheduler/framework/events.go, staging/src/k8s.io/kube-scheduler/framework/types.go
  */
 import type { KubeObject } from '../api/object.ts'
+import type { Pod } from '../api/types.generated.ts'
 import type { NodeInfo } from './cache/node-info.ts'
-import type { Pod } from './objects.ts'
 
 export type NodeChange =
   | 'Add'

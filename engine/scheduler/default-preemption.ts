@@ -6,11 +6,12 @@
  */
 
 import { defaultAlgorithm } from './algorithm.ts'
+import type { CycleState } from './cycle-state.ts'
 import type { SchedulerContext } from './hooks.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { PodDisruptionBudget, PreemptionResult } from './preemption.ts'
 import { formatPreemptionFailure, preempt } from './preemption.ts'
-import type { CycleState, FitError } from './schedule-pod.ts'
+import type { FitError } from './schedule-pod.ts'
 
 const cannotHelp = ({ spec, status }: PodInfo['pod'], { nodeToStatus }: FitError): boolean =>
   spec.preemptionPolicy !== 'Never' &&

@@ -1,10 +1,10 @@
 /** The scheduler's effects: bindings, status patches, victim deletions and Events. */
 import type { KubeObject } from '../api/object.ts'
+import type { Pod, PodCondition } from '../api/types.generated.ts'
 import type { Effect } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
 import { timestamp } from '../std/time.ts'
 import type { SchedulerFact } from './fact.ts'
-import type { Pod, PodCondition } from './objects.ts'
 
 export type Effects = readonly Effect<SchedulerFact>[]
 

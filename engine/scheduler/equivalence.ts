@@ -2,8 +2,9 @@
  * Pod equivalence classes. Pods from one template share their spec objects, so a value computed for one Pod can be
  * reused for the next if every field that affects scheduling is reference-equal.
  */
+
+import type { Container, Pod, PodSpec } from '../api/types.generated.ts'
 import { boundedWeakCache, cacheSlot, memoize } from '../std/cache.ts'
-import type { Container, Pod, PodSpec } from './objects.ts'
 
 function sameContainers(a: readonly Container[] | undefined, b: readonly Container[] | undefined): boolean {
   if (a === b) return true

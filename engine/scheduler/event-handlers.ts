@@ -7,6 +7,7 @@
 
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import type { Labels } from '../api/selector.ts'
+import type { Node, Pod } from '../api/types.generated.ts'
 import type { Change, View } from '../client/controller.ts'
 import { isPodTerminal } from '../kinds/core/pod/pod-state.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted } from '../std/sorted.ts'
@@ -20,7 +21,6 @@ import {
   type StorageOrDeviceEvent,
   type StorageOrDeviceKind,
 } from './cluster-event.ts'
-import type { Node, Pod } from './objects.ts'
 import { priorityOf } from './pod-info.ts'
 import { EXTENDER } from './profile.ts'
 import {

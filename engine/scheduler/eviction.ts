@@ -5,11 +5,11 @@
  * Upstream: pkg/scheduler/framework/preemption/preemption.go (prepareCandidateAsync)
  */
 import type { Key } from '../api/object.ts'
+import type { Pod } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import { deleteSorted, getSorted, setSorted, sortedEntries } from '../std/sorted.ts'
 import { clearNomination, deletePod, type Effects, evictionTag, recordPreempted, writeStatus } from './effects.ts'
-import type { Pod } from './objects.ts'
-import type { Candidate, Victim } from './preemption.ts'
+import type { Candidate, Victim } from './preemption-candidate.ts'
 import type { Scheduler } from './slice.ts'
 
 const DISRUPTED = {

@@ -1,10 +1,10 @@
 /** Handles a failed scheduling or binding attempt: reports it on the Pod and puts the Pod back in the queue. */
 
 import type { Key } from '../api/object.ts'
+import type { Pod } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import { forgetPod } from './cache/snapshot.ts'
 import { type Effects, recordFailed, writeStatus } from './effects.ts'
-import type { Pod } from './objects.ts'
 import { priorityOf } from './pod-info.ts'
 import { moveAllToActiveOrBackoffQueue, requeue } from './requeue.ts'
 import { type QueuedPod, withPod } from './scheduling-queue.ts'

@@ -1,8 +1,9 @@
 /** Hooks through which a configured scheduler adds extenders and opportunistic batching to the scheduling cycle. */
 import type { ClientContext } from '../client/component.ts'
+import type { CycleState } from './cycle-state.ts'
 import type { PodInfo } from './pod-info.ts'
-import type { Candidate } from './preemption.ts'
-import type { CycleState, ScheduleOutcome } from './schedule-pod.ts'
+import type { Candidate } from './preemption-candidate.ts'
+import type { ScheduleOutcome } from './schedule-pod.ts'
 
 export interface Failed {
   readonly error: string

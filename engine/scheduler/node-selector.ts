@@ -3,9 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go
  */
+
+import type { NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from '../api/types.generated.ts'
 import { own } from '../std/own.ts'
 import type { NodeInfo } from './cache/node-info.ts'
-import type { NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from './objects.ts'
 
 type LabelledNode = Pick<NodeInfo, 'name' | 'labels'>
 

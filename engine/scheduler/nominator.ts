@@ -6,13 +6,13 @@
  * (RunFilterPluginsWithNominatedPods)
  */
 import type { Key } from '../api/object.ts'
+import type { Pod } from '../api/types.generated.ts'
 import { type Sorted, sortedEntries } from '../std/sorted.ts'
 import { cachedPodOf } from './cache/cached-pod.ts'
 import { type NodeState, nodeStateAt } from './cache/node-list.ts'
 import type { PodCounter } from './cache/pod-counts.ts'
 import { addPod, type Snapshot } from './cache/snapshot.ts'
 import { type NodeEvaluator, type PluginStatus, runFilterPlugins, runPreFilterPlugins } from './framework.ts'
-import type { Pod } from './objects.ts'
 import type { Cluster } from './plugin.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { Profile } from './profile.ts'

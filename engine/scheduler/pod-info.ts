@@ -1,8 +1,8 @@
 /** The Pod being scheduled, with values derived from its spec. */
 import { type Key, keyOf } from '../api/object.ts'
+import type { Pod } from '../api/types.generated.ts'
 import { type PodUsage, podResourcesOf } from './cache/pod-usage.ts'
 import { memoizeByEquivalence } from './equivalence.ts'
-import type { Pod } from './objects.ts'
 import type { Resources } from './resources.ts'
 
 export interface PodInfo {

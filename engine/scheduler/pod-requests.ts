@@ -7,8 +7,9 @@
  * has allocated.
  */
 
+import type { Container, Pod, PodSpec } from '../api/types.generated.ts'
 import { hasOwn, own } from '../std/own.ts'
-import type { Container, Pod, PodSpec, Quantities } from './objects.ts'
+import type { Quantities } from './resources.ts'
 import { parseResourceList, type ResourceValues, unitsOf } from './resources.ts'
 
 type Sum = Record<string, number>

@@ -6,23 +6,24 @@
  * Left out: configuring the number of candidate nodes. It is always 10%, and at least 100.
  */
 
-import type { Key, KubeObject } from '../api/object.ts'
+import type { KubeObject } from '../api/object.ts'
 import { type LabelSelector, matchesLabels, selectorOf } from '../api/selector.ts'
+import type { Pod } from '../api/types.generated.ts'
 import type { Draw } from '../std/draw.ts'
 import { own } from '../std/own.ts'
 import { getSorted } from '../std/sorted.ts'
 import { instantOf, type Millis } from '../std/time.ts'
 import type { Algorithm } from './algorithm.ts'
-import type { CachedPod } from './cache/cached-pod.ts'
 import { nodeStateAt } from './cache/node-list.ts'
 import { addPod, removePod, type Snapshot } from './cache/snapshot.ts'
+import type { CycleState } from './cycle-state.ts'
 import type { PluginStatus } from './framework.ts'
 import type { SchedulerContext } from './hooks.ts'
 import { filterSimulatedNode, nominatedPodsByNode, runFilterPluginsWithNominatedPods } from './nominator.ts'
-import type { Pod } from './objects.ts'
 import type { Cluster } from './plugin.ts'
 import type { PodInfo } from './pod-info.ts'
-import type { CycleState, FitError } from './schedule-pod.ts'
+import type { Candidate, Victim } from './preemption-candidate.ts'
+import type { FitError } from './schedule-pod.ts'
 import {
   countReasons,
   type FilterFailure,
@@ -51,23 +52,6 @@ export interface PodDisruptionBudget extends KubeObject {
     readonly disruptionsAllowed?: number
     readonly disruptedPods?: Readonly<Record<string, string>>
   }
-}
-
-export interface Victim {
-  readonly key: Key
-  readonly pod: Pod
-  readonly cachedPod: CachedPod
-  readonly priority: number
-  /** Undefined if the Pod has not started. */
-  readonly started: Millis | undefined
-}
-
-export interface Candidate {
-  readonly slot: number
-  readonly node: string
-  /** Highest priority first. */
-  readonly victims: readonly Victim[]
-  readonly violations: number
 }
 
 const NO_VICTIMS = unresolvable('No preemption victims found for incoming pod')

@@ -5,10 +5,10 @@
  * Upstream: pkg/scheduler/backend/queue/scheduling_queue.go
  */
 
+import type { Pod } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import { hasSorted } from '../std/sorted.ts'
 import { type ClusterEvent, eventName, type NodeOrPodEvent } from './cluster-event.ts'
-import type { Pod } from './objects.ts'
 import type { AnyPlugin } from './plugin.ts'
 import { withDevices } from './plugins/devices.ts'
 import { hasResourceClaims } from './plugins/dynamic-resources.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Pod } from './objects.ts'
+import type { Pod } from '../api/types.generated.ts'
 import { podRequests } from './pod-requests.ts'
 import { milliUnits, wholeUnits } from './resources.ts'
 

@@ -8,7 +8,6 @@
 import { memoizeByString } from '../std/cache.ts'
 import { own } from '../std/own.ts'
 import { milliValueOfQuantity, quantityOf, valueOfQuantity } from '../std/quantity.ts'
-import type { Quantities } from './objects.ts'
 
 export interface Resources {
   /** Millicores. */
@@ -81,3 +80,5 @@ export function resourceValue(resources: Resources, resource: string): number {
 
 export const isZero = ({ cpu, memory, ephemeralStorage, others }: Resources): boolean =>
   cpu === 0 && memory === 0 && ephemeralStorage === 0 && Object.keys(others).length === 0
+
+export type Quantities = Readonly<Record<string, string | number>>

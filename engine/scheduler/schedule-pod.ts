@@ -7,23 +7,14 @@
 
 import { getSorted } from '../std/sorted.ts'
 import { type Algorithm, defaultAlgorithm } from './algorithm.ts'
-import type { Snapshot } from './cache/snapshot.ts'
+import type { CycleState } from './cycle-state.ts'
 import type { NodeEvaluator, PluginStatus } from './framework.ts'
-import { type Nominations, withNominatedPods } from './nominator.ts'
-import type { Cluster, Handle } from './plugin.ts'
+import { withNominatedPods } from './nominator.ts'
+import type { Cluster } from './plugin.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { Profile } from './profile.ts'
 import { chooseBest, findFeasible, namedSlots, numFeasibleNodesToFind, type SearchResult } from './search.ts'
 import { cacheSelector } from './selector-cache.ts'
-
-/** The inputs of a scheduling cycle other than the Pod. */
-export interface CycleState extends Handle {
-  readonly profile: Profile
-  readonly snapshot: Snapshot
-  readonly nominations: Nominations
-  /** Index in the node order at which the search starts (upstream's nextStartNodeIndex). */
-  readonly start: number
-}
 
 export interface ScheduleResult {
   readonly fits: true

@@ -3,11 +3,12 @@
  * Pods of several Deployments arrive interleaved in batches of 1,000, and their bindings return as watch events. The
  * total includes the stub API server.
  */
+
 import type { Key, KubeObject } from '../api/object.ts'
+import type { Node, Pod, Toleration } from '../api/types.generated.ts'
 import type { Change, View } from '../client/controller.ts'
 import { drawForSeed } from '../std/draw.ts'
 import type { Effects } from './effects.ts'
-import type { Node, Pod } from './objects.ts'
 import { newScheduler, type Scheduler, scheduler } from './scheduler.ts'
 
 declare const process: {
@@ -53,7 +54,7 @@ const replicaSet = (index: number): KubeObject & { readonly spec: unknown } => (
   spec: { selector: { matchLabels: { app: `web-${index}`, 'pod-template-hash': 'abc' } } },
 })
 
-const tolerations = ['not-ready', 'unreachable'].map((what) => ({
+const tolerations: readonly Toleration[] = ['not-ready', 'unreachable'].map((what) => ({
   key: `node.kubernetes.io/${what}`,
   operator: 'Exists',
   effect: 'NoExecute',

@@ -7,6 +7,7 @@
 
 import type { Key, ResourceName } from '../api/object.ts'
 import { isFailure } from '../api/status.ts'
+import type { Pod } from '../api/types.generated.ts'
 import type { ClientContext, ClientFact, Component } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
 import { timeQuantumOf } from '../client/time-quantum.ts'
@@ -22,7 +23,6 @@ import { handleWatchEvent, isRelevantEvent, WATCHED_RESOURCES } from './event-ha
 import { handleEvictionResponse } from './eviction.ts'
 import type { SchedulerFact, TimerType } from './fact.ts'
 import { handleBindingFailure } from './failure.ts'
-import type { Pod } from './objects.ts'
 import { requeue } from './requeue.ts'
 import { scheduleOne } from './schedule-one.ts'
 import { backoffCompletedPods, type QueuedPod, unschedulablePods } from './scheduling-queue.ts'

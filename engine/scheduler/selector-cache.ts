@@ -2,12 +2,13 @@
  * Reuses the fast-path node selector across Pods of one template, skipping PreFilter and PreScore while their inputs
  * are unchanged. A property test checks that the results are identical.
  */
+
+import type { Pod } from '../api/types.generated.ts'
 import { boundedWeakCache, type Cache, cacheSlot } from '../std/cache.ts'
+import type { CycleState } from './cycle-state.ts'
 import type { NodeEvaluator } from './framework.ts'
-import type { Pod } from './objects.ts'
 import type { AnyPlugin } from './plugin.ts'
 import type { PodInfo } from './pod-info.ts'
-import type { CycleState } from './schedule-pod.ts'
 
 interface CacheEntry {
   readonly pod: Pod

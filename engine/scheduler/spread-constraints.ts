@@ -15,6 +15,7 @@ import {
   selectorOfLabels,
   selectorText,
 } from '../api/selector.ts'
+import type { Pod, TopologySpreadConstraint } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import { boundedWeakCache, cacheSlot, memoizeWithDependency } from '../std/cache.ts'
 import { own } from '../std/own.ts'
@@ -22,7 +23,6 @@ import type { NodeInfo } from './cache/node-info.ts'
 import { EVERY_NODE, type NodeMatcher, type PodMatcher } from './cache/pod-counts.ts'
 import { representativeOf } from './equivalence.ts'
 import { matchesRequiredNodeAffinity, nodeAffinityKey } from './node-selector.ts'
-import type { Pod, TopologySpreadConstraint } from './objects.ts'
 import type { Handle } from './plugin.ts'
 import { type Services, serviceSelector } from './services.ts'
 import { hasUntolerated } from './tolerations.ts'

@@ -4,13 +4,16 @@
  * Upstream: staging/src/k8s.io/component-helpers/scheduling/corev1/helpers.go
  * Left out: the Gt and Lt operators, which the API server rejects by default.
  */
-import type { Taint, Toleration } from './objects.ts'
+import type { Taint as NodeTaint, Toleration } from '../api/types.generated.ts'
+
+/** A taint of a node or of a device, which have different effects. */
+type Taint = Pick<NodeTaint, 'key' | 'value'> & { readonly effect: string }
 
 export function tolerates({ key, operator, value, effect }: Toleration, taint: Taint): boolean {
   if (effect && effect !== taint.effect) return false
   if (key && key !== taint.key) return false
   if (operator === 'Exists') return true
-  return (operator === undefined || operator === '' || operator === 'Equal') && (value ?? '') === (taint.value ?? '')
+  return (!operator || operator === 'Equal') && (value ?? '') === (taint.value ?? '')
 }
 
 const NONE: readonly Toleration[] = []

@@ -3,13 +3,13 @@
  * limits.
  */
 import { expect, test } from 'vitest'
+import type { Pod } from '../../engine/api/types.generated.ts'
 import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
 import { pendingLiveness, runMonitored, startMonitoring } from '../../engine/check/properties/monitor.ts'
 import { eachStep, indexProperties } from '../../engine/check/properties/property.ts'
 import { timeQuantumOf } from '../../engine/client/time-quantum.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
-import type { Pod } from '../../engine/kinds/core/pod/pod-state.ts'
 import '../../engine/parts/index.ts'
 import { type Millis, seconds } from '../../engine/std/time.ts'
 import { create, deployment, service } from '../bench/scene.ts'

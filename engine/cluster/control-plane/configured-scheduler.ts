@@ -5,6 +5,7 @@
  * Upstream: cmd/kube-scheduler/app
  */
 
+import type { Pod } from '../../api/types.generated.ts'
 import type { ClientFact } from '../../client/component.ts'
 import { viewOf } from '../../client/view.ts'
 import { GO_DIAL_ERRORS, parseUrl } from '../../images/http-clients.ts'
@@ -17,7 +18,6 @@ import type { ExtenderRequest, ExtenderResponse } from '../../scheduler/configur
 import { applyExtenderBindings, configuredScheduler } from '../../scheduler/configured/scheduler.ts'
 import type { Effects } from '../../scheduler/effects.ts'
 import type { SchedulerFact } from '../../scheduler/fact.ts'
-import type { Pod } from '../../scheduler/objects.ts'
 import { DEFAULT_SCHEDULER } from '../../scheduler/profile.ts'
 import { newScheduler } from '../../scheduler/scheduler.ts'
 import type { HttpRequest } from '../../std/http.ts'

@@ -4,7 +4,6 @@
  * Version 2 added the facts `machine/added` and `images/configured`, version 3 `controllers` and more faults, and version 4 the
  * terminal `second` and the version of a scene, as in the preset `exercise:pods/probes@2`. A scene without that suffix is version 1.
  */
-import type { Shared } from '../history.ts'
 import { type LegacyFact, migrateFact } from './format-6/facts.ts'
 
 const EARLIER_VERSIONS: readonly unknown[] = [1, 2, 3, 4]
@@ -20,9 +19,9 @@ function migrateAction(action: LegacyAction | null): unknown {
 }
 
 /** Takes parsed JSON, which may have been edited. The caller validates the result. */
-export function migrateSession(session: Readonly<Record<string, unknown>>): Partial<Shared> {
+export function migrateSession(session: Readonly<Record<string, unknown>>): object {
   if (!EARLIER_VERSIONS.includes(session.version)) return session
   const { deeds, ...rest } = session
   const actions = Array.isArray(deeds) ? deeds.map(migrateAction) : deeds
-  return { ...rest, version: 5, actions } as Partial<Shared>
+  return { ...rest, version: 5, actions }
 }

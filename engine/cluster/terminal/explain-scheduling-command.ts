@@ -3,8 +3,8 @@
  * scheduled now. A real scheduler logs these at high verbosity.
  */
 
+import type { Pod } from '../../api/types.generated.ts'
 import { collectionOf } from '../../etcd/store.ts'
-import type { Pod } from '../../scheduler/objects.ts'
 import type { CommandResult } from '../../shell/command.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { alignRows } from '../../std/tabwriter.ts'

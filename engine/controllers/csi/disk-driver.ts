@@ -12,6 +12,7 @@ import type {
   Node,
   PersistentVolume,
   PersistentVolumeClaim,
+  Pod,
   StorageClass,
   Volume,
   VolumeAttachment,
@@ -21,7 +22,7 @@ import type { Change, Command, Controller, View } from '../../client/controller.
 import { isNodeReady } from '../../kinds/core/node/node.ts'
 import { ZONE } from '../../kinds/core/node/topology.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
-import { isPodReady, isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { create, patchStatus, record, remove, update, updateStatus } from '../requests.ts'
 import { withoutFinalizer, writeAndRequeue } from '../steps.ts'

@@ -7,9 +7,14 @@
  */
 
 import { type Draft, keyFor } from '../../api/object.ts'
-import type { ConfigMap, PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/types.generated.ts'
+import type {
+  ConfigMap,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  StorageClass,
+} from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
-import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { quantityOf, valueOfQuantity } from '../../std/quantity.ts'
 import { instantOf, seconds } from '../../std/time.ts'
 import { create, record, remove } from '../requests.ts'

@@ -6,9 +6,9 @@
  * Left out: the instance ID in the Event source, and multiple replicas.
  */
 import { keyOf } from '../../api/object.ts'
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/types.generated.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
-import { isPodReady, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { seconds } from '../../std/time.ts'
 import { record } from '../requests.ts'
 

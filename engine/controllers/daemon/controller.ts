@@ -6,9 +6,9 @@
  * Left out: the burst limit of 250 Pods per sync.
  */
 import { controllerOf, isDeleting, type Key, keyFor, keyOf } from '../../api/object.ts'
-import type { DaemonSet, Node, Pod } from '../../api/types.generated.ts'
+import type { DaemonSet, Node, Pod, Pod as PodState } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
-import { isPodTerminal, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { claimObjects, ownedBy, selectingOwners } from '../replicaset/controller-ref.ts'
 import { create, eventSpec, record, remove, slowStartBatch } from '../requests.ts'
 import { daemonPod, nodeShouldRunDaemonPod, targetNodeName } from './daemon-pod.ts'

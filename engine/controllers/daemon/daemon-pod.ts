@@ -12,11 +12,11 @@ import type {
   NodeSelectorTerm,
   Pod,
   PodSpec,
+  Taint,
   Toleration,
 } from '../../api/types.generated.ts'
 import { nodeInfoOf } from '../../scheduler/cache/node-info.ts'
 import { matchesRequiredNodeAffinity } from '../../scheduler/node-selector.ts'
-import type { Taint } from '../../scheduler/objects.ts'
 import { hasUntolerated } from '../../scheduler/tolerations.ts'
 import { memoize } from '../../std/cache.ts'
 import { inheritedMetadata } from '../pod-template.ts'

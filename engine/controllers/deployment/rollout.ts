@@ -5,7 +5,8 @@
  * Upstream: pkg/controller/deployment/{rolling,recreate,sync}.go
  */
 import { isDeleting } from '../../api/object.ts'
-import { isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import type { Pod } from '../../api/types.generated.ts'
+import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { ownedBy } from '../replicaset/controller-ref.ts'
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
 import { type RequestOptions, remove } from '../requests.ts'

@@ -5,9 +5,10 @@
  * Left out: upstream's order of subsets, which is by hash.
  */
 
+import type { Pod } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { incrementalAggregate } from '../../client/incremental-aggregate.ts'
-import { isPodReady, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { memoize } from '../../std/cache.ts'
 import type { Sorted } from '../../std/sorted.ts'
 import {

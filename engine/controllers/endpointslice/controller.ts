@@ -5,6 +5,7 @@
  * Upstream: pkg/controller/endpointslice/endpointslice_controller.go, staging/src/k8s.io/endpointslice/reconciler.go
  */
 import { isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import {
   ADDRESSES,
   DELETION,
@@ -16,7 +17,7 @@ import {
   SPEC,
 } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
-import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { create, record, remove, updateNormalized } from '../requests.ts'
 import { desiredEndpointsOf } from './desired-endpoints.ts'
 import { podEndpointsChanged, shouldPodBeInEndpoints } from './endpoint.ts'

@@ -1,8 +1,8 @@
 /** Computes a Service's desired endpoints: one per Pod with an IP address, grouped by ports. */
 
+import type { Pod } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { type ClusterTopology, clusterTopologyOf } from '../../kinds/core/node/topology.ts'
-import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { sortedFrom } from '../../std/sorted.ts'
 import { podToEndpoint, portsOf, shouldPodBeInEndpoints } from './endpoint.ts'
 import type { Service } from './endpointslice.ts'

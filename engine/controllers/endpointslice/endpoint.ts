@@ -4,7 +4,8 @@
  * Upstream: staging/src/k8s.io/endpointslice/utils.go, staging/src/k8s.io/endpointslice/util/controller_utils.go
  */
 
-import { isPodReady, isPodTerminal, type Pod, type PodContainer } from '../../kinds/core/pod/pod-state.ts'
+import type { Container, Pod } from '../../api/types.generated.ts'
+import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { boundedCache, boundedWeakCache } from '../../std/cache.ts'
 import type { Endpoint, EndpointPort, Service, ServicePort } from './endpointslice.ts'
 import { portsInOrder } from './port-order.ts'
@@ -100,7 +101,7 @@ export function podToEndpoint(
   return endpoint
 }
 
-const servingContainers = ({ spec }: Pod): readonly PodContainer[] => [
+const servingContainers = ({ spec }: Pod): readonly Container[] => [
   ...spec.containers,
   ...(spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always'),
 ]

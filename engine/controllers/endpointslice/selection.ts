@@ -3,8 +3,8 @@
  */
 
 import { type Key, type KubeObject, keyOf } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import type { IndexName, View } from '../../client/controller.ts'
-import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { boundedWeakCache } from '../../std/cache.ts'
 import { own } from '../../std/own.ts'
 import type { Service } from './endpointslice.ts'

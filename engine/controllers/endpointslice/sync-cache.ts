@@ -2,8 +2,9 @@
  * Caches the result of a Service's last sync, so that the next one processes only the Pods that changed. Without the
  * cache all Pods are processed, with the same result.
  */
+
+import type { Pod } from '../../api/types.generated.ts'
 import { incrementalAggregate } from '../../client/incremental-aggregate.ts'
-import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import type { Sorted } from '../../std/sorted.ts'
 import { nodeTopologyIn } from './desired-endpoints.ts'
 import type { EndpointSlice, Service } from './endpointslice.ts'

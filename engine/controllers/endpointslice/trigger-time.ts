@@ -5,7 +5,8 @@
  * Upstream: staging/src/k8s.io/endpointslice/util/trigger_time_tracker.go
  */
 
-import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import type { Pod } from '../../api/types.generated.ts'
+import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, sortedKeys } from '../../std/sorted.ts'
 import { type Service, TRIGGER_TIME } from './endpointslice.ts'
 

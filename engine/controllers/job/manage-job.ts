@@ -5,10 +5,9 @@
  */
 
 import { controllerReference } from '../../api/object.ts'
-import type { Container, Job, Pod, PodTemplateSpec } from '../../api/types.generated.ts'
+import type { Container, Job, Pod, Pod as PodState, PodTemplateSpec } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
 import { allIndexes, freeIndexes, INDEX, withIndexes } from '../../kinds/batch/job/indexes.ts'
-import type { Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
 import { inheritedMetadata } from '../pod-template.ts'
 import { getPodsToDelete } from '../replicaset/scale-down.ts'

@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/controller/job/job_controller.go
  */
-import type { Job, JobStatus, Pod } from '../../api/types.generated.ts'
+import type { Job, JobStatus, Pod, Pod as PodState } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import {
   allIndexes,
@@ -15,7 +15,7 @@ import {
   readIndexes,
   withIndexes,
 } from '../../kinds/batch/job/indexes.ts'
-import { isPodActive, isPodReady, isPodTerminating, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import { isPodActive, isPodReady, isPodTerminating } from '../../kinds/core/pod/pod-state.ts'
 import { type BackoffRecord, newBackoffRecord, podFinishedTime } from './backoff.ts'
 import { matchPodFailurePolicy } from './failure-policy.ts'
 import { isFailedPod, isIndexed, isTracked } from './job.ts'

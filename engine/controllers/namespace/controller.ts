@@ -7,10 +7,10 @@
  */
 import { isDeleting, type Key, type KubeObject, type ResourceName } from '../../api/object.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
-import type { APIService } from '../../api/types.generated.ts'
+import type { APIService, Pod } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { isUnavailable, staleDiscoveryMessage } from '../../kinds/apiregistration/availability.ts'
-import { isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { customKinds } from '../garbagecollector/custom-kinds.ts'
 import { requestCommand, updateStatus } from '../requests.ts'

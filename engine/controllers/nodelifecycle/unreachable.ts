@@ -4,9 +4,11 @@
  *
  * Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go, pkg/controller/util/node/controller_utils.go
  */
+
+import type { Pod, PodCondition } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { isNodeReady, type Node, type NodeCondition } from '../../kinds/core/node/node.ts'
-import { conditionOf, type Pod, type PodCondition } from '../../kinds/core/pod/pod-state.ts'
+import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { record, updateStatus } from '../requests.ts'
 

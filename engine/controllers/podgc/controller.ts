@@ -8,10 +8,10 @@
  */
 
 import { isDeleting, type Key, keyOf } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import { DELETION, EXISTENCE, SPEC } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isNodeReady, type Node, OUT_OF_SERVICE, taintsOf } from '../../kinds/core/node/node.ts'
-import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { markFailedAndDeletePod } from './force-delete.ts'
 

@@ -3,8 +3,10 @@
  *
  * Upstream: pkg/controller/podgc/gc_controller.go (markFailedAndDeletePodWithCondition)
  */
+
+import type { Pod } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
-import { isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { patchStatus, remove } from '../requests.ts'
 

@@ -15,9 +15,10 @@ import {
   type OwnerReference,
 } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import { DELETION, EXISTENCE, LABELS, OWNERS, PHASE, READINESS } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
-import { isPodActive, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
 import { inheritedMetadata } from '../pod-template.ts'
 import { create, eventSpec, remove, updateStatus } from '../requests.ts'
 import { claimObjects, isAppsKind, ownedBy, selectingOwners } from './controller-ref.ts'

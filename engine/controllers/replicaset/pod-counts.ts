@@ -2,9 +2,10 @@
 
 import { controllerOf } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { incrementalAggregate } from '../../client/incremental-aggregate.ts'
-import { conditionOf, isPodActive, isPodReady, isPodTerminating, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { conditionOf, isPodActive, isPodReady, isPodTerminating } from '../../kinds/core/pod/pod-state.ts'
 import { optimizationsEnabled } from '../../std/cache.ts'
 import { own } from '../../std/own.ts'
 import type { ReplicaSet } from './replicaset.ts'

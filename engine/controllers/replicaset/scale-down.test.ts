@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Pod } from '../../kinds/core/pod/pod-state.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import { drawForSeed } from '../../std/draw.ts'
 import { seconds, timestamp } from '../../std/time.ts'
 import { getPodsToDelete } from './scale-down.ts'

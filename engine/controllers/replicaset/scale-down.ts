@@ -6,7 +6,8 @@
  * Upstream: pkg/controller/controller_utils.go (ActivePodsWithRanks), pkg/controller/replicaset/replica_set.go
  */
 
-import { type ContainerStatus, isPodReady, type Pod, readySince } from '../../kinds/core/pod/pod-state.ts'
+import type { ContainerStatus, Pod } from '../../api/types.generated.ts'
+import { isPodReady, readySince } from '../../kinds/core/pod/pod-state.ts'
 import type { Draw } from '../../std/draw.ts'
 import { instantOf, type Millis } from '../../std/time.ts'
 

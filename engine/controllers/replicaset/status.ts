@@ -4,7 +4,8 @@
  * Upstream: pkg/controller/replicaset/replica_set_utils.go
  */
 
-import { availableIn, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import type { Pod } from '../../api/types.generated.ts'
+import { availableIn } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import type { ReplicaCounts } from './pod-counts.ts'
 import type { ReplicaSet, ReplicaSetCondition, ReplicaSetStatus } from './replicaset.ts'

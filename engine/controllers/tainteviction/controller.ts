@@ -6,11 +6,11 @@
  */
 
 import { type Key, type KubeObject, keyOf } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import { DELETION, EXISTENCE, SPEC } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { resourceAggregate } from '../../client/incremental-aggregate.ts'
 import type { Node } from '../../kinds/core/node/node.ts'
-import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { noExecuteTaints, processPodOnNode } from './evict.ts'
 
 const hasNoExecuteTaint = (node: KubeObject | undefined): boolean =>

@@ -4,9 +4,10 @@
  * Upstream: pkg/controller/tainteviction/taint_eviction.go
  */
 import { type Key, keyOf } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
 import type { Node, Taint } from '../../kinds/core/node/node.ts'
-import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { tolerates } from '../../scheduler/tolerations.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { patchStatus, record, remove } from '../requests.ts'

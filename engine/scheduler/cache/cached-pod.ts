@@ -4,8 +4,8 @@
  * Pods instead of individual Pods.
  */
 import type { Labels } from '../../api/selector.ts'
+import type { Affinity, Pod } from '../../api/types.generated.ts'
 import { memoizeByEquivalence } from '../equivalence.ts'
-import type { Affinity, Pod } from '../objects.ts'
 import { type PodUsage, podUsageOf } from './pod-usage.ts'
 
 /** The fields of a Pod that other Pods' constraints match against. */

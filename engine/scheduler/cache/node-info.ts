@@ -5,7 +5,7 @@
  * Upstream: pkg/scheduler/framework/types.go (NodeInfo)
  */
 import { equalJson } from '../../api/equal.ts'
-import type { Node, Taint } from '../objects.ts'
+import type { Node, Taint } from '../../api/types.generated.ts'
 import { parseResourceList, type Resources, resourcesOf } from '../resources.ts'
 
 export interface NodeInfo {

@@ -2,8 +2,9 @@
  * The resources and host ports that a Pod uses on its node. They are stored with the placement, so removing the Pod
  * subtracts exactly what was added.
  */
+
+import type { Container, Pod } from '../../api/types.generated.ts'
 import { memoizeByEquivalence } from '../equivalence.ts'
-import type { Container, Pod } from '../objects.ts'
 import { podRequests } from '../pod-requests.ts'
 import { type Resources, resourcesOf } from '../resources.ts'
 

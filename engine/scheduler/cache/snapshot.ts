@@ -7,6 +7,7 @@
  */
 
 import type { Key } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import { cacheSlot } from '../../std/cache.ts'
 import {
   deleteSorted,
@@ -18,7 +19,6 @@ import {
   sortedEntries,
 } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
-import type { Pod } from '../objects.ts'
 import { addResources, type Resources, ZERO_RESOURCES } from '../resources.ts'
 import {
   type CachedPod,

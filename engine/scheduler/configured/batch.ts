@@ -5,9 +5,10 @@
  *
  * Upstream: pkg/scheduler/framework/runtime/batch.go; SignPod of the plugins
  */
+
+import type { Pod } from '../../api/types.generated.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { ProfileConfiguration } from '../configuration.ts'
-import type { Pod } from '../objects.ts'
 import type { PodTopologySpreadArgs } from '../plugins/pod-topology-spread.ts'
 import type { PodInfo } from '../pod-info.ts'
 import type { Profile } from '../profile.ts'

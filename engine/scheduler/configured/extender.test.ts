@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Node, Pod } from '../objects.ts'
+import type { Node, Pod } from '../../api/types.generated.ts'
 import { callFilter, callPrioritize, type ExtenderRequest, type ExtenderResponse } from './extender.ts'
 
 const metadata = (name: string) => ({ name, uid: '1', resourceVersion: '1', creationTimestamp: '' })

@@ -8,13 +8,13 @@
  */
 
 import type { KubeObject } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import { parseDuration } from '../../std/duration.ts'
 import { parseJson, withPlainNumbers } from '../../std/json.ts'
 import { own } from '../../std/own.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { Extender } from '../configuration.ts'
 import type { Failed } from '../hooks.ts'
-import type { Pod } from '../objects.ts'
 
 export interface ExtenderRequest {
   readonly url: string

@@ -14,6 +14,7 @@ import { type Algorithm, defaultAlgorithm } from '../algorithm.ts'
 import type { NodeState } from '../cache/node-list.ts'
 import { EMPTY_USAGE } from '../cache/snapshot.ts'
 import type { Extender, ProfileConfiguration } from '../configuration.ts'
+import type { CycleState } from '../cycle-state.ts'
 import { type NodeEvaluator, type PluginStatus, runScorePlugins, sumScores } from '../framework.ts'
 import type { Failed } from '../hooks.ts'
 import { withNominatedPods } from '../nominator.ts'
@@ -22,7 +23,6 @@ import type { PodInfo } from '../pod-info.ts'
 import { EXTENDER } from '../profile.ts'
 import {
   buildFitError,
-  type CycleState,
   excludedNodesStatus,
   feasibleNodeTarget,
   preFilterError,

@@ -6,19 +6,19 @@
  * Left out: requeueing a Pod that an extender rejected when another Pod's status changes.
  */
 
+import type { Pod } from '../../api/types.generated.ts'
 import type { ClientContext, ClientFact } from '../../client/component.ts'
 import { getSorted } from '../../std/sorted.ts'
 import type { Configuration, Extender, ProfileConfiguration } from '../configuration.ts'
+import type { CycleState } from '../cycle-state.ts'
 import { type Effects, recordScheduled } from '../effects.ts'
 import type { SchedulerFact } from '../fact.ts'
 import { handleBindingFailure } from '../failure.ts'
 import type { Failed, SchedulerContext, SchedulerHooks } from '../hooks.ts'
-import type { Pod } from '../objects.ts'
 import type { PodInfo } from '../pod-info.ts'
-import type { Candidate } from '../preemption.ts'
 import { noVictims, podsOn } from '../preemption.ts'
+import type { Candidate } from '../preemption-candidate.ts'
 import { DEFAULT_SCHEDULER } from '../profile.ts'
-import type { CycleState } from '../schedule-pod.ts'
 import { scheduler, withTimers } from '../scheduler.ts'
 import type { Scheduler } from '../slice.ts'
 import { type Call, callBind, callPreempt, hasFailed, isInterested, type MetaVictims } from './extender.ts'

@@ -1,10 +1,16 @@
 /** Looks up the PersistentVolumeClaims of a Pod, and their volumes and StorageClasses. */
 import { type KubeObject, keyFor } from '../../api/object.ts'
-import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Volume } from '../../api/types.generated.ts'
+import type {
+  Pod as KnownPod,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  StorageClass,
+  Volume,
+} from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import type { ClusterEvent } from '../cluster-event.ts'
-import type { Pod as KnownPod } from '../objects.ts'
 
 export const VOLUMES = 'persistentvolumes'
 export const CLAIMS = 'persistentvolumeclaims'

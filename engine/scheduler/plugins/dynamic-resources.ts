@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/dynamicresources
  */
-import type { Pod } from '../objects.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import type { Plugin } from '../plugin.ts'
 
 export const dynamicResources: Plugin = { name: 'DynamicResources', dependsOn: 'node', score: () => 0 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import type { Pod } from '../../api/types.generated.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
-import type { Pod } from '../objects.ts'
 import { buildExtendedClaim } from './extended-resources.ts'
 
 const GPU = 'example.com/gpu'

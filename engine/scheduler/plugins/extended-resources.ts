@@ -9,16 +9,17 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import type {
+  Container,
   ContainerExtendedResourceRequest,
   DeviceClass,
   DeviceRequest,
+  Pod,
   ResourceClaim,
 } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { own } from '../../std/own.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
 import { podUsageOf } from '../cache/pod-usage.ts'
-import type { Container, Pod } from '../objects.ts'
 import { unitsOf } from '../resources.ts'
 
 /** The prefix of the implicit extended resource name of every DeviceClass. */

@@ -4,10 +4,11 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/imagelocality
  */
+
+import type { Container } from '../../api/types.generated.ts'
 import { own } from '../../std/own.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { memoizeByEquivalence } from '../equivalence.ts'
-import type { Container } from '../objects.ts'
 import { type Cluster, MAX_NODE_SCORE, type Plugin } from '../plugin.ts'
 
 const MEBIBYTE = 1024 * 1024

@@ -3,6 +3,8 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/interpodaffinity
  */
+
+import type { Pod, PodAffinityTerm } from '../../api/types.generated.ts'
 import { own } from '../../std/own.ts'
 import { sortedEntries } from '../../std/sorted.ts'
 import { namespaceLabels, preferredTerms, requiredTerms, type TermTarget, termMatches } from '../affinity-terms.ts'
@@ -11,10 +13,8 @@ import { domainsOf, NO_DOMAIN } from '../cache/domains.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
 import { EVERY_NODE, type PodMatcher, type Totals } from '../cache/pod-counts.ts'
 import type { NodeEvent, NodeOrPodEvent, PodEvent } from '../cluster-event.ts'
-import type { Pod, PodAffinityTerm } from '../objects.ts'
 import { type Cluster, type Handle, MAX_NODE_SCORE, type Scores } from '../plugin.ts'
 import { type FilterFailure, unresolvable, unschedulable } from '../status.ts'
-import type { InterPodAffinityArgs } from './inter-pod-affinity.ts'
 
 const AFFINITY_NOT_MATCHED = unresolvable("node(s) didn't match pod affinity rules")
 const ANTI_AFFINITY_NOT_MATCHED = unschedulable("node(s) didn't match pod anti-affinity rules")
@@ -249,3 +249,8 @@ function isSchedulableAfterNodeChange({ change, before, after }: NodeEvent, pod:
 
 export const affinityQueueingHint = (event: NodeOrPodEvent, pod: Pod): boolean =>
   event.of === 'Node' ? isSchedulableAfterNodeChange(event, pod) : isSchedulableAfterPodChange(event, pod)
+
+export interface InterPodAffinityArgs {
+  readonly hardPodAffinityWeight?: number
+  readonly ignorePreferredTermsOfExistingPods?: boolean
+}

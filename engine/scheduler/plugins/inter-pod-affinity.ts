@@ -5,9 +5,9 @@
  * Upstream: pkg/scheduler/framework/plugins/interpodaffinity
  */
 
-import type { Pod } from '../objects.ts'
+import type { Pod } from '../../api/types.generated.ts'
 import type { Cluster, Plugin } from '../plugin.ts'
-import type { AffinityFilterState, AffinityScoreState } from './inter-pod-affinity-terms.ts'
+import type { AffinityFilterState, AffinityScoreState, InterPodAffinityArgs } from './inter-pod-affinity-terms.ts'
 import {
   affinityFilterStateOf,
   affinityQueueingHint,
@@ -15,11 +15,6 @@ import {
   filterByAffinity,
   scoreAll,
 } from './inter-pod-affinity-terms.ts'
-
-export interface InterPodAffinityArgs {
-  readonly hardPodAffinityWeight?: number
-  readonly ignorePreferredTermsOfExistingPods?: boolean
-}
 
 const hasAffinityTerms = ({ spec: { affinity } }: Pod): boolean =>
   affinity?.podAffinity !== undefined || affinity?.podAntiAffinity !== undefined

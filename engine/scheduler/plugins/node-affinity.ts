@@ -4,10 +4,10 @@
  * Upstream: pkg/scheduler/framework/plugins/nodeaffinity
  */
 
+import type { NodeAffinity, Pod, PreferredSchedulingTerm } from '../../api/types.generated.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
 import type { NodeOrPodEvent } from '../cluster-event.ts'
 import { matchesNodeTerm, matchesRequiredNodeAffinity, namedNodes, selectsNode } from '../node-selector.ts'
-import type { NodeAffinity, Pod, PreferredSchedulingTerm } from '../objects.ts'
 import { defaultNormalizeScore, type Plugin } from '../plugin.ts'
 import { unresolvable } from '../status.ts'
 

@@ -6,9 +6,9 @@
  * Left out: all features but the one below. The others are disabled by the default feature gates.
  */
 
+import type { Container, Pod } from '../../api/types.generated.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
 import type { NodeOrPodEvent } from '../cluster-event.ts'
-import type { Container, Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
 import { unresolvable } from '../status.ts'
 

@@ -4,9 +4,9 @@
  * Upstream: pkg/scheduler/framework/plugins/nodeports
  */
 
+import type { Pod } from '../../api/types.generated.ts'
 import { type HostPort, podUsageOf } from '../cache/pod-usage.ts'
 import type { NodeOrPodEvent } from '../cluster-event.ts'
-import type { Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
 import { unschedulable } from '../status.ts'
 

@@ -5,6 +5,7 @@
  * Upstream: pkg/scheduler/framework/plugins/noderesources/fit.go
  */
 
+import type { Pod } from '../../api/types.generated.ts'
 import { memoize } from '../../std/cache.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
 import type { NodeState } from '../cache/node-list.ts'
@@ -12,7 +13,6 @@ import { podUsageOf } from '../cache/pod-usage.ts'
 import type { NodeEvent, NodeOrPodEvent, PodEvent } from '../cluster-event.ts'
 import type { ScoringStrategy } from '../configured/scoring-strategies.ts'
 import { scorerOf } from '../configured/scoring-strategies.ts'
-import type { Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
 import { isIgnoredResource } from '../resource-allocation.ts'
 import { type Resources, resourceValue } from '../resources.ts'

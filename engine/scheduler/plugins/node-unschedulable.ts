@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/nodeunschedulable
  */
-import type { Pod, Taint } from '../objects.ts'
+import type { Pod, Taint } from '../../api/types.generated.ts'
 import type { Plugin } from '../plugin.ts'
 import { unresolvable } from '../status.ts'
 import { isTolerated } from '../tolerations.ts'

@@ -5,13 +5,12 @@
  * Left out: inline in-tree cloud volumes.
  */
 import type { KubeObject } from '../../api/object.ts'
-import type { CSINode, VolumeAttachment } from '../../api/types.generated.ts'
+import type { CSINode, Pod, VolumeAttachment } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import type { ClusterEvent } from '../cluster-event.ts'
-import type { Pod } from '../objects.ts'
 import { unschedulable } from '../status.ts'
 import { claimsOf, classOf, isEventForPodClaim, volumeOf, volumesOf } from './claims.ts'
-import type { VolumePlugin } from './volume-rules.ts'
+import type { VolumePlugin } from './volume-plugin.ts'
 
 const TOO_MANY = unschedulable('node(s) exceed max volume count')
 

@@ -5,11 +5,11 @@
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread
  */
 
+import type { Pod, TopologySpreadConstraint } from '../../api/types.generated.ts'
 import { boundedWeakCache } from '../../std/cache.ts'
 import { type Domains, domainsOf, NO_DOMAIN } from '../cache/domains.ts'
 import type { PodCounts } from '../cache/pod-counts.ts'
 import type { NodeOrPodEvent } from '../cluster-event.ts'
-import type { Pod, TopologySpreadConstraint } from '../objects.ts'
 import { type ByCount, type Cluster, type Handle, MAX_NODE_SCORE, type Plugin, type Scores } from '../plugin.ts'
 import {
   type Constraint,

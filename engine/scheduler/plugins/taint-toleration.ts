@@ -4,8 +4,9 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/tainttoleration
  */
+
+import type { Pod } from '../../api/types.generated.ts'
 import type { NodeOrPodEvent } from '../cluster-event.ts'
-import type { Pod } from '../objects.ts'
 import { defaultNormalizeScore, type Plugin } from '../plugin.ts'
 import { unresolvable } from '../status.ts'
 import { hasUntolerated, isTolerated } from '../tolerations.ts'

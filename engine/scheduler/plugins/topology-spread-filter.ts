@@ -3,11 +3,12 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread/{filtering,plugin}.go
  */
+
+import type { Pod } from '../../api/types.generated.ts'
 import { own } from '../../std/own.ts'
 import { domainsOf, NO_DOMAIN } from '../cache/domains.ts'
 import { NOT_CHOSEN, type Totals } from '../cache/pod-counts.ts'
 import type { NodeEvent, NodeOrPodEvent, PodEvent } from '../cluster-event.ts'
-import type { Pod } from '../objects.ts'
 import type { Cluster } from '../plugin.ts'
 import { type Constraint, hasLabels } from '../spread-constraints.ts'
 import { type FilterFailure, unresolvable, unschedulable } from '../status.ts'

@@ -11,6 +11,7 @@ import { matchesSelector } from '../../api/selector.ts'
 import type {
   CSIDriver,
   CSIStorageCapacity,
+  NodeSelector,
   PersistentVolume,
   PersistentVolumeClaim,
   StorageClass,
@@ -22,7 +23,6 @@ import { compareQuantities, quantityOf, valueOfQuantity } from '../../std/quanti
 import type { NodeInfo } from '../cache/node-info.ts'
 import type { ClusterEvent } from '../cluster-event.ts'
 import { selectsNode } from '../node-selector.ts'
-import type { NodeSelector } from '../objects.ts'
 import { type FilterFailure, unresolvable } from '../status.ts'
 import {
   claimsOf,
@@ -33,7 +33,7 @@ import {
   VOLUMES,
   volumeOf,
 } from './claims.ts'
-import type { VolumePlugin } from './volume-rules.ts'
+import type { VolumePlugin } from './volume-plugin.ts'
 
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
 const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed'

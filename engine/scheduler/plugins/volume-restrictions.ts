@@ -5,15 +5,14 @@
  * Upstream: pkg/scheduler/framework/plugins/volumerestrictions
  */
 
-import type { Volume } from '../../api/types.generated.ts'
+import type { Pod, Volume } from '../../api/types.generated.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { NodeState } from '../cache/node-list.ts'
 import type { ClusterEvent } from '../cluster-event.ts'
-import type { Pod } from '../objects.ts'
 import type { Cluster } from '../plugin.ts'
 import { unresolvable, unschedulable } from '../status.ts'
 import { claimsOf, isEventForPodClaim, volumesOf } from './claims.ts'
-import type { VolumePlugin } from './volume-rules.ts'
+import type { VolumePlugin } from './volume-plugin.ts'
 
 const DISK_IN_USE = unschedulable('node(s) had no available disk')
 const CLAIM_IN_USE = unschedulable(

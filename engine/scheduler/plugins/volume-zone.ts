@@ -9,7 +9,7 @@ import type { PersistentVolume } from '../../api/types.generated.ts'
 import { hasOwn, own } from '../../std/own.ts'
 import { unresolvable } from '../status.ts'
 import { claimsOf, isEventForPodClaim, isNodeAddOrLabelChange, volumeOf } from './claims.ts'
-import type { VolumePlugin } from './volume-rules.ts'
+import type { VolumePlugin } from './volume-plugin.ts'
 
 const ZONE_CONFLICT = unresolvable('node(s) had no available volume zone')
 

@@ -2,8 +2,7 @@
  * Scheduling constraints that come from the volumes of a Pod. Most Pods have none.
  */
 
-import type { Volume } from '../../api/types.generated.ts'
-import type { Pod } from '../objects.ts'
+import type { Pod, Volume } from '../../api/types.generated.ts'
 import type { Plugin } from '../plugin.ts'
 import type { VolumePlugins } from './volume-rules.ts'
 import { VOLUME_RULES } from './volume-rules.ts'

@@ -7,8 +7,7 @@ import type { ServiceName } from '../../../node/host/units.ts'
 import type { ProbeKind, ProbeResult } from '../../../node/kubelet/prober/worker.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { ControlPlaneEvent } from '../../control-plane/state.ts'
-import type { CloudOperation, Fact } from '../../fact.ts'
-import type { FetchedResponse } from '../../internet.ts'
+import type { CloudOperation, Fact, FetchedResponse } from '../../fact.ts'
 import { type Renaming, renameOwnKeys } from '../rename-keys.ts'
 
 type LegacyCloudOperation =

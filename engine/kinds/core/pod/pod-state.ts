@@ -1,58 +1,12 @@
 /**
- * The Pod type that controllers use, with predicates for active, terminal, ready and available Pods.
+ * Predicates for active, terminal, ready and available Pods.
  *
  * Upstream: pkg/api/v1/pod/util.go, pkg/controller/controller_utils.go
  */
+
 import type { KubeObject } from '../../../api/object.ts'
+import type { Pod, PodCondition } from '../../../api/types.generated.ts'
 import { instantOf, type Millis, seconds } from '../../../std/time.ts'
-
-export interface PodCondition {
-  readonly type: string
-  readonly status: string
-  readonly reason?: string
-  readonly message?: string
-  readonly lastTransitionTime?: string | null
-}
-
-export interface ContainerStatus {
-  readonly name: string
-  readonly restartCount?: number
-}
-
-export interface PodContainer {
-  readonly name: string
-  readonly restartPolicy?: string
-  readonly ports?: readonly { readonly name?: string; readonly containerPort: number; readonly protocol?: string }[]
-}
-
-export interface Toleration {
-  readonly key?: string
-  readonly operator?: string
-  readonly value?: string
-  readonly effect?: string
-  readonly tolerationSeconds?: number
-}
-
-export interface Pod extends KubeObject {
-  readonly spec: {
-    readonly nodeName?: string
-    readonly hostname?: string
-    readonly subdomain?: string
-    readonly hostNetwork?: boolean
-    readonly restartPolicy?: string
-    readonly containers: readonly PodContainer[]
-    readonly initContainers?: readonly PodContainer[]
-    readonly tolerations?: readonly Toleration[]
-  }
-  readonly status?: {
-    readonly phase?: string
-    readonly podIP?: string
-    readonly podIPs?: readonly { readonly ip: string }[]
-    readonly conditions?: readonly PodCondition[]
-    readonly containerStatuses?: readonly ContainerStatus[]
-    readonly initContainerStatuses?: readonly ContainerStatus[]
-  }
-}
 
 interface WithConditions<Condition> {
   readonly status?: { readonly conditions?: readonly Condition[] }

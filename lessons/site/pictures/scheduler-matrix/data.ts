@@ -1,7 +1,6 @@
 /** The scheduler's filter results and scores for one Pod. */
-import type { Pod } from '../../../../engine/api/types.generated.ts'
+import type { Pod, Pod as SchedulerPod } from '../../../../engine/api/types.generated.ts'
 import { explainPodScheduling, type SchedulingExplanation } from '../../../../engine/cluster/scheduling-explanation.ts'
-import type { Pod as SchedulerPod } from '../../../../engine/scheduler/objects.ts'
 import type { PictureData } from '../picture.ts'
 import { activePods, findPod, keyOf, labelOf } from '../pod-choice.ts'
 
