@@ -1,7 +1,7 @@
 /** Replaces a served world with a snapshot, as `etcdutl snapshot restore --bump-revision --mark-compacted` does for etcd. */
 import { withHostKeys } from '../../engine/cluster/host-keys.ts'
 import { storeOf, type World } from '../../engine/cluster/world.ts'
-import { withoutHistory } from '../../engine/etcd/store.ts'
+import { withoutChangeLog } from '../../engine/etcd/store.ts'
 import { firstSorted } from '../../engine/std/sorted.ts'
 
 /** The controllers and images that a user of the library has defined. A snapshot has their names, but not their code. */
@@ -33,7 +33,7 @@ export function restored(current: World, snapshot: World): World {
   const skipped = revision - server.store.revision
   const world: World = {
     ...rest,
-    server: { ...server, store: { ...withoutHistory(server.store), revision } },
+    server: { ...server, store: { ...withoutChangeLog(server.store), revision } },
     ...(controlPlane && { controlPlane: { ...controlPlane, loggedRevision: controlPlane.loggedRevision + skipped } }),
     ...(userControllers && { userControllers }),
     ...(definedImages && { definedImages }),

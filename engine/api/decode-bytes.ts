@@ -11,10 +11,10 @@ export type ReadBytes = { readonly text: string } | { readonly corruptAt: number
 const BASE64_CHAR = /[A-Za-z0-9+/]/
 
 /** Strips line breaks and records each character's original offset. */
-function stripLineBreaks(text: string): { readonly letters: string; readonly places: readonly number[] } {
+function stripLineBreaks(text: string): { readonly chars: string; readonly offsets: readonly number[] } {
   const offsets: number[] = []
   for (let i = 0; i < text.length; i++) if (text[i] !== '\n' && text[i] !== '\r') offsets.push(i)
-  return { letters: text.replace(/[\r\n]/g, ''), places: offsets }
+  return { chars: text.replace(/[\r\n]/g, ''), offsets }
 }
 
 /** The offset of a padding error in the quantum at `start`, or -1. */
@@ -43,7 +43,7 @@ const CLEAN = /^(?:[A-Za-z0-9+/]{4})*$/
 /** Returns the canonical encoding or the offset of the corruption. */
 export function readBase64(text: string): ReadBytes {
   if (CLEAN.test(text)) return { text }
-  const { letters: chars, places: offsets } = stripLineBreaks(text)
+  const { chars, offsets } = stripLineBreaks(text)
   const errorIndex = errorOffset(chars)
   if (errorIndex >= 0) return { corruptAt: offsets[errorIndex] ?? text.length }
   const canonical = encodeBase64(decodeBase64(chars))

@@ -27,7 +27,7 @@ export interface KindContext {
   readonly get: <T extends KubeObject>(resource: ResourceName, key: Key) => T | undefined
   readonly list: <T extends KubeObject>(resource: ResourceName, namespace?: string) => readonly T[]
   /** An index lookup, such as `services` by `nodePort`. If it is absent, use `list`. */
-  readonly by?: <T extends KubeObject>(resource: ResourceName, index: string, value: string) => readonly T[]
+  readonly byIndex?: <T extends KubeObject>(resource: ResourceName, index: string, value: string) => readonly T[]
   readonly dryRun: boolean
   readonly user: UserInfo
 }
@@ -93,7 +93,7 @@ export interface KindStrategy<T extends KubeObject = KubeObject, Stored extends 
   /** Rejects unconditional updates. */
   readonly needsResourceVersion?: true
   /** Returns the object as marked for deletion. It stays until its finalizers are removed. */
-  readonly ending?: (object: T, now: Millis) => T
+  readonly markTerminating?: (object: T, now: Millis) => T
   /** The grace period for a delete, given the requested one. Undefined deletes immediately. */
   readonly gracePeriodSeconds?: (object: T, requested: number | undefined) => number | undefined
   /** Selectable fields other than metadata.name and metadata.namespace. */

@@ -10,7 +10,7 @@ import { serializedFieldsOf } from './omitempty.ts'
 import type { FieldType, TypeName } from './schema.ts'
 
 type Fields = Readonly<Record<string, unknown>>
-type Complete = (value: unknown, before: unknown) => unknown
+type Normalizer = (value: unknown, before: unknown) => unknown
 
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null
 
@@ -24,7 +24,7 @@ function indexInPrevious(previous: readonly unknown[], item: unknown, start: num
 }
 
 /** Items that only moved are already normalised. */
-function completeList(complete: Complete): Complete {
+function listNormalizer(normalize: Normalizer): Normalizer {
   return (value, before) => {
     if (!Array.isArray(value)) return value
     const previous: readonly unknown[] = Array.isArray(before) ? before : []
@@ -36,20 +36,20 @@ function completeList(complete: Complete): Complete {
         at++
         continue
       }
-      const item = complete(value[i], previous[at])
+      const item = normalize(value[i], previous[at])
       if (item !== value[i]) (items ??= value.slice())[i] = item
     }
     return items ?? value
   }
 }
 
-function completeMap(complete: Complete): Complete {
+function mapNormalizer(normalize: Normalizer): Normalizer {
   return (value, before) => {
     if (!isObject(value)) return value
     const previous: Fields = isObject(before) ? before : {}
     let changed: Record<string, unknown> | undefined
     for (const name in value) {
-      const item = value[name] === previous[name] ? value[name] : complete(value[name], previous[name])
+      const item = value[name] === previous[name] ? value[name] : normalize(value[name], previous[name])
       if (item !== value[name]) (changed ??= { ...value })[name] = item
     }
     return changed ?? value
@@ -57,16 +57,16 @@ function completeMap(complete: Complete): Complete {
 }
 
 /** Undefined for types that need no normalisation. */
-function completerOf(is: FieldType): Complete | undefined {
-  if ('type' in is) return completeStruct(is.type)
+function normalizerOf(is: FieldType): Normalizer | undefined {
+  if ('type' in is) return structNormalizer(is.type)
   if ('scalar' in is) return undefined
-  const inner = completerOf('list' in is ? is.list : is.map)
+  const inner = normalizerOf('list' in is ? is.list : is.map)
   if (!inner) return undefined
-  return 'list' in is ? completeList(inner) : completeMap(inner)
+  return 'list' in is ? listNormalizer(inner) : mapNormalizer(inner)
 }
 
 interface Member {
-  readonly complete: Complete | undefined
+  readonly normalize: Normalizer | undefined
   readonly isWritten: (value: unknown) => boolean
   readonly absent: unknown
 }
@@ -80,19 +80,19 @@ const structOf = lazyTable((type: TypeName): Struct => {
   const fields = serializedFieldsOf(type)
   return {
     members: new Map(
-      fields.map(({ name, is, isWritten, absent }) => [name, { complete: completerOf(is), isWritten, absent }]),
+      fields.map(({ name, is, isWritten, absent }) => [name, { normalize: normalizerOf(is), isWritten, absent }]),
     ),
     always: fields.flatMap(({ name, absent }) => (absent === undefined ? [] : [[name, absent] as const])),
   }
 })
 
-function completeMember(member: Member, value: unknown, before: unknown): unknown {
+function normalizeMember(member: Member, value: unknown, before: unknown): unknown {
   if (value === null || value === undefined || !member.isWritten(value)) return member.absent
-  return member.complete ? member.complete(value, before) : value
+  return member.normalize ? member.normalize(value, before) : value
 }
 
 /** Types are recursive, so members are resolved on first use. */
-function completeStruct(type: TypeName): Complete {
+function structNormalizer(type: TypeName): Normalizer {
   const resolve = lazy(() => structOf(type))
   return (value, before) => {
     if (!isObject(value)) return value
@@ -103,11 +103,11 @@ function completeStruct(type: TypeName): Complete {
       const inner = value[name]
       const member = struct.members.get(name)
       if (!member || (inner === previous[name] && inner !== undefined)) continue
-      const complete = completeMember(member, inner, previous[name])
-      if (complete === inner) continue
+      const normalize = normalizeMember(member, inner, previous[name])
+      if (normalize === inner) continue
       changed ??= { ...value }
-      if (complete === undefined) delete changed[name]
-      else changed[name] = complete
+      if (normalize === undefined) delete changed[name]
+      else changed[name] = normalize
     }
     for (const [name, absent] of struct.always)
       if ((changed ?? value)[name] === undefined) (changed ??= { ...value })[name] = absent
@@ -115,21 +115,21 @@ function completeStruct(type: TypeName): Complete {
   }
 }
 
-const completerFor = lazyTable(completeStruct)
+const normalizerFor = lazyTable(structNormalizer)
 
 /** Specs known to be normalised. Thousands of Pods share their template's spec. */
-const knownSpecs = weakCache<object, true>()
+const normalizedSpecs = weakCache<object, true>()
 
 const specOf = (object: object): object | undefined => (object as { readonly spec?: object }).spec
 
 /** Returns the same reference if nothing changes. `before` must already be normalised. */
-export function complete<T extends object>(object: T, before: T | undefined, type: TypeName): T {
-  const completer = completerFor(type)
-  if (!optimizationsEnabled()) return completer(object, undefined) as T
-  if (before) return completer(object, before) as T
+export function normalize<T extends object>(object: T, before: T | undefined, type: TypeName): T {
+  const normalizer = normalizerFor(type)
+  if (!optimizationsEnabled()) return normalizer(object, undefined) as T
+  if (before) return normalizer(object, before) as T
   const spec = specOf(object)
-  const completed = completer(object, spec && knownSpecs.get(spec) ? { spec } : undefined) as T
-  const after = specOf(completed)
-  if (after && after === spec) knownSpecs.set(after, true)
-  return completed
+  const normalized = normalizer(object, spec && normalizedSpecs.get(spec) ? { spec } : undefined) as T
+  const after = specOf(normalized)
+  if (after && after === spec) normalizedSpecs.set(after, true)
+  return normalized
 }

@@ -42,9 +42,9 @@ export interface AuditAndEncryptionState {
   /** The audit policy. Requests that match no rule are not logged. */
   readonly rules: readonly AuditPolicyRule[]
   /** Audit log lines that have not been flushed. */
-  readonly said: readonly string[]
+  readonly auditLog: readonly string[]
   /** Objects up to this revision were stored before the current encryption configuration. */
-  readonly sealedSince: number
+  readonly encryptedSince: number
 }
 
 const splitName = (resource: string): readonly [name: string, group: string] => {
@@ -68,10 +68,10 @@ function matchesResourcePattern(pattern: string, name: string, subresource: stri
 const matchesGroupResources =
   ({ resource, subresource, name: object = '' }: Request) =>
   ({ group = '', resources, resourceNames }: GroupResources): boolean => {
-    const [name, itsGroup] = splitName(resource)
+    const [name, requestGroup] = splitName(resource)
     const matchesResource =
       !resources?.length || resources.some((pattern) => matchesResourcePattern(pattern, name, subresource))
-    return group === itsGroup && matchesResource && allows(resourceNames, object)
+    return group === requestGroup && matchesResource && allows(resourceNames, object)
   }
 
 function matches(rule: AuditPolicyRule, request: Request): boolean {
@@ -208,7 +208,7 @@ function appendAuditEvent(server: ApiServer, request: Request, response: Respons
   const rule = ruleFor(config, request)
   if (!rule || rule.level === 'None' || rule.omitStages?.includes('ResponseComplete')) return server
   const line = escapeHtml(stringifyJson(buildAuditEvent(request, response, rule.level, at)))
-  return { ...server, auditAndEncryption: { ...config, said: [...config.said, `${line}\n`] } }
+  return { ...server, auditAndEncryption: { ...config, auditLog: [...config.auditLog, `${line}\n`] } }
 }
 
 type Handled = readonly [ApiServer, Response]
@@ -218,7 +218,7 @@ const WRITES: readonly string[] = ['update', 'patch']
 /** A no-op update still rewrites an object whose encryption is stale. */
 function reencryptIfStale(before: ApiServer, [server, response]: Handled, { verb, resource }: Request): Handled {
   const { metadata } = response.body as KubeObject
-  const isStale = Number(metadata?.resourceVersion) <= server.auditAndEncryption!.sealedSince
+  const isStale = Number(metadata?.resourceVersion) <= server.auditAndEncryption!.encryptedSince
   if (server.store !== before.store || response.code !== 200 || !WRITES.includes(verb) || !isStale)
     return [server, response]
   const key = keyFor(metadata.namespace, metadata.name)

@@ -80,17 +80,17 @@ export function dispatch(server: ApiServer, request: Request, at: ServerContext)
   const found = resourceIn(server.store, request.resource, request.version)
   if (!found) return [server, errorResponse(noSuchResource())]
   const resource = at.conversion ? withConversion(found, at.conversion) : found
-  const answer =
+  const fastResult =
     request.trusted &&
     !server.hasDynamicAdmission &&
     optimizationsEnabled() &&
     tryFastPath(server, request, resource, at)
-  if (answer) return answer
+  if (fastResult) return fastResult
   const ctx = newRequestContext(server, request, resource)
   if (isStatus(ctx)) return [server, errorResponse(ctx)]
-  const plan = handlerPipelineFor(request) ?? PIPELINES[request.verb]
-  if (!plan) return [server, errorResponse(methodNotAllowed())]
-  const result = runPipeline(plan, ctx, server, at)
+  const pipeline = handlerPipelineFor(request) ?? PIPELINES[request.verb]
+  if (!pipeline) return [server, errorResponse(methodNotAllowed())]
+  const result = runPipeline(pipeline, ctx, server, at)
   return [
     result.rejection ? advanceNameCounter(server, result) : commitWrite(server, result),
     withComputedFields(responseOf(result), request, at),

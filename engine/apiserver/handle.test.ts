@@ -96,7 +96,7 @@ test('an object that ceases to match is deleted for that watch', () => {
   const [begun, existing] = nextEvents(watch!, server().store, 0)
   expect(existing.map(({ type }) => type)).toEqual([])
   expect(begun.seen).toBe(server().store.revision)
-  const again = nextEvents({ ...watch!, tellsExisting: false }, server().store, 0)[1]
+  const again = nextEvents({ ...watch!, sendsInitialEvents: false }, server().store, 0)[1]
   expect(again.map(({ type }) => type)).toEqual(['ADDED', 'DELETED'])
 })
 

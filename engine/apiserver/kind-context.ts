@@ -13,7 +13,7 @@ export const kindContext = (ctx: RequestContext, at: ServerContext): KindContext
     getObject(ctx.store, storedName(resource), key) as T | undefined,
   list: <T extends KubeObject>(resource: string, namespace?: string) =>
     listObjects(ctx.store, storedName(resource), namespace) as readonly T[],
-  by: <T extends KubeObject>(resource: string, index: string, value: string) =>
+  byIndex: <T extends KubeObject>(resource: string, index: string, value: string) =>
     objectsByIndex(ctx.store, storedName(resource), index, value) as readonly T[],
   dryRun: isDryRun(ctx),
   user: ctx.request.user,

@@ -38,11 +38,11 @@ export type Pipeline = readonly Stage[]
 
 const passThrough: Stage = (ctx) => ctx
 
-/** Runs a stage for external clients only. Trusted requests run `otherwise`. */
+/** Runs a stage for external clients only. Trusted requests run `trustedStage`. */
 const unlessTrusted =
-  (stage: Stage, otherwise: Stage = passThrough): Stage =>
+  (stage: Stage, trustedStage: Stage = passThrough): Stage =>
   (ctx, server, at) =>
-    (ctx.request.trusted ? otherwise : stage)(ctx, server, at)
+    (ctx.request.trusted ? trustedStage : stage)(ctx, server, at)
 
 const checkOptions = unlessTrusted(checkAllOptions)
 const checkSize = unlessTrusted(checkStoredSize)

@@ -63,7 +63,7 @@ const onPaths = ({ nonResourceURLs = [], verbs }: PolicyRule): readonly Permissi
 export const permissionsOf = (rule: PolicyRule): readonly Permission[] => [...onResources(rule), ...onPaths(rule)]
 
 export const isHeld = (
-  held: readonly PolicyRule[],
+  heldRules: readonly PolicyRule[],
   user: RequestContext['request']['user'],
   permission: Permission,
 ): boolean => {
@@ -76,7 +76,7 @@ export const isHeld = (
     subresource: below.join('/'),
     name: permission.name ?? '',
   }
-  return held.some((rule) => ruleAllows(rule, attributes))
+  return heldRules.some((rule) => ruleAllows(rule, attributes))
 }
 
 const quoted = (values: readonly string[]): string => `[${values.map(goQuote).join(' ')}]`
@@ -108,11 +108,11 @@ function summary(missing: readonly Permission[]): string {
 /** The error message for permissions that the user would grant but does not hold. */
 function confirmNoEscalation({ request, store }: RequestContext, rules: readonly PolicyRule[]): string | undefined {
   const { user, namespace = '' } = request
-  const held = grantsFor(store, user, namespace).flatMap((grant) => grant.rules)
-  const missing = rules.flatMap(permissionsOf).filter((permission) => !isHeld(held, user, permission))
+  const heldRules = grantsFor(store, user, namespace).flatMap((grant) => grant.rules)
+  const missing = rules.flatMap(permissionsOf).filter((permission) => !isHeld(heldRules, user, permission))
   if (missing.length === 0) return undefined
-  const who = `user ${goQuote(user.name)} (groups=${quoted(user.groups)})`
-  return `${who} is attempting to grant RBAC permissions not currently held:\n${summary(missing)}`
+  const userText = `user ${goQuote(user.name)} (groups=${quoted(user.groups)})`
+  return `${userText} is attempting to grant RBAC permissions not currently held:\n${summary(missing)}`
 }
 
 const FULL_AUTHORITY: readonly PolicyRule[] = [
@@ -170,7 +170,7 @@ const content = ({ metadata, ...rest }: KubeObject): object => {
 const isOnlyMutatingGcFields = ({ old, object }: RequestContext): boolean =>
   old !== undefined && equalJson(content(old), content(object!))
 
-export const refuseEscalation: Stage = (ctx) => {
+export const rejectEscalation: Stage = (ctx) => {
   const rule = RULES[ctx.resource.name]
   if (!rule || ctx.request.user.groups.includes(MASTERS) || isOnlyMutatingGcFields(ctx)) return ctx
   const found = rule(ctx)

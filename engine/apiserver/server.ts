@@ -6,7 +6,7 @@
 import { type Draft, type KubeObject, keyFor, type ResourceName } from '../api/object.ts'
 import type { DescribeColumn } from '../api/table.ts'
 import type { APIService } from '../api/types.generated.ts'
-import { emptyStore, type Store, timesRemoved } from '../etcd/store.ts'
+import { deletionCountOf, emptyStore, type Store } from '../etcd/store.ts'
 import type { At } from '../std/at.ts'
 import { cacheSlot } from '../std/cache.ts'
 import { emptySorted, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
@@ -96,7 +96,7 @@ interface NameCounter {
   readonly prefix: string
   /** The counter's key in `generatedNameCounts`. */
   readonly key: string
-  readonly named: Sorted<number>
+  readonly counts: Sorted<number>
   readonly count: number
 }
 
@@ -111,14 +111,14 @@ function nameCounterOf(
 ): NameCounter {
   const cached = latestCounter.get()
   const isSame = cached?.prefix === prefix && cached.resource === resource && cached.namespace === namespace
-  if (isSame && cached.named === generatedNameCounts) return cached
+  if (isSame && cached.counts === generatedNameCounts) return cached
   const key = isSame ? cached.key : `${resource} ${namespace}/${prefix}`
   return latestCounter.set({
     resource,
     namespace,
     prefix,
     key,
-    named: generatedNameCounts,
+    counts: generatedNameCounts,
     count: getSorted(generatedNameCounts, key) ?? 0,
   })
 }
@@ -130,7 +130,7 @@ export function incrementNameCounter(...of: Parameters<typeof nameCounterOf>): A
   const before = nameCounterOf(...of)
   const count = before.count + 1
   const generatedNameCounts = setSorted(server.generatedNameCounts, before.key, count)
-  latestCounter.set({ ...before, named: generatedNameCounts, count })
+  latestCounter.set({ ...before, counts: generatedNameCounts, count })
   return { ...server, generatedNameCounts }
 }
 
@@ -151,5 +151,5 @@ export function identityOf(
 ): readonly (string | number)[] {
   const key = keyFor(namespace, name || generateName || '')
   const before = generateName ? generatedNameCount(server, resource, namespace, generateName) : 0
-  return [resource, key, before, timesRemoved(server.store, storedName(resource), key)]
+  return [resource, key, before, deletionCountOf(server.store, storedName(resource), key)]
 }

@@ -39,16 +39,16 @@ export interface Watch {
   readonly name?: string
   readonly options: Options
   /** The last revision sent. */
-  readonly seen: number
+  readonly lastRevision: number
   /** The initial ADDED events are still to be sent. */
-  readonly tellsExisting: boolean
+  readonly sendsInitialEvents: boolean
   /** The initial events end with a bookmark. */
   readonly marksInitialEnd: boolean
   /** At least one event has been sent. */
-  readonly hasTold?: true
+  readonly hasSentEvents?: true
   readonly ended: boolean
   /** The timeout, if any. */
-  readonly until?: Millis
+  readonly deadline?: Millis
   /** When the next bookmark is due, if bookmarks were requested. */
   readonly bookmarkAt?: Millis
 }
@@ -106,12 +106,12 @@ export function openWatch(request: Request, resource: Resource, store: Store, no
     ...(request.namespace !== undefined && { namespace: request.namespace }),
     ...(request.name !== undefined && { name: request.name }),
     options,
-    seen:
+    lastRevision:
       startsFromCurrentState(options) || sendInitialEvents
         ? Math.max(store.revision, Number(resourceVersion))
         : Number(resourceVersion),
-    tellsExisting: sendInitialEvents ?? startsFromCurrentState(options),
-    marksInitialEnd: marksEnd(options),
+    sendsInitialEvents: sendInitialEvents ?? startsFromCurrentState(options),
+    marksInitialEnd: sendsInitialEndBookmark(options),
     ended: false,
     ...deadlinesOf(options, now),
   }
@@ -124,17 +124,17 @@ const LAST_BOOKMARKS = seconds(2)
 function deadlinesOf(
   { timeoutSeconds, allowWatchBookmarks }: Options,
   now: Millis,
-): Pick<Watch, 'until' | 'bookmarkAt'> {
-  const until = timeoutSeconds ? now + seconds(timeoutSeconds) : undefined
-  const last = until === undefined ? Number.MAX_SAFE_INTEGER : until - LAST_BOOKMARKS
+): Pick<Watch, 'deadline' | 'bookmarkAt'> {
+  const deadline = timeoutSeconds ? now + seconds(timeoutSeconds) : undefined
+  const last = deadline === undefined ? Number.MAX_SAFE_INTEGER : deadline - LAST_BOOKMARKS
   return {
-    ...(until !== undefined && { until }),
+    ...(deadline !== undefined && { deadline }),
     ...(allowWatchBookmarks && last > now && { bookmarkAt: Math.min(now + BOOKMARK_INTERVAL, last) }),
   }
 }
 
 /** Whether to send the initial-events-end bookmark. */
-const marksEnd = (options: Options): boolean =>
+const sendsInitialEndBookmark = (options: Options): boolean =>
   options.allowWatchBookmarks === true && (options.sendInitialEvents ?? options.resourceVersion === undefined)
 
 interface WatchFilter {
@@ -175,15 +175,15 @@ function eventOf(filter: WatchFilter, change: LoggedChange): WatchEvent | undefi
   if (!inNamespace(filter.watch, change)) return undefined
   const before = change.before && filter.served(change.before)
   const after = change.after && filter.served(change.after)
-  const seen = matchesFilter(filter, before)
-  if (matchesFilter(filter, after)) return { type: seen ? 'MODIFIED' : 'ADDED', object: after! }
-  return seen ? { type: 'DELETED', object: withRevision(before!, change.revision) } : undefined
+  const matchedBefore = matchesFilter(filter, before)
+  if (matchesFilter(filter, after)) return { type: matchedBefore ? 'MODIFIED' : 'ADDED', object: after! }
+  return matchedBefore ? { type: 'DELETED', object: withRevision(before!, change.revision) } : undefined
 }
 
-function bookmark(filter: WatchFilter, revision: number, ends: boolean): WatchEvent {
+function bookmark(filter: WatchFilter, revision: number, isInitialEnd: boolean): WatchEvent {
   const metadata: Partial<ObjectMeta> = {
     resourceVersion: String(revision),
-    ...(ends && { annotations: { 'k8s.io/initial-events-end': 'true' } }),
+    ...(isInitialEnd && { annotations: { 'k8s.io/initial-events-end': 'true' } }),
   }
   return { type: 'BOOKMARK', object: { apiVersion: '', kind: filter.resource.kind, metadata: metadata as ObjectMeta } }
 }
@@ -199,44 +199,47 @@ function initialEvents(filter: WatchFilter, store: Store): readonly WatchEvent[]
 
 const tooOld = (watch: Watch, oldest: number): WatchEvent => ({
   type: 'ERROR',
-  object: gone(`too old resource version: ${watch.seen} (${oldest})`),
+  object: gone(`too old resource version: ${watch.lastRevision} (${oldest})`),
 })
 
 export type WatchStep = readonly [Watch, readonly WatchEvent[]]
 
 function collectEvents(filter: WatchFilter, store: Store): WatchStep {
   const { watch } = filter
-  if (watch.tellsExisting && watch.seen > store.revision) {
-    const object = tooLargeResourceVersion(String(watch.seen), store.revision)
+  if (watch.sendsInitialEvents && watch.lastRevision > store.revision) {
+    const object = tooLargeResourceVersion(String(watch.lastRevision), store.revision)
     return [{ ...watch, ended: true }, [{ type: 'ERROR', object }]]
   }
-  if (watch.tellsExisting)
-    return [{ ...watch, seen: store.revision, tellsExisting: false }, initialEvents(filter, store)]
-  if (watch.seen > store.revision) return [watch, []]
-  const changes = changesSince(store, watch.seen, storedName(watch.resource))
+  if (watch.sendsInitialEvents)
+    return [{ ...watch, lastRevision: store.revision, sendsInitialEvents: false }, initialEvents(filter, store)]
+  if (watch.lastRevision > store.revision) return [watch, []]
+  const changes = changesSince(store, watch.lastRevision, storedName(watch.resource))
   if (!changes) return [{ ...watch, ended: true }, [tooOld(watch, compactedTo(store))]]
   const events = changes.map((change) => eventOf(filter, change)).filter((event) => event !== undefined)
-  return [{ ...watch, seen: store.revision }, events]
+  return [{ ...watch, lastRevision: store.revision }, events]
 }
 
 const SECOND = seconds(1)
 
 /** Bookmarks come a minute apart, and every second near the end. */
 function addBookmarks([watch, events]: WatchStep, filter: WatchFilter, now: Millis): WatchStep {
-  const { bookmarkAt, until = Number.MAX_SAFE_INTEGER } = watch
+  const { bookmarkAt, deadline = Number.MAX_SAFE_INTEGER } = watch
   if (bookmarkAt === undefined || watch.ended || now < bookmarkAt) return [watch, events]
-  const step = bookmarkAt + LAST_BOOKMARKS >= until ? SECOND : BOOKMARK_INTERVAL
-  const next = Math.min(bookmarkAt + step, bookmarkAt >= until - LAST_BOOKMARKS ? until : until - LAST_BOOKMARKS)
-  const after = { ...watch, bookmarkAt: next >= until ? Number.MAX_SAFE_INTEGER : next }
-  return addBookmarks([after, [...events, bookmark(filter, watch.seen, false)]], filter, now)
+  const step = bookmarkAt + LAST_BOOKMARKS >= deadline ? SECOND : BOOKMARK_INTERVAL
+  const next = Math.min(
+    bookmarkAt + step,
+    bookmarkAt >= deadline - LAST_BOOKMARKS ? deadline : deadline - LAST_BOOKMARKS,
+  )
+  const after = { ...watch, bookmarkAt: next >= deadline ? Number.MAX_SAFE_INTEGER : next }
+  return addBookmarks([after, [...events, bookmark(filter, watch.lastRevision, false)]], filter, now)
 }
 
-type Defined = KubeObject & { readonly spec?: unknown }
+type WithSpec = KubeObject & { readonly spec?: unknown }
 
 const isOutdated = ({ definition }: Watch, store: Store): boolean => {
   if (!definition) return false
-  const now: Defined | undefined = getObject(store, CRD_RESOURCE, definition.metadata.name)
-  return !equalJson(now?.spec, (definition as Defined).spec)
+  const now: WithSpec | undefined = getObject(store, CRD_RESOURCE, definition.metadata.name)
+  return !equalJson(now?.spec, (definition as WithSpec).spec)
 }
 
 /** Returns the updated watch and the events since the last call. */
@@ -244,7 +247,7 @@ export function nextEvents(watch: Watch, store: Store, now: Millis, conversion?:
   if (watch.ended) return [watch, []]
   const filter = filterOf(watch, conversion)
   const [after, events] = addBookmarks(collectEvents(filter, store), filter, now)
-  const isOver = (after.until !== undefined && now >= after.until) || isOutdated(watch, store)
-  const next = events.length > 0 && !after.hasTold ? { ...after, hasTold: true as const } : after
-  return [isOver ? { ...next, ended: true } : next, events]
+  const hasEnded = (after.deadline !== undefined && now >= after.deadline) || isOutdated(watch, store)
+  const next = events.length > 0 && !after.hasSentEvents ? { ...after, hasSentEvents: true as const } : after
+  return [hasEnded ? { ...next, ended: true } : next, events]
 }

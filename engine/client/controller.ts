@@ -162,7 +162,7 @@ export interface Controller {
   readonly predicates?: Readonly<Record<ResourceName, number>>
   /** Event handlers: they map a change to the keys to enqueue. */
   readonly watches: Readonly<Record<ResourceName, (change: Change, view: View) => readonly Key[]>>
-  readonly reconcile: (view: View, key: Key, memory: unknown) => readonly Command[]
+  readonly reconcile: (view: View, key: Key, savedState: unknown) => readonly Command[]
 }
 
 /** The key of a resource in `watches`. */

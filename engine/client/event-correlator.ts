@@ -47,15 +47,15 @@ export const isSimilar = (existing: EventTemplate, template: EventTemplate): boo
 
 /** Fast path: the reason is new and the object has few Events, so no filtering, aggregation or counting applies. */
 export function isFirstOfReason(records: PackedEvents, reason: string): boolean {
-  for (let at = HEADER_SLOTS; at < records.length; at += SLOTS_PER_EVENT)
-    if (templateAt(records, at).reason === reason || typeof timeAt(records, at) !== 'number') return false
+  for (let offset = HEADER_SLOTS; offset < records.length; offset += SLOTS_PER_EVENT)
+    if (templateAt(records, offset).reason === reason || typeof timeAt(records, offset) !== 'number') return false
   return records.length < HEADER_SLOTS + BURST * SLOTS_PER_EVENT
 }
 
-const hasSameMessage = (records: PackedEvents, at: number, { template, argument }: EventMessage): boolean =>
-  isSimilar(templateAt(records, at), template) &&
-  templateAt(records, at).message === template.message &&
-  records[at + 2] === argument
+const hasSameMessage = (records: PackedEvents, offset: number, { template, argument }: EventMessage): boolean =>
+  isSimilar(templateAt(records, offset), template) &&
+  templateAt(records, offset).message === template.message &&
+  records[offset + 2] === argument
 
 /** Returns the message to record: the original or the combined one. */
 export function aggregateEvent(
@@ -64,15 +64,15 @@ export function aggregateEvent(
   now: Millis,
 ): EventMessage {
   const { template, argument } = eventMessage
-  let singles = 0
+  let similarCount = 0
   for (const offset of offsets) {
     const existing = templateAt(records, offset)
     if (!isSimilar(existing, template) || isCombined(existing)) continue
     if (hasSameMessage(records, offset, eventMessage)) return eventMessage
     const time = timeAt(records, offset)
-    if (now - (typeof time === 'number' ? time : time.lastTime) <= SIMILAR_WITHIN) singles++
+    if (now - (typeof time === 'number' ? time : time.lastTime) <= SIMILAR_WITHIN) similarCount++
   }
-  return singles < MAX_SIMILAR_EVENTS ? eventMessage : { template: combined(template), argument }
+  return similarCount < MAX_SIMILAR_EVENTS ? eventMessage : { template: combined(template), argument }
 }
 
 /** The offset of an existing Event whose count should be incremented. */
@@ -87,13 +87,13 @@ export const findDuplicateOffset = (aggregated: EventMessage, { records, offsets
   })
 
 export function isSpam({ records, offsets }: EventHistory, type: string, now: Millis): boolean {
-  let spent = 0
+  let tokensSpent = 0
   let earliest = now
   for (const offset of offsets) {
     if (templateAt(records, offset).type !== type) continue
     const time = timeAt(records, offset)
-    spent += typeof time === 'number' ? 1 : time.count
+    tokensSpent += typeof time === 'number' ? 1 : time.count
     earliest = Math.min(earliest, typeof time === 'number' ? time : time.firstTime)
   }
-  return spent - Math.floor((now - earliest) / REFILL) >= BURST
+  return tokensSpent - Math.floor((now - earliest) / REFILL) >= BURST
 }

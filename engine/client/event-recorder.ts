@@ -76,25 +76,27 @@ const incrementEvent = (compact: CompactEvent, { template, argument }: EventMess
 })
 
 /** A series keeps its first message and continues while the object's resourceVersion is unchanged. */
-function buildSeriesWrite({ records, offsets }: EventHistory, first: EventWrite, now: Millis): EventWrite {
-  const { template, resourceVersion } = first.event
+function buildSeriesWrite({ records, offsets }: EventHistory, firstWrite: EventWrite, now: Millis): EventWrite {
+  const { template, resourceVersion } = firstWrite.event
   const before = offsets
     .map((offset) => compactEventAt(records, offset))
     .find((history) => history.resourceVersion === resourceVersion && isSimilar(history.template, template))
-  return before ? { involvedObject: first.involvedObject, event: incrementEvent(before, before, now), before } : first
+  return before
+    ? { involvedObject: firstWrite.involvedObject, event: incrementEvent(before, before, now), before }
+    : firstWrite
 }
 
 /** Correlates an Event with earlier ones. Returns undefined if the spam filter drops it. */
 function correlateEvent(
   records: PackedEvents,
-  first: EventWrite,
+  firstWrite: EventWrite,
   { type }: EventSpec,
   { now }: RecordContext,
 ): EventWrite | undefined {
-  const { involvedObject, event: compact } = first
+  const { involvedObject, event: compact } = firstWrite
   const { source } = compact
   const history = { records, offsets: offsetsOfSource(source, records) }
-  if (source.series) return buildSeriesWrite(history, first, now)
+  if (source.series) return buildSeriesWrite(history, firstWrite, now)
   if (isSpam(history, type, now)) return undefined
   const aggregated = aggregateEvent(compact, history, now)
   const offset = findDuplicateOffset(aggregated, history)
@@ -114,22 +116,22 @@ export function buildEventWrite(
   const { involvedObject, argument = null } = event
   const { now, seed } = ctx
   const records = eventRecordsFor(events, involvedObject)
-  const version = Number(involvedObject.metadata.resourceVersion ?? 0)
+  const resourceVersion = Number(involvedObject.metadata.resourceVersion ?? 0)
   const nextRevision = revision + 1
   const template = internTemplate(event, seed)
   const compact = {
     source,
     template,
     argument,
-    resourceVersion: version,
+    resourceVersion,
     firstTime: now,
     revision: nextRevision,
     count: 1,
     lastTime: now,
     createRevision: nextRevision,
   }
-  const first: EventWrite = { involvedObject, event: compact, before: undefined }
+  const firstWrite: EventWrite = { involvedObject, event: compact, before: undefined }
   return optimizationsEnabled() && isFirstOfReason(records, event.reason)
-    ? first
-    : correlateEvent(records, first, event, ctx)
+    ? firstWrite
+    : correlateEvent(records, firstWrite, event, ctx)
 }

@@ -30,10 +30,10 @@ const changed = (store: Store, { number, app, cpus }: { number: number; app: str
 const newSum = () =>
   incrementalAggregate<Counted, Counted, { cpus: number }>({
     resource: 'pods',
-    found: () => ['label', 'demo/app=a'],
+    indexQuery: () => ['label', 'demo/app=a'],
     belongsTo: (_, { metadata }) => metadata.labels?.app === 'a',
-    begin: (_, __, objects) => ({ cpus: objects.reduce((sum, { spec }) => sum + spec.cpus, 0) }),
-    change: (_, sum, before, after) => {
+    initialize: (_, __, objects) => ({ cpus: objects.reduce((sum, { spec }) => sum + spec.cpus, 0) }),
+    update: (_, sum, before, after) => {
       sum.cpus += (after?.spec.cpus ?? 0) - (before?.spec.cpus ?? 0)
     },
   })
@@ -42,12 +42,12 @@ test('an incremental aggregate equals a full recomputation, even for an older st
   fc.assert(
     fc.property(fc.array(changes, { minLength: 1, maxLength: 5 }), fc.array(fc.nat(4)), (rounds, reads) => {
       const sumOf = newSum()
-      const subject = object('subject', 'none', 1)
+      const owner = object('subject', 'none', 1)
       const stores = [emptyStore()]
       for (const round of rounds) stores.push(round.reduce(changed, stores.at(-1)!))
       for (const index of [...stores.keys(), ...reads]) {
         const view = viewOf(stores[index % stores.length]!, { now: 0, draw: () => 0 })
-        expect(sumOf(view, subject)).toEqual(newSum()(view, subject))
+        expect(sumOf(view, owner)).toEqual(newSum()(view, owner))
       }
     }),
   )

@@ -12,73 +12,73 @@ import type { IndexName, View } from './controller.ts'
 /** An object whose spec selects the aggregated objects. */
 type SelectingObject = KubeObject & { readonly spec: object }
 
-/** `Sum` is mutated in place and must not depend on the order of changes. */
-export interface AggregateSpec<Subject extends SelectingObject, T extends KubeObject, Sum> {
+/** `Sum` is mutated in query and must not depend on the order of changes. */
+export interface AggregateSpec<Owner extends SelectingObject, T extends KubeObject, Sum> {
   readonly resource: ResourceName
   /** An index lookup that returns a superset of the selected objects. */
-  readonly found: (subject: Subject) => readonly [index: IndexName, value: string]
-  readonly belongsTo: (subject: Subject, object: T) => boolean
-  readonly begin: (view: View, subject: Subject, objects: readonly T[]) => Sum
-  readonly change: (view: View, sum: Sum, before: T | undefined, after: T | undefined) => void
+  readonly indexQuery: (owner: Owner) => readonly [index: IndexName, value: string]
+  readonly belongsTo: (owner: Owner, object: T) => boolean
+  readonly initialize: (view: View, owner: Owner, objects: readonly T[]) => Sum
+  readonly update: (view: View, sum: Sum, before: T | undefined, after: T | undefined) => void
   /** An additional dependency. When it changes, the aggregate is recomputed. */
-  readonly basis?: (view: View) => unknown
+  readonly dependency?: (view: View) => unknown
 }
 
 interface CachedAggregate<Sum> {
   readonly uid: string
-  readonly place: readonly [index: IndexName, value: string]
-  parts: Subtrees<KubeObject>
-  readonly basis: unknown
+  readonly query: readonly [index: IndexName, value: string]
+  subtrees: Subtrees<KubeObject>
+  readonly dependency: unknown
   readonly sum: Sum
 }
 
-export function incrementalAggregate<Subject extends SelectingObject, T extends KubeObject, Sum>(
-  spec: AggregateSpec<Subject, T, Sum>,
-): (view: View, subject: Subject) => Sum {
-  const { resource, found, belongsTo, begin, change } = spec
+export function incrementalAggregate<Owner extends SelectingObject, T extends KubeObject, Sum>(
+  spec: AggregateSpec<Owner, T, Sum>,
+): (view: View, owner: Owner) => Sum {
+  const { resource, indexQuery, belongsTo, initialize, update } = spec
   const cache = boundedWeakCache<object, CachedAggregate<Sum>>()
-  const fromScratch = (view: View, subject: Subject, basis: unknown): Sum => {
-    const lookup = found(subject)
-    const objects = view.byIndex<T>(resource, ...lookup).filter((object) => belongsTo(subject, object))
-    const sum = begin(view, subject, objects)
-    const parts = view.subtreesByIndex?.(resource, ...lookup)
-    if (parts) cache.set(subject.spec, { uid: subject.metadata.uid, place: lookup, parts, basis, sum })
+  const fromScratch = (view: View, owner: Owner, dependency: unknown): Sum => {
+    const lookup = indexQuery(owner)
+    const objects = view.byIndex<T>(resource, ...lookup).filter((object) => belongsTo(owner, object))
+    const sum = initialize(view, owner, objects)
+    const subtrees = view.subtreesByIndex?.(resource, ...lookup)
+    if (subtrees) cache.set(owner.spec, { uid: owner.metadata.uid, query: lookup, subtrees, dependency, sum })
     return sum
   }
-  return (view, subject) => {
-    const basis = spec.basis?.(view)
-    const cached = cache.get(subject.spec)
-    if (cached?.uid !== subject.metadata.uid || cached.basis !== basis || !view.subtreesByIndex)
-      return fromScratch(view, subject, basis)
-    const parts = view.subtreesByIndex(resource, ...cached.place)
-    visitSubtreeDifferences(cached.parts, parts, (_, before, after) => {
-      const was = before && belongsTo(subject, before as T) ? (before as T) : undefined
-      const is = after && belongsTo(subject, after as T) ? (after as T) : undefined
-      if (was || is) change(view, cached.sum, was, is)
+  return (view, owner) => {
+    const dependency = spec.dependency?.(view)
+    const cached = cache.get(owner.spec)
+    if (cached?.uid !== owner.metadata.uid || cached.dependency !== dependency || !view.subtreesByIndex)
+      return fromScratch(view, owner, dependency)
+    const subtrees = view.subtreesByIndex(resource, ...cached.query)
+    visitSubtreeDifferences(cached.subtrees, subtrees, (_, before, after) => {
+      const oldObject = before && belongsTo(owner, before as T) ? (before as T) : undefined
+      const newObject = after && belongsTo(owner, after as T) ? (after as T) : undefined
+      if (oldObject || newObject) update(view, cached.sum, oldObject, newObject)
     })
-    cached.parts = parts
+    cached.subtrees = subtrees
     return cached.sum
   }
 }
 
 /**
- * An incremental aggregate over all objects of a resource. `change` mutates it in place and must be order-independent.
+ * An incremental aggregate over all objects of a resource. `update` mutates it in query and must be order-independent.
  */
-export function resourceAggregate<T extends KubeObject, Tally>(
+export function resourceAggregate<T extends KubeObject, Sum>(
   resource: ResourceName,
-  begin: () => Tally,
-  change: (aggregate: Tally, before: T | undefined, after: T | undefined) => void,
-): (view: View) => Tally {
-  const cache = cacheSlot<{ objects: Sorted<KubeObject>; readonly aggregate: Tally }>()
+  initialize: () => Sum,
+  update: (aggregate: Sum, before: T | undefined, after: T | undefined) => void,
+): (view: View) => Sum {
+  const cache = cacheSlot<{ objects: Sorted<KubeObject>; readonly aggregate: Sum }>()
   return (view) => {
     const objects = view.snapshot?.(resource)
     if (!objects) {
-      const fromScratch = begin()
-      for (const object of view.list<T>(resource)) change(fromScratch, undefined, object)
+      const fromScratch = initialize()
+      for (const object of view.list<T>(resource)) update(fromScratch, undefined, object)
       return fromScratch
     }
-    const cached = cache.get() ?? cache.set({ objects: emptySorted(), aggregate: begin() })
-    visitDifferences(cached.objects, objects, (_, before, after) => change(cached.aggregate, before as T, after as T))
+    const cached = cache.get() ?? cache.set({ objects: emptySorted(), aggregate: initialize() })
+    visitDifferences(cached.objects, objects, (_, before, after) => update(cached.aggregate, before as T, after as T))
     cached.objects = objects
     return cached.aggregate
   }

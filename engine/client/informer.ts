@@ -15,7 +15,7 @@ import {
   type LoggedChange,
   objectChangesSince,
   type Store,
-  withoutHistory,
+  withoutChangeLog,
 } from '../etcd/store.ts'
 import type { At } from '../std/at.ts'
 import { deleteSorted, emptySorted, getSorted, hasSorted, type Sorted, setSorted, sortedValues } from '../std/sorted.ts'
@@ -77,8 +77,8 @@ export interface ControllerState {
 
 /** The cache drops the change log, because events are read from the server's log. */
 export function staleCacheAt(store: Store): StaleCache {
-  const seen = withoutHistory(store)
-  return { store: seen, ownWrites: emptySorted(), observed: seen }
+  const cached = withoutChangeLog(store)
+  return { store: cached, ownWrites: emptySorted(), observed: cached }
 }
 
 export const newControllerState = (cache = emptyStore()): ControllerState => ({
@@ -93,15 +93,15 @@ export const newControllerState = (cache = emptyStore()): ControllerState => ({
 })
 
 /** The changes since the last delivery. Falls back to a relist if the log has been compacted. */
-export const watchEventsFor = (seen: Store, store: Store): readonly LoggedChange[] =>
-  objectChangesSince(store, seen.revision) ?? changesByListing(seen, store)
+export const watchEventsFor = (cached: Store, store: Store): readonly LoggedChange[] =>
+  objectChangesSince(store, cached.revision) ?? changesByListing(cached, store)
 
 /**
  * A relist shows a recreated object as one update with a new uid. Built-in controllers get a deletion and a creation
  * instead. Upstream leaves this to each controller, so a real one that does not compare uids can miss the deletion.
  */
-const controllerEventsFor = (seen: Store, store: Store): readonly LoggedChange[] =>
-  objectChangesSince(store, seen.revision) ?? changesByListing(seen, store).flatMap(splitRecreation)
+const controllerEventsFor = (cached: Store, store: Store): readonly LoggedChange[] =>
+  objectChangesSince(store, cached.revision) ?? changesByListing(cached, store).flatMap(splitRecreation)
 
 function splitRecreation(change: LoggedChange): readonly LoggedChange[] {
   const { before, after, ...rest } = change
@@ -116,13 +116,13 @@ function splitRecreation(change: LoggedChange): readonly LoggedChange[] {
 
 /** Whether the event is for an own write that the controller ignores. */
 const isIgnored = (
-  { store: seen, ownWrites }: StaleCache,
+  { store: cached, ownWrites }: StaleCache,
   { ignoresOwnWrites }: Controller,
   change: LoggedChange,
 ): boolean =>
   ignoresOwnWrites?.includes(change.resource) === true &&
   (hasSorted(ownWrites, change.revision) ||
-    getObject(seen, change.resource, change.key)?.metadata.resourceVersion === change.after?.metadata.resourceVersion)
+    getObject(cached, change.resource, change.key)?.metadata.resourceVersion === change.after?.metadata.resourceVersion)
 
 /** Whether the change mask passes the controller's predicate for the watched resource. */
 export const matchesPredicate = (
@@ -150,7 +150,7 @@ export function needsDelivery(
 export function deliverWatchEvents(
   client: ControllerState,
   controller: Controller,
-  gathers: boolean,
+  isBatching: boolean,
   store: Store,
   at: At,
 ): ControllerState {
@@ -164,9 +164,9 @@ export function deliverWatchEvents(
     const keysOf = watches[resource]
     if (!keysOf || !matchesPredicate(controller, resource, changeMaskOf(change))) continue
     if (controller.skipsWhileIdle?.(change, view) || isIgnored(stale, controller, change)) continue
-    const waits = gathers && resource === controller.batchedResource
+    const isBatched = isBatching && resource === controller.batchedResource
     for (const key of keysOf(change, view))
-      if (waits) batchedKeys = setSorted(batchedKeys, key, true as const)
+      if (isBatched) batchedKeys = setSorted(batchedKeys, key, true as const)
       else queue = addKey(queue, key)
   }
   return { ...client, staleCache: null, queue, batchedKeys, isDeliveryScheduled: false }
@@ -174,8 +174,11 @@ export function deliverWatchEvents(
 
 function applyOwnWrites(stale: StaleCache, rules: IndexRules): StaleCache {
   if (stale.ownWrites.size === 0) return stale
-  const seen = sortedValues(stale.ownWrites).reduce((store, change) => withOwnWrite(store, rules, change), stale.store)
-  return { store: seen, ownWrites: emptySorted(), observed: stale.observed }
+  const cached = sortedValues(stale.ownWrites).reduce(
+    (store, change) => withOwnWrite(store, rules, change),
+    stale.store,
+  )
+  return { store: cached, ownWrites: emptySorted(), observed: stale.observed }
 }
 
 export interface StartedWork {
@@ -192,13 +195,13 @@ export function beginWork(
   rules: IndexRules,
   at: ViewContext,
 ): StartedWork | undefined {
-  const taken = takeKey(client.queue)
-  if (!taken) return undefined
-  const [queue, key] = taken
+  const next = takeKey(client.queue)
+  if (!next) return undefined
+  const [queue, key] = next
   const stale = client.staleCache && applyOwnWrites(client.staleCache, rules)
   const cache = stale && !controller.readsLive ? stale.store : store
   const plan = controller.reconcile(viewOf(cache, at, stale?.observed), key, getSorted(client.savedStates, key))
-  const savedStates = plan.reduce((kept, command) => applyRememberCommand(kept, key, command), client.savedStates)
+  const savedStates = plan.reduce((states, command) => applySaveState(states, key, command), client.savedStates)
   return {
     client: { ...client, staleCache: stale, queue, savedStates, pendingWorkers: client.pendingWorkers - 1 },
     key,
@@ -206,13 +209,13 @@ export function beginWork(
   }
 }
 
-function applyRememberCommand(
-  memory: ControllerState['savedStates'],
+function applySaveState(
+  savedStates: ControllerState['savedStates'],
   key: Key,
   command: Command,
 ): ControllerState['savedStates'] {
-  if (command.kind !== 'saveState') return memory
-  return command.value === undefined ? deleteSorted(memory, key) : setSorted(memory, key, command.value)
+  if (command.kind !== 'saveState') return savedStates
+  return command.value === undefined ? deleteSorted(savedStates, key) : setSorted(savedStates, key, command.value)
 }
 
 type RequestCommand = Extract<Command, { kind: 'request' }>
@@ -242,7 +245,7 @@ export function nextStep({ commands, next }: Plan, maxRequests: number): readonl
       requeueAfter = Math.min(command.after, requeueAfter ?? Number.POSITIVE_INFINITY)
   }
   return [
-    { events, requests: requests, requeueAfter: requeueAfter },
+    { events, requests, requeueAfter },
     { commands, next: index },
   ]
 }
@@ -266,16 +269,16 @@ export function substitute<T>(value: T, text: string): T {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return substituteInList(value, text) as T
   const entries = Object.entries(value)
-  const filled = entries.map(([name, item]) => [name, substitute(item, text)] as const)
-  return filled.every(([, item], i) => item === entries[i]![1]) ? value : (Object.fromEntries(filled) as T)
+  const substituted = entries.map(([name, item]) => [name, substitute(item, text)] as const)
+  return substituted.every(([, item], i) => item === entries[i]![1]) ? value : (Object.fromEntries(substituted) as T)
 }
 
 export const withEventArgument = (event: EventSpec, argument: string): EventSpec =>
   event.message.includes('%s') ? { ...event, argument } : event
 
 function substituteInList(list: readonly unknown[], text: string): readonly unknown[] {
-  const filled = list.map((item) => substitute(item, text))
-  return filled.every((item, i) => item === list[i]) ? list : filled
+  const substituted = list.map((item) => substitute(item, text))
+  return substituted.every((item, i) => item === list[i]) ? list : substituted
 }
 
 export function recordOwnWrites(client: ControllerState, changes: readonly LoggedChange[]): ControllerState {
@@ -317,7 +320,7 @@ export const restartedControllerState = (): ControllerState => newControllerStat
 export function requestOf(request: ApiRequest, user: User, userAgent: string): Request {
   const { verb, resource, subresource, namespace, name, body, patchType, precomputedStatus, isNormalized, options } =
     request
-  const full: AllFields<Omit<ApiRequest, 'serviceAccount'>> & Pick<Request, 'user' | 'userAgent' | 'trusted'> = {
+  const fullRequest: AllFields<Omit<ApiRequest, 'serviceAccount'>> & Pick<Request, 'user' | 'userAgent' | 'trusted'> = {
     verb,
     resource,
     subresource,
@@ -332,7 +335,7 @@ export function requestOf(request: ApiRequest, user: User, userAgent: string): R
     userAgent,
     trusted: true,
   }
-  return full as Request
+  return fullRequest as Request
 }
 
 /** Lists every field, so that all requests share one hidden class. */

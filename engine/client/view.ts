@@ -13,8 +13,8 @@ import {
   type LoggedChange,
   listObjects,
   objectsByIndex,
-  partsByIndex,
   type Store,
+  subtreesByIndex as storeSubtreesByIndex,
 } from '../etcd/store.ts'
 import type { At } from '../std/at.ts'
 import type { AggregatedApiGetter, View } from './controller.ts'
@@ -44,7 +44,7 @@ function snapshot(this: View, resource: ResourceName) {
 }
 
 function subtreesByIndex(this: View, resource: ResourceName, index: string, value: string) {
-  return partsByIndex(storeOf(this), resource, index, value)
+  return storeSubtreesByIndex(storeOf(this), resource, index, value)
 }
 
 function list<T extends KubeObject>(this: View, resource: ResourceName, namespace?: string): readonly T[] {
@@ -74,7 +74,7 @@ export function viewOf(store: Store, { now, draw, hostKeys, getAggregated }: Vie
 }
 
 /** Applies an own write before its watch event arrives. */
-export const withOwnWrite = (seen: Store, rules: IndexRules, { resource, key, after }: LoggedChange): Store => ({
-  ...seen,
-  collections: applyChange(seen.collections, rules, resource, key, after),
+export const withOwnWrite = (cached: Store, rules: IndexRules, { resource, key, after }: LoggedChange): Store => ({
+  ...cached,
+  collections: applyChange(cached.collections, rules, resource, key, after),
 })

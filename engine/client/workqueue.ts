@@ -9,8 +9,8 @@ import type { Key } from '../api/object.ts'
 import { deleteSorted, emptySorted, firstSorted, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 
-/** 'waits' is queued, 'taken' is processing, and 'wanted' is processing and dirty. */
-type KeyState = 'waits' | 'taken' | 'wanted'
+/** A key is 'dirty' if it was added again while a worker was processing it. */
+type KeyState = 'queued' | 'processing' | 'dirty'
 
 export interface WorkQueue {
   /** Queued keys by sequence number. */
@@ -32,11 +32,11 @@ export const EMPTY_QUEUE: WorkQueue = {
 }
 
 function enqueue({ queued, lastSequence, states, failures }: WorkQueue, key: Key, processing: number): WorkQueue {
-  const number = lastSequence + 1
+  const sequence = lastSequence + 1
   return {
-    queued: setSorted(queued, number, key),
-    lastSequence: number,
-    states: setSorted(states, key, 'waits'),
+    queued: setSorted(queued, sequence, key),
+    lastSequence: sequence,
+    states: setSorted(states, key, 'queued'),
     processing,
     failures,
   }
@@ -45,13 +45,13 @@ function enqueue({ queued, lastSequence, states, failures }: WorkQueue, key: Key
 export function addKey(queue: WorkQueue, key: Key): WorkQueue {
   const state = getSorted(queue.states, key)
   if (state === undefined) return enqueue(queue, key, queue.processing)
-  return state === 'taken' ? { ...queue, states: setSorted(queue.states, key, 'wanted') } : queue
+  return state === 'processing' ? { ...queue, states: setSorted(queue.states, key, 'dirty') } : queue
 }
 
 /** Whether the key is queued or dirty, so that a future sync is certain. */
 export function isKeyPending({ states }: WorkQueue, key: Key): boolean {
   const state = getSorted(states, key)
-  return state === 'waits' || state === 'wanted'
+  return state === 'queued' || state === 'dirty'
 }
 
 export function takeKey({
@@ -63,17 +63,17 @@ export function takeKey({
 }: WorkQueue): readonly [WorkQueue, Key] | undefined {
   const first = firstSorted(queued)
   if (!first) return undefined
-  const [number, key] = first
-  const taken = setSorted(states, key, 'taken')
+  const [sequence, key] = first
+  const nextStates = setSorted(states, key, 'processing')
   return [
-    { queued: deleteSorted(queued, number), lastSequence, states: taken, processing: processing + 1, failures },
+    { queued: deleteSorted(queued, sequence), lastSequence, states: nextStates, processing: processing + 1, failures },
     key,
   ]
 }
 
 export function finishKey(queue: WorkQueue, key: Key): WorkQueue {
   const processing = queue.processing - 1
-  if (getSorted(queue.states, key) === 'wanted') return enqueue(queue, key, processing)
+  if (getSorted(queue.states, key) === 'dirty') return enqueue(queue, key, processing)
   return { ...queue, states: deleteSorted(queue.states, key), processing }
 }
 

@@ -80,7 +80,7 @@ export function applyCloudOperation(world: World, operation: CloudOperation): Wo
     case 'fail':
       return { ...world, cloud: { ...cloud, failure: operation.message } }
     case 'slowDown':
-      return { ...world, cloud: { ...cloud, slowness: operation.to } }
+      return { ...world, cloud: { ...cloud, provisioningTime: operation.to } }
     case 'recover':
       return { ...world, cloud: withoutApiFaults(cloud) }
   }

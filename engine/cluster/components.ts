@@ -6,7 +6,7 @@ import type { ClientFact } from '../client/component.ts'
 import type { ApiRequest, Change } from '../client/controller.ts'
 import { watchEventsFor } from '../client/informer.ts'
 import { viewOf } from '../client/view.ts'
-import { keysByIndex, type LoggedChange, type Store, withoutHistory } from '../etcd/store.ts'
+import { keysByIndex, type LoggedChange, type Store, withoutChangeLog } from '../etcd/store.ts'
 import type { MachineFact } from '../node/fact.ts'
 import { isNodeLeaseDeletion } from '../node/heartbeat.ts'
 import { isRelevantToKubelets } from '../node/kubelet/config/pod-watch.ts'
@@ -137,7 +137,7 @@ export function onSharedInformerDelivery(world: World, name: string): World {
   if (hasSorted(world.faults.stalledWatches, name))
     return withSharedInformer(world, name, { ...informer, delivering: false })
   const store = storeOf(world)
-  const synced = { seen: withoutHistory(store), delivering: false }
+  const synced = { seen: withoutChangeLog(store), delivering: false }
   if (name === 'kube-proxies')
     return withSharedInformer(world, name, { ...synced, nextSyncAt: world.now + PROXY_MIN_SYNC_PERIOD })
   const moved = withSharedInformer(world, name, synced)

@@ -17,15 +17,15 @@ const hasAny = (view: View, resource: ResourceName): boolean =>
 /** The watch events that the controller handles. */
 interface WatchFilter {
   /** Only objects of the primary resource that are being deleted. */
-  readonly deleted?: true
+  readonly onlyDeleting?: true
   /** Only objects of the primary resource that match. */
-  readonly only?: (object: KubeObject) => boolean
+  readonly matching?: (object: KubeObject) => boolean
   /** The primary kind, as it appears in owner references. */
   readonly owner?: string
   /** Resources that the primary kind owns or may adopt. */
   readonly owned?: readonly ResourceName[]
   /** Resources that matter only while an object of the primary resource exists. */
-  readonly any?: readonly ResourceName[]
+  readonly whileActive?: readonly ResourceName[]
   /** Resources that always matter. */
   readonly always?: readonly ResourceName[]
 }
@@ -34,26 +34,27 @@ interface WatchFilter {
 export function skipWhileIdle(
   controller: Controller,
   resource: ResourceName,
-  { deleted, only, owner: kind, owned = [], any = [], always = [] }: WatchFilter = {},
+  { onlyDeleting, matching, owner: kind, owned = [], whileActive = [], always = [] }: WatchFilter = {},
 ): Controller {
-  const sleepsThrough = (change: Change, view: View): boolean => {
+  const skipsWhileIdle = (change: Change, view: View): boolean => {
     const { resource: changed, after } = change
-    if (changed === resource) return only ? !(after && only(after)) : deleted === true && !(after && isDeleting(after))
+    if (changed === resource)
+      return matching ? !(after && matching(after)) : onlyDeleting === true && !(after && isDeleting(after))
     const owner = owned.includes(changed) ? ownerOf(change) : undefined
     return owner ? owner.kind !== kind : !always.includes(changed) && !hasAny(view, resource)
   }
   // Owner and deletion changes are never skipped: an object may carry the finalizer of an owner that never existed.
-  const sleepsAmong = (kinds: readonly ResourceName[], changed: ResourceName, changeMask: number): boolean =>
+  const isIdleForKinds = (kinds: readonly ResourceName[], changed: ResourceName, changeMask: number): boolean =>
     !kinds.includes(resource) &&
-    (any.includes(changed) || (owned.includes(changed) && !(changeMask & (OWNERS | DELETION))))
-  const watched = [resource, ...owned, ...any, ...always]
+    (whileActive.includes(changed) || (owned.includes(changed) && !(changeMask & (OWNERS | DELETION))))
+  const watched = [resource, ...owned, ...whileActive, ...always]
   const unlisted = Object.keys(controller.watches).filter((name) => !watched.includes(name))
   if (unlisted.length > 0)
     throw new Error(
       `${controller.name} watches ${unlisted.join(', ')}: add that to its filters in controllers/index.ts`,
     )
   const watches = Object.fromEntries(watched.map((name) => [name, controller.watches[name]!]))
-  return { ...controller, isIdleForKinds: sleepsAmong, skipsWhileIdle: sleepsThrough, watches }
+  return { ...controller, isIdleForKinds, skipsWhileIdle, watches }
 }
 
 /** Whether a Pod has ResourceClaims or an extended resource claim. */

@@ -67,10 +67,10 @@ export const controllers: readonly Controller[] = withUniformShape<Controller>([
   skipWhileIdle(daemonSetController, 'daemonsets.apps', {
     owner: 'DaemonSet',
     owned: ['pods'],
-    any: ['nodes'],
+    whileActive: ['nodes'],
   }),
   skipWhileIdle(statefulSetController, 'statefulsets.apps', { owner: 'StatefulSet', owned: ['pods'] }),
-  skipWhileIdle(disruptionController, 'poddisruptionbudgets.policy', { any: ['pods'] }),
+  skipWhileIdle(disruptionController, 'poddisruptionbudgets.policy', { whileActive: ['pods'] }),
   skipWhileIdle(jobController, 'jobs.batch', { owner: 'Job', owned: ['pods'] }),
   skipWhileIdle(certificateController, 'certificatesigningrequests.certificates.k8s.io'),
   skipWhileIdle(policyStatusController, 'validatingadmissionpolicies.admissionregistration.k8s.io'),
@@ -84,21 +84,23 @@ export const controllers: readonly Controller[] = withUniformShape<Controller>([
   skipWhileIdle(volumeBinder, CLAIMS, { always: [VOLUMES] }),
   skipWhileIdle(expandController, CLAIMS),
   skipWhileIdle(attachDetachController, VOLUMES, {
-    any: ['pods', 'nodes', CLAIMS, 'volumeattachments.storage.k8s.io'],
+    whileActive: ['pods', 'nodes', CLAIMS, 'volumeattachments.storage.k8s.io'],
   }),
   skipWhileIdle(localPathProvisioner, CLAIMS, {
     always: [VOLUMES],
   }),
   skipWhileIdle(diskDriver, 'csidrivers.storage.k8s.io', {
-    any: ['pods', CLAIMS, VOLUMES, 'volumeattachments.storage.k8s.io'],
+    whileActive: ['pods', CLAIMS, VOLUMES, 'volumeattachments.storage.k8s.io'],
   }),
-  skipWhileIdle(snapshotController, 'customresourcedefinitions.apiextensions.k8s.io', { any: [CUSTOM, CLAIMS] }),
+  skipWhileIdle(snapshotController, 'customresourcedefinitions.apiextensions.k8s.io', {
+    whileActive: [CUSTOM, CLAIMS],
+  }),
   skipWhileIdle(ephemeralVolumeController, 'pods', {
-    only: hasEphemeralVolumes,
+    matching: hasEphemeralVolumes,
     always: [CLAIMS],
   }),
   skipWhileIdle(resourceClaimController, 'pods', {
-    only: claimsDevices,
+    matching: claimsDevices,
     always: ['resourceclaims.resource.k8s.io'],
   }),
   endpointSliceController,
@@ -109,34 +111,39 @@ export const controllers: readonly Controller[] = withUniformShape<Controller>([
   taintEvictionController,
   ttlController,
   podGarbageCollector,
-  skipWhileIdle(namespaceController, 'namespaces', { deleted: true, always: ['apiservices.apiregistration.k8s.io'] }),
+  skipWhileIdle(namespaceController, 'namespaces', {
+    onlyDeleting: true,
+    always: ['apiservices.apiregistration.k8s.io'],
+  }),
   serviceAccountController,
   rootCaPublisher,
-  skipWhileIdle(claimProtectionController, CLAIMS, { deleted: true, any: ['pods'] }),
-  skipWhileIdle(volumeProtectionController, VOLUMES, { deleted: true }),
+  skipWhileIdle(claimProtectionController, CLAIMS, { onlyDeleting: true, whileActive: ['pods'] }),
+  skipWhileIdle(volumeProtectionController, VOLUMES, { onlyDeleting: true }),
   skipWhileIdle(attributesProtectionController, 'volumeattributesclasses.storage.k8s.io', {
-    deleted: true,
-    any: [VOLUMES, CLAIMS],
+    onlyDeleting: true,
+    whileActive: [VOLUMES, CLAIMS],
   }),
   skipWhileIdle(availabilityController, 'apiservices.apiregistration.k8s.io', {
-    any: ['services', 'endpointslices.discovery.k8s.io', 'networkpolicies.networking.k8s.io'],
+    whileActive: ['services', 'endpointslices.discovery.k8s.io', 'networkpolicies.networking.k8s.io'],
   }),
   skipWhileIdle(definitionController, 'customresourcedefinitions.apiextensions.k8s.io'),
   skipWhileIdle(flowSchemaController, 'flowschemas.flowcontrol.apiserver.k8s.io', {
     always: ['prioritylevelconfigurations.flowcontrol.apiserver.k8s.io'],
   }),
-  skipWhileIdle(resourceQuotaController, 'resourcequotas', { any: QUOTA_RESOURCES }),
+  skipWhileIdle(resourceQuotaController, 'resourcequotas', { whileActive: QUOTA_RESOURCES }),
   skipWhileIdle(tokensController, 'secrets', {
-    any: ['serviceaccounts'],
+    whileActive: ['serviceaccounts'],
   }),
-  skipWhileIdle(bootstrapSigner, 'secrets', { any: ['configmaps'] }),
+  skipWhileIdle(bootstrapSigner, 'secrets', { whileActive: ['configmaps'] }),
   skipWhileIdle(tokenCleaner, 'secrets'),
-  skipWhileIdle(serviceCidrController, 'servicecidrs.networking.k8s.io', { any: ['ipaddresses.networking.k8s.io'] }),
+  skipWhileIdle(serviceCidrController, 'servicecidrs.networking.k8s.io', {
+    whileActive: ['ipaddresses.networking.k8s.io'],
+  }),
   skipWhileIdle(aggregationController, 'clusterroles.rbac.authorization.k8s.io'),
   skipWhileIdle(cloudControllerManager, 'nodes', { always: ['services'] }),
   skipWhileIdle(ingressController, 'ingresses.networking.k8s.io', { always: ['services', 'configmaps'] }),
   skipWhileIdle(gatewayController, 'customresourcedefinitions.apiextensions.k8s.io', {
-    any: [CUSTOM, 'services', 'secrets', 'namespaces', 'deployments.apps'],
+    whileActive: [CUSTOM, 'services', 'secrets', 'namespaces', 'deployments.apps'],
   }),
   garbageCollector,
 ])

@@ -8,41 +8,52 @@ export type RequestCommand = Extract<Command, { kind: 'request' }>
 /** Options of a request command: batching, tolerated errors and Events. */
 export type RequestOptions = Omit<RequestCommand, 'kind' | 'request'>
 
-export const requestCommand = (request: ApiRequest, terms?: RequestOptions): RequestCommand =>
-  terms ? { ...terms, kind: 'request', request: request } : { kind: 'request', request }
+export const requestCommand = (request: ApiRequest, commandOptions?: RequestOptions): RequestCommand =>
+  commandOptions ? { ...commandOptions, kind: 'request', request } : { kind: 'request', request }
 
 const objectRef = ({ metadata }: KubeObject) =>
   metadata.namespace === undefined ? { name: metadata.name } : { namespace: metadata.namespace, name: metadata.name }
 
-export const update = (resource: ResourceName, object: KubeObject, terms?: RequestOptions): RequestCommand =>
-  requestCommand({ verb: 'update', resource, ...objectRef(object), body: object }, terms)
+export const update = (resource: ResourceName, object: KubeObject, commandOptions?: RequestOptions): RequestCommand =>
+  requestCommand({ verb: 'update', resource, ...objectRef(object), body: object }, commandOptions)
 
 /**
  * For large, frequently written namespaced objects. The body must already be in stored form, because defaulting is
  * skipped.
  */
-export function updateNormalized(resource: ResourceName, body: KubeObject, terms?: RequestOptions): RequestCommand {
+export function updateNormalized(
+  resource: ResourceName,
+  body: KubeObject,
+  commandOptions?: RequestOptions,
+): RequestCommand {
   const { namespace, name } = body.metadata
-  return requestCommand({ verb: 'update', resource, namespace: namespace!, name, body, isNormalized: true }, terms)
+  return requestCommand(
+    { verb: 'update', resource, namespace: namespace!, name, body, isNormalized: true },
+    commandOptions,
+  )
 }
 
 /** Updates the status subresource. The body must be the cached object with a status in stored form. */
-export function updateStatus(resource: ResourceName, body: KubeObject, terms?: RequestOptions): RequestCommand {
+export function updateStatus(
+  resource: ResourceName,
+  body: KubeObject,
+  commandOptions?: RequestOptions,
+): RequestCommand {
   const { namespace, name } = body.metadata
   const subresource = 'status'
   const request: ApiRequest =
     namespace === undefined
       ? { verb: 'update', resource, subresource, name, body, isNormalized: true }
       : { verb: 'update', resource, subresource, namespace, name, body, isNormalized: true }
-  return requestCommand(request, terms)
+  return requestCommand(request, commandOptions)
 }
 
 export const create = (
   resource: ResourceName,
   namespace: string | undefined,
   body: Draft | KubeObject,
-  terms?: RequestOptions,
-) => requestCommand({ verb: 'create', resource, ...(namespace !== undefined && { namespace }), body }, terms)
+  commandOptions?: RequestOptions,
+) => requestCommand({ verb: 'create', resource, ...(namespace !== undefined && { namespace }), body }, commandOptions)
 
 /** Slow start: batches of 1, 2, 4 and so on, so that a failing request is not repeated for every object. */
 export const slowStartBatch = (index: number): number => Math.floor(Math.log2(index + 1))
@@ -54,11 +65,11 @@ export const remove = (
   resource: ResourceName,
   object: KubeObject,
   options?: ApiRequest['options'],
-  terms?: RequestOptions,
+  commandOptions?: RequestOptions,
 ) =>
   requestCommand(
     { verb: 'delete', resource, ...objectRef(object), ...(options && { options }) },
-    { ignoredErrors: NOT_FOUND, ...terms },
+    { ignoredErrors: NOT_FOUND, ...commandOptions },
   )
 
 export const patch = (
@@ -66,8 +77,8 @@ export const patch = (
   object: KubeObject,
   patchType: 'strategic' | 'merge' | 'json',
   body: Draft,
-  terms?: RequestOptions,
-): RequestCommand => requestCommand({ verb: 'patch', resource, ...objectRef(object), patchType, body }, terms)
+  commandOptions?: RequestOptions,
+): RequestCommand => requestCommand({ verb: 'patch', resource, ...objectRef(object), patchType, body }, commandOptions)
 
 export const patchStatus = (
   resource: ResourceName,
@@ -85,8 +96,8 @@ export function adopt(
   batch: number,
   finalizers: readonly string[] = [],
 ): RequestCommand {
-  const held = finalizers.length > 0 && { finalizers }
-  const metadata = { ownerReferences: [controllerReference(owner)], uid: object.metadata.uid, ...held }
+  const addedFinalizers = finalizers.length > 0 && { finalizers }
+  const metadata = { ownerReferences: [controllerReference(owner)], uid: object.metadata.uid, ...addedFinalizers }
   return patch(resource, object, 'strategic', { metadata }, { batch })
 }
 
@@ -100,9 +111,9 @@ export function release(
   batch: number,
   finalizers?: readonly string[],
 ): RequestCommand {
-  const freed = finalizers && { '$deleteFromPrimitiveList/finalizers': finalizers }
+  const removedFinalizers = finalizers && { '$deleteFromPrimitiveList/finalizers': finalizers }
   const ownerReferences = [{ $patch: 'delete', uid: ownerUid }]
-  const metadata = { uid: object.metadata.uid, ownerReferences, ...freed }
+  const metadata = { uid: object.metadata.uid, ownerReferences, ...removedFinalizers }
   return patch(resource, object, 'strategic', { metadata }, { ignoredErrors: NOT_FOUND_OR_REPLACED, batch })
 }
 

@@ -15,14 +15,14 @@ export function withChange<Change>(log: ChangeLog<Change>, change: Change): Chan
 }
 
 /** The matching entries among the last `count`, oldest first. Undefined if they have been compacted. */
-export function latestChanges<Change, Wanted extends Change>(
+export function latestChanges<Change, Match extends Change>(
   log: ChangeLog<Change>,
   count: number,
-  predicate: (change: Change) => change is Wanted,
-): readonly Wanted[] | undefined {
+  predicate: (change: Change) => change is Match,
+): readonly Match[] | undefined {
   const size = logSize(log)
   if (count > size) return undefined
-  const matches: Wanted[] = []
+  const matches: Match[] = []
   for (let index = size - count; index < size; index++) {
     const change = entryAt(log, index)
     if (predicate(change)) matches.push(change)

@@ -24,38 +24,41 @@ interface CompactEntry {
   /** The location in the store: creation second and bucket id. */
   readonly second: number
   readonly id: string
-  readonly subject: InvolvedObject
-  readonly brief: CompactEvent
+  readonly involvedObject: InvolvedObject
+  readonly event: CompactEvent
 }
 
 /** A compact Event, or a full Event written by a user. */
 type IndexEntry = CompactEntry | KubeObject
 
-const isCompact = (entry: IndexEntry): entry is CompactEntry => 'brief' in entry
+const isCompact = (entry: IndexEntry): entry is CompactEntry => 'event' in entry
 
-const eventOf = (entry: IndexEntry): KubeObject => (isCompact(entry) ? expandEvent(entry.brief, entry.subject) : entry)
+const eventOf = (entry: IndexEntry): KubeObject =>
+  isCompact(entry) ? expandEvent(entry.event, entry.involvedObject) : entry
 
 const NO_BUCKETS: EventBuckets = emptySorted()
 const EMPTY_BUCKET: PackedEvents = []
 
-function containsRecord(others: PackedEvents, records: PackedEvents, at: number): boolean {
-  const same = offsetOfRevision(others, records[at + 5] as number)
-  for (let field = 0; field < SLOTS_PER_EVENT; field++) if (others[same + field] !== records[at + field]) return false
+function containsRecord(others: PackedEvents, records: PackedEvents, offset: number): boolean {
+  const otherOffset = offsetOfRevision(others, records[offset + 5] as number)
+  for (let field = 0; field < SLOTS_PER_EVENT; field++)
+    if (others[otherOffset + field] !== records[offset + field]) return false
   return true
 }
 
-/** The records that are in `page` but not identically in `other`. */
+/** The records that are in `bucket` but not identically in `other`. */
 function recordsOnlyIn(
-  page: PackedEvents = EMPTY_BUCKET,
+  bucket: PackedEvents = EMPTY_BUCKET,
   other: PackedEvents = EMPTY_BUCKET,
   second: number,
   id: string,
 ): readonly CompactEntry[] {
-  const [namespace, name] = page as readonly string[]
-  const subject = { uid: id.includes('/') ? '' : id, namespace: namespace!, name: name! }
+  const [namespace, name] = bucket as readonly string[]
+  const involvedObject = { uid: id.includes('/') ? '' : id, namespace: namespace!, name: name! }
   const compact: CompactEntry[] = []
-  for (let at = HEADER_SLOTS; at < page.length; at += SLOTS_PER_EVENT)
-    if (!containsRecord(other, page, at)) compact.push({ second, id, subject, brief: compactEventAt(page, at) })
+  for (let offset = HEADER_SLOTS; offset < bucket.length; offset += SLOTS_PER_EVENT)
+    if (!containsRecord(other, bucket, offset))
+      compact.push({ second, id, involvedObject, event: compactEventAt(bucket, offset) })
   return compact
 }
 
@@ -79,11 +82,12 @@ function keyIndexOf(eventStore: EventStore): Sorted<IndexEntry> {
   visitDifferences(
     previous.eventStore.bucketsBySecond,
     eventStore.bucketsBySecond,
-    (second, old = NO_BUCKETS, now = NO_BUCKETS) =>
-      visitDifferences(old, now, (id, before, after) => {
-        for (const { brief, subject } of recordsOnlyIn(before, after, second, id)) drop(eventKeyOf(brief, subject))
+    (second, old = NO_BUCKETS, current = NO_BUCKETS) =>
+      visitDifferences(old, current, (id, before, after) => {
+        for (const { event: compactEvent, involvedObject } of recordsOnlyIn(before, after, second, id))
+          drop(eventKeyOf(compactEvent, involvedObject))
         for (const compact of recordsOnlyIn(after, before, second, id))
-          added.push([eventKeyOf(compact.brief, compact.subject), compact])
+          added.push([eventKeyOf(compact.event, compact.involvedObject), compact])
       }),
   )
   visitDifferences(previous.eventStore.fullEvents, eventStore.fullEvents, (key, _, event) =>
@@ -118,12 +122,12 @@ export function withEvent(eventStore: EventStore, key: Key, event: KubeObject | 
 }
 
 function removeRecord(
-  pages: EventStore['bucketsBySecond'],
-  { second, id, brief }: CompactEntry,
+  bucketsBySecond: EventStore['bucketsBySecond'],
+  { second, id, event }: CompactEntry,
 ): EventStore['bucketsBySecond'] {
-  const ofSecond = getSorted(pages, second)!
-  const page = getSorted(ofSecond, id)!
-  const rest = page.toSpliced(offsetOfRevision(page, brief.revision), SLOTS_PER_EVENT)
+  const ofSecond = getSorted(bucketsBySecond, second)!
+  const bucket = getSorted(ofSecond, id)!
+  const rest = bucket.toSpliced(offsetOfRevision(bucket, event.revision), SLOTS_PER_EVENT)
   const others = rest.length > HEADER_SLOTS ? setSorted(ofSecond, id, rest) : deleteSorted(ofSecond, id)
-  return others.size > 0 ? setSorted(pages, second, others) : deleteSorted(pages, second)
+  return others.size > 0 ? setSorted(bucketsBySecond, second, others) : deleteSorted(bucketsBySecond, second)
 }

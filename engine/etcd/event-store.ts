@@ -46,20 +46,20 @@ const idOf = ({ metadata: { uid, namespace = 'default', name } }: KubeObject): s
 const bucketsOfSecond = ({ bucketsBySecond }: EventStore, { metadata }: KubeObject): EventBuckets =>
   getSorted(bucketsBySecond, secondOf(metadata.creationTimestamp ?? '')) ?? NO_BUCKETS
 
-export function eventRecordsFor(eventStore: EventStore, about: KubeObject): PackedEvents {
-  const { namespace = 'default', name } = about.metadata
-  return getSorted(bucketsOfSecond(eventStore, about), idOf(about)) ?? [namespace, name]
+export function eventRecordsFor(eventStore: EventStore, involvedObject: KubeObject): PackedEvents {
+  const { namespace = 'default', name } = involvedObject.metadata
+  return getSorted(bucketsOfSecond(eventStore, involvedObject), idOf(involvedObject)) ?? [namespace, name]
 }
 
 /** Adds a compact Event, or replaces the one that it repeats. */
 export function putCompactEvent(
   eventStore: EventStore,
-  about: KubeObject,
+  involvedObject: KubeObject,
   before: CompactEvent | undefined,
   event: CompactEvent,
 ): EventStore {
-  const records = withPackedEvent(eventRecordsFor(eventStore, about), event, before?.revision)
-  const ofSecond = setSorted(bucketsOfSecond(eventStore, about), idOf(about), records)
-  const second = secondOf(about.metadata.creationTimestamp ?? '')
+  const records = withPackedEvent(eventRecordsFor(eventStore, involvedObject), event, before?.revision)
+  const ofSecond = setSorted(bucketsOfSecond(eventStore, involvedObject), idOf(involvedObject), records)
+  const second = secondOf(involvedObject.metadata.creationTimestamp ?? '')
   return { ...eventStore, bucketsBySecond: setSorted(eventStore.bucketsBySecond, second, ofSecond) }
 }

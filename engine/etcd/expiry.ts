@@ -16,7 +16,7 @@ const EVENT_TTL = hours(1)
 const RESOLUTION = minutes(1)
 
 /** Whether an Event with this time of its last write stays. */
-type Survives = (written: Millis) => boolean
+type IsRetained = (writtenAt: Millis) => boolean
 
 /** Replaces each value by the result of `keep`, and deletes it if that is undefined. */
 function prune<Value, K extends string | number>(
@@ -30,11 +30,11 @@ function prune<Value, K extends string | number>(
   }, map)
 }
 
-function survivingRecords(records: PackedEvents, survives: Survives): PackedEvents | undefined {
+function survivingRecords(records: PackedEvents, isRetained: IsRetained): PackedEvents | undefined {
   let kept = records
   for (let at = records.length - SLOTS_PER_EVENT; at >= HEADER_SLOTS; at -= SLOTS_PER_EVENT) {
     const time = timeAt(records, at)
-    if (!survives(typeof time === 'number' ? time : time.lastTime)) kept = kept.toSpliced(at, SLOTS_PER_EVENT)
+    if (!isRetained(typeof time === 'number' ? time : time.lastTime)) kept = kept.toSpliced(at, SLOTS_PER_EVENT)
   }
   return kept.length > HEADER_SLOTS ? kept : undefined
 }
@@ -45,22 +45,22 @@ const lastWriteOf = ({ metadata: { creationTimestamp, managedFields = [] } }: Ku
     instantOf(creationTimestamp) ?? 0,
   )
 
-/** Deletes the Events that have expired at `due`, and finds the time of the next check. */
-function sweep(events: EventStore, due: Millis, now: Millis): Required<EventStore> {
+/** Deletes the Events that have expired at `checkAt`, and finds the time of the next check. */
+function sweep(events: EventStore, checkAt: Millis, now: Millis): Required<EventStore> {
   let oldest = Number.POSITIVE_INFINITY
-  const survives: Survives = (written) => {
-    if (written + EVENT_TTL <= due) return false
-    oldest = Math.min(oldest, written)
+  const isRetained: IsRetained = (writtenAt) => {
+    if (writtenAt + EVENT_TTL <= checkAt) return false
+    oldest = Math.min(oldest, writtenAt)
     return true
   }
   const bucketsBySecond = prune(events.bucketsBySecond, (buckets) => {
-    const kept = prune(buckets, (records) => survivingRecords(records, survives))
+    const kept = prune(buckets, (records) => survivingRecords(records, isRetained))
     return kept.size > 0 ? kept : undefined
   })
-  const fullEvents = prune(events.fullEvents, (event) => (survives(lastWriteOf(event)) ? event : undefined))
+  const fullEvents = prune(events.fullEvents, (event) => (isRetained(lastWriteOf(event)) ? event : undefined))
   const nextExpiry = Number.isFinite(oldest)
-    ? Math.ceil((Math.min(oldest, due) + EVENT_TTL) / RESOLUTION) * RESOLUTION
-    : due + (Math.floor((now - due) / EVENT_TTL) + 1) * EVENT_TTL
+    ? Math.ceil((Math.min(oldest, checkAt) + EVENT_TTL) / RESOLUTION) * RESOLUTION
+    : checkAt + (Math.floor((now - checkAt) / EVENT_TTL) + 1) * EVENT_TTL
   return { bucketsBySecond, fullEvents, nextExpiry }
 }
 
@@ -68,26 +68,26 @@ function sweep(events: EventStore, due: Millis, now: Millis): Required<EventStor
 const SCHEDULED_JOB = /-(\d{8})$/
 
 /** Stops counting the deletions of Jobs that were scheduled long ago, because their names are not used again. */
-function withoutPastJobs(removals: Store['deletionCounts'], due: Millis): Store['deletionCounts'] {
-  let kept = removals
+function withoutPastJobs(deletionCounts: Store['deletionCounts'], checkAt: Millis): Store['deletionCounts'] {
+  let kept = deletionCounts
   const forget = (_count: number, name: string): boolean => {
     const scheduled = minutes(Number(SCHEDULED_JOB.exec(name)?.[1])) - EPOCH
-    if (scheduled >= 0 && scheduled + EVENT_TTL <= due) kept = deleteSorted(kept, name)
+    if (scheduled >= 0 && scheduled + EVENT_TTL <= checkAt) kept = deleteSorted(kept, name)
     return true
   }
-  visitSorted(removals, forget, 'jobs.batch ', 'jobs.batch!')
+  visitSorted(deletionCounts, forget, 'jobs.batch ', 'jobs.batch!')
   return kept
 }
 
 /** Returns the same store if no check is due. */
 export function expire(store: Store, now: Millis): Store {
-  for (let due = store.events.nextExpiry ?? EVENT_TTL; due <= now; due = store.events.nextExpiry!) {
-    const events = sweep(store.events, due, now)
+  for (let checkAt = store.events.nextExpiry ?? EVENT_TTL; checkAt <= now; checkAt = store.events.nextExpiry!) {
+    const events = sweep(store.events, checkAt, now)
     const hasExpired = events.bucketsBySecond !== store.events.bucketsBySecond
     store = {
       ...store,
-      events: events,
-      deletionCounts: hasExpired ? withoutPastJobs(store.deletionCounts, due) : store.deletionCounts,
+      events,
+      deletionCounts: hasExpired ? withoutPastJobs(store.deletionCounts, checkAt) : store.deletionCounts,
     }
   }
   return store

@@ -171,7 +171,12 @@ export function objectsByIndex<R extends ResourceName>(
  * The subtrees that hold an index lookup's objects. Small results get their own exactly sized leaf, because callers
  * retain them.
  */
-export function partsByIndex(store: Store, resource: ResourceName, index: string, value: string): Subtrees<KubeObject> {
+export function subtreesByIndex(
+  store: Store,
+  resource: ResourceName,
+  index: string,
+  value: string,
+): Subtrees<KubeObject> {
   const { objects, indexes } = collectionOf(store, resource)
   const keys = indexes[index] && getSorted(indexes[index], value)
   if (!keys) return []
@@ -331,10 +336,10 @@ export function storeEvent(
   store: Store,
   involvedObject: KubeObject,
   before: CompactEvent | undefined,
-  brief: CompactEvent,
+  compact: CompactEvent,
 ): Store {
   const revision = store.revision + 1
-  const event = brief.revision === revision ? brief : { ...brief, revision }
+  const event = compact.revision === revision ? compact : { ...compact, revision }
   const change = before
     ? { revision, involvedObject, before, after: event }
     : { revision, involvedObject, after: event }
@@ -344,12 +349,16 @@ export function storeEvent(
 const nameOf = (resource: ResourceName, key: Key): string => `${resource} ${key}`
 
 /** How many objects have had this name before. */
-export const timesRemoved = (store: Store, resource: ResourceName, key: Key): number =>
+export const deletionCountOf = (store: Store, resource: ResourceName, key: Key): number =>
   getSorted(store.deletionCounts, nameOf(resource, key)) ?? 0
 
 function withRemoval(store: Store, resource: ResourceName, key: Key, { metadata }: KubeObject): Store {
   if (metadata.generateName || resource === EVENTS) return store
-  const deletionCounts = setSorted(store.deletionCounts, nameOf(resource, key), timesRemoved(store, resource, key) + 1)
+  const deletionCounts = setSorted(
+    store.deletionCounts,
+    nameOf(resource, key),
+    deletionCountOf(store, resource, key) + 1,
+  )
   return { ...store, deletionCounts }
 }
 
@@ -362,9 +371,9 @@ export function remove(store: Store, rules: IndexRules, resource: ResourceName, 
 /** Memoized, so that every reader gets a reference-equal change. */
 const expandEventChange = memoize(
   ({ revision, involvedObject, before, after: now }: CompactEventChange): LoggedChange => {
-    const subject = involvedObjectOf(involvedObject)
-    const event = expandEvent(now, subject)
-    return changeOf(revision, EVENTS, keyOf(event), before && expandEvent(before, subject), event)
+    const reference = involvedObjectOf(involvedObject)
+    const event = expandEvent(now, reference)
+    return changeOf(revision, EVENTS, keyOf(event), before && expandEvent(before, reference), event)
   },
 )
 
@@ -414,14 +423,14 @@ export function storeAt(store: Store, resource: ResourceName, revision: number):
 /** Changes up to and including this revision are no longer in the history. */
 export const compactedTo = ({ revision, changeLog }: Store): number => revision - logSize(changeLog)
 
-export const withoutHistory = (store: Store): Store => ({ ...store, changeLog: EMPTY_LOG })
+export const withoutChangeLog = (store: Store): Store => ({ ...store, changeLog: EMPTY_LOG })
 
 /** Derives changes by comparing two stores, as an informer does when it relists. */
 export function changesByListing(before: Store, after: Store): readonly LoggedChange[] {
   const changes: LoggedChange[] = []
   visitDifferences(before.collections, after.collections, (resource, old = EMPTY_COLLECTION, now = EMPTY_COLLECTION) =>
-    visitDifferences(old.objects, now.objects, (key, was, is) => {
-      changes.push(changeOf(after.revision, resource, key, was, is))
+    visitDifferences(old.objects, now.objects, (key, oldObject, newObject) => {
+      changes.push(changeOf(after.revision, resource, key, oldObject, newObject))
     }),
   )
   return changes

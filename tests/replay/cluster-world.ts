@@ -5,7 +5,7 @@ import { newCluster } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
 import { dispatchWatchEvents } from '../../engine/cluster/watch-dispatch.ts'
 import type { World } from '../../engine/cluster/world.ts'
-import { withoutHistory } from '../../engine/etcd/store.ts'
+import { withoutChangeLog } from '../../engine/etcd/store.ts'
 import { drawForSeed } from '../../engine/std/draw.ts'
 import type { ApiWorld, SessionSetup } from './api-world.ts'
 import { createNamespaces } from './api-world.ts'
@@ -33,7 +33,7 @@ function toApiWorld(world: World): ApiWorld {
 /** Compacts the store, so that earlier resourceVersions have expired. */
 function compactHistory(world: World): World {
   const { store } = world.server
-  return { ...world, server: { ...world.server, store: withoutHistory(store) } }
+  return { ...world, server: { ...world.server, store: withoutChangeLog(store) } }
 }
 
 let warm: World | undefined

@@ -30,7 +30,7 @@ const watchFrom = (resource: string, seen: number): Watch => ({
   resource,
   seen,
   options: {},
-  tellsExisting: false,
+  sendsInitialEvents: false,
   marksInitialEnd: false,
   ended: false,
 })
@@ -51,7 +51,7 @@ function watchEventsSince(world: World, revision: number): readonly object[] {
 function initialObjects(world: World): readonly object[] {
   const { store } = materializedServer(world)
   return [...sortedKeys(store.collections), 'events'].flatMap(
-    (resource) => nextEvents({ ...watchFrom(resource, 0), tellsExisting: true }, store, world.now)[1],
+    (resource) => nextEvents({ ...watchFrom(resource, 0), sendsInitialEvents: true }, store, world.now)[1],
   )
 }
 

@@ -50,22 +50,22 @@ function revertsToBaseline(since: Fields, old: object, now: object): boolean {
 
 export const statusShape = (shape: Shape): Shape => (shape as Extract<Shape, { is: 'struct' }>).fields.get('status')!
 
-interface Latest {
-  readonly who: Manager
+interface CachedEntries {
+  readonly manager: Manager
   readonly since: Fields
   readonly time: string
   readonly after: Entries
 }
 
-const latest = weakCache<Entries, Latest>()
+const latest = weakCache<Entries, CachedEntries>()
 
 /** Cached, so that objects with the same entries and the same write share the result. */
 function withStatusOwner(entries: Entries, manager: Manager, since: Fields, time: string): Entries {
   const cached = latest.get(entries)
-  if (cached?.time === time && cached.since === since && isSameManager(cached.who, manager)) return cached.after
+  if (cached?.time === time && cached.since === since && isSameManager(cached.manager, manager)) return cached.after
   const before = ownerOfStatus(entries)
   const after = storedEntries([...entries.filter((entry) => entry !== before), newCompactEntry(manager, since, time)])
-  latest.set(entries, { who: manager, since, time, after })
+  latest.set(entries, { manager, since, time, after })
   return after
 }
 

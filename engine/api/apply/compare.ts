@@ -61,13 +61,13 @@ function visitItems(list: readonly Json[], shape: KeyedShape, visit: Visit): voi
 
 /** The cached result for these two values, if any. */
 function cachedComparison(old: Json | undefined, now: object, shape: Shape): FieldSet | 'unknown' {
-  if (shape.is !== 'struct' || !shape.memory) return 'unknown'
-  const compared = shape.memory.get(now)
+  if (shape.is !== 'struct' || !shape.comparisonCache) return 'unknown'
+  const compared = shape.comparisonCache.get(now)
   return compared && compared.old === old ? compared.set : 'unknown'
 }
 
 function cacheComparison(old: Json | undefined, now: object, shape: Shape, set: FieldSet): FieldSet {
-  if (shape.is === 'struct') shape.memory?.set(now, { old, set })
+  if (shape.is === 'struct') shape.comparisonCache?.set(now, { old, set })
   return set
 }
 

@@ -35,14 +35,14 @@ function byPathElement(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0
 }
 
-type Entry = readonly [element: string, below: FieldsV1]
+type Entry = readonly [element: string, child: FieldsV1]
 
 /** A node with these entries, in stored order. */
 function nodeWith(entries: readonly Entry[]): FieldSet {
   if (entries.length === 0) return undefined
   if (entries.length === 1 && entries[0]![0] === SELF) return LEAF
   const node: Record<string, FieldsV1> = {}
-  for (const [element, below] of entries) node[element] = below
+  for (const [element, child] of entries) node[element] = child
   return node
 }
 
@@ -57,24 +57,24 @@ export const setFrom = (entries: readonly Entry[]): FieldSet => nodeWith(inOrder
 export interface Step {
   readonly before: Step | undefined
   readonly element: string
-  readonly below: FieldsV1
+  readonly child: FieldsV1
   /** Undefined if the step is not interned. */
   readonly pool: Pool | undefined
   leaves: Map<string, Step> | undefined
   branches: Map<string, Map<FieldsV1, Step>> | undefined
   set: FieldSet
-  isKnown: boolean
+  isBuilt: boolean
 }
 
-const newStep = (before: Step | undefined, element: string, below: FieldsV1, pool: Pool | undefined): Step => ({
+const newStep = (before: Step | undefined, element: string, child: FieldsV1, pool: Pool | undefined): Step => ({
   before,
   element,
-  below,
+  child,
   pool,
   leaves: undefined,
   branches: undefined,
   set: undefined,
-  isKnown: before === undefined,
+  isBuilt: before === undefined,
 })
 
 /** The trie is reset at this size, which does not affect results. */
@@ -105,33 +105,33 @@ function leafStep(step: Step, element: string): Step {
   return next
 }
 
-function branchStep(step: Step, element: string, below: FieldsV1): Step {
+function branchStep(step: Step, element: string, child: FieldsV1): Step {
   const branches = (step.branches ??= new Map())
   let byChild = branches.get(element)
   if (!byChild) branches.set(element, (byChild = new Map()))
-  let next = byChild.get(below)
-  if (!next) byChild.set(below, (next = newStep(step, element, below, step.pool)))
+  let next = byChild.get(child)
+  if (!next) byChild.set(child, (next = newStep(step, element, child, step.pool)))
   return next
 }
 
-export function withEntry(step: Step, element: string, below: FieldsV1): Step {
-  if (!step.pool || isUnique(element)) return newStep(step, element, below, undefined)
-  if (below === LEAF) return leafStep(step, element)
-  return step.pool.sets.has(below) ? branchStep(step, element, below) : newStep(step, element, below, undefined)
+export function withEntry(step: Step, element: string, child: FieldsV1): Step {
+  if (!step.pool || isUnique(element)) return newStep(step, element, child, undefined)
+  if (child === LEAF) return leafStep(step, element)
+  return step.pool.sets.has(child) ? branchStep(step, element, child) : newStep(step, element, child, undefined)
 }
 
 export const withSelf = (step: Step): Step => withEntry(step, SELF, LEAF)
 
 function buildSet(step: Step): FieldSet {
   const entries: Entry[] = []
-  for (let at = step; at.before; at = at.before) entries.push([at.element, at.below])
+  for (let at = step; at.before; at = at.before) entries.push([at.element, at.child])
   return nodeWith(inOrder(entries))
 }
 
 export function setOf(step: Step): FieldSet {
-  if (step.isKnown) return step.set
+  if (step.isBuilt) return step.set
   step.set = buildSet(step)
-  step.isKnown = true
+  step.isBuilt = true
   if (step.pool && step.set) {
     step.pool.sets.add(step.set)
     step.pool.size++
@@ -142,7 +142,7 @@ export function setOf(step: Step): FieldSet {
 /** The interned node with these entries, which must be in stored order. */
 function internNode(entries: readonly Entry[]): FieldSet {
   let step: Step = emptyStep()
-  for (const [element, below] of entries) step = withEntry(step, element, below)
+  for (const [element, child] of entries) step = withEntry(step, element, child)
   return setOf(step)
 }
 

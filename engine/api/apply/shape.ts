@@ -39,7 +39,7 @@ export interface StructShape {
   /** The shape of additional properties. Only custom resources have them. */
   readonly others?: Shape
   /** A comparison cache, for types whose values many objects share. */
-  readonly memory?: Cache<object, Compared>
+  readonly comparisonCache?: Cache<object, Compared>
 }
 
 export interface MapShape {
@@ -84,7 +84,7 @@ const isShared = ({ goName }: ObjectType): boolean => goName.endsWith('Spec') ||
 function declareStruct(name: TypeName): Shape {
   const type = hasType(name) ? typeOf(name) : undefined
   if (!type || type.atomic) return atomicShape('map', type && (() => granularShape(name)))
-  return { is: 'struct', fields: new Map(), ...(isShared(type) && { memory: boundedWeakCache() }) }
+  return { is: 'struct', fields: new Map(), ...(isShared(type) && { comparisonCache: boundedWeakCache() }) }
 }
 
 function linkFields(shape: Shape, name: TypeName): void {

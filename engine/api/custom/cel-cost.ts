@@ -28,12 +28,12 @@ const times = (outside: Cardinality, max: number | undefined): Cardinality =>
 
 /** All rules in a schema, innermost first, with their total costs. */
 function rulesIn(location: RuleLocation, cardinality: Cardinality): readonly CompiledExpression[] {
-  const { schema, path, lost } = location
+  const { schema, path, uncorrelatablePath: lost } = location
   const { properties = {}, maxItems, maxProperties } = schema
   const [items, others] = [itemSchema(schema), additionalPropertiesSchema(schema)]
   const isKeyed = schema['x-kubernetes-list-type'] === 'map'
   const inner = (of: Schema, step: string, innerCardinality: Cardinality, uncorrelatable: string | undefined) =>
-    rulesIn({ schema: of, path: `${path}.${step}`, lost: uncorrelatable }, innerCardinality)
+    rulesIn({ schema: of, path: `${path}.${step}`, uncorrelatablePath: uncorrelatable }, innerCardinality)
   return [
     ...(items ? inner(items, 'items', times(cardinality, maxItems), lost ?? (isKeyed ? undefined : path)) : []),
     ...Object.keys(properties)
@@ -85,6 +85,6 @@ function checkTotalCost(rules: readonly CompiledExpression[], path: string): rea
 
 /** Checks that rules compile, have the right type and fit the cost limits. */
 export function validateCelRules(schema: Schema, path: string): readonly FieldError[] {
-  const rules = rulesIn({ schema, path, isWhole: true }, 1)
+  const rules = rulesIn({ schema, path, isResourceRoot: true }, 1)
   return [...rules.flatMap((rule) => [...checkRuleCost(rule), ...rule.problems]), ...checkTotalCost(rules, path)]
 }

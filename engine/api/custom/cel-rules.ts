@@ -61,9 +61,9 @@ export interface CompiledExpression {
 export interface RuleLocation {
   readonly schema: Schema
   readonly path: string
-  readonly isWhole?: boolean
+  readonly isResourceRoot?: boolean
   /** The path of the enclosing uncorrelatable list, if any. */
-  readonly lost?: string | undefined
+  readonly uncorrelatablePath?: string | undefined
 }
 
 const EXPECTED_TYPES: Readonly<Record<CompiledExpression['is'], readonly [Type, string]>> = {
@@ -74,38 +74,43 @@ const EXPECTED_TYPES: Readonly<Record<CompiledExpression['is'], readonly [Type, 
 function compileExpression(
   rule: ValidationRule,
   is: CompiledExpression['is'],
-  about: Schema,
+  ruleSchema: Schema,
   path: string,
 ): CompiledExpression {
   const at = `${path}.${is}`
-  const compiled = programOf(about, rule, rule[is]!)
-  const why = compileErrorOf(compiled, ...EXPECTED_TYPES[is])
-  if (!why) return { at, is, cost: (compiled as Program).cost(sizeEstimateOf(about)), problems: [] }
-  const messageResult = is === 'rule' ? why : why.replace(/^compilation/, 'messageExpression compilation')
+  const compiled = programOf(ruleSchema, rule, rule[is]!)
+  const compileError = compileErrorOf(compiled, ...EXPECTED_TYPES[is])
+  if (!compileError) return { at, is, cost: (compiled as Program).cost(sizeEstimateOf(ruleSchema)), problems: [] }
+  const messageResult =
+    is === 'rule' ? compileError : compileError.replace(/^compilation/, 'messageExpression compilation')
   return { at, is, cost: 0, problems: [invalid(at, shownRule(rule), messageResult)] }
 }
 
 /** Validates the use of oldSelf and optionalOldSelf. */
-function validateOldSelfUse(rule: ValidationRule, path: string, { lost }: RuleLocation): readonly FieldError[] {
+function validateOldSelfUse(
+  rule: ValidationRule,
+  path: string,
+  { uncorrelatablePath }: RuleLocation,
+): readonly FieldError[] {
   const { optionalOldSelf } = rule
-  const message = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${lost}`
-  if (isTransitionRule(rule)) return lost ? [invalid(`${path}.rule`, rule.rule, message)] : []
+  const message = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${uncorrelatablePath}`
+  if (isTransitionRule(rule)) return uncorrelatablePath ? [invalid(`${path}.rule`, rule.rule, message)] : []
   if (optionalOldSelf === undefined) return []
   return [invalid(`${path}.optionalOldSelf`, optionalOldSelf, 'may not be set if oldSelf is not used in rule')]
 }
 
 /** Compiles the rules of one schema node. */
 export function compileRules(location: RuleLocation): readonly CompiledExpression[] {
-  const { schema, path, isWhole } = location
-  const about = isWhole ? rootSchemaOf(schema) : schema
+  const { schema, path, isResourceRoot } = location
+  const ruleSchema = isResourceRoot ? rootSchemaOf(schema) : schema
   return (schema['x-kubernetes-validations'] ?? []).flatMap((rule, index) => {
     const at = `${path}.x-kubernetes-validations[${index}]`
     if (!rule.rule.trim()) return []
-    const read = compileExpression(rule, 'rule', about, at)
+    const read = compileExpression(rule, 'rule', ruleSchema, at)
     const oldSelfErrors = validateOldSelfUse(rule, at, location)
     const hasMessageExpression = rule.messageExpression?.trim() && read.problems.length === 0
     if (!hasMessageExpression) return [{ ...read, problems: [...read.problems, ...oldSelfErrors] }]
-    const messageResult = compileExpression(rule, 'messageExpression', about, at)
+    const messageResult = compileExpression(rule, 'messageExpression', ruleSchema, at)
     return [read, { ...messageResult, problems: [...messageResult.problems, ...oldSelfErrors] }]
   })
 }
@@ -113,7 +118,7 @@ export function compileRules(location: RuleLocation): readonly CompiledExpressio
 interface RuleInput {
   readonly value: unknown
   readonly schema: Schema
-  readonly place: string
+  readonly path: string
   readonly before: OldValue
 }
 
@@ -188,7 +193,7 @@ function evaluateRule(rule: ValidationRule, input: RuleInput, validation: Valida
   const { reason = 'FieldValueInvalid', fieldPath = '', messageExpression } = rule
   const fail = (detail: string, isFinal: boolean): FieldError => {
     validation.isStopped = isFinal
-    return invalid(input.place.replace(/^\./, '') || '<nil>', input.schema.type ?? '', detail)
+    return invalid(input.path.replace(/^\./, '') || '<nil>', input.schema.type ?? '', detail)
   }
   const values = valuesFor(rule, input)
   const result = evaluate(rule, rule.rule, input, values, budget)
@@ -199,7 +204,7 @@ function evaluateRule(rule: ValidationRule, input: RuleInput, validation: Valida
   if (isExhausted(budget)) return fail(`messageExpression evaluation failed due to ${OUT_OF_BUDGET}`, true)
   if (isCancelled(message))
     return fail(`${CALL_TOO_COSTLY} for messageExpression: ${goQuote(messageExpression!)}`, true)
-  const field = (input.place + fieldPath).replace(/^\./, '') || '<nil>'
+  const field = (input.path + fieldPath).replace(/^\./, '') || '<nil>'
   return { type: reason as FieldErrorType, field, message: messageFor(reason, input.value, detailOf(rule, message)) }
 }
 
@@ -210,17 +215,17 @@ const shouldEvaluate = (rule: ValidationRule, { value, before }: RuleInput): boo
     : !before || !equalJson(before.value, value)
 
 function evaluateRecursively(input: RuleInput, validation: Validation): void {
-  const { value, schema, place, before } = input
+  const { value, schema, place: path, before } = input
   if (value === null || value === undefined) return
-  const about = place === '' ? { ...input, schema: rootSchemaOf(schema) } : input
+  const ruleSchema = path === '' ? { ...input, schema: rootSchemaOf(schema) } : input
   for (const rule of schema['x-kubernetes-validations'] ?? []) {
     const error =
-      !validation.isStopped && shouldEvaluate(rule, input) ? evaluateRule(rule, about, validation) : undefined
+      !validation.isStopped && shouldEvaluate(rule, input) ? evaluateRule(rule, ruleSchema, validation) : undefined
     if (error) validation.errors.push(error)
   }
-  forEachChild(value, schema, place, (inner, cached, childPath, name) =>
+  forEachChild(value, schema, path, (inner, cached, childPath, name) =>
     evaluateRecursively(
-      { value: inner, schema: cached, place: childPath, before: oldChildOf(before, schema, inner, name) },
+      { value: inner, schema: cached, path: childPath, before: oldChildOf(before, schema, inner, name) },
       validation,
     ),
   )
@@ -232,6 +237,6 @@ const oldChildOf = (before: OldValue, schema: Schema, inner: unknown, name: stri
 /** Evaluates all rules in a schema against a value. */
 export function evaluateCelRules(value: unknown, schema: Schema, before: OldValue): readonly FieldError[] {
   const validation: Validation = { budget: newCostBudget(), errors: [], isStopped: false }
-  evaluateRecursively({ value, schema, place: '', before }, validation)
+  evaluateRecursively({ value, schema, path: '', before }, validation)
   return validation.errors
 }

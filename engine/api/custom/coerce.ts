@@ -55,14 +55,14 @@ function readMetadata({ metadata }: Draft, path: string): ReadMetadata {
 
 interface CoerceContext {
   /** A path prefix, including its trailing dot. */
-  readonly place: string
+  readonly path: string
   readonly onError: (text: string) => void
 }
 
 /** Decodes the metadata of embedded resources. */
-function withInnerMetadata(value: unknown, schema: Schema, { place: path, onError: report }: CoerceContext): unknown {
+function withInnerMetadata(value: unknown, schema: Schema, { path, onError: report }: CoerceContext): unknown {
   const inner = (part: unknown, of: Schema | undefined, name: string) =>
-    withInnerMetadata(part, of ?? {}, { place: `${name}.`, onError: report })
+    withInnerMetadata(part, of ?? {}, { path: `${name}.`, onError: report })
   if (Array.isArray(value))
     return withItems(value, (item, index) => inner(item, itemSchema(schema), `${path.slice(0, -1)}[${index}]`))
   if (!isJsonMap(value)) return value
@@ -96,7 +96,7 @@ interface Coerced {
 /** Prunes and defaults an object, and reports each pruned field. */
 export function coerceToSchema(object: JsonMap, schema: Schema, report: (text: string) => void = () => {}): Coerced {
   const prunedObject = pruneUnknownFields(object, schema, (path) => report(unknownField(path)))
-  const decoded = withInnerMetadata(prunedObject, schema, { place: '', onError: report }) as JsonMap
+  const decoded = withInnerMetadata(prunedObject, schema, { path: '', onError: report }) as JsonMap
   try {
     return { object: withSchemaDefaults(decoded, schema) as JsonMap }
   } catch (thrown) {

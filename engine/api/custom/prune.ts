@@ -24,7 +24,7 @@ type OnPruned = (path: string) => void
 const childPathOf = (path: string, name: string): string => (path ? `${path}.${name}` : name)
 
 interface PruneContext {
-  readonly place: string
+  readonly path: string
   readonly onPruned: OnPruned
   /** List items inherit preserve-unknown-fields. */
   readonly preservesUnknown?: boolean
@@ -33,14 +33,14 @@ interface PruneContext {
 function pruneMap(
   map: JsonMap,
   schema: Schema,
-  { place: path, onPruned, preservesUnknown }: PruneContext,
+  { path, onPruned, preservesUnknown }: PruneContext,
   isObject: boolean,
 ): JsonMap {
   return withFields(map, (value, name) => {
     if (isObject && META_FIELDS.has(name)) return value
     const known = fieldSchema(schema, name)
     const inner = childPathOf(path, name)
-    if (known) return pruneValue(value, known, { place: inner, onPruned: onPruned })
+    if (known) return pruneValue(value, known, { path: inner, onPruned })
     if (preservesUnknown) return value
     onPruned(inner)
     return undefined
@@ -55,7 +55,7 @@ function pruneValue(value: unknown, schema: Schema, ctx: PruneContext): unknown 
   const items = itemSchema(schema)
   if (preservesUnknown && !items) return value
   return withItems(value, (item, index) =>
-    pruneValue(item, items ?? ANY_SCHEMA, { ...inside, place: `${ctx.place}[${index}]` }),
+    pruneValue(item, items ?? ANY_SCHEMA, { ...inside, path: `${ctx.path}[${index}]` }),
   )
 }
 
@@ -73,11 +73,6 @@ function withoutNulls(value: unknown, schema: Schema): unknown {
 }
 
 export function pruneUnknownFields(object: JsonMap, schema: Schema, onPruned: OnPruned = () => {}): JsonMap {
-  const known = pruneMap(
-    object,
-    schema,
-    { place: '', onPruned: onPruned, preservesUnknown: preservesUnknownFields(schema) },
-    true,
-  )
+  const known = pruneMap(object, schema, { path: '', onPruned, preservesUnknown: preservesUnknownFields(schema) }, true)
   return withoutNulls(known, schema) as JsonMap
 }

@@ -73,46 +73,56 @@ const probes: Draft = {
 interface Flow {
   readonly level: string
   readonly precedence: number
-  readonly of: readonly Draft[]
+  readonly subjects: readonly Draft[]
   /** The distinguisher method. */
-  readonly by?: 'User' | 'Namespace'
+  readonly distinguisher?: 'User' | 'Namespace'
   /** Matches all requests when absent. */
   readonly rules?: Draft
 }
 
 const FLOWS: Readonly<Record<string, Flow>> = {
-  'system-nodes': { level: 'system', precedence: 500, of: [group('system:nodes')], by: 'User' },
+  'system-nodes': { level: 'system', precedence: 500, subjects: [group('system:nodes')], distinguisher: 'User' },
   'system-node-high': {
     level: 'node-high',
     precedence: 400,
-    of: [group('system:nodes')],
-    by: 'User',
+    subjects: [group('system:nodes')],
+    distinguisher: 'User',
     rules: nodesAndLeases,
   },
   'system-leader-election': {
     level: 'leader-election',
     precedence: 100,
-    of: [MANAGER, SCHEDULER, SYSTEM_ACCOUNTS],
-    by: 'User',
+    subjects: [MANAGER, SCHEDULER, SYSTEM_ACCOUNTS],
+    distinguisher: 'User',
     rules: { resourceRules: [leases(['get', 'create', 'update'])] },
   },
-  'kube-controller-manager': { level: 'workload-high', precedence: 800, of: [MANAGER], by: 'Namespace' },
-  'kube-scheduler': { level: 'workload-high', precedence: 800, of: [SCHEDULER], by: 'Namespace' },
+  'kube-controller-manager': {
+    level: 'workload-high',
+    precedence: 800,
+    subjects: [MANAGER],
+    distinguisher: 'Namespace',
+  },
+  'kube-scheduler': { level: 'workload-high', precedence: 800, subjects: [SCHEDULER], distinguisher: 'Namespace' },
   'kube-system-service-accounts': {
     level: 'workload-high',
     precedence: 900,
-    of: [SYSTEM_ACCOUNTS],
-    by: 'Namespace',
+    subjects: [SYSTEM_ACCOUNTS],
+    distinguisher: 'Namespace',
   },
-  probes: { level: 'exempt', precedence: 2, of: ALL_USERS, rules: probes },
-  'service-accounts': { level: 'workload-low', precedence: 9000, of: [group('system:serviceaccounts')], by: 'User' },
+  probes: { level: 'exempt', precedence: 2, subjects: ALL_USERS, rules: probes },
+  'service-accounts': {
+    level: 'workload-low',
+    precedence: 9000,
+    subjects: [group('system:serviceaccounts')],
+    distinguisher: 'User',
+  },
 }
 
 const specOf = (flow: Flow): Draft => ({
   priorityLevelConfiguration: { name: flow.level },
   matchingPrecedence: flow.precedence,
-  ...(flow.by && { distinguisherMethod: { type: `By${flow.by}` } }),
-  rules: [{ subjects: flow.of, ...(flow.rules ?? ALL_REQUESTS) }],
+  ...(flow.distinguisher && { distinguisherMethod: { type: `By${flow.distinguisher}` } }),
+  rules: [{ subjects: flow.subjects, ...(flow.rules ?? ALL_REQUESTS) }],
 })
 
 const { exempt, ...last } = MANDATORY_SCHEMAS
@@ -120,7 +130,7 @@ const { exempt, ...last } = MANDATORY_SCHEMAS
 const SCHEMAS = Object.entries({
   ...Object.fromEntries(Object.entries(FLOWS).map(([name, flow]) => [name, specOf(flow)])),
   exempt: exempt!,
-  'global-default': specOf({ level: 'global-default', precedence: 9900, of: ALL_USERS, by: 'User' }),
+  'global-default': specOf({ level: 'global-default', precedence: 9900, subjects: ALL_USERS, distinguisher: 'User' }),
   ...last,
 })
 

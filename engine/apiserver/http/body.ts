@@ -34,7 +34,7 @@ export const tooLarge = (): Status =>
 export type ReadBody =
   | { readonly text: string }
   | { readonly value: unknown; readonly strictErrors: readonly string[] }
-  | { readonly refused: Status }
+  | { readonly rejection: Status }
 
 const MEDIA_TYPE = /^\s*([\w!#$&^.+-]+\/[\w!#$&^.+-]+)\s*(?:;\s*[^\s;=]+\s*=\s*(?:"[^"]*"|[^\s;"]+)\s*)*;?\s*$/
 
@@ -66,11 +66,11 @@ function yamlBody(text: string, kind: string): ReadBody {
   if ('value' in read) {
     const typeError = unrecognizedTypeError(read.value, kind, text)
     return typeError
-      ? { refused: badRequest(typeError) }
+      ? { rejection: badRequest(typeError) }
       : { value: read.value, strictErrors: duplicateKeyErrors(text) }
   }
   const message = `the object provided is unrecognized (must be of type ${kind}): ${read.problem} (${summaryOf(text)})`
-  return { refused: badRequest(message) }
+  return { rejection: badRequest(message) }
 }
 
 /** The body is a binary string with one character per byte. */
@@ -80,7 +80,7 @@ function protobufBody(bytes: string, kind: string): ReadBody {
   const message = read.kind
     ? `${read.kind} in version "${splitGroupVersion(read.apiVersion ?? '')[0]}" cannot be handled as a ${kind}: ${read.problem}`
     : `the object provided is unrecognized (must be of type ${kind}): ${read.problem} (${protobuf().summaryOfBytes(bytes)})`
-  return { refused: badRequest(message) }
+  return { rejection: badRequest(message) }
 }
 
 /** A missing Content-Type means JSON. */

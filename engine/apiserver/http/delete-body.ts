@@ -23,14 +23,14 @@ function parse(type: string | undefined, body: string): ReturnType<typeof readYa
 export function readDeleteBody(
   header: string,
   body: string,
-): { readonly value?: Draft } | { readonly refused: Status } {
+): { readonly value?: Draft } | { readonly rejection: Status } {
   if (body === '') return {}
-  const refused = validateBodyType(header)
-  if (refused) return { refused }
+  const rejection = validateBodyType(header)
+  if (rejection) return { rejection }
   const parsed = parse(mediaType(header), body)
-  if ('problem' in parsed) return { refused: badRequest(parsed.problem) }
+  if ('problem' in parsed) return { rejection: badRequest(parsed.problem) }
   const typeError = deleteOptionsTypeError(parsed.value)
-  if (typeError) return { refused: badRequest(typeError) }
+  if (typeError) return { rejection: badRequest(typeError) }
   const { object, error } = decode(parsed.value ?? {}, 'meta.v1.DeleteOptions', 'Ignore')
-  return error === undefined ? { value: object } : { refused: badRequest(error) }
+  return error === undefined ? { value: object } : { rejection: badRequest(error) }
 }

@@ -141,7 +141,7 @@ function applyBody(text: string): RequestFields {
 }
 
 const optionFields = (read: ReadOptions): { readonly options: Options } | { readonly parseError: Status } =>
-  'refused' in read ? { parseError: read.refused } : read
+  'rejection' in read ? { parseError: read.rejection } : read
 
 function patchPart(http: HttpRequest, query: Query, { served }: Route): RequestFields {
   const type = header(http, 'content-type') ?? ''
@@ -159,7 +159,7 @@ function patchPart(http: HttpRequest, query: Query, { served }: Route): RequestF
 }
 
 const bodyFields = (read: ReadBody): RequestFields => {
-  if ('refused' in read) return { parseError: read.refused }
+  if ('rejection' in read) return { parseError: read.rejection }
   return 'text' in read ? read : { body: read.value as Draft, strictErrors: read.strictErrors }
 }
 
@@ -177,10 +177,10 @@ function deletePart(http: HttpRequest, query: Query, verb: Verb): RequestFields 
   const parseError = validateBodySize(http.body)
   if (parseError) return { parseError }
   const selection = verb === 'deletecollection' ? readOptions(query) : { options: {} }
-  if ('refused' in selection) return optionFields(selection)
+  if ('rejection' in selection) return optionFields(selection)
   const body = readDeleteBody(header(http, 'content-type') ?? '', http.body)
-  const read = 'refused' in body ? body : deleteOptions(query, body.value)
-  return 'refused' in read ? optionFields(read) : { options: { ...selection.options, ...read.options } }
+  const read = 'rejection' in body ? body : deleteOptions(query, body.value)
+  return 'rejection' in read ? optionFields(read) : { options: { ...selection.options, ...read.options } }
 }
 
 /** Subresources that are proxied to the kubelet take their options from the query. */

@@ -15,7 +15,7 @@ import type { Options, PatchType, Verb } from '../request.ts'
 import { badRequest, invalid } from '../status-errors.ts'
 import { firstValue, type Query } from './url.ts'
 
-export type ReadOptions = { readonly options: Options } | { readonly refused: Status }
+export type ReadOptions = { readonly options: Options } | { readonly rejection: Status }
 
 const INTEGER = /^[+-]?\d+$/
 
@@ -46,8 +46,8 @@ function readNumbers(query: Query, into: Mutable): Status | undefined {
   for (const name of INTEGER_OPTIONS) {
     const value = firstValue(query, name)
     if (value === undefined) continue
-    const refused = validateInteger(value)
-    if (refused) return refused
+    const rejection = validateInteger(value)
+    if (rejection) return rejection
     into[name] = Number(value)
   }
   return undefined
@@ -91,7 +91,7 @@ export function writeOptions(query: Query, verb: Verb, patchType: PatchType | un
     ...validateDryRun(dryRun),
     ...validateFieldValidation(query),
   ]
-  if (errors.length > 0) return { refused: invalid({ group: 'meta.k8s.io', kind: KINDS[verb] ?? '' }, '', errors) }
+  if (errors.length > 0) return { rejection: invalid({ group: 'meta.k8s.io', kind: KINDS[verb] ?? '' }, '', errors) }
   const fieldValidation = firstValue(query, 'fieldValidation') as Options['fieldValidation']
   return {
     options: {
@@ -106,8 +106,8 @@ export function writeOptions(query: Query, verb: Verb, patchType: PatchType | un
 /** Options of list, watch and get. */
 export function readOptions(query: Query): ReadOptions {
   const options: Mutable = {}
-  const refused = readNumbers(query, options)
-  if (refused) return { refused }
+  const rejection = readNumbers(query, options)
+  if (rejection) return { rejection }
   readTexts(query, options)
   if (query.has('allowWatchBookmarks')) options.allowWatchBookmarks = isTrue(firstValue(query, 'allowWatchBookmarks'))
   if (query.has('sendInitialEvents')) options.sendInitialEvents = isTrue(firstValue(query, 'sendInitialEvents'))
@@ -176,11 +176,11 @@ const policyOf = ({ propagationPolicy, orphanDependents }: DeleteOptions): Optio
 
 /** Options of delete: those of the body, or if there is none those of the query. */
 export function deleteOptions(query: Query, body: Draft | undefined): ReadOptions {
-  const refused = body ? undefined : validateInteger(firstValue(query, 'gracePeriodSeconds') ?? '0')
-  if (refused) return { refused }
+  const rejection = body ? undefined : validateInteger(firstValue(query, 'gracePeriodSeconds') ?? '0')
+  if (rejection) return { rejection }
   const requested: DeleteOptions = body ?? fromQuery(query)
   const errors = validateDeleteOptions(requested)
-  if (errors.length > 0) return { refused: invalid({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', errors) }
+  if (errors.length > 0) return { rejection: invalid({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', errors) }
   const propagationPolicy = policyOf(requested)
   const { gracePeriodSeconds, preconditions, dryRun } = requested
   return {

@@ -29,8 +29,8 @@ const forwardedHeaders = ({ headers }: HttpRequest): ProxiedRequest['headers'] =
 
 export function parseProxyRequest(http: HttpRequest, route: Route): ProxiedRequest {
   const [scheme, name, port] = splitName(route.name ?? '') ?? ['', '', '']
-  const { method, path: asked, body } = http
-  const path = PROXY_PATH.exec(asked)?.[1] ?? ''
-  const subpath = PROXY_PATH.exec(parseUrl(asked)!.path)?.[1] ?? ''
-  return { name, scheme, port, path, subpath, asked, method, headers: forwardedHeaders(http), body }
+  const { method, path: originalPath, body } = http
+  const path = PROXY_PATH.exec(originalPath)?.[1] ?? ''
+  const subpath = PROXY_PATH.exec(parseUrl(originalPath)!.path)?.[1] ?? ''
+  return { name, scheme, port, path, subpath, originalPath, method, headers: forwardedHeaders(http), body }
 }

@@ -35,7 +35,7 @@ export function transformWatchEvents(
 ): readonly TransformedEvent[] {
   return events.map((event, index) => {
     const transformed = transformWatchEvent(event, watch, format, { now, include, describeColumn })
-    const hasSentColumns = index > 0 || watch.hasTold
+    const hasSentColumns = index > 0 || watch.hasSentEvents
     if (format.transform !== 'Table' || !hasSentColumns || isStatus(event.object)) return transformed
     return { ...transformed, object: { ...(transformed.object as Draft), columnDefinitions: null } }
   })

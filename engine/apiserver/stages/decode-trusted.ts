@@ -1,6 +1,6 @@
 /** Turns the body of a trusted request into an object without type checking. */
 
-import { complete } from '../../api/normalize.ts'
+import { normalize } from '../../api/normalize.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
 import { optimizationsEnabled } from '../../std/cache.ts'
 import type { Stage } from '../request-context.ts'
@@ -15,5 +15,5 @@ export const decodeTrusted: Stage = (ctx) => {
   const { kind, type } = served
   const object = body.kind === undefined ? { apiVersion: apiVersionOf(served), kind, ...body } : body
   const before = ctx.old ?? storedObject(ctx)
-  return { ...ctx, object: complete(object as KubeObject, before, type) }
+  return { ...ctx, object: normalize(object as KubeObject, before, type) }
 }

@@ -95,8 +95,11 @@ type Namespace = KubeObject & { readonly spec?: { readonly finalizers?: readonly
 /** A Namespace becomes Terminating and stays until its spec.finalizers are removed. */
 function namespaceDeletion(namespace: Namespace, now: number): DeletionDecision {
   if (namespace.metadata.deletionTimestamp) return (namespace.spec?.finalizers?.length ?? 0) > 0 ? 'wait' : 'now'
-  const ending = { ...namespace, status: { phase: 'Terminating' } }
-  return { marked: withMetadata(ending, { deletionTimestamp: timestamp(now) }), grace: Number.MAX_SAFE_INTEGER }
+  const markTerminating = { ...namespace, status: { phase: 'Terminating' } }
+  return {
+    marked: withMetadata(markTerminating, { deletionTimestamp: timestamp(now) }),
+    grace: Number.MAX_SAFE_INTEGER,
+  }
 }
 
 /** 'now' deletes immediately and 'wait' leaves a pending deletion alone. Otherwise the object is marked first. */
@@ -112,12 +115,12 @@ function pendingDeletion(object: KubeObject, requested: number | undefined, now:
 }
 
 function beforeDelete({ resource, request }: RequestContext, object: KubeObject, now: number): DeletionDecision {
-  const { gracePeriodSeconds, ending } = resource.strategy
+  const { gracePeriodSeconds, markTerminating } = resource.strategy
   const specified = request.options?.gracePeriodSeconds
   const requested = specified === undefined ? undefined : positive(specified)
   if (resource.name === 'namespaces') return namespaceDeletion(object, now)
-  if (ending && !object.metadata.deletionTimestamp)
-    return { marked: ending(object, now), grace: Number.MAX_SAFE_INTEGER }
+  if (markTerminating && !object.metadata.deletionTimestamp)
+    return { marked: markTerminating(object, now), grace: Number.MAX_SAFE_INTEGER }
   if (!gracePeriodSeconds) return 'now'
   if (object.metadata.deletionTimestamp) return pendingDeletion(object, requested, now)
   const grace = gracePeriodSeconds(object, requested)

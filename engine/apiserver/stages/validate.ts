@@ -11,7 +11,7 @@ import { pathSegment } from '../../api/path-segment.ts'
 import { isStatus } from '../../api/status.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
 import { kindContext } from '../kind-context.ts'
-import { refuseEscalation } from '../rbac-escalation.ts'
+import { rejectEscalation } from '../rbac-escalation.ts'
 import { objectOf, type RequestContext, type Stage, withWarnings } from '../request-context.ts'
 import type { Resource } from '../resources.ts'
 import { invalid } from '../status-errors.ts'
@@ -48,7 +48,7 @@ function finishValidation(ctx: RequestContext, errors: readonly FieldError[]): R
 const afterEscalationCheck =
   (validate: Stage): Stage =>
   (ctx, server, at) => {
-    const result = refuseEscalation(ctx, server, at)
+    const result = rejectEscalation(ctx, server, at)
     return isStatus(result) ? result : validate(ctx, server, at)
   }
 

@@ -168,7 +168,7 @@ const defaultNamespace: Stage = (ctx) => {
 
 const reviewHandler = (plural: string, kind: string, stage: Stage): SubresourceHandler => ({
   resources: [`${plural}.${GROUP}` as ResourceName],
-  plans: {
+  pipelines: {
     create: [
       authorize,
       rejectMalformed,

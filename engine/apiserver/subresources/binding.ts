@@ -58,7 +58,7 @@ export const AS_BINDING = expectedKind('', 'v1', 'Binding')
 export const binding: SubresourceHandler = {
   resources: ['pods'],
   subresource: 'binding',
-  plans: {
+  pipelines: {
     create: [
       authorize,
       rejectMalformed,

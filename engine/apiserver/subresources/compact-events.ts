@@ -57,10 +57,10 @@ export function recordEvent(server: ApiServer, request: Request): readonly [ApiS
 
 export const compactEventHandler: SubresourceHandler = {
   resources: ['events'],
-  isOwn: true,
-  plans: { create: [authorize, admitEvent, persistEvent], patch: [authorize, persistEvent] },
+  isTrustedOnly: true,
+  pipelines: { create: [authorize, admitEvent, persistEvent], patch: [authorize, persistEvent] },
 }
 
 /** Whether the request writes an Event, as opposed to reading or deleting one. */
 export const isEventWriteRequest = ({ resource, verb }: Request): boolean =>
-  resource === EVENTS && compactEventHandler.plans[verb] !== undefined
+  resource === EVENTS && compactEventHandler.pipelines[verb] !== undefined

@@ -46,7 +46,7 @@ const get: Stage = (ctx, _server, at) => {
 
 export const componentStatus: SubresourceHandler = {
   resources: ['componentstatuses'],
-  plans: {
+  pipelines: {
     get: [authorize, rejectMalformed, get],
     list: [authorize, rejectMalformed, list],
     watch: [() => methodNotAllowed()],

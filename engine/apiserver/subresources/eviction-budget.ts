@@ -51,7 +51,7 @@ function exhaustionCause({ status }: PodDisruptionBudget): string {
 }
 
 /** The error if the budget has no disruption to give. */
-export function budgetRefusal(budget: PodDisruptionBudget): Status | undefined {
+export function budgetError(budget: PodDisruptionBudget): Status | undefined {
   const { observedGeneration = 0, disruptionsAllowed = 0, disruptedPods = {} } = budget.status ?? {}
   if (observedGeneration < (budget.metadata.generation ?? 0))
     return violation({ ...causedBy(budget, 'is still being processed by the server.'), retryAfterSeconds: 10 })

@@ -25,7 +25,7 @@ import { rejectMalformed } from '../stages/reject-malformed.ts'
 import { badRequest } from '../status-errors.ts'
 import { withExpandedManagedFields } from '../versions.ts'
 import { checkNamespaceActive } from './check-namespace.ts'
-import { budgetRefusal, decrementBudget, isFreeToEvict } from './eviction-budget.ts'
+import { budgetError, decrementBudget, isFreeToEvict } from './eviction-budget.ts'
 import type { SubresourceHandler } from './handler.ts'
 import { bodyOf, decodeBodyAs, expectedKind } from './read-body.ts'
 
@@ -66,7 +66,7 @@ const checkBudgets: Stage = (ctx, _server, at) => {
   if (budgets.length > 1) return multipleBudgetsError()
   const [budget] = budgets
   if (!budget || isFreeToEvict(budget, pod)) return ctx
-  return budgetRefusal(budget) ?? chargeBudget(ctx, budget, pod, at.now)
+  return budgetError(budget) ?? chargeBudget(ctx, budget, pod, at.now)
 }
 
 const multipleBudgetsError = (): Status =>
@@ -106,7 +106,7 @@ const readOptions: Stage = (ctx) => {
   const { deleteOptions: specified } = bodyOf<Eviction>(ctx)
   if (!specified) return ctx
   const read = deleteOptions(new Map(), specified)
-  if ('refused' in read) return read.refused
+  if ('rejection' in read) return read.rejection
   const { request } = ctx
   return { ...ctx, request: { ...request, options: { ...request.options, ...read.options } } }
 }
@@ -121,7 +121,7 @@ function evict(ctx: RequestContext, server: ApiServer, at: ServerContext): Reque
 export const eviction: SubresourceHandler = {
   resources: ['pods'],
   subresource: 'eviction',
-  plans: {
+  pipelines: {
     create: [
       authorize,
       rejectMalformed,

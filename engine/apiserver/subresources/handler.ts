@@ -9,6 +9,6 @@ export interface SubresourceHandler {
   /** Absent for a virtual resource. */
   readonly subresource?: string
   /** Handles only trusted requests. */
-  readonly isOwn?: true
-  readonly plans: Readonly<Partial<Record<Verb, Pipeline>>>
+  readonly isTrustedOnly?: true
+  readonly pipelines: Readonly<Partial<Record<Verb, Pipeline>>>
 }

@@ -89,10 +89,12 @@ const containerNames = ({ spec }: Pod): readonly string[] =>
 const listed = (names: readonly string[]): string => `[${names.join(' ')}]`
 
 /** The requested container, or the Pod's only one. */
-function containerOf(pod: Pod, asked: string): string | Status {
+function containerOf(pod: Pod, requested: string): string | Status {
   const names = containerNames(pod)
-  if (asked)
-    return names.includes(asked) ? asked : badRequest(`container ${asked} is not valid for pod ${pod.metadata.name}`)
+  if (requested)
+    return names.includes(requested)
+      ? requested
+      : badRequest(`container ${requested} is not valid for pod ${pod.metadata.name}`)
   const { containers = [], initContainers = [] } = pod.spec ?? {}
   if (containers.length === 1) return containers[0]!.name
   const choice = [...initContainers, ...containers].map(({ name }) => name)
@@ -151,7 +153,12 @@ function connectionRefusedError(kubeletRequest: KubeletRequest, server: ApiServe
 }
 
 /** Streams are plain data here, so a missing Upgrade header matters only if no kubelet responds. */
-function asked(kubeletRequest: KubeletRequest, server: ApiServer, at: ServerContext, withoutUpgrade: boolean): unknown {
+function requested(
+  kubeletRequest: KubeletRequest,
+  server: ApiServer,
+  at: ServerContext,
+  withoutUpgrade: boolean,
+): unknown {
   const result = at.call?.(`kubelet/${kubeletRequest.node}`, kubeletRequest)
   if (isStatus(result) && result.message?.endsWith(TIMED_OUT)) spendTime(at.timer, DIAL_TIMEOUT)
   if (result !== undefined) return result
@@ -194,7 +201,7 @@ const forwardToKubelet: Stage = (ctx, server, at) => {
   if (!node) return withoutNode(ctx)
   if (!getObject(ctx.store, 'nodes', node)) return notFound(ctx.resource, node)
   const { withoutUpgrade = false } = ctx.request
-  const result = asked(kubeletRequestFor(ctx, container), server, at, withoutUpgrade)
+  const result = requested(kubeletRequestFor(ctx, container), server, at, withoutUpgrade)
   return isStatus(result) ? result : respondWith(ctx, 200, result)
 }
 
@@ -204,7 +211,7 @@ const CONNECT_STAGES = [authorize, rejectMalformed, admitConnect, authorizeCreat
 const subresource = (subresource: string, ...verbs: readonly Verb[]): SubresourceHandler => ({
   resources: ['pods'],
   subresource,
-  plans: Object.fromEntries(verbs.map((verb) => [verb, subresource === 'log' ? LOG_STAGES : CONNECT_STAGES])),
+  pipelines: Object.fromEntries(verbs.map((verb) => [verb, subresource === 'log' ? LOG_STAGES : CONNECT_STAGES])),
 })
 
 export const kubeletHandlers: readonly SubresourceHandler[] = [

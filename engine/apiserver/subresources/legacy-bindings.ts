@@ -33,7 +33,7 @@ const redirectToPod: Stage = (ctx) => {
 
 export const bindings: SubresourceHandler = {
   resources: ['bindings'],
-  plans: {
+  pipelines: {
     create: [
       authorize,
       rejectMalformed,

@@ -31,7 +31,7 @@ export type ProxiedRequest = {
   /** The decoded path after `/proxy`, which admission sees. */
   readonly subpath: string
   /** The original request path. */
-  readonly asked: string
+  readonly originalPath: string
   readonly method: string
   readonly headers: readonly (readonly [name: string, value: string])[]
   readonly body: string
@@ -85,9 +85,9 @@ export function pickServiceEndpoint(store: Store, service: Service, port: string
   const endpoints = getObject(store, 'endpoints', key) as Endpoints | undefined
   if (!endpoints) return notFound({ group: '', plural: 'services' }, service.metadata.name)
   const found = (endpoints.subsets ?? []).flatMap((subset) => targetsIn(subset, name))
-  const drawn = at.draw('proxied to', key, at.now, store.revision)
+  const random = at.draw('proxied to', key, at.now, store.revision)
   return (
-    found[Math.floor(drawn * found.length)] ??
+    found[Math.floor(random * found.length)] ??
     unavailable(`no endpoints available for service "${service.metadata.name}"`)
   )
 }
@@ -102,18 +102,18 @@ function targetsIn({ addresses = [], ports = [] }: EndpointSubset, name: string)
 const needsSlashRedirect = ({ method, path }: ProxiedRequest): boolean =>
   !path.startsWith('/') && (method === 'GET' || method === 'HEAD')
 
-function slashRedirect({ asked }: ProxiedRequest): ProxyResponse {
-  const [path = '', query] = asked.split('?')
+function slashRedirect({ originalPath }: ProxiedRequest): ProxyResponse {
+  const [path = '', query] = originalPath.split('?')
   return { code: 301, headers: { Location: `${path}/${query === undefined ? '' : `?${query}`}` }, body: '' }
 }
 
 const LINK = /(<[^>]*\s(?:href|src|action|background|cite|data|longdesc|poster)\s*=\s*")(\/(?!\/)[^"]*")/gi
 
 /** Rewrites root-relative links in HTML to go through the proxy. */
-function rewriteLinks(result: ProxyResponse, { asked }: ProxiedRequest): ProxyResponse {
+function rewriteLinks(result: ProxyResponse, { originalPath }: ProxiedRequest): ProxyResponse {
   if (!result.headers['Content-Type']?.startsWith('text/html')) return result
-  const root = /^[^?]*?\/proxy(?=[/?]|$)/.exec(asked)?.[0] ?? ''
-  return { ...result, body: result.body.replace(LINK, (_all, front: string, link: string) => front + root + link) }
+  const root = /^[^?]*?\/proxy(?=[/?]|$)/.exec(originalPath)?.[0] ?? ''
+  return { ...result, body: result.body.replace(LINK, (_all, prefix: string, link: string) => prefix + root + link) }
 }
 
 const proxyToBackend: Stage = (ctx, _server, at) => {
@@ -168,12 +168,12 @@ const findTarget: Stage = (ctx, server, at) => {
   return find({ ...ctx, key, request: { ...request, name } }, server, at)
 }
 
-const plans = (stage: Stage): SubresourceHandler['plans'] => {
-  const plan = [authorizeMethod, rejectMalformed, admitConnect, findTarget, stage]
-  return { get: plan, create: plan, update: plan, patch: plan, delete: plan }
+const pipelines = (stage: Stage): SubresourceHandler['pipelines'] => {
+  const pipeline = [authorizeMethod, rejectMalformed, admitConnect, findTarget, stage]
+  return { get: pipeline, create: pipeline, update: pipeline, patch: pipeline, delete: pipeline }
 }
 
 export const proxyHandlers: readonly SubresourceHandler[] = [
-  { resources: ['pods', 'services'], subresource: 'proxy', plans: plans(proxyToBackend) },
-  { resources: ['nodes'], subresource: 'proxy', plans: plans(proxyToKubelet) },
+  { resources: ['pods', 'services'], subresource: 'proxy', pipelines: pipelines(proxyToBackend) },
+  { resources: ['nodes'], subresource: 'proxy', pipelines: pipelines(proxyToKubelet) },
 ]

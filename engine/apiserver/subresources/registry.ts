@@ -35,10 +35,10 @@ const SUBRESOURCE_HANDLERS: readonly SubresourceHandler[] = [
 /** Handlers for built-in components. */
 const INTERNAL_HANDLERS: readonly SubresourceHandler[] = [compactEventHandler]
 
-const handlesRequest = ({ resources, subresource, isOwn }: SubresourceHandler, request: Request): boolean =>
+const handlesRequest = ({ resources, subresource, isTrustedOnly }: SubresourceHandler, request: Request): boolean =>
   subresource === request.subresource &&
   (!resources || resources.includes(request.resource)) &&
-  (!isOwn || request.trusted === true)
+  (!isTrustedOnly || request.trusted === true)
 
 /** Resources whose main endpoint has an internal handler. */
 const INTERNALLY_HANDLED: ReadonlySet<string> = new Set(
@@ -57,6 +57,6 @@ export function handlerPipelineFor(request: Request): Pipeline | undefined {
   const isPlain = subresource === undefined && request.trusted && !INTERNALLY_HANDLED.has(resource)
   if (isPlain || STANDARD_SUBRESOURCES.includes(subresource)) return undefined
   const internal = INTERNAL_HANDLERS.find((handler) => handlesRequest(handler, request))
-  if (internal || (subresource === undefined && !isVirtualResource(resource))) return internal?.plans[verb]
-  return SUBRESOURCE_HANDLERS.find((handler) => handlesRequest(handler, request))?.plans[verb]
+  if (internal || (subresource === undefined && !isVirtualResource(resource))) return internal?.pipelines[verb]
+  return SUBRESOURCE_HANDLERS.find((handler) => handlesRequest(handler, request))?.pipelines[verb]
 }

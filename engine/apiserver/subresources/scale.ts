@@ -158,7 +158,7 @@ const patchOrApply: Stage = (ctx, server, at) =>
 
 export const scale: SubresourceHandler = {
   subresource: 'scale',
-  plans: {
+  pipelines: {
     get: [authorize, rejectMalformed, find, hasReplicas, respondWithScale],
     update: [
       authorize,

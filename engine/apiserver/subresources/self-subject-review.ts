@@ -31,7 +31,7 @@ const review: Stage = (ctx, _server, at) => {
 
 export const selfSubjectReview: SubresourceHandler = {
   resources: ['selfsubjectreviews.authentication.k8s.io'],
-  plans: {
+  pipelines: {
     create: [
       authorize,
       rejectMalformed,

@@ -249,7 +249,7 @@ const defaultExpiration: Stage = (ctx) => {
 export const serviceAccountToken: SubresourceHandler = {
   resources: ['serviceaccounts'],
   subresource: 'token',
-  plans: {
+  pipelines: {
     create: [
       authorize,
       rejectMalformed,
@@ -282,7 +282,7 @@ const reviewToken: Stage = (ctx, _server, at) => {
 
 export const tokenReview: SubresourceHandler = {
   resources: ['tokenreviews.authentication.k8s.io'],
-  plans: {
+  pipelines: {
     create: [authorize, rejectMalformed, decodeBodyAs(AS_REVIEW), trackBodyFields(AS_REVIEW), reviewToken],
   },
 }

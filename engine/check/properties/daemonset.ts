@@ -14,8 +14,8 @@ function findViolations(world: World, set: DaemonSet): readonly Violation[] {
   return listObjects(storeOf(world), 'nodes').flatMap((node) => {
     const { name } = node.metadata
     const count = active.filter((pod) => targetNodeName(pod) === name).length
-    const { start, shouldContinueRunning } = nodeShouldRunDaemonPod(set, node)
-    const desired = start ? 1 : shouldContinueRunning ? count : 0
+    const { shouldRun, shouldContinueRunning } = nodeShouldRunDaemonPod(set, node)
+    const desired = shouldRun ? 1 : shouldContinueRunning ? count : 0
     const object = `DaemonSet ${set.metadata.namespace}/${set.metadata.name}`
     return count === desired ? [] : [{ object, says: `it has ${count} Pods on ${name}, instead of ${desired}` }]
   })

@@ -103,7 +103,8 @@ const loadBalancerDelayed: Fired = ({ cloud: before }, { cloud, now }) =>
   before.balancers !== cloud.balancers &&
   sortedEntries(cloud.balancers).some(
     ([name, { readyAt }]) =>
-      readyAt !== getSorted(before.balancers, name)?.readyAt && readyAt > now + withoutApiFaults(cloud).slowness,
+      readyAt !== getSorted(before.balancers, name)?.readyAt &&
+      readyAt > now + withoutApiFaults(cloud).provisioningTime,
   )
 
 export const FAULT_TYPES: readonly FaultType[] = [

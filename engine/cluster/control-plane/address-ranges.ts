@@ -5,7 +5,7 @@
  * Upstream: cmd/kube-controller-manager/app/core.go, pkg/controlplane/controller/defaultservicecidr
  * Left out: a change of `--service-cluster-ip-range` after the cluster was created.
  */
-import { IPAM_KEY, type IpamMemory, nodeIpamController } from '../../controllers/nodeipam/controller.ts'
+import { IPAM_KEY, type IpamState, nodeIpamController } from '../../controllers/nodeipam/controller.ts'
 import { DEFAULT_SERVICE_SUBNET, isIpv4Cidr } from '../../node/kubeadm/config/cluster-configuration.ts'
 import type { Machine } from '../../node/machine-state.ts'
 import { getSorted, setSorted } from '../../std/sorted.ts'
@@ -25,7 +25,7 @@ export function configureNodeIpam(world: World, machine: string): World {
   const maskSize = Number(flagIn(pod, 'node-cidr-mask-size-ipv4') ?? flagIn(pod, 'node-cidr-mask-size') ?? 24)
   const isOn = flagIn(pod, 'allocate-node-cidrs') === 'true' && isIpv4Cidr(cidr) && maskSize <= 30
   if (isOn && cidr === '10.244.0.0/16' && maskSize === 24) return world
-  const value: IpamMemory = { next: 0, range: isOn ? { cidr, maskSize } : null }
+  const value: IpamState = { next: 0, range: isOn ? { cidr, maskSize } : null }
   const state = getSorted(world.controllers, nodeIpamController.name)!
   return withController(world, nodeIpamController.name, {
     ...state,

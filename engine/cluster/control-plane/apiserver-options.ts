@@ -87,9 +87,9 @@ export function onApiServerStarted(before: World, name: string): World {
   const world = withEncryption(withAdmissionPlugins(before, machine), machine)
   const { auditAndEncryption: _, ...server } = world.server
   const rules = rulesOn(machine)
-  const sealedSince = controlPlaneOf(world).encryption?.at(-1)?.since ?? 0
-  if (rules.length === 0 && sealedSince === 0) return world.server.auditAndEncryption ? { ...world, server } : world
-  return { ...world, server: { ...server, auditAndEncryption: { rules, said: [], sealedSince } } }
+  const encryptedSince = controlPlaneOf(world).encryption?.at(-1)?.since ?? 0
+  if (rules.length === 0 && encryptedSince === 0) return world.server.auditAndEncryption ? { ...world, server } : world
+  return { ...world, server: { ...server, auditAndEncryption: { rules, auditLog: [], encryptedSince } } }
 }
 
 /** Maps a path in the container to the host, through its hostPath mounts. */
@@ -110,13 +110,13 @@ function appendAuditLog(machine: Machine, pod: Pod, text: string, now: Millis): 
 /** Flushes audit events to `--audit-log-path`; `-` means stdout. */
 export function flushAuditLog(world: World): World {
   const { auditAndEncryption } = world.server
-  if (!auditAndEncryption?.said.length) return world
-  const next = { ...world, server: { ...world.server, auditAndEncryption: { ...auditAndEncryption, said: [] } } }
+  if (!auditAndEncryption?.auditLog.length) return world
+  const next = { ...world, server: { ...world.server, auditAndEncryption: { ...auditAndEncryption, auditLog: [] } } }
   const name = sortedKeys(controlPlaneOf(world).running).find((candidate) => instanceIdOf(world, candidate, SERVER))
   const machine = name === undefined ? undefined : getSorted(world.machines, name)
   const pod = machine && serverOn(machine)
   return pod
-    ? withMachine(next, name!, appendAuditLog(machine, pod, auditAndEncryption.said.join(''), world.now))
+    ? withMachine(next, name!, appendAuditLog(machine, pod, auditAndEncryption.auditLog.join(''), world.now))
     : next
 }
 

@@ -28,7 +28,8 @@ const nameOf =
   (member) =>
     member === null ? '0' : memberHex(world, member)
 
-const voteMessageType = ({ isPre }: { readonly isPre: boolean }): string => (isPre ? 'MsgPreVote' : 'MsgVote')
+const voteMessageType = ({ isPreVote }: { readonly isPreVote: boolean }): string =>
+  isPreVote ? 'MsgPreVote' : 'MsgVote'
 
 const positionText = ({ term, index }: Position): string => `logterm: ${term}, index: ${index}`
 
@@ -38,28 +39,24 @@ const TICKS = 10
 function voteRequestLines(
   { before, after, effects, name, now }: Transition,
   from: string,
-  voteRequest: Vote<'vote/asked'>,
+  voteRequest: Vote<'MsgVote'>,
 ): readonly Line[] {
   const voted = before.term === after.term ? before.votedFor : null
   const me = `${name(before.name)} [${positionText(lastPosition(before.log))}, vote: ${name(voted)}]`
   const them = `${voteMessageType(voteRequest)} from ${name(from)} [${positionText(voteRequest.last)}] at term ${after.term}`
   const response = effects.flatMap((effect) =>
-    effect.kind === 'send' && effect.message.type === 'vote/answered' ? [effect.message] : [],
+    effect.kind === 'send' && effect.message.type === 'MsgVoteResp' ? [effect.message] : [],
   )[0]
   if (response?.granted) return [['raft.go:1233', `${me} cast ${them.replace(' from ', ' for ')}`]]
   if (response) return [['raft.go:1251', `${me} rejected ${them}`]]
-  const left = TICKS - Math.floor((now - (before.silentSince ?? now)) / TICK)
+  const left = TICKS - Math.floor((now - (before.contactLostAt ?? now)) / TICK)
   return [['raft.go:1101', `${me} ignored ${them}: lease is not expired (remaining ticks: ${left})`]]
 }
 
 type Vote<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
 
-function voteResponseLines(
-  { before, name }: Transition,
-  from: string,
-  response: Vote<'vote/answered'>,
-): readonly Line[] {
-  if (before.role !== (response.isPre ? 'pre-candidate' : 'candidate')) return []
+function voteResponseLines({ before, name }: Transition, from: string, response: Vote<'MsgVoteResp'>): readonly Line[] {
+  if (before.role !== (response.isPreVote ? 'pre-candidate' : 'candidate')) return []
   const votes = [...sortedValues(before.votes), response.granted]
   return pollLines(name(before.name), name(from), before.term, response, votes)
 }
@@ -68,7 +65,7 @@ function pollLines(
   me: string,
   from: string,
   term: number,
-  response: { readonly isPre: boolean; readonly granted: boolean },
+  response: { readonly isPreVote: boolean; readonly granted: boolean },
   votes: readonly boolean[],
 ): readonly Line[] {
   const kind = `${voteMessageType(response)}Resp`
@@ -85,24 +82,24 @@ function pollLines(
 function campaignLines({ after, effects, name }: Transition): readonly Line[] {
   const me = name(after.name)
   const voteRequest = effects.flatMap((effect) =>
-    effect.kind === 'send' && effect.message.type === 'vote/asked' ? [{ to: effect.to, message: effect.message }] : [],
+    effect.kind === 'send' && effect.message.type === 'MsgVote' ? [{ to: effect.to, message: effect.message }] : [],
   )
-  const isPre = after.role === 'pre-candidate'
+  const isPreVote = after.role === 'pre-candidate'
   return [
-    isPre
+    isPreVote
       ? ['raft.go:930', `${me} became pre-candidate at term ${after.term}`]
       : ['raft.go:912', `${me} became candidate at term ${after.term}`],
     ...voteRequest.map(({ to, message }): Line => {
       const mine = `${me} [${positionText(message.last)}]`
       return ['raft.go:1064', `${mine} sent ${voteMessageType(message)} request to ${name(to)} at term ${after.term}`]
     }),
-    ...pollLines(me, me, after.term, { isPre, granted: true }, [true]),
+    ...pollLines(me, me, after.term, { isPreVote, granted: true }, [true]),
   ]
 }
 
 /** Logs the first entry that conflicts with the leader's log. */
 function conflictLines({ fact, before }: Transition): readonly Line[] {
-  if (fact.type !== 'message/arrived' || fact.message.type !== 'entries/sent') return []
+  if (fact.type !== 'message/arrived' || fact.message.type !== 'MsgApp') return []
   const { after, entries } = fact.message
   return entries
     .map(({ term }, at) => ({ index: after.index + 1 + at, term }))
@@ -132,12 +129,12 @@ function roleChangeLines(transition: Transition): readonly Line[] {
 function causeLines(transition: Transition): readonly Line[] {
   const { fact, before, after, name } = transition
   const me = name(before.name)
-  if (fact.type === 'patience/ended' && before.role === 'leader')
+  if (fact.type === 'election/timedOut' && before.role === 'leader')
     return [['raft.go:1275', `${me} stepped down to follower since quorum is not active`, 'warn']]
   if (fact.type !== 'message/arrived') return []
   const { from, message } = fact
-  if (message.type === 'vote/answered') return voteResponseLines(transition, from, message)
-  if (message.type === 'campaign/asked')
+  if (message.type === 'MsgVoteResp') return voteResponseLines(transition, from, message)
+  if (message.type === 'MsgTimeoutNow')
     return [
       [
         'raft.go:1754',
@@ -145,7 +142,7 @@ function causeLines(transition: Transition): readonly Line[] {
       ],
     ]
   if (after.term === before.term) return []
-  const kind = message.type === 'vote/asked' ? voteMessageType(message) : 'MsgApp'
+  const kind = message.type === 'MsgVote' ? voteMessageType(message) : 'MsgApp'
   const received = `received a ${kind} message with higher term from ${name(from)} [term: ${message.term}]`
   return [['raft.go:1116', `${me} [term: ${before.term}] ${received}`]]
 }
@@ -161,7 +158,7 @@ function leaderChangeLines({ before, after, name }: Transition): readonly Line[]
 
 function voteDecisionLines(transition: Transition): readonly Line[] {
   const { fact } = transition
-  return fact.type === 'message/arrived' && fact.message.type === 'vote/asked'
+  return fact.type === 'message/arrived' && fact.message.type === 'MsgVote'
     ? voteRequestLines(transition, fact.from, fact.message)
     : []
 }

@@ -33,7 +33,12 @@ export const moveLeader: EtcdHandler = (ctx, member, { targetID }) => {
   const to = findMemberById(ctx.world, member, targetID)
   if (to === undefined || !member.membership.voters.includes(to)) return { error: 'etcdserver: bad leader transferee' }
   const { etcd } = controlPlaneOf(ctx.world)
-  const [members, effects] = stepUntilIdle(etcd, member.name, { type: 'transfer/asked', to }, raftNetworkOf(ctx.world))
+  const [members, effects] = stepUntilIdle(
+    etcd,
+    member.name,
+    { type: 'transfer/requested', to },
+    raftNetworkOf(ctx.world),
+  )
   ctx.world = applyRaftEffects(withControlPlane(ctx.world, { etcd: members }), effects)
   return {}
 }

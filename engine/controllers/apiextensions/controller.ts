@@ -91,9 +91,9 @@ function calculateNames(definition: Definition, used: UsedNames): Naming {
   const current = definition.status?.acceptedNames ?? { plural: '', kind: '' }
   const names: Record<string, unknown> = { ...current, categories: requested.categories }
   let accepted = ACCEPTED
-  for (const [name, reason, where] of NAME_FIELDS) {
+  for (const [name, reason, usedAs] of NAME_FIELDS) {
     const requestedValue = requested[name] ?? ''
-    if (requestedValue !== (current[name] ?? '') && used[where].has(requestedValue))
+    if (requestedValue !== (current[name] ?? '') && used[usedAs].has(requestedValue))
       accepted = conflict(reason, inUse(requestedValue))
     else names[name] = requestedValue
     if (name !== 'singular') continue
@@ -164,8 +164,8 @@ const OBSERVATION_DELAY: Millis = 100
 
 function removeFinalizer(definition: Definition, now: Millis): Command {
   const finalizers = (definition.metadata.finalizers ?? []).filter((finalizer) => finalizer !== FINALIZER)
-  const ended = withCondition(definition, DELETION_COMPLETED, now)
-  return write({ ...ended, metadata: { ...ended.metadata, finalizers } })
+  const completed = withCondition(definition, DELETION_COMPLETED, now)
+  return write({ ...completed, metadata: { ...completed.metadata, finalizers } })
 }
 
 function deleteInstances(view: View, definition: Definition, hasWaited: boolean): readonly Command[] {

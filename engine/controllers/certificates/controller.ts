@@ -25,8 +25,8 @@ type CsrValidator = (requested: RequestedCertificate, usages: readonly string[])
 const ALWAYS_ALLOWED = ['digital signature', 'key encipherment']
 
 const validateClientCsr: CsrValidator = (_requested, usages) => {
-  const wrong = usages.find((usage) => usage !== 'client auth' && !ALWAYS_ALLOWED.includes(usage))
-  if (wrong !== undefined) return `invalid usage for client certificate: ${wrong}`
+  const invalidUsage = usages.find((usage) => usage !== 'client auth' && !ALWAYS_ALLOWED.includes(usage))
+  if (invalidUsage !== undefined) return `invalid usage for client certificate: ${invalidUsage}`
   return usages.includes('client auth') ? undefined : 'missing required usage for client certificate: client auth'
 }
 
@@ -36,17 +36,17 @@ function validateNodeSubject({ subject }: RequestedCertificate): string | undefi
   return isNamed ? undefined : 'subject common name does not begin with system:node:'
 }
 
-function validateUsages(usages: readonly string[], own: string): string | undefined {
-  const isRight = usages.includes(own) && usages.includes('digital signature')
-  return isRight && usages.every((usage) => usage === own || ALWAYS_ALLOWED.includes(usage))
+function validateUsages(usages: readonly string[], requiredUsage: string): string | undefined {
+  const hasRequiredUsages = usages.includes(requiredUsage) && usages.includes('digital signature')
+  return hasRequiredUsages && usages.every((usage) => usage === requiredUsage || ALWAYS_ALLOWED.includes(usage))
     ? undefined
-    : `usages did not match [digital signature ${own}]`
+    : `usages did not match [digital signature ${requiredUsage}]`
 }
 
 const validateKubeletClientCsr: CsrValidator = (requested, usages) => {
   const { dnsNames, emails, addresses, uris } = requested
-  const organization = validateNodeSubject(requested)
-  if (organization) return organization
+  const subjectError = validateNodeSubject(requested)
+  if (subjectError) return subjectError
   if (dnsNames.length > 0) return 'DNS subjectAltNames are not allowed'
   if (emails.length > 0) return 'Email subjectAltNames are not allowed'
   if (addresses.length > 0) return 'IP subjectAltNames are not allowed'
@@ -55,8 +55,8 @@ const validateKubeletClientCsr: CsrValidator = (requested, usages) => {
 
 const validateKubeletServingCsr: CsrValidator = (requested, usages) => {
   const { dnsNames, emails, addresses, uris } = requested
-  const organization = validateNodeSubject(requested)
-  if (organization) return organization
+  const subjectError = validateNodeSubject(requested)
+  if (subjectError) return subjectError
   if (dnsNames.length + addresses.length === 0) return 'DNS or IP subjectAltName is required'
   if (emails.length > 0) return 'Email subjectAltNames are not allowed'
   return uris.length > 0 ? 'URI subjectAltNames are not allowed' : validateUsages(usages, 'server auth')
@@ -81,7 +81,7 @@ function needsSigning({ status }: CertificateSigningRequest): boolean {
   )
 }
 
-const YEAR = 365
+const DAYS_A_YEAR = 365
 const SECONDS_A_DAY = 86_400
 
 /** A request without a common name gets a placeholder certificate. */
@@ -96,10 +96,10 @@ function certificateFor({ subject, dnsNames }: RequestedCertificate, days: numbe
 /** Returns the request with its certificate, or with a Failed condition. */
 function sign(request: CertificateSigningRequest, validate: CsrValidator, now: Millis): CertificateSigningRequest {
   const requested = readRequest(request.spec.request)
-  const { usages = [], expirationSeconds = YEAR * SECONDS_A_DAY } = request.spec
+  const { usages = [], expirationSeconds = DAYS_A_YEAR * SECONDS_A_DAY } = request.spec
   const message = validate(requested, usages)
-  const when = { lastUpdateTime: timestamp(now), lastTransitionTime: timestamp(now) }
-  const failed = { type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message, ...when }
+  const times = { lastUpdateTime: timestamp(now), lastTransitionTime: timestamp(now) }
+  const failed = { type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message, ...times }
   const change = message
     ? { conditions: [...request.status!.conditions!, failed] }
     : { certificate: base64OfText(certificateFor(requested, expirationSeconds / SECONDS_A_DAY, now)) }
@@ -118,10 +118,10 @@ function reconcile(view: View, name: Key): readonly Command[] {
   if (!request || !validate) return []
   if (needsSigning(request)) return [updateStatus(REQUESTS, sign(request, validate, view.now))]
   const requested = readRequest(request.spec.request)
-  const granted =
+  const approved =
     isPendingKubeletCsr(request, requested) && autoApprove(view, request, requested.subject.commonName?.[0])
-  return granted
-    ? [requestCommand({ verb: 'update', resource: REQUESTS, subresource: 'approval', name, body: granted })]
+  return approved
+    ? [requestCommand({ verb: 'update', resource: REQUESTS, subresource: 'approval', name, body: approved })]
     : []
 }
 

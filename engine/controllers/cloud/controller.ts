@@ -44,10 +44,10 @@ function withEventSource(command: Command, source: EventSource): Command {
 const keysFor = (resource: ResourceName) => (change: Change, view: View) =>
   CONTROLLERS.flatMap(({ name, watches }) => (watches[resource]?.(change, view) ?? []).map((key) => `${name} ${key}`))
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   const [name = '', rest = ''] = key.split(' ')
   const controller = CONTROLLERS.find((one) => one.name === name)!
-  return controller.reconcile(view, rest, memory).map((command) => withEventSource(command, SOURCES.get(name)!))
+  return controller.reconcile(view, rest, savedState).map((command) => withEventSource(command, SOURCES.get(name)!))
 }
 
 export const cloudControllerManager: Controller = {

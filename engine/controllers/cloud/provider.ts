@@ -56,7 +56,7 @@ export interface Cloud {
   /** During an outage, the error that every API call returns. */
   readonly failure?: string
   /** The time it takes to provision a load balancer. */
-  readonly slowness: Millis
+  readonly provisioningTime: Millis
 }
 
 const DEFAULT_PROVISIONING_TIME: Millis = seconds(8)
@@ -86,13 +86,13 @@ export const newCloud = (
   ),
   balancers: emptySorted(),
   routes: emptySorted(),
-  slowness: DEFAULT_PROVISIONING_TIME,
+  provisioningTime: DEFAULT_PROVISIONING_TIME,
 })
 
 /** Clears injected API faults. Instances are unchanged. */
 export const withoutApiFaults = ({ failure: _, ...cloud }: Cloud): Cloud => ({
   ...cloud,
-  slowness: DEFAULT_PROVISIONING_TIME,
+  provisioningTime: DEFAULT_PROVISIONING_TIME,
 })
 
 /** Clears injected API faults and powers on all instances. */
@@ -136,7 +136,7 @@ function putLoadBalancer(cloud: Cloud, name: string, spec: LoadBalancerSpec, now
   const before = getSorted(cloud.balancers, name)
   const isNew = JSON.stringify(before?.ports) !== JSON.stringify(spec.ports)
   const address = before?.address ?? addressFor(cloud, spec.address)
-  const readyAt = isNew ? now + cloud.slowness : before!.readyAt
+  const readyAt = isNew ? now + cloud.provisioningTime : before!.readyAt
   return { ...cloud, balancers: setSorted(cloud.balancers, name, { ...spec, address, readyAt }) }
 }
 

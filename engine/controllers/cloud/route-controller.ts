@@ -53,10 +53,10 @@ function syncRoutes(view: View): readonly Command[] {
   const nodes = view.list<Node>('nodes').filter((node) => podCidrOf(node) !== '')
   const desiredRoutes = new Set(nodes.map((node) => routeName(podCidrOf(node))))
   const missing = nodes.filter((node) => getSorted(routes, routeName(podCidrOf(node))) !== node.metadata.name)
-  const otherwise = [...missing.flatMap((node) => updateNetworkingCondition(node, false, view.now)), REQUEUE_LATER]
+  const fallback = [...missing.flatMap((node) => updateNetworkingCondition(node, false, view.now)), REQUEUE_LATER]
   return [
     ...sortedKeys(routes).flatMap((name) => (desiredRoutes.has(name) ? [] : [deleteInCloud(ROUTES, name)])),
-    ...missing.map((node) => createRoute(node, otherwise)),
+    ...missing.map((node) => createRoute(node, fallback)),
     ...nodes.flatMap((node) => updateNetworkingCondition(node, true, view.now)),
   ]
 }

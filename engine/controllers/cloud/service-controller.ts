@@ -15,7 +15,7 @@ import type { CloudController } from './cloud-controller.ts'
 import type { LoadBalancer } from './provider.ts'
 import { deleteInCloud, getFromCloud, putInCloud, whenRunning } from './provider-client.ts'
 
-const BALANCERS = 'balancers'
+const LOAD_BALANCERS = 'balancers'
 const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup'
 
 /** Services with a `loadBalancerClass` belong to another controller. */
@@ -45,9 +45,9 @@ const hostsIn = (view: View): readonly Node[] =>
         isIncluded(node) && !isDeleting(node) && !node.spec?.taints?.some(({ key }) => key === TO_BE_DELETED_TAINT),
     )
 
-interface Memory {
+interface SavedState {
   /** The last requested configuration and backend hosts. */
-  readonly wish: string
+  readonly configKey: string
   readonly hosts: string
   readonly state: 'being set up' | 'being updated' | 'settled'
   readonly failures: number
@@ -59,20 +59,34 @@ interface Memory {
 function configKeyOf({ metadata, spec = {} }: Service): string {
   const { ports, sessionAffinity, sessionAffinityConfig, loadBalancerIP, loadBalancerSourceRanges, externalIPs } = spec
   const { externalTrafficPolicy, healthCheckNodePort, ipFamilies } = spec
-  const outside = [loadBalancerIP, loadBalancerSourceRanges, externalIPs, externalTrafficPolicy, healthCheckNodePort]
-  const all = [metadata.uid, metadata.annotations, ports, sessionAffinity, sessionAffinityConfig, outside, ipFamilies]
+  const externalFields = [
+    loadBalancerIP,
+    loadBalancerSourceRanges,
+    externalIPs,
+    externalTrafficPolicy,
+    healthCheckNodePort,
+  ]
+  const all = [
+    metadata.uid,
+    metadata.annotations,
+    ports,
+    sessionAffinity,
+    sessionAffinityConfig,
+    externalFields,
+    ipFamilies,
+  ]
   return JSON.stringify(all)
 }
 
 const namesOf = (hosts: readonly Node[]): string => hosts.map(({ metadata }) => metadata.name).join(' ')
 
-const remember = (value: Memory | undefined): Command => ({ kind: 'saveState', value })
+const saveState = (value: SavedState | undefined): Command => ({ kind: 'saveState', value })
 
 const MAX_RETRY_DELAY = minutes(5)
 
 /** Request options that record an Event on failure and retry with exponential backoff. */
-function onFailure(service: Service, failures: number, what: string) {
-  const onError = eventSpec(service, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${what}: %s`)
+function onFailure(service: Service, failures: number, cause: string) {
+  const onError = eventSpec(service, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${cause}: %s`)
   const after = Math.min(MAX_RETRY_DELAY, seconds(5) * 2 ** failures)
   return { onError, fallback: [{ kind: 'requeueAfter', after } as const] }
 }
@@ -92,18 +106,23 @@ const recordNoNodes = (service: Service): Command =>
 function addFinalizer(service: Service, failures: number): readonly Command[] {
   if (hasFinalizer(service)) return []
   const finalizers = [...(service.metadata.finalizers ?? []), FINALIZER]
-  const held = patchStatus('services', service, 'strategic', { metadata: { finalizers } })
-  return [{ ...held, ...onFailure(service, failures, 'failed to add load balancer cleanup finalizer') }]
+  const addition = patchStatus('services', service, 'strategic', { metadata: { finalizers } })
+  return [{ ...addition, ...onFailure(service, failures, 'failed to add load balancer cleanup finalizer') }]
 }
 
 function ensureLoadBalancer(service: Service, hosts: readonly Node[], failures: number): readonly Command[] {
   const failureOptions = onFailure(service, failures, 'failed to ensure load balancer')
   return [
-    remember({ wish: configKeyOf(service), hosts: namesOf(hosts), state: 'being set up', failures: failures + 1 }),
+    saveState({
+      configKey: configKeyOf(service),
+      hosts: namesOf(hosts),
+      state: 'being set up',
+      failures: failures + 1,
+    }),
     record(service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer'),
     ...addFinalizer(service, failures),
     ...(hosts.length === 0 ? [recordNoNodes(service)] : []),
-    putInCloud(BALANCERS, loadBalancerName(service), bodyOf(service, hosts), failureOptions),
+    putInCloud(LOAD_BALANCERS, loadBalancerName(service), bodyOf(service, hosts), failureOptions),
     REQUEUE_NOW,
   ]
 }
@@ -112,89 +131,94 @@ const hasAddress = ({ status }: Service, address: string): boolean =>
   status?.loadBalancer?.ingress?.some(({ ip }) => ip === address) === true
 
 /** Writes the load balancer's address to the Service status. */
-function publishAddress(service: Service, address: string, memory: Memory): readonly Command[] {
-  const isKnown = hasAddress(service, address)
+function publishAddress(service: Service, address: string, savedState: SavedState): readonly Command[] {
+  const isPublished = hasAddress(service, address)
   const statusPatch = patchStatus('services', service, 'strategic', {
     status: { loadBalancer: { ingress: [{ ip: address }] } },
   })
   return [
-    remember({ ...memory, state: 'settled', failures: 0, address }),
+    saveState({ ...savedState, state: 'settled', failures: 0, address }),
     record(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer'),
-    ...(isKnown ? [] : [{ ...statusPatch, ...onFailure(service, 0, 'failed to update load balancer status') }]),
+    ...(isPublished ? [] : [{ ...statusPatch, ...onFailure(service, 0, 'failed to update load balancer status') }]),
   ]
 }
 
-function updateHosts(service: Service, hosts: readonly Node[], memory: Memory): readonly Command[] {
+function updateHosts(service: Service, hosts: readonly Node[], savedState: SavedState): readonly Command[] {
   const names = namesOf(hosts)
-  const why = `[${names}] [node names limited, total number of nodes: ${hosts.length}], error: %s`
-  const message = `Error updating load balancer with new hosts ${why}`
+  const detail = `[${names}] [node names limited, total number of nodes: ${hosts.length}], error: %s`
+  const message = `Error updating load balancer with new hosts ${detail}`
   const onError = eventSpec(service, 'Warning', 'UpdateLoadBalancerFailed', message)
   const updatedEvent = record(service, 'Normal', 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
   return [
-    remember({ ...memory, hosts: names, state: 'being updated' }),
-    putInCloud(BALANCERS, loadBalancerName(service), bodyOf(service, hosts), { onError, fallback: [REQUEUE_NOW] }),
+    saveState({ ...savedState, hosts: names, state: 'being updated' }),
+    putInCloud(LOAD_BALANCERS, loadBalancerName(service), bodyOf(service, hosts), { onError, fallback: [REQUEUE_NOW] }),
     hosts.length === 0 ? recordNoNodes(service) : updatedEvent,
     REQUEUE_NOW,
   ]
 }
 
 /** Polls a pending operation, and starts over if the provider has no such load balancer. */
-function pollLoadBalancer(view: View, service: Service, hosts: readonly Node[], memory: Memory): readonly Command[] {
-  const { code, body } = getFromCloud(view, `${BALANCERS}/${loadBalancerName(service)}`)
-  if (code !== 200) return ensureLoadBalancer(service, hosts, memory.failures)
-  const balancer = body as LoadBalancer
-  if (memory.state === 'being updated')
-    return balancer.hosts.join(' ') === memory.hosts
-      ? [remember({ ...memory, state: 'settled' }), REQUEUE_NOW]
+function pollLoadBalancer(
+  view: View,
+  service: Service,
+  hosts: readonly Node[],
+  savedState: SavedState,
+): readonly Command[] {
+  const { code, body } = getFromCloud(view, `${LOAD_BALANCERS}/${loadBalancerName(service)}`)
+  if (code !== 200) return ensureLoadBalancer(service, hosts, savedState.failures)
+  const loadBalancer = body as LoadBalancer
+  if (savedState.state === 'being updated')
+    return loadBalancer.hosts.join(' ') === savedState.hosts
+      ? [saveState({ ...savedState, state: 'settled' }), REQUEUE_NOW]
       : ensureLoadBalancer(service, hosts, 0)
-  const isStale = JSON.stringify(balancer.ports) !== JSON.stringify(bodyOf(service, hosts).ports)
-  if (isStale) return ensureLoadBalancer(service, hosts, memory.failures)
-  const after = balancer.readyAt - view.now
-  return after > 0 ? [{ kind: 'requeueAfter', after }] : publishAddress(service, balancer.address, memory)
+  const isStale = JSON.stringify(loadBalancer.ports) !== JSON.stringify(bodyOf(service, hosts).ports)
+  if (isStale) return ensureLoadBalancer(service, hosts, savedState.failures)
+  const after = loadBalancer.readyAt - view.now
+  return after > 0 ? [{ kind: 'requeueAfter', after }] : publishAddress(service, loadBalancer.address, savedState)
 }
 
 function deleteLoadBalancer(view: View, service: Service, failures: number): readonly Command[] {
   const name = loadBalancerName(service)
-  const isGone = getFromCloud(view, `${BALANCERS}/${name}`).code === 404
+  const isGone = getFromCloud(view, `${LOAD_BALANCERS}/${name}`).code === 404
   const { finalizers = null } = withoutFinalizer(service, FINALIZER).metadata
   const removeFinalizer = patchStatus('services', service, 'merge', { metadata: { finalizers } })
   const hasIngress = (service.status?.loadBalancer?.ingress ?? []).length > 0
   const clearStatus = patchStatus('services', service, 'merge', { status: { loadBalancer: null } })
   return [
-    remember({ wish: '', hosts: '', state: 'settled', failures: failures + 1 }),
+    saveState({ configKey: '', hosts: '', state: 'settled', failures: failures + 1 }),
     ...(isGone ? [] : [record(service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer')]),
-    deleteInCloud(BALANCERS, name, onFailure(service, failures, 'failed to delete load balancer')),
+    deleteInCloud(LOAD_BALANCERS, name, onFailure(service, failures, 'failed to delete load balancer')),
     ...(hasFinalizer(service) ? [removeFinalizer] : []),
     record(service, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer'),
     ...(hasIngress ? [{ ...clearStatus, ignoredErrors: ['NotFound'] as const }] : []),
   ]
 }
 
-function syncService(view: View, service: Service, memory: Memory | undefined): readonly Command[] {
+function syncService(view: View, service: Service, savedState: SavedState | undefined): readonly Command[] {
   if (!wantsLoadBalancer(service) || needsCleanup(service))
-    return deleteLoadBalancer(view, service, memory?.failures ?? 0)
+    return deleteLoadBalancer(view, service, savedState?.failures ?? 0)
   const hosts = hostsIn(view)
-  if (memory?.wish !== configKeyOf(service)) return ensureLoadBalancer(service, hosts, 0)
-  const isUnpublished = memory.address !== undefined && !hasAddress(service, memory.address)
-  if (memory.state !== 'settled' || isUnpublished) return pollLoadBalancer(view, service, hosts, memory)
-  return memory.hosts === namesOf(hosts) ? [] : updateHosts(service, hosts, memory)
+  if (savedState?.configKey !== configKeyOf(service)) return ensureLoadBalancer(service, hosts, 0)
+  const isUnpublished = savedState.address !== undefined && !hasAddress(service, savedState.address)
+  if (savedState.state !== 'settled' || isUnpublished) return pollLoadBalancer(view, service, hosts, savedState)
+  return savedState.hosts === namesOf(hosts) ? [] : updateHosts(service, hosts, savedState)
 }
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   const service = view.get<Service>('services', key)
-  if (!service) return [remember(undefined)]
-  return whenRunning(view, () => syncService(view, service, memory as Memory | undefined))
+  if (!service) return [saveState(undefined)]
+  return whenRunning(view, () => syncService(view, service, savedState as SavedState | undefined))
 }
 
 /** Whether the change affects the load balancer. Deletion starts as an update. */
 function needsUpdate(before: Service | undefined, after: Service | undefined): boolean {
   if (!before) return wantsLoadBalancer(after!) || needsCleanup(after!)
   if (!after) return wantsLoadBalancer(before)
-  const isWanted = wantsLoadBalancer(after)
+  const needsLoadBalancer = wantsLoadBalancer(after)
   return (
     needsCleanup(after) ||
-    isWanted !== wantsLoadBalancer(before) ||
-    (isWanted && configKeyOf(before) !== configKeyOf(after))
+    needsLoadBalancer !== wantsLoadBalancer(before) ||
+    (needsLoadBalancer && configKeyOf(before) !== configKeyOf(after))
   )
 }
 

@@ -28,7 +28,7 @@ interface SyncState {
   readonly status: CronJobStatus
   readonly commands: readonly Command[]
   /** A Job is being created. The status update waits until its uid is known. */
-  readonly starts?: true
+  readonly isCreatingJob?: true
 }
 
 const withCommands = (sync: SyncState, ...commands: readonly Command[]): SyncState => ({
@@ -86,7 +86,7 @@ function withMissing(sync: SyncState, { name, uid }: ObjectReference): SyncState
 
 const startOf = ({ status }: Job): string => status?.startTime ?? '~'
 
-const byStart = (a: Job, b: Job): number =>
+const byStartTime = (a: Job, b: Job): number =>
   startOf(a) === startOf(b) ? (a.metadata.name < b.metadata.name ? -1 : 1) : startOf(a) < startOf(b) ? -1 : 1
 
 function deleteJob({ cronJob }: SyncState, job: Job): Command {
@@ -103,9 +103,9 @@ function deleteJob({ cronJob }: SyncState, job: Job): Command {
 }
 
 function removeOldestJobs(sync: SyncState, conditionType: 'Complete' | 'Failed', limit: number | undefined): SyncState {
-  const ended = sync.jobs.filter((job) => isTrue(job.status, conditionType) && !isDeleting(job)).sort(byStart)
-  const tooMany = limit === undefined ? 0 : Math.max(0, ended.length - limit)
-  const old = ended.slice(0, tooMany)
+  const finished = sync.jobs.filter((job) => isTrue(job.status, conditionType) && !isDeleting(job)).sort(byStartTime)
+  const excess = limit === undefined ? 0 : Math.max(0, finished.length - limit)
+  const old = finished.slice(0, excess)
   const status = old.reduce((remaining, { metadata }) => withoutActive(remaining, metadata.uid), sync.status)
   return { ...withCommands(sync, ...old.map((job) => deleteJob(sync, job))), status }
 }
@@ -147,11 +147,11 @@ function mostRecentScheduleTime(cronJob: CronJob, status: CronJobStatus, now: Mi
   while (next !== undefined && next <= now) {
     last = next
     missed++
-    const following = after(next)
-    const step = following === undefined ? 0 : following - next
+    const afterNext = after(next)
+    const step = afterNext === undefined ? 0 : afterNext - next
     const skipped = missed === 2 && step > 0 ? Math.max(0, Math.floor((now - next) / step) - 1) : 0
     missed += skipped
-    next = skipped > 0 ? after(next + skipped * step - 1) : following
+    next = skipped > 0 ? after(next + skipped * step - 1) : afterNext
   }
   return { last, next, missed }
 }
@@ -176,7 +176,7 @@ function jobFromTemplate(cronJob: CronJob, time: Millis): Record<string, unknown
   }
 }
 
-const TOO_MANY = 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
+const TOO_MANY_MISSED = 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
 
 /** Returns the Events to record if the run is skipped, or undefined if a Job should be created. */
 function checkSkip({ cronJob, status, view }: SyncState, time: Millis): readonly Command[] | undefined {
@@ -212,17 +212,17 @@ function startJob(sync: SyncState, time: Millis): SyncState {
     onError: eventSpec(cronJob, 'Warning', 'FailedCreate', 'Error creating job: %s'),
     fallback: [...withStatusUpdate({ ...sync, commands: [] }), { kind: 'requeue' }],
   })
-  const started: PendingJob = { time, replaced: replaced.map(({ metadata }) => metadata.uid), status }
+  const pendingJob: PendingJob = { time, replaced: replaced.map(({ metadata }) => metadata.uid), status }
   const deletions = replaced.map((job) => deleteJob(sync, job))
   const rest: readonly Command[] = [
-    { kind: 'saveState', value: started },
+    { kind: 'saveState', value: pendingJob },
     { kind: 'requeueAfter', after: 0 },
   ]
-  return { ...withCommands(sync, ...deletions, createJob, ...rest), starts: true }
+  return { ...withCommands(sync, ...deletions, createJob, ...rest), isCreatingJob: true }
 }
 
 /** Adds the newly created Job to `status.active`. */
-function withStarted(sync: SyncState, { time, replaced, status: before }: PendingJob): SyncState {
+function withCreatedJob(sync: SyncState, { time, replaced, status: before }: PendingJob): SyncState {
   const { cronJob, view } = sync
   const status = replaced.reduce(withoutActive, before)
   const job = view.get<Job>(JOBS, keyFor(cronJob.metadata.namespace, jobName(cronJob, time)))
@@ -237,7 +237,7 @@ function schedule(sync: SyncState): SyncState {
   const { last, next, missed } = mostRecentScheduleTime(cronJob, status, view.now)
   const warned =
     missed > MAX_MISSED_SCHEDULES
-      ? withCommands(sync, record(cronJob, 'Warning', 'TooManyMissedTimes', TOO_MANY))
+      ? withCommands(sync, record(cronJob, 'Warning', 'TooManyMissedTimes', TOO_MANY_MISSED))
       : sync
   const skipEvents = last === undefined ? [] : checkSkip(sync, last)
   if (!skipEvents) return startJob(warned, last!)
@@ -253,20 +253,20 @@ const isSameStatus = (one: CronJobStatus, other: CronJobStatus): boolean =>
   activeOf(one).every(({ uid }, index) => uid === activeOf(other)[index]!.uid)
 
 /** Inserts the status update after the Job requests and before the requeue. */
-function withStatusUpdate({ cronJob, status, commands, starts }: SyncState): readonly Command[] {
-  if (starts || isSameStatus(status, cronJob.status ?? {})) return commands
-  const waits = commands.filter((command) => command.kind === 'requeueAfter')
+function withStatusUpdate({ cronJob, status, commands, isCreatingJob }: SyncState): readonly Command[] {
+  if (isCreatingJob || isSameStatus(status, cronJob.status ?? {})) return commands
+  const requeues = commands.filter((command) => command.kind === 'requeueAfter')
   const actions = commands.filter((command) => command.kind !== 'requeueAfter')
-  return [...actions, updateStatus(CRON_JOBS, { ...cronJob, status } as CronJob), ...waits]
+  return [...actions, updateStatus(CRON_JOBS, { ...cronJob, status } as CronJob), ...requeues]
 }
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   const cronJob = view.get<CronJob>(CRON_JOBS, key)
   if (!cronJob) return []
-  const started = memory as PendingJob | undefined
+  const pendingJob = savedState as PendingJob | undefined
   const jobs = ownedBy<Job>(view, JOBS, cronJob.metadata.uid)
   const initial: SyncState = { view, cronJob, jobs, status: cronJob.status ?? {}, commands: [] }
-  const resumed = started === undefined ? initial : withStarted(initial, started)
+  const resumed = pendingJob === undefined ? initial : withCreatedJob(initial, pendingJob)
   const cleaned = jobs.reduce(withJob, cleanupFinishedJobs(resumed))
   const current = activeOf(cleaned.status).reduce(withMissing, cleaned)
   const isIdle = isDeleting(cronJob) || cronJob.spec.suspend

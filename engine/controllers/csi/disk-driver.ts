@@ -69,26 +69,26 @@ const isAvailable = (view: View): boolean => isStandIn(view) || isRunning(view, 
 const OPERATION_TIME: Millis = seconds(2)
 
 interface Operation {
-  readonly what: string
-  readonly done: Millis
+  readonly step: string
+  readonly doneAt: Millis
 }
 
 /** An asynchronous cloud operation: returns `begin` first, and `end` once it has completed. */
 export function runOperation(
   view: View,
-  memory: unknown,
-  what: string,
+  savedState: unknown,
+  step: string,
   begin: readonly Command[],
   end: readonly Command[],
 ): readonly Command[] {
-  const operation = memory as Operation | undefined
-  if (operation?.what !== what)
+  const operation = savedState as Operation | undefined
+  if (operation?.step !== step)
     return [
       ...begin,
-      { kind: 'saveState', value: { what, done: view.now + OPERATION_TIME } },
+      { kind: 'saveState', value: { step, doneAt: view.now + OPERATION_TIME } },
       { kind: 'requeueAfter', after: OPERATION_TIME },
     ]
-  const after = operation.done - view.now
+  const after = operation.doneAt - view.now
   return after > 0 ? [{ kind: 'requeueAfter', after }] : [{ kind: 'saveState', value: undefined }, ...end]
 }
 
@@ -151,62 +151,62 @@ const updateResizeStatus = (claim: PersistentVolumeClaim, step: string, conditio
 const PENDING = 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.'
 
 /** Expands the file system on the node, after the disk has been expanded. */
-function expandFileSystem(view: View, claim: PersistentVolumeClaim, volume: PersistentVolume, memory: unknown) {
+function expandFileSystem(view: View, claim: PersistentVolumeClaim, volume: PersistentVolume, savedState: unknown) {
   const user = view
     .byIndex<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)
     .find((pod) => pod.status?.phase === 'Running')
   if (!user) return [REQUEUE_LATER]
   const { conditions: _, allocatedResourceStatuses: __, ...status } = claim.status ?? {}
-  const grown = { ...claim, status: { ...status, capacity: requestedCapacity(claim) } } as PersistentVolumeClaim
-  const where = `${JSON.stringify(volume.metadata.name)} ${user.spec.nodeName}`
-  const message = `MountVolume.NodeExpandVolume succeeded for volume ${where}`
+  const resized = { ...claim, status: { ...status, capacity: requestedCapacity(claim) } } as PersistentVolumeClaim
+  const location = `${JSON.stringify(volume.metadata.name)} ${user.spec.nodeName}`
+  const message = `MountVolume.NodeExpandVolume succeeded for volume ${location}`
   return runOperation(
     view,
-    memory,
-    'inside',
+    savedState,
+    'expandFileSystem',
     [],
-    [updateStatus(CLAIMS, grown), record(user, 'Normal', 'FileSystemResizeSuccessful', message)],
+    [updateStatus(CLAIMS, resized), record(user, 'Normal', 'FileSystemResizeSuccessful', message)],
   )
 }
 
-function expandVolume(view: View, claim: PersistentVolumeClaim, memory: unknown): readonly Command[] {
+function expandVolume(view: View, claim: PersistentVolumeClaim, savedState: unknown): readonly Command[] {
   const volume = view.get<PersistentVolume>(VOLUMES, claim.spec?.volumeName ?? '')
   if (volume?.spec?.csi?.driver !== NAME) return []
   if (volume.spec.capacity?.storage === requestedCapacity(claim).storage) {
     if (claim.status?.conditions?.some(({ type }) => type === 'FileSystemResizePending'))
-      return expandFileSystem(view, claim, volume, memory)
+      return expandFileSystem(view, claim, volume, savedState)
     return [
       updateResizeStatus(claim, 'NodeResizePending', [condition('FileSystemResizePending', view.now, PENDING)]),
       record(claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node'),
       REQUEUE_SOON,
     ]
   }
-  const larger = { ...volume, spec: { ...volume.spec, capacity: requestedCapacity(claim) } } as PersistentVolume
+  const expanded = { ...volume, spec: { ...volume.spec, capacity: requestedCapacity(claim) } } as PersistentVolume
   const message = `External resizer is resizing volume ${volume.metadata.name}`
   const begin = [
     record(claim, 'Normal', 'Resizing', message),
     updateResizeStatus(claim, 'ControllerResizeInProgress', [condition('Resizing', view.now)]),
   ]
-  return runOperation(view, memory, 'larger', begin, writeAndRequeue(update(VOLUMES, larger)))
+  return runOperation(view, savedState, 'expandVolume', begin, writeAndRequeue(update(VOLUMES, expanded)))
 }
 
-function syncClaim(view: View, key: Key, memory: unknown): readonly Command[] {
+function syncClaim(view: View, key: Key, savedState: unknown): readonly Command[] {
   const claim = view.get<PersistentVolumeClaim>(CLAIMS, key)
   if (!claim) return []
   const isDriverAvailable = isAvailable(view)
-  if (needsExpansion(claim)) return isDriverAvailable ? expandVolume(view, claim, memory) : [REQUEUE_LATER]
+  if (needsExpansion(claim)) return isDriverAvailable ? expandVolume(view, claim, savedState) : [REQUEUE_LATER]
   const storageClass = classToProvision(view, claim, NAME)
   if (!storageClass || view.get(VOLUMES, volumeNameFor(claim))) return []
   if (!isDriverAvailable) return [REQUEUE_LATER]
-  const original = isStandIn(view) ? undefined : contentSourceOf(view, claim, storageClass)
-  if (typeof original === 'string') return [recordProvisioning(claim), ...provisioningFailed(claim, original)]
-  const copied = original ? [copyDisk(NAME, original.handle, handleFor(claim))] : []
+  const contentSource = isStandIn(view) ? undefined : contentSourceOf(view, claim, storageClass)
+  if (typeof contentSource === 'string') return [recordProvisioning(claim), ...provisioningFailed(claim, contentSource)]
+  const copyCommands = contentSource ? [copyDisk(NAME, contentSource.handle, handleFor(claim))] : []
   const provisioned = create(VOLUMES, undefined, diskFor(view, claim, storageClass))
   return runOperation(
     view,
-    memory,
-    'made',
-    [recordProvisioning(claim), ...copied],
+    savedState,
+    'provision',
+    [recordProvisioning(claim), ...copyCommands],
     [provisioned, recordProvisioned(claim)],
   )
 }
@@ -221,25 +221,27 @@ function syncVolume(view: View, name: Key): readonly Command[] {
       : []
   const [attached] = view.byIndex<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
   if (!attached) return [remove(VOLUMES, volume), REQUEUE_SOON]
-  const why = `persistentvolume ${name} is still attached to node ${attached.spec.nodeName}`
-  return [record(volume, 'Warning', 'VolumeFailedDelete', why), { kind: 'requeue' }]
+  const message = `persistentvolume ${name} is still attached to node ${attached.spec.nodeName}`
+  return [record(volume, 'Warning', 'VolumeFailedDelete', message), { kind: 'requeue' }]
 }
 
 const ATTACHER_FINALIZER = 'external-attacher/disk-csi-example-com'
 
-function syncAttachment(view: View, name: Key, memory: unknown): readonly Command[] {
+function syncAttachment(view: View, name: Key, savedState: unknown): readonly Command[] {
   const attachment = view.get<VolumeAttachment>(ATTACHMENTS, name)
   if (attachment?.spec.attacher !== NAME) return []
   if (!isAvailable(view)) return [REQUEUE_LATER]
   const { finalizers = [], annotations } = attachment.metadata
   if (isDeleting(attachment)) {
-    const gone = update(ATTACHMENTS, withoutFinalizer(attachment, ATTACHER_FINALIZER))
-    return finalizers.includes(ATTACHER_FINALIZER) ? runOperation(view, memory, 'detached', [], [gone]) : []
+    const finalizerRemoval = update(ATTACHMENTS, withoutFinalizer(attachment, ATTACHER_FINALIZER))
+    return finalizers.includes(ATTACHER_FINALIZER)
+      ? runOperation(view, savedState, 'detach', [], [finalizerRemoval])
+      : []
   }
   if (attachment.status?.attached) return []
   const attached: VolumeAttachment = { ...attachment, status: { attached: true } }
   if (finalizers.includes(ATTACHER_FINALIZER))
-    return runOperation(view, memory, 'attached', [], [updateStatus(ATTACHMENTS, attached)])
+    return runOperation(view, savedState, 'attach', [], [updateStatus(ATTACHMENTS, attached)])
   const current = { ...annotations, 'csi.alpha.kubernetes.io/node-id': attachment.spec.nodeName }
   const metadata = { ...attachment.metadata, finalizers: [...finalizers, ATTACHER_FINALIZER], annotations: current }
   return writeAndRequeue(update(ATTACHMENTS, { ...attachment, metadata }))
@@ -304,16 +306,16 @@ function syncNode(view: View, name: Key): readonly Command[] {
   ]
 }
 
-const SYNC_BY_KIND: Readonly<Record<string, (view: View, key: Key, memory: unknown) => readonly Command[]>> = {
+const SYNC_BY_KIND: Readonly<Record<string, (view: View, key: Key, savedState: unknown) => readonly Command[]>> = {
   claim: syncClaim,
   volume: syncVolume,
   attachment: syncAttachment,
   node: syncNode,
 }
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   const space = key.indexOf(' ')
-  return SYNC_BY_KIND[key.slice(0, space)]!(view, key.slice(space + 1), memory)
+  return SYNC_BY_KIND[key.slice(0, space)]!(view, key.slice(space + 1), savedState)
 }
 
 const nodeOf = (object: KubeObject | undefined): readonly Key[] => {

@@ -20,8 +20,8 @@ const set = {
 const write = (store: Store, resource: string, key: string, object: object): Store =>
   put(store, indexRules, resource, key, object as KubeObject)[0]
 
-const sync = (store: Store, memory?: unknown, observed = store): readonly Command[] =>
-  daemonSetController.reconcile(viewOf(store, at, observed), KEY, memory)
+const sync = (store: Store, savedState?: unknown, observed = store): readonly Command[] =>
+  daemonSetController.reconcile(viewOf(store, at, observed), KEY, savedState)
 
 /** Applies the create requests of a plan to the store. */
 const created = (store: Store, plan: readonly Command[]): Store =>

@@ -13,7 +13,7 @@ import { claimObjects, ownedBy, selectingOwners } from '../replicaset/controller
 import { create, eventSpec, record, remove, slowStartBatch } from '../requests.ts'
 import { daemonPod, nodeShouldRunDaemonPod, targetNodeName } from './daemon-pod.ts'
 import { cleanupHistory, constructHistory, hashOf } from './history.ts'
-import { type Failures, failuresAfter, type NodePods, planNodes } from './node-pods.ts'
+import { type FailedPodsBackoff, failuresAfter, type NodePods, planNodes } from './node-pods.ts'
 import { rollingUpdate } from './rolling-update.ts'
 import { updateDaemonSetStatus } from './status.ts'
 
@@ -25,15 +25,15 @@ export interface SyncState {
   readonly set: DaemonSet
   /** The hash of the current template. */
   readonly hash: string
-  readonly places: readonly NodePods[]
+  readonly nodes: readonly NodePods[]
   /** Unscheduled Pods whose target node does not exist. */
-  readonly lost: readonly Pod[]
+  readonly unscheduledPods: readonly Pod[]
 }
 
 export interface PodChanges {
   /** Nodes on which to create a Pod. */
-  readonly start: readonly string[]
-  readonly stop: readonly Pod[]
+  readonly nodesNeedingPod: readonly string[]
+  readonly podsToDelete: readonly Pod[]
 }
 
 /** A terminal Pod that is being deleted does not block its replacement. */
@@ -46,13 +46,13 @@ function syncStateOf(view: View, set: DaemonSet, hash: string, pods: readonly Po
     const node = targetNodeName(pod) ?? ''
     byNode.set(node, [...(byNode.get(node) ?? []), pod])
   }
-  const places = view.list<Node>('nodes').map((node) => {
+  const nodes = view.list<Node>('nodes').map((node) => {
     const { name } = node.metadata
     const podsOnNode = byNode.get(name) ?? []
     byNode.delete(name)
-    return { node: name, fit: nodeShouldRunDaemonPod(set, node), pods: podsOnNode }
+    return { node: name, eligibility: nodeShouldRunDaemonPod(set, node), pods: podsOnNode }
   })
-  return { view, set, hash, places, lost: [...byNode.values()].flat().filter(({ spec }) => !spec?.nodeName) }
+  return { view, set, hash, nodes, unscheduledPods: [...byNode.values()].flat().filter(({ spec }) => !spec?.nodeName) }
 }
 
 /** Upstream's node lister returns nodes in random order. */
@@ -63,10 +63,14 @@ const shuffled = ({ view }: SyncState, nodes: readonly string[]): readonly strin
     .map(([, node]) => node)
 
 /** Creates Pods in slow-start batches. */
-function syncNodes(state: SyncState, { start, stop }: PodChanges, fallback: readonly Command[]): readonly Command[] {
+function syncNodes(
+  state: SyncState,
+  { nodesNeedingPod, podsToDelete }: PodChanges,
+  fallback: readonly Command[],
+): readonly Command[] {
   const { set, hash } = state
   const { namespace } = set.metadata
-  const creations = shuffled(state, start).map((node, index) =>
+  const creations = shuffled(state, nodesNeedingPod).map((node, index) =>
     create('pods', namespace, daemonPod(set, hash, node), {
       batch: slowStartBatch(index),
       onSuccess: eventSpec(set, 'Normal', 'SuccessfulCreate', 'Created pod: %s'),
@@ -74,7 +78,7 @@ function syncNodes(state: SyncState, { start, stop }: PodChanges, fallback: read
       fallback,
     }),
   )
-  const deletions = stop.map((pod) =>
+  const deletions = podsToDelete.map((pod) =>
     remove('pods', pod, undefined, {
       batch: -1,
       onSuccess: eventSpec(set, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
@@ -85,27 +89,28 @@ function syncNodes(state: SyncState, { start, stop }: PodChanges, fallback: read
   return [...creations, ...deletions]
 }
 
-const isEmpty = ({ start, stop }: PodChanges): boolean => start.length === 0 && stop.length === 0
+const isEmpty = ({ nodesNeedingPod, podsToDelete }: PodChanges): boolean =>
+  nodesNeedingPod.length === 0 && podsToDelete.length === 0
 
 const SELECTS_ALL = 'This daemon set is selecting all pods. A non-empty selector is required.'
 
 const selectsEverything = ({ spec }: DaemonSet): boolean =>
   Object.keys(spec.selector.matchLabels ?? {}).length === 0 && (spec.selector.matchExpressions ?? []).length === 0
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   const set = view.get<DaemonSet>(DAEMON_SETS, key)
   if (!set || isDeleting(set)) return []
   if (selectsEverything(set)) return [record(set, 'Warning', 'SelectingAll', SELECTS_ALL)]
   const history = constructHistory(view, set)
   const claimed = claimObjects<Pod>(view, 'pods', set, set.spec.selector, () => true)
-  const first = [...history.commands, ...claimed.commands]
-  if (first.length > 0) return [...first, { kind: 'requeueAfter', after: 0 }]
+  const adoptions = [...history.commands, ...claimed.commands]
+  if (adoptions.length > 0) return [...adoptions, { kind: 'requeueAfter', after: 0 }]
   const hash = hashOf(history.current!)!
   const observed = ownedBy<Pod>(view.observed?.() ?? view, 'pods', set.metadata.uid)
   const reported = syncStateOf(view, set, hash, observed)
-  const { hasActed, ...saved } = (memory as Memory | undefined) ?? {}
+  const { hasChangedPods, ...saved } = (savedState as SavedState | undefined) ?? {}
   const cleanup = cleanupHistory(set, history.old, claimed.owned)
-  if (hasActed) return [remember(saved), ...cleanup, ...updateDaemonSetStatus(reported), REQUEUE_NOW]
+  if (hasChangedPods) return [saveState(saved), ...cleanup, ...updateDaemonSetStatus(reported), REQUEUE_NOW]
   if (!areExpectationsSatisfied(observed, claimed.owned))
     return updateDaemonSetStatus(reported, set.status?.observedGeneration)
   return manage(syncStateOf(view, set, hash, claimed.owned), cleanup, saved)
@@ -126,13 +131,13 @@ const areExpectationsSatisfied = (observed: readonly Pod[], saved: readonly Pod[
   livePodUids(observed) === livePodUids(saved)
 
 /** State kept between syncs. */
-interface Memory {
-  readonly failures?: Failures
+interface SavedState {
+  readonly failures?: FailedPodsBackoff
   /** Pods were created or deleted, and the status has not been updated yet. */
-  readonly hasActed?: true
+  readonly hasChangedPods?: true
 }
 
-const remember = (value: Memory): Command => ({ kind: 'saveState', value })
+const saveState = (value: SavedState): Command => ({ kind: 'saveState', value })
 
 const REQUEUE_NOW: Command = { kind: 'requeueAfter', after: 0 }
 
@@ -140,15 +145,17 @@ const REQUEUE_NOW: Command = { kind: 'requeueAfter', after: 0 }
  * Fixes missing and excess Pods first, and continues the rolling update only if there are none. The status is updated
  * after each step.
  */
-function manage(state: SyncState, cleanup: readonly Command[], saved: Memory): readonly Command[] {
+function manage(state: SyncState, cleanup: readonly Command[], saved: SavedState): readonly Command[] {
   const { failures } = saved
-  const found = planNodes(state, failures)
-  const changes = isEmpty(found) ? rollingUpdate(state) : found
+  const nodePlan = planNodes(state, failures)
+  const changes = isEmpty(nodePlan) ? rollingUpdate(state) : nodePlan
   const reported = [...cleanup, ...updateDaemonSetStatus(state)]
   if (isEmpty(changes))
-    return found.wait === undefined ? reported : [...reported, { kind: 'requeueAfter', after: found.wait }]
-  const after = remember({ ...saved, ...failuresAfter(state, found, failures), hasActed: true })
-  return [after, ...found.notes, ...syncNodes(state, changes, [...reported, { kind: 'requeue' }]), REQUEUE_NOW]
+    return nodePlan.requeueAfter === undefined
+      ? reported
+      : [...reported, { kind: 'requeueAfter', after: nodePlan.requeueAfter }]
+  const after = saveState({ ...saved, ...failuresAfter(state, nodePlan, failures), hasChangedPods: true })
+  return [after, ...nodePlan.events, ...syncNodes(state, changes, [...reported, { kind: 'requeue' }]), REQUEUE_NOW]
 }
 
 const isNodeUnchanged = (before: Node, after: Node): boolean =>
@@ -160,9 +167,9 @@ function keysOfNode({ before, after }: Change, view: View): readonly Key[] {
   if (!node || (before && isNodeUnchanged(before as Node, node))) return []
   const podsOnNode = view.byIndex<Pod>('pods', 'node', node.metadata.name)
   const needsSync = (set: DaemonSet): boolean => {
-    const { start, shouldContinueRunning } = nodeShouldRunDaemonPod(set, node)
+    const { shouldRun, shouldContinueRunning } = nodeShouldRunDaemonPod(set, node)
     const hasPod = podsOnNode.some((pod) => controllerOf(pod)?.uid === set.metadata.uid)
-    return hasPod ? !shouldContinueRunning : start
+    return hasPod ? !shouldContinueRunning : shouldRun
   }
   return view.list<DaemonSet>(DAEMON_SETS).filter(needsSync).map(keyOf)
 }

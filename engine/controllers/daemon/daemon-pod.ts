@@ -50,15 +50,15 @@ const isSameToleration = (one: Toleration, other: Toleration): boolean =>
   one.tolerationSeconds === other.tolerationSeconds
 
 const tolerationsOf = memoize((spec: PodSpec): readonly Toleration[] => {
-  const own = spec.tolerations ?? []
+  const specified = spec.tolerations ?? []
   const needed = spec.hostNetwork ? [...DAEMON_TOLERATIONS, ON_HOST_NETWORK] : DAEMON_TOLERATIONS
-  return [...own, ...needed.filter((one) => !own.some((other) => isSameToleration(one, other)))]
+  return [...specified, ...needed.filter((one) => !specified.some((other) => isSameToleration(one, other)))]
 })
 
 /** Replaces the required node affinity, which the node already satisfies, with the node's name. */
 function affinityFor(affinity: Affinity | undefined, node: string): Affinity {
-  const named: NodeSelectorTerm = { matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }
-  const required = { nodeSelectorTerms: [named] }
+  const nodeNameTerm: NodeSelectorTerm = { matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }
+  const required = { nodeSelectorTerms: [nodeNameTerm] }
   return {
     ...affinity,
     nodeAffinity: { ...affinity?.nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: required },
@@ -108,23 +108,23 @@ export function targetNodeName({ spec }: Pod): string | undefined {
 }
 
 export interface NodeEligibility {
-  /** Upstream's shouldRun: create a Pod if there is none. */
-  readonly start: boolean
-  /** Upstream's shouldContinueRunning: keep an existing Pod. */
+  /** Create a Pod if there is none. */
+  readonly shouldRun: boolean
+  /** Keep an existing Pod. */
   readonly shouldContinueRunning: boolean
 }
 
-const INELIGIBLE: NodeEligibility = { start: false, shouldContinueRunning: false }
+const INELIGIBLE: NodeEligibility = { shouldRun: false, shouldContinueRunning: false }
 
 const isEvicting = ({ effect }: Taint): boolean => effect === 'NoExecute'
 
 /** Checks the DaemonSet's node name, node affinity and tolerations against the node. */
 export function nodeShouldRunDaemonPod({ spec }: DaemonSet, node: Node): NodeEligibility {
   const pod = spec.template.spec!
-  const facts = nodeInfoOf(node)
-  if ((pod.nodeName && pod.nodeName !== node.metadata.name) || !matchesRequiredNodeAffinity({ spec: pod }, facts))
+  const nodeInfo = nodeInfoOf(node)
+  if ((pod.nodeName && pod.nodeName !== node.metadata.name) || !matchesRequiredNodeAffinity({ spec: pod }, nodeInfo))
     return INELIGIBLE
   const tolerations = tolerationsOf(pod)
-  if (!hasUntolerated(facts.taints, tolerations)) return { start: true, shouldContinueRunning: true }
-  return { start: false, shouldContinueRunning: !hasUntolerated(facts.taints.filter(isEvicting), tolerations) }
+  if (!hasUntolerated(nodeInfo.taints, tolerations)) return { shouldRun: true, shouldContinueRunning: true }
+  return { shouldRun: false, shouldContinueRunning: !hasUntolerated(nodeInfo.taints.filter(isEvicting), tolerations) }
 }

@@ -57,12 +57,12 @@ export function cleanupHistory(
   old: readonly ControllerRevision[],
   pods: readonly Pod[],
 ): readonly Command[] {
-  const tooMany = old.length - (set.spec.revisionHistoryLimit ?? 10)
-  if (tooMany <= 0) return []
+  const excess = old.length - (set.spec.revisionHistoryLimit ?? 10)
+  if (excess <= 0) return []
   const liveHashes = new Set(pods.map(hashOf))
   return [...old]
     .sort((a, b) => a.revision - b.revision)
     .filter((revision) => !liveHashes.has(hashOf(revision)))
-    .slice(0, tooMany)
+    .slice(0, excess)
     .map((revision) => remove(REVISIONS, revision))
 }

@@ -19,49 +19,56 @@ import { hashOf } from './history.ts'
 /** A node and the daemon Pods that run on it or target it. */
 export interface NodePods {
   readonly node: string
-  readonly fit: NodeEligibility
+  readonly eligibility: NodeEligibility
   readonly pods: readonly Pod[]
 }
 
 /** When a failed Pod was last deleted on a node, and the current backoff. */
-interface Failure {
-  readonly at: Millis
-  readonly pause: Millis
+interface BackoffEntry {
+  readonly deletedAt: Millis
+  readonly backoff: Millis
 }
 
-export interface Failures {
+export interface FailedPodsBackoff {
   /** The backoff resets with each generation. */
   readonly generation: number
-  readonly nodes: Readonly<Record<string, Failure>>
+  readonly nodes: Readonly<Record<string, BackoffEntry>>
 }
 
 export interface NodeSyncPlan extends PodChanges {
-  readonly notes: readonly Command[]
+  readonly events: readonly Command[]
   /** Nodes on which a failed Pod is deleted. */
   readonly failed: readonly string[]
   /** The time until the next backoff expires. */
-  readonly wait: Millis | undefined
+  readonly requeueAfter: Millis | undefined
 }
 
 const INITIAL_BACKOFF: Millis = seconds(1)
 const MAX_BACKOFF: Millis = minutes(15)
 
-const failureOn = ({ set }: SyncState, node: string, failures: Failures | undefined): Failure | undefined =>
+const failureOn = (
+  { set }: SyncState,
+  node: string,
+  failures: FailedPodsBackoff | undefined,
+): BackoffEntry | undefined =>
   failures?.generation === (set.status?.observedGeneration ?? 0) ? own(failures.nodes, node) : undefined
 
 /** Adds this sync's failures to the backoff state. */
 export function failuresAfter(
   { set, view }: SyncState,
   { failed }: NodeSyncPlan,
-  failures: Failures | undefined,
-): { readonly failures?: Failures } {
+  failures: FailedPodsBackoff | undefined,
+): { readonly failures?: FailedPodsBackoff } {
   if (failed.length === 0) return {}
   const generation = set.status?.observedGeneration ?? 0
-  const nodes: Record<string, Failure> = failures?.generation === generation ? { ...failures.nodes } : {}
+  const nodes: Record<string, BackoffEntry> = failures?.generation === generation ? { ...failures.nodes } : {}
   for (const node of failed) {
     const last = own(nodes, node)
-    const isExpired = !last || view.now - last.at > 2 * MAX_BACKOFF
-    nodes[node] = { at: view.now, pause: isExpired ? INITIAL_BACKOFF : Math.min(last.pause * 2, MAX_BACKOFF) }
+    const isExpired = !last || view.now - last.deletedAt > 2 * MAX_BACKOFF
+    nodes[node] = {
+      deletedAt: view.now,
+      backoff: isExpired ? INITIAL_BACKOFF : Math.min(last.backoff * 2, MAX_BACKOFF),
+    }
   }
   return { failures: { generation, nodes } }
 }
@@ -76,46 +83,46 @@ export const byAge = (a: Pod, b: Pod): number =>
 
 /** The mutable result of one sync. */
 interface MutablePlan {
-  start: string[]
-  stop: Pod[]
-  notes: Command[]
+  nodesNeedingPod: string[]
+  podsToDelete: Pod[]
+  events: Command[]
   failed: string[]
-  wait: Millis | undefined
+  requeueAfter: Millis | undefined
 }
 
 function removeFailed(
   state: SyncState,
   nodePods: NodePods,
   pod: Pod,
-  failures: Failures | undefined,
+  failures: FailedPodsBackoff | undefined,
   plan: MutablePlan,
 ): void {
   const { set, view } = state
   const last = failureOn(state, nodePods.node, failures)
-  const wait = last ? last.at + last.pause - view.now : 0
-  if (wait > 0) {
-    plan.wait = Math.min(wait, plan.wait ?? wait)
+  const requeueAfter = last ? last.deletedAt + last.backoff - view.now : 0
+  if (requeueAfter > 0) {
+    plan.requeueAfter = Math.min(requeueAfter, plan.requeueAfter ?? requeueAfter)
     return
   }
   const { namespace, name } = pod.metadata
   const message = `Found failed daemon pod ${namespace}/${name} on node ${nodePods.node}, will try to kill it`
-  plan.notes.push(record(set, 'Warning', 'FailedDaemonPod', message))
+  plan.events.push(record(set, 'Warning', 'FailedDaemonPod', message))
   plan.failed.push(nodePods.node)
-  plan.stop.push(pod)
+  plan.podsToDelete.push(pod)
 }
 
 function removeSucceeded({ set }: SyncState, { node }: NodePods, pod: Pod, plan: MutablePlan): void {
   const { namespace, name } = pod.metadata
   const message = `Found succeeded daemon pod ${namespace}/${name} on node ${node}, will try to delete it`
-  plan.notes.push(record(set, 'Normal', 'SucceededDaemonPod', message))
-  plan.stop.push(pod)
+  plan.events.push(record(set, 'Normal', 'SucceededDaemonPod', message))
+  plan.podsToDelete.push(pod)
 }
 
 /** Deletes terminal Pods and returns the rest, oldest first. */
 function runningPods(
   state: SyncState,
   nodePods: NodePods,
-  failures: Failures | undefined,
+  failures: FailedPodsBackoff | undefined,
   plan: MutablePlan,
 ): readonly Pod[] {
   const remaining: Pod[] = []
@@ -138,35 +145,36 @@ export const isAvailable = ({ set, view }: SyncState, pod: Pod): boolean =>
 /** During a surge, a node may have one old and one new Pod until the new one is available. */
 function excessSurgePods(state: SyncState, pods: readonly Pod[]): readonly Pod[] {
   const isNew = (pod: Pod) => hashOf(pod) === state.hash
-  const fresh = pods.find(isNew)
+  const newPod = pods.find(isNew)
   const old = pods.find((pod) => !isNew(pod))
-  const more = pods.filter((pod) => pod !== fresh && pod !== old)
-  if (!fresh || !old) return more
-  const isReplaced = !isPodReady(old) || isAvailable(state, fresh)
-  return isReplaced ? [...more, old] : more
+  const extra = pods.filter((pod) => pod !== newPod && pod !== old)
+  if (!newPod || !old) return extra
+  const isReplaced = !isPodReady(old) || isAvailable(state, newPod)
+  return isReplaced ? [...extra, old] : extra
 }
 
 function podsShouldBeOnNode(
   state: SyncState,
   nodePods: NodePods,
-  failures: Failures | undefined,
+  failures: FailedPodsBackoff | undefined,
   plan: MutablePlan,
 ): void {
-  const { fit, node, pods } = nodePods
-  if (!fit.shouldContinueRunning) plan.stop.push(...pods.filter((pod) => !isDeleting(pod)))
+  const { eligibility, node, pods } = nodePods
+  if (!eligibility.shouldContinueRunning) plan.podsToDelete.push(...pods.filter((pod) => !isDeleting(pod)))
   else if (pods.length === 0) {
-    if (fit.start) plan.start.push(node)
+    if (eligibility.shouldRun) plan.nodesNeedingPod.push(node)
   } else {
     const remaining = runningPods(state, nodePods, failures, plan)
     const surges = allowsSurge(state)
-    if (surges && remaining.length === 0 && fit.start) plan.start.push(node)
-    else if (remaining.length > 1) plan.stop.push(...(surges ? excessSurgePods(state, remaining) : remaining.slice(1)))
+    if (surges && remaining.length === 0 && eligibility.shouldRun) plan.nodesNeedingPod.push(node)
+    else if (remaining.length > 1)
+      plan.podsToDelete.push(...(surges ? excessSurgePods(state, remaining) : remaining.slice(1)))
   }
 }
 
-export function planNodes(state: SyncState, failures: Failures | undefined): NodeSyncPlan {
-  const plan: MutablePlan = { start: [], stop: [], notes: [], failed: [], wait: undefined }
-  for (const nodePods of state.places) podsShouldBeOnNode(state, nodePods, failures, plan)
-  plan.stop.push(...state.lost)
+export function planNodes(state: SyncState, failures: FailedPodsBackoff | undefined): NodeSyncPlan {
+  const plan: MutablePlan = { nodesNeedingPod: [], podsToDelete: [], events: [], failed: [], requeueAfter: undefined }
+  for (const nodePods of state.nodes) podsShouldBeOnNode(state, nodePods, failures, plan)
+  plan.podsToDelete.push(...state.unscheduledPods)
   return plan
 }

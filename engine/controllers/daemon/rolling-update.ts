@@ -11,17 +11,17 @@ import type { PodChanges, SyncState } from './controller.ts'
 import { isUpdated } from './daemon-pod.ts'
 import { allowsSurge, isAvailable, type NodePods } from './node-pods.ts'
 
-interface Pair {
-  readonly fresh: Pod | undefined
+interface PodPair {
+  readonly newPod: Pod | undefined
   readonly old: Pod | undefined
 }
 
 /** The new and the old Pod on a node. Undefined if there are several of either. */
-function findUpdatedPodsOnNode({ set, hash }: SyncState, { pods }: NodePods): Pair | undefined {
+function findUpdatedPodsOnNode({ set, hash }: SyncState, { pods }: NodePods): PodPair | undefined {
   const live = pods.filter((pod) => !isDeleting(pod))
-  const fresh = live.filter((pod) => isUpdated(set, pod, hash))
-  const old = live.filter((pod) => !fresh.includes(pod))
-  return fresh.length > 1 || old.length > 1 ? undefined : { fresh: fresh[0], old: old[0] }
+  const newPod = live.filter((pod) => isUpdated(set, pod, hash))
+  const old = live.filter((pod) => !newPod.includes(pod))
+  return newPod.length > 1 || old.length > 1 ? undefined : { newPod: newPod[0], old: old[0] }
 }
 
 interface Limits {
@@ -31,8 +31,8 @@ interface Limits {
   readonly surge: number
 }
 
-function limitsOf({ set, places: nodes }: SyncState): Limits {
-  const desired = nodes.filter(({ fit }) => fit.start).length
+function limitsOf({ set, nodes }: SyncState): Limits {
+  const desired = nodes.filter(({ eligibility }) => eligibility.shouldRun).length
   const { maxUnavailable = 1, maxSurge = 0 } = set.spec.updateStrategy?.rollingUpdate ?? {}
   const surge = scaledIntOrString(maxSurge, desired, true) ?? 0
   const unavailable = scaledIntOrString(maxUnavailable, desired, true) ?? 0
@@ -46,17 +46,17 @@ function replaceInPlace(state: SyncState, nodes: readonly NodePods[]): PodChange
   let unavailable = 0
   for (const nodePods of nodes) {
     const pair = findUpdatedPodsOnNode(state, nodePods)
-    if (!pair || Boolean(pair.fresh) === Boolean(pair.old)) unavailable++
-    else if (pair.fresh) unavailable += isAvailable(state, pair.fresh) ? 0 : 1
+    if (!pair || Boolean(pair.newPod) === Boolean(pair.old)) unavailable++
+    else if (pair.newPod) unavailable += isAvailable(state, pair.newPod) ? 0 : 1
     else (isAvailable(state, pair.old!) ? availableOld : unavailableOld).push(pair.old!)
   }
-  const more = Math.max(0, limitsOf(state).unavailable - unavailable - unavailableOld.length)
-  return { start: [], stop: [...unavailableOld, ...availableOld.slice(0, more)] }
+  const extra = Math.max(0, limitsOf(state).unavailable - unavailable - unavailableOld.length)
+  return { nodesNeedingPod: [], podsToDelete: [...unavailableOld, ...availableOld.slice(0, extra)] }
 }
 
 /** Whether the node has an available Pod. */
-const hasAvailablePod = (state: SyncState, { fresh, old }: Pair): boolean => {
-  const pod = old ?? fresh
+const hasAvailablePod = (state: SyncState, { newPod, old }: PodPair): boolean => {
+  const pod = old ?? newPod
   return pod !== undefined && isAvailable(state, pod)
 }
 
@@ -65,7 +65,7 @@ const hasAvailablePod = (state: SyncState, { fresh, old }: Pair): boolean => {
  * Pod, the old one stays until enough others are available.
  */
 function surge(state: SyncState, nodes: readonly NodePods[]): PodChanges {
-  const stop: Pod[] = []
+  const podsToDelete: Pod[] = []
   const ineligible: Pod[] = []
   const unavailableOld: string[] = []
   const availableOld: string[] = []
@@ -74,29 +74,32 @@ function surge(state: SyncState, nodes: readonly NodePods[]): PodChanges {
     const pair = findUpdatedPodsOnNode(state, nodePods)
     if (pair && hasAvailablePod(state, pair)) availableNodes++
     if (!pair) surging++
-    else if (pair.old && pair.fresh) {
-      if (isAvailable(state, pair.fresh)) stop.push(pair.old)
+    else if (pair.old && pair.newPod) {
+      if (isAvailable(state, pair.newPod)) podsToDelete.push(pair.old)
       else surging++
     } else if (pair.old) {
       const isOldAvailable = isAvailable(state, pair.old)
-      if (nodePods.fit.start) (isOldAvailable ? availableOld : unavailableOld).push(nodePods.node)
-      else (isOldAvailable ? ineligible : stop).push(pair.old)
+      if (nodePods.eligibility.shouldRun) (isOldAvailable ? availableOld : unavailableOld).push(nodePods.node)
+      else (isOldAvailable ? ineligible : podsToDelete).push(pair.old)
     }
   }
   const { desired, surge: surgeLimit } = limitsOf(state)
-  stop.push(...ineligible.slice(0, Math.max(0, availableNodes - desired)))
-  return { start: [...unavailableOld, ...availableOld.slice(0, Math.max(0, surgeLimit - surging))], stop }
+  podsToDelete.push(...ineligible.slice(0, Math.max(0, availableNodes - desired)))
+  return {
+    nodesNeedingPod: [...unavailableOld, ...availableOld.slice(0, Math.max(0, surgeLimit - surging))],
+    podsToDelete,
+  }
 }
 
-const NO_CHANGES: PodChanges = { start: [], stop: [] }
+const NO_CHANGES: PodChanges = { nodesNeedingPod: [], podsToDelete: [] }
 
 /** Nodes are processed in random order, like upstream's map iteration. */
 export function rollingUpdate(state: SyncState): PodChanges {
   const { set, view } = state
   if (set.spec.updateStrategy?.type !== 'RollingUpdate') return NO_CHANGES
-  const drawn = ({ pods, node }: NodePods) => view.draw('victim', pods[0]?.metadata.uid ?? node)
-  const nodes = state.places.filter(({ fit, pods }) => fit.start || pods.length > 0)
-  const shuffled = nodes.map((nodePods) => [drawn(nodePods), nodePods] as const).sort(([a], [b]) => a - b)
+  const randomKey = ({ pods, node }: NodePods) => view.draw('victim', pods[0]?.metadata.uid ?? node)
+  const nodes = state.nodes.filter(({ eligibility, pods }) => eligibility.shouldRun || pods.length > 0)
+  const shuffled = nodes.map((nodePods) => [randomKey(nodePods), nodePods] as const).sort(([a], [b]) => a - b)
   const replace = allowsSurge(state) ? surge : replaceInPlace
   return replace(
     state,

@@ -20,13 +20,16 @@ const count = <T>(list: readonly T[], predicate: (item: T) => boolean): number =
 const omitZero = (name: keyof DaemonSetStatus, value: number): object => (value > 0 ? { [name]: value } : {})
 
 function statusOf(state: SyncState, observedGeneration: number): DaemonSetStatus {
-  const { set, places, hash } = state
-  const eligible = places.filter(({ fit }) => fit.start)
+  const { set, nodes, hash } = state
+  const eligible = nodes.filter(({ eligibility }) => eligibility.shouldRun)
   const pods = eligible.flatMap((nodePods) => oldest(nodePods.pods) ?? [])
   const available = count(pods, (pod) => isAvailable(state, pod))
   return {
     currentNumberScheduled: pods.length,
-    numberMisscheduled: count(places, ({ fit, pods: here }) => !fit.start && here.length > 0),
+    numberMisscheduled: count(
+      nodes,
+      ({ eligibility, pods: podsOnNode }) => !eligibility.shouldRun && podsOnNode.length > 0,
+    ),
     desiredNumberScheduled: eligible.length,
     numberReady: count(pods, (pod) => isPodReady(pod)),
     observedGeneration,
@@ -55,11 +58,11 @@ const isSameStatus = (one: DaemonSetStatus, other: DaemonSetStatus | undefined):
   COUNTS.every((name) => (one[name] ?? 0) === (other?.[name] ?? 0))
 
 /** How long until the next ready Pod counts as available. */
-function nextAvailability({ set, view, places }: SyncState): Millis | undefined {
+function nextAvailability({ set, view, nodes }: SyncState): Millis | undefined {
   const { minReadySeconds = 0 } = set.spec
-  const waits = places
+  const waits = nodes
     .flatMap(({ pods }) => pods.map((pod) => availableIn(pod, minReadySeconds, view.now) ?? 0))
-    .filter((wait) => wait > 0)
+    .filter((requeueAfter) => requeueAfter > 0)
   return waits.length > 0 ? Math.min(...waits) : undefined
 }
 

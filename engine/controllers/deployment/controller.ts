@@ -68,10 +68,10 @@ function renumbered({ current, deployment, old }: DeploymentSync): ReplicaSet | 
 function syncRevision(sync: DeploymentSync): DeploymentSync {
   const { current, deployment, view } = sync
   if (!current) return sync
-  const numbered = withRevision(deployment, current.metadata.annotations?.[REVISION] ?? '')
-  if (!hasDeadline(deployment) || findCondition(deployment.status, 'Progressing')) return withDeployment(sync, numbered)
+  const revised = withRevision(deployment, current.metadata.annotations?.[REVISION] ?? '')
+  if (!hasDeadline(deployment) || findCondition(deployment.status, 'Progressing')) return withDeployment(sync, revised)
   const found = `Found new replica set "${current.metadata.name}"`
-  return withDeployment(sync, withProgress(numbered, 'True', 'FoundNewReplicaSet', found, view.now))
+  return withDeployment(sync, withProgress(revised, 'True', 'FoundNewReplicaSet', found, view.now))
 }
 
 /** The ReplicaSet name is taken. The next sync uses a different hash. */
@@ -110,10 +110,10 @@ function createNewReplicaSet(sync: DeploymentSync): DeploymentSync | undefined {
     { ...created },
     { ...event, fallback, ignoredErrors: ['AlreadyExists'] },
   )
-  const numbered = withRevision(deployment, revision)
+  const revised = withRevision(deployment, revision)
   const updated = hasDeadline(deployment)
-    ? withProgress(numbered, 'True', 'NewReplicaSetCreated', `Created new replica set "${name}"`, view.now)
-    : numbered
+    ? withProgress(revised, 'True', 'NewReplicaSetCreated', `Created new replica set "${name}"`, view.now)
+    : revised
   const current = { ...created, status: { replicas: 0 } } as ReplicaSet
   return withDeployment({ ...withCommands(sync, command), current }, updated)
 }
@@ -142,13 +142,13 @@ function checkPausedConditions(sync: DeploymentSync): DeploymentSync {
 }
 
 function syncScaling(sync: DeploymentSync): DeploymentSync {
-  const numbered = syncRevision(sync)
-  return syncDeploymentStatus(scaleDeployment(numbered), numbered)
+  const revised = syncRevision(sync)
+  return syncDeploymentStatus(scaleDeployment(revised), revised)
 }
 
 function syncPaused(sync: DeploymentSync): DeploymentSync {
-  const numbered = syncRevision(sync)
-  return syncDeploymentStatus(cleanupDeployment(scaleDeployment(numbered)), numbered)
+  const revised = syncRevision(sync)
+  return syncDeploymentStatus(cleanupDeployment(scaleDeployment(revised)), revised)
 }
 
 function syncDeployment(sync: DeploymentSync): DeploymentSync {

@@ -72,14 +72,14 @@ function printerOfStruct(fields: readonly GoField[]): Print {
   empty += '}'
   return (input) => {
     const struct = (input as Json | undefined) ?? {}
-    let [text, done] = ['', 0]
+    let [text, copiedUpTo] = ['', 0]
     for (const { json, printValue, start, end } of spans) {
       const value = json ? struct[json] : struct
       if (value === undefined || value === null) continue
-      text += empty.slice(done, start) + printValue(value)
-      done = end
+      text += empty.slice(copiedUpTo, start) + printValue(value)
+      copiedUpTo = end
     }
-    return text + empty.slice(done)
+    return text + empty.slice(copiedUpTo)
   }
 }
 
@@ -107,31 +107,31 @@ const print = (type: string, value: unknown): string => printerOf(type)(value)
 const FNV_OFFSET = 0x811c9dc5
 const FNV_PRIME = 0x01000193
 
-const mix = (hash: number, byte: number): number => Math.imul(hash ^ byte, FNV_PRIME)
+const hashByte = (hash: number, byte: number): number => Math.imul(hash ^ byte, FNV_PRIME)
 
 /** Hashes a non-ASCII code point as UTF-8. */
-function mixCharacter(hash: number, code: number): number {
-  if (code < 0x800) return mix(mix(hash, 0xc0 | (code >> 6)), 0x80 | (code & 0x3f))
-  const low = (rest: number) => mix(mix(rest, 0x80 | ((code >> 6) & 0x3f)), 0x80 | (code & 0x3f))
-  if (code < 0x10000) return low(mix(hash, 0xe0 | (code >> 12)))
-  return low(mix(mix(hash, 0xf0 | (code >> 18)), 0x80 | ((code >> 12) & 0x3f)))
+function hashCharacter(hash: number, code: number): number {
+  if (code < 0x800) return hashByte(hashByte(hash, 0xc0 | (code >> 6)), 0x80 | (code & 0x3f))
+  const low = (rest: number) => hashByte(hashByte(rest, 0x80 | ((code >> 6) & 0x3f)), 0x80 | (code & 0x3f))
+  if (code < 0x10000) return low(hashByte(hash, 0xe0 | (code >> 12)))
+  return low(hashByte(hashByte(hash, 0xf0 | (code >> 18)), 0x80 | ((code >> 12) & 0x3f)))
 }
 
 /** FNV-1a of the text's UTF-8 bytes. */
-function mixText(hash: number, text: string): number {
+function hashText(hash: number, text: string): number {
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i)
     const code = unit < 0x80 ? unit : text.codePointAt(i)!
     if (code > 0xffff) i++
-    hash = code < 0x80 ? mix(hash, code) : mixCharacter(hash, code)
+    hash = code < 0x80 ? hashByte(hash, code) : hashCharacter(hash, code)
   }
   return hash
 }
 
 /** Little-endian in eight bytes, of which upstream fills four. */
-function mixCount(hash: number, count: number): number {
-  for (let shift = 0; shift < 32; shift += 8) hash = mix(hash, (count >>> shift) & 0xff)
-  for (let i = 0; i < 4; i++) hash = mix(hash, 0)
+function hashCount(hash: number, count: number): number {
+  for (let shift = 0; shift < 32; shift += 8) hash = hashByte(hash, (count >>> shift) & 0xff)
+  for (let i = 0; i < 4; i++) hash = hashByte(hash, 0)
   return hash
 }
 
@@ -146,7 +146,7 @@ const hashes = boundedWeakCache<object, number>()
 function templateSum(template: object): number {
   let sum = hashes.get(template)
   if (sum === undefined) {
-    sum = mixText(FNV_OFFSET, `(v1.PodTemplateSpec)${print('v1.PodTemplateSpec', template)}`)
+    sum = hashText(FNV_OFFSET, `(v1.PodTemplateSpec)${print('v1.PodTemplateSpec', template)}`)
     hashes.set(template, sum)
   }
   return sum
@@ -155,5 +155,5 @@ function templateSum(template: object): number {
 /** Returns a hash such as `7b9f957f94`. The collision count, if set, is mixed in. */
 export function templateHash(template: object, collisionCount: number | undefined): string {
   const sum = templateSum(template)
-  return safeEncodeString(String((collisionCount === undefined ? sum : mixCount(sum, collisionCount)) >>> 0))
+  return safeEncodeString(String((collisionCount === undefined ? sum : hashCount(sum, collisionCount)) >>> 0))
 }

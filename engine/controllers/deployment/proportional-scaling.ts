@@ -37,19 +37,19 @@ function replicaSetProportion(replicaSet: ReplicaSet, deployment: Deployment, to
 /** The new sizes, in order. The first ReplicaSet takes the remainder. */
 function sizes(replicaSets: readonly ReplicaSet[], deployment: Deployment, toAdd: number): readonly number[] {
   let added = 0
-  const grown = replicaSets.map((replicaSet) => {
+  const newSizes = replicaSets.map((replicaSet) => {
     const growth = toAdd === 0 ? 0 : replicaSetProportion(replicaSet, deployment, toAdd, added)
     added += growth
     return replicaSet.spec.replicas + growth
   })
-  return grown.map((size, i) => (i === 0 ? Math.max(0, size + toAdd - added) : size))
+  return newSizes.map((size, i) => (i === 0 ? Math.max(0, size + toAdd - added) : size))
 }
 
 /** Largest first. Ties go to the newer when scaling up, and to the older when scaling down. */
 const bySize =
-  (growing: boolean) =>
+  (isScalingUp: boolean) =>
   (a: ReplicaSet, b: ReplicaSet): number =>
-    b.spec.replicas - a.spec.replicas || (growing ? oldestFirst(b, a) : oldestFirst(a, b))
+    b.spec.replicas - a.spec.replicas || (isScalingUp ? oldestFirst(b, a) : oldestFirst(a, b))
 
 export function scaleProportionally(sync: DeploymentSync): DeploymentSync {
   const { deployment } = sync

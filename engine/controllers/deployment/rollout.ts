@@ -63,10 +63,10 @@ function scaleDownOld(
   let state = sync
   let remaining = limit
   for (const replicaSet of [...activeOldReplicaSets(sync)].sort(oldestFirst)) {
-    const take = Math.min(remaining, removable(replicaSet))
-    if (take <= 0) continue
-    state = scaleIfNeeded(state, replicaSet, replicaSet.spec.replicas - take, options)
-    remaining -= take
+    const scaleDownCount = Math.min(remaining, removable(replicaSet))
+    if (scaleDownCount <= 0) continue
+    state = scaleIfNeeded(state, replicaSet, replicaSet.spec.replicas - scaleDownCount, options)
+    remaining -= scaleDownCount
   }
   return state
 }
@@ -117,10 +117,10 @@ const cleanupIfComplete = (sync: DeploymentSync): DeploymentSync =>
 
 /** One step per sync: scale up, or else scale down, or else clean up. */
 export function rolloutRolling(sync: DeploymentSync): DeploymentSync {
-  const grown = reconcileNewReplicaSet(sync)
-  if (grown !== sync) return syncRolloutStatus(grown, sync)
-  const shrunk = reconcileOldReplicaSets(sync)
-  if (shrunk !== sync) return syncRolloutStatus(shrunk, sync)
+  const scaledUp = reconcileNewReplicaSet(sync)
+  if (scaledUp !== sync) return syncRolloutStatus(scaledUp, sync)
+  const scaledDown = reconcileOldReplicaSets(sync)
+  if (scaledDown !== sync) return syncRolloutStatus(scaledDown, sync)
   return cleanupIfComplete(syncRolloutStatus(sync))
 }
 
@@ -130,14 +130,14 @@ const hasRunningPods = (sync: DeploymentSync, replicaSet: ReplicaSet): boolean =
 
 /** Scales the old ReplicaSets to zero. Returns undefined once their Pods are gone. */
 export function scaleDownOldForRecreate(sync: DeploymentSync): DeploymentSync | undefined {
-  const emptied = sync.old.filter(isActive).reduce((state, replicaSet) => scaleIfNeeded(state, replicaSet, 0), sync)
-  if (emptied !== sync || sync.old.some((replicaSet) => hasRunningPods(sync, replicaSet)))
-    return syncRolloutStatus(emptied, sync)
+  const scaledDown = sync.old.filter(isActive).reduce((state, replicaSet) => scaleIfNeeded(state, replicaSet, 0), sync)
+  if (scaledDown !== sync || sync.old.some((replicaSet) => hasRunningPods(sync, replicaSet)))
+    return syncRolloutStatus(scaledDown, sync)
   return undefined
 }
 
 export function scaleUpNewForRecreate(sync: DeploymentSync): DeploymentSync {
   const { current, deployment } = sync
-  const started = current ? scaleIfNeeded(sync, current, deployment.spec.replicas) : sync
-  return cleanupIfComplete(syncRolloutStatus(started, sync))
+  const scaledUp = current ? scaleIfNeeded(sync, current, deployment.spec.replicas) : sync
+  return cleanupIfComplete(syncRolloutStatus(scaledUp, sync))
 }

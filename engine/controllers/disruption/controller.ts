@@ -88,15 +88,15 @@ function recordUnmanagedPods(budget: PodDisruptionBudget): Command {
   const message = `Pods selected by this PodDisruptionBudget (selector: ${goSelector(budget.spec.selector!)}) were found to be unmanaged.`
   const meaning =
     'As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior.'
-  const advice = 'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.'
-  return record(budget, 'Warning', 'UnmanagedPods', `${message} ${meaning} ${advice}`)
+  const suggestion = 'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.'
+  return record(budget, 'Warning', 'UnmanagedPods', `${message} ${meaning} ${suggestion}`)
 }
 
 function syncBudget(view: View, budget: PodDisruptionBudget): readonly Command[] {
   const pods = podsOf(view, budget)
-  const none = pods.length === 0 ? [record(budget, 'Normal', 'NoPods', 'No matching pods found')] : []
+  const noPodsEvent = pods.length === 0 ? [record(budget, 'Normal', 'NoPods', 'No matching pods found')] : []
   const expected = getExpectedPodCount(view, budget, pods)
-  if (typeof expected === 'string') return [...none, ...failSafe(view, budget, expected)]
+  if (typeof expected === 'string') return [...noPodsEvent, ...failSafe(view, budget, expected)]
   const disrupted = buildDisruptedPodMap(view, budget, pods)
   const currentHealthy = pods.filter((pod) => isHealthy(pod, disrupted)).length
   const { disruptedPods: _, ...before } = budget.status ?? {}
@@ -110,7 +110,7 @@ function syncBudget(view: View, budget: PodDisruptionBudget): readonly Command[]
     expectedPods: expected.pods,
   }
   const unmanaged = expected.unmanaged.length > 0 ? [recordUnmanagedPods(budget)] : []
-  return [...none, ...unmanaged, ...disrupted.commands, ...updatePdbStatus(view, budget, status)]
+  return [...noPodsEvent, ...unmanaged, ...disrupted.commands, ...updatePdbStatus(view, budget, status)]
 }
 
 const budgetsFor = (view: View, { metadata }: KubeObject): readonly PodDisruptionBudget[] =>

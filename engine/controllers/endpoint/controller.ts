@@ -66,16 +66,16 @@ function writeEndpoints(
   const body = subsets.length > 0 ? { ...endpoints, subsets } : endpoints
   const { name, namespace } = service.metadata
   const serviceKey = `${namespace}/${name}`
-  const about = (old ?? body) as KubeObject
+  const involvedObject = (old ?? body) as KubeObject
   if (old) {
     const message = `Failed to update endpoint ${serviceKey}: %s`
     return updateNormalized('endpoints', body as KubeObject, {
-      onError: eventSpec(about, 'Warning', 'FailedToUpdateEndpoint', message),
+      onError: eventSpec(involvedObject, 'Warning', 'FailedToUpdateEndpoint', message),
     })
   }
   const message = `Failed to create endpoint for service ${serviceKey}: %s`
   return create('endpoints', namespace, body, {
-    onError: eventSpec(about, 'Warning', 'FailedToCreateEndpoint', message),
+    onError: eventSpec(involvedObject, 'Warning', 'FailedToCreateEndpoint', message),
   })
 }
 
@@ -84,10 +84,10 @@ const NONE: readonly Subset[] = []
 const isUpToDate = (old: Endpoints, service: Service, subsets: readonly Subset[]): boolean =>
   equalJson(old.subsets ?? NONE, subsets) && equalJson(old.metadata.labels, labelsFor(service))
 
-function deleteEndpoints(view: View, key: Key, memory: unknown): readonly Command[] {
+function deleteEndpoints(view: View, key: Key, savedState: unknown): readonly Command[] {
   const existing = view.get<Endpoints>('endpoints', key)
   const deletion = existing?.metadata.labels?.[ENDPOINTS_MANAGED_BY] ? [remove('endpoints', existing)] : []
-  return memory === undefined ? deletion : [{ kind: 'saveState', value: undefined }, ...deletion]
+  return savedState === undefined ? deletion : [{ kind: 'saveState', value: undefined }, ...deletion]
 }
 
 function computeTrigger(view: View, service: Service, state: EndpointsState, seen: SeenTimes | undefined): Trigger {
@@ -100,12 +100,12 @@ function computeTrigger(view: View, service: Service, state: EndpointsState, see
   return trigger
 }
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   const service = view.get<Service>('services', key)
-  if (!service) return deleteEndpoints(view, key, memory)
+  if (!service) return deleteEndpoints(view, key, savedState)
   if (!service.spec.selector || service.spec.type === 'ExternalName' || isDeleting(service)) return []
   const state = endpointsStateOf(view, service)
-  const trigger = computeTrigger(view, service, state, memory as SeenTimes | undefined)
+  const trigger = computeTrigger(view, service, state, savedState as SeenTimes | undefined)
   const all = subsetsIn(state)
   const subsets = truncated(all)
   const old = view.get<Endpoints>('endpoints', key)

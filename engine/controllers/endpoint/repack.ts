@@ -14,48 +14,48 @@ interface AddressState {
 /** The addresses that serve a port. `port` is undefined for a subset without ports. */
 interface PortAddresses {
   readonly port: Port | undefined
-  readonly by: Map<string, AddressState>
+  readonly addresses: Map<string, AddressState>
 }
 
 const idOfAddress = ({ ip, targetRef }: EndpointAddress): string => `${ip} ${targetRef?.uid ?? ''}`
 
-function addAddress(by: Map<string, AddressState>, address: EndpointAddress, ready: boolean): void {
+function addAddress(addresses: Map<string, AddressState>, address: EndpointAddress, ready: boolean): void {
   const id = idOfAddress(address)
-  const existing = by.get(id)
-  if (!existing || existing.ready) by.set(id, { address: existing?.address ?? address, ready })
+  const existing = addresses.get(id)
+  if (!existing || existing.ready) addresses.set(id, { address: existing?.address ?? address, ready })
 }
 
 function mapAddressesByPort(subsets: readonly Subset[]): readonly PortAddresses[] {
-  const offered = new Map<string, PortAddresses>()
+  const byPortId = new Map<string, PortAddresses>()
   for (const { ports = [], addresses = [], notReadyAddresses = [] } of subsets)
     for (const port of ports.length > 0 ? ports : [undefined]) {
       const id = JSON.stringify([port?.name, port?.port, port?.protocol, port?.appProtocol])
-      const entry = offered.get(id) ?? { port, by: new Map() }
-      offered.set(id, entry)
-      for (const address of addresses) addAddress(entry.by, address, true)
-      for (const address of notReadyAddresses) addAddress(entry.by, address, false)
+      const entry = byPortId.get(id) ?? { port, addresses: new Map() }
+      byPortId.set(id, entry)
+      for (const address of addresses) addAddress(entry.addresses, address, true)
+      for (const address of notReadyAddresses) addAddress(entry.addresses, address, false)
     }
-  return [...offered.values()]
+  return [...byPortId.values()]
 }
 
-const idOfOffers = (by: PortAddresses['by']): string =>
-  [...by]
+const idOfAddresses = (addresses: PortAddresses['addresses']): string =>
+  [...addresses]
     .map(([id, { ready }]) => `${id} ${ready}`)
     .sort()
     .join()
 
-const addressesIn = (by: PortAddresses['by'], isReady: boolean): readonly EndpointAddress[] =>
-  [...by.values()].filter(({ ready }) => ready === isReady).map(({ address }) => address)
+const addressesIn = (addresses: PortAddresses['addresses'], isReady: boolean): readonly EndpointAddress[] =>
+  [...addresses.values()].filter(({ ready }) => ready === isReady).map(({ address }) => address)
 
 export function repackSubsets(subsets: readonly Subset[]): readonly Subset[] {
   const groups = new Map<string, readonly PortAddresses[]>()
-  for (const offered of mapAddressesByPort(subsets)) {
-    const id = idOfOffers(offered.by)
-    groups.set(id, [...(groups.get(id) ?? []), offered])
+  for (const byPortId of mapAddressesByPort(subsets)) {
+    const id = idOfAddresses(byPortId.addresses)
+    groups.set(id, [...(groups.get(id) ?? []), byPortId])
   }
   return [...groups.values()].map((group) => ({
-    addresses: addressesIn(group[0]!.by, true),
-    notReadyAddresses: addressesIn(group[0]!.by, false),
+    addresses: addressesIn(group[0]!.addresses, true),
+    notReadyAddresses: addressesIn(group[0]!.addresses, false),
     ports: group.flatMap(({ port }) => port ?? []).sort(byPort),
   }))
 }

@@ -101,9 +101,9 @@ function entryFor(service: Service, pod: Pod): PodEntry | undefined {
   const publishesNotReady = Boolean(service.spec.publishNotReadyAddresses)
   const address = shouldPodBeInEndpoints(pod, publishesNotReady) ? addressOf(pod, service) : undefined
   if (!address) return undefined
-  const named = (service.spec.ports ?? []).length > 0
-  const ports = named ? sortedPorts(portsOf(service, pod)) : NO_PORTS
-  if (named ? ports.list.length === 0 : !isHeadless(service)) return undefined
+  const hasPorts = (service.spec.ports ?? []).length > 0
+  const ports = hasPorts ? sortedPorts(portsOf(service, pod)) : NO_PORTS
+  if (hasPorts ? ports.list.length === 0 : !isHeadless(service)) return undefined
   return { address, ready: publishesNotReady || isPodReady(pod), ports }
 }
 
@@ -124,14 +124,14 @@ function subsetOf(
   return subset
 }
 
-const inAddressOrder = (members: readonly PodEntry[]): readonly EndpointAddress[] =>
-  members.map(({ address }) => address).sort(byAddress)
+const inAddressOrder = (entries: readonly PodEntry[]): readonly EndpointAddress[] =>
+  entries.map(({ address }) => address).sort(byAddress)
 
-const subsetWith = (members: readonly PodEntry[]): Subset =>
+const subsetWith = (entries: readonly PodEntry[]): Subset =>
   subsetOf(
-    inAddressOrder(members.filter(({ ready }) => ready)),
-    inAddressOrder(members.filter(({ ready }) => !ready)),
-    members[0]!.ports.list,
+    inAddressOrder(entries.filter(({ ready }) => ready)),
+    inAddressOrder(entries.filter(({ ready }) => !ready)),
+    entries[0]!.ports.list,
   )
 
 /** Binary search for the address or its insertion point. */
@@ -168,11 +168,11 @@ function subsetsOfAll(service: Service, pods: readonly Pod[]): Subsets {
   for (const pod of pods) {
     const entry = entryFor(service, pod)
     if (!entry) continue
-    const members = byPorts.get(entry.ports.id)
-    if (members) members.push(entry)
+    const entries = byPorts.get(entry.ports.id)
+    if (entries) entries.push(entry)
     else byPorts.set(entry.ports.id, [entry])
   }
-  return new Map([...byPorts].map(([id, members]) => [id, subsetWith(members)]))
+  return new Map([...byPorts].map(([id, entries]) => [id, subsetWith(entries)]))
 }
 
 /** The desired subsets of a Service, maintained incrementally. */
@@ -184,21 +184,21 @@ export interface EndpointsState {
   times: Sorted<string> | undefined
 }
 
-function change(_: View, state: EndpointsState, before: Pod | undefined, after: Pod | undefined): void {
+function applyPodChange(_: View, state: EndpointsState, before: Pod | undefined, after: Pod | undefined): void {
   const { service, subsets, changes } = state
   changes.push({ before, after })
   if (before && after && !podEndpointsChanged(before, after)) return
-  const [old, now] = [before && entryFor(service, before), after && entryFor(service, after)]
+  const [old, current] = [before && entryFor(service, before), after && entryFor(service, after)]
   if (old) edit(subsets, old, without)
-  if (now) edit(subsets, now, withAddress)
+  if (current) edit(subsets, current, withAddress)
 }
 
 export const endpointsStateOf = incrementalAggregate<Service, Pod, EndpointsState>({
   resource: 'pods',
-  found: podIndexQuery,
+  indexQuery: podIndexQuery,
   belongsTo: selectsPod,
-  begin: (_, service, pods) => ({ service, subsets: subsetsOfAll(service, pods), changes: [], times: undefined }),
-  change,
+  initialize: (_, service, pods) => ({ service, subsets: subsetsOfAll(service, pods), changes: [], times: undefined }),
+  update: applyPodChange,
 })
 
 export const subsetsIn = ({ subsets }: EndpointsState): readonly Subset[] =>

@@ -6,7 +6,7 @@ import type { Endpoint, EndpointSlice, Hints } from './endpointslice.ts'
 import type { SliceChanges, SliceDraft } from './reconciler.ts'
 
 export interface HintResult {
-  readonly division: SliceChanges
+  readonly changes: SliceChanges
   readonly events: readonly HintEvent[]
   /** Whether hints are enabled. Kept between syncs. */
   readonly enabled: boolean
@@ -22,23 +22,23 @@ export type HintFunction = (endpoint: Endpoint) => Hints | undefined
 
 export const hasHints = memoize((endpoints: readonly Endpoint[]): boolean => endpoints.some(({ hints }) => hints))
 
-export function withHints<T extends SliceDraft | EndpointSlice>(slice: T, rehint: HintFunction): T {
-  if (rehint === noHints && !(slice.endpoints && hasHints(slice.endpoints))) return slice
+export function withHints<T extends SliceDraft | EndpointSlice>(slice: T, hintsFor: HintFunction): T {
+  if (hintsFor === noHints && !(slice.endpoints && hasHints(slice.endpoints))) return slice
   const endpoints = (slice.endpoints ?? []).map(({ hints: _, ...endpoint }) => {
-    const hints = rehint(endpoint)
+    const hints = hintsFor(endpoint)
     return hints ? { ...endpoint, hints } : endpoint
   })
   return equalJson(endpoints, slice.endpoints ?? []) ? slice : { ...slice, endpoints }
 }
 
 /** Recomputes all hints. An unchanged slice whose hints differ is updated too. */
-export function applyHints(division: SliceChanges, rehint: HintFunction): SliceChanges {
-  const stale = division.unchanged.filter((slice) => withHints(slice, rehint) !== slice)
+export function applyHints(changes: SliceChanges, hintsFor: HintFunction): SliceChanges {
+  const stale = changes.unchanged.filter((slice) => withHints(slice, hintsFor) !== slice)
   return {
-    ...division,
-    create: division.create.map((slice) => withHints(slice, rehint)),
-    update: [...division.update, ...stale].map((slice) => withHints(slice, rehint)),
-    unchanged: division.unchanged.filter((slice) => !stale.includes(slice)),
+    ...changes,
+    create: changes.create.map((slice) => withHints(slice, hintsFor)),
+    update: [...changes.update, ...stale].map((slice) => withHints(slice, hintsFor)),
+    unchanged: changes.unchanged.filter((slice) => !stale.includes(slice)),
   }
 }
 

@@ -121,8 +121,8 @@ function applyCommand(store: Store, command: Command): Store {
   return write(store, resource, { ...body, metadata: created } as Draft)
 }
 
-const memoryAfter = (memory: unknown, commands: readonly Command[]): unknown =>
-  commands.reduce((saved, command) => (command.kind === 'saveState' ? command.value : saved), memory)
+const memoryAfter = (savedState: unknown, commands: readonly Command[]): unknown =>
+  commands.reduce((saved, command) => (command.kind === 'saveState' ? command.value : saved), savedState)
 
 /** A view without change tracking, which forces a full sync. */
 const withoutChangeTracking = ({ snapshot: _, subtreesByIndex: __, ...view }: View): View => view
@@ -141,10 +141,10 @@ test('an incremental sync returns the same commands as a full sync', () => {
       for (const round of all) {
         store = round.deeds.reduce(applyAction, store)
         for (const controller of CONTROLLERS) {
-          const [view, memory] = [viewOf(store, at), memories.get(controller)]
-          const commands = controller.reconcile(view, KEY, memory)
-          expect(commands).toEqual(controller.reconcile(withoutChangeTracking(view), KEY, memory))
-          memories.set(controller, memoryAfter(memory, commands))
+          const [view, savedState] = [viewOf(store, at), memories.get(controller)]
+          const commands = controller.reconcile(view, KEY, savedState)
+          expect(commands).toEqual(controller.reconcile(withoutChangeTracking(view), KEY, savedState))
+          memories.set(controller, memoryAfter(savedState, commands))
           if (round.refused > 0) store = commands.reduce(applyCommand, store)
           changes += commands.length
         }

@@ -43,7 +43,7 @@ import { changesSince, saveSync, syncCacheOf } from './sync-cache.ts'
 import { computeTriggerTime, type PodChange, type SeenTimes, withTriggerTimeAnnotation } from './trigger-time.ts'
 
 /** Per-Service state kept between syncs. */
-interface Memory {
+interface SavedState {
   readonly times: SeenTimes
   /** The address types that have hints. */
   readonly hinted: readonly string[]
@@ -54,8 +54,10 @@ const randomOrder =
   (view: View): Shuffle =>
   (endpoints) => {
     if (endpoints.size < 2) return endpoints
-    const drawn = [...endpoints].map((entry) => [view.draw('endpoint', entry[1].targetRef?.uid ?? ''), entry] as const)
-    return new Map(drawn.sort(([a], [b]) => a - b).map(([, entry]) => entry))
+    const randomKey = [...endpoints].map(
+      (entry) => [view.draw('endpoint', entry[1].targetRef?.uid ?? ''), entry] as const,
+    )
+    return new Map(randomKey.sort(([a], [b]) => a - b).map(([, entry]) => entry))
   }
 
 function withTriggerTime(slice: SliceDraft, time: string | undefined): SliceDraft {
@@ -88,10 +90,10 @@ function writeSlices(
   for (const slice of changeSet.remove) commands.push(remove(ENDPOINT_SLICES, slice))
 }
 
-function reportMissingNodes(service: Service, lost: readonly Pod[]): readonly Command[] {
+function reportMissingNodes(service: Service, podsWithoutNode: readonly Pod[]): readonly Command[] {
   const { namespace, name } = service.metadata
   const serviceKey = `${namespace}/${name}`
-  const reasons = lost
+  const reasons = podsWithoutNode
     .map(
       ({ metadata, spec }) =>
         `skipping Pod ${metadata.name} for Service ${serviceKey}: Node ${spec.nodeName} Not Found`,
@@ -104,7 +106,7 @@ function reportMissingNodes(service: Service, lost: readonly Pod[]): readonly Co
 
 const ADDRESS_TYPES = ['IPv4', 'IPv6']
 
-const EMPTY_MEMORY: Partial<Memory> = {}
+const EMPTY_STATE: Partial<SavedState> = {}
 const NOT_HINTED: readonly string[] = []
 
 function slicesOf(view: View, key: Key): readonly EndpointSlice[] {
@@ -130,27 +132,27 @@ function podsToSync(changes: readonly PodChange[]): PodsToSync {
   return { pods, dirtyPods: new Set(previous) }
 }
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   const service = view.get<Service>('services', key)
-  if (!service) return memory === undefined ? [] : [{ kind: 'saveState', value: undefined }]
+  if (!service) return savedState === undefined ? [] : [{ kind: 'saveState', value: undefined }]
   if (service.spec.type === 'ExternalName' || !service.spec.selector) return []
-  return syncService(view, service, slicesOf(view, key), (memory ?? EMPTY_MEMORY) as Partial<Memory>)
+  return syncService(view, service, slicesOf(view, key), (savedState ?? EMPTY_STATE) as Partial<SavedState>)
 }
 
 function syncService(
   view: View,
   service: Service,
   slices: readonly EndpointSlice[],
-  { times, hinted = NOT_HINTED }: Partial<Memory>,
+  { times, hinted = NOT_HINTED }: Partial<SavedState>,
 ): readonly Command[] {
   const last = syncCacheOf(view, service)
   const changes = changesSince(last, service, slices, times?.pods)
   const { pods, dirtyPods } = changes ? podsToSync(changes) : { pods: podsOf(view, service), dirtyPods: undefined }
-  const { groups, lost } = desiredEndpointsOf(view, service, pods)
+  const { groups, podsWithoutNode } = desiredEndpointsOf(view, service, pods)
   const trigger = computeTriggerTime(service, times, changes, pods)
   const stillHinted: string[] = []
-  const memory: Memory = { times: trigger.seen, hinted: stillHinted }
-  const commands: Command[] = [{ kind: 'saveState', value: memory }]
+  const savedState: SavedState = { times: trigger.seen, hinted: stillHinted }
+  const commands: Command[] = [{ kind: 'saveState', value: savedState }]
   const unchanged: EndpointSlice[] = []
   const written: SliceDraft[] = []
   for (const type of ADDRESS_TYPES) {
@@ -162,14 +164,14 @@ function syncService(
     }
     const planned = reconcileByAddressType(service, type, ofType, desired, randomOrder(view), dirtyPods)
     const result = reconcileHints(planned, service, view, type, hinted.includes(type), changes !== undefined)
-    const changeSet = reuseDeletedSlices(result.division, service)
+    const changeSet = reuseDeletedSlices(result.changes, service)
     if (result.enabled) stillHinted.push(type)
     for (const slice of changeSet.unchanged) unchanged.push(slice)
     writeSlices(service, changeSet, trigger.time, commands, written)
     for (const { type: level, reason, message } of result.events) commands.push(record(service, level, reason, message))
-    if (lost.length > 0) commands.push(...reportMissingNodes(service, lost))
+    if (podsWithoutNode.length > 0) commands.push(...reportMissingNodes(service, podsWithoutNode))
   }
-  saveSync(last, lost.length > 0 ? undefined : service, unchanged, written, trigger.seen.pods)
+  saveSync(last, podsWithoutNode.length > 0 ? undefined : service, unchanged, written, trigger.seen.pods)
   return commands
 }
 
@@ -180,13 +182,13 @@ const hasReadyCondition = (pod: Pod | undefined): boolean =>
   pod !== undefined && conditionOf(pod, 'Ready') !== undefined
 
 export function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
-  const [old, now] = [before as Pod | undefined, after as Pod | undefined]
-  if (!hasReadyCondition(old) && !hasReadyCondition(now)) return NO_KEYS
-  if (!old || !now) return servicesOfPod(view, (now ?? old)!)
-  if (old.metadata.labels !== now.metadata.labels)
-    return [...new Set([...servicesOfPod(view, old), ...servicesOfPod(view, now)])]
-  return hasReadyCondition(old) !== hasReadyCondition(now) || podEndpointsChanged(old, now)
-    ? servicesOfPod(view, now)
+  const [old, current] = [before as Pod | undefined, after as Pod | undefined]
+  if (!hasReadyCondition(old) && !hasReadyCondition(current)) return NO_KEYS
+  if (!old || !current) return servicesOfPod(view, (current ?? old)!)
+  if (old.metadata.labels !== current.metadata.labels)
+    return [...new Set([...servicesOfPod(view, old), ...servicesOfPod(view, current)])]
+  return hasReadyCondition(old) !== hasReadyCondition(current) || podEndpointsChanged(old, current)
+    ? servicesOfPod(view, current)
     : NO_KEYS
 }
 

@@ -12,7 +12,7 @@ export interface DesiredEndpoints {
   /** By address type, then by ports. */
   readonly groups: ReadonlyMap<string, Map<string, PortGroup>>
   /** Pods whose Node does not exist. */
-  readonly lost: Pod[]
+  readonly podsWithoutNode: Pod[]
 }
 
 /** Falls back to listing the nodes if the view has no collection versions. */
@@ -24,14 +24,14 @@ export const nodeTopologyIn = (view: View): ClusterTopology =>
 function addEndpoint(
   { ofNodes }: ClusterTopology,
   service: Service,
-  { groups, lost }: DesiredEndpoints,
+  { groups, podsWithoutNode }: DesiredEndpoints,
   pod: Pod,
 ): void {
   if (!shouldPodBeInEndpoints(pod, true)) return
   const { name } = pod.metadata
   const location = ofNodes.get(pod.spec.nodeName ?? '')
   if (!location && !service.spec.publishNotReadyAddresses) {
-    lost.push(pod)
+    podsWithoutNode.push(pod)
     return
   }
   const ports = portsOf(service, pod)
@@ -51,7 +51,7 @@ export function desiredEndpointsOf(view: View, service: Service, pods: readonly 
   const types = service.spec.ipFamilies ?? IPV4
   const groups = new Map<string, Map<string, PortGroup>>()
   for (const type of types) groups.set(type, new Map())
-  const desired: DesiredEndpoints = { groups, lost: [] }
+  const desired: DesiredEndpoints = { groups, podsWithoutNode: [] }
   const topology = nodeTopologyIn(view)
   for (const pod of pods) addEndpoint(topology, service, desired, pod)
   return desired

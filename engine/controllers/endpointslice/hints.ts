@@ -50,11 +50,11 @@ export function reconcileHints(
   if (isAutomatic(service)) return addProportionalHints(changeSet, view, addressType, wasEnabled)
   const { trafficDistribution } = service.spec
   const prefersLocal = trafficDistribution !== undefined && LOCAL_DISTRIBUTIONS.has(trafficDistribution)
-  if (!prefersLocal && !wasEnabled && isClean) return { division: changeSet, events: NO_EVENTS, enabled: false }
+  if (!prefersLocal && !wasEnabled && isClean) return { changes: changeSet, events: NO_EVENTS, enabled: false }
   const hintsFor = prefersLocal ? localHints(trafficDistribution === 'PreferSameNode') : noHints
   const message = `Topology Aware Hints has been disabled, addressType: ${addressType}`
   return {
-    division: applyHints(changeSet, hintsFor),
+    changes: applyHints(changeSet, hintsFor),
     events: wasEnabled ? [{ type: 'Warning', reason: 'TopologyAwareHintsDisabled', message }] : [],
     enabled: false,
   }

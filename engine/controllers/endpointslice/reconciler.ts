@@ -130,10 +130,10 @@ interface SliceBuilder {
 
 const sizeOf = ({ retained, added }: SliceBuilder): number => retained.length + added.length
 
-function fill(filling: SliceBuilder, desired: Map<string, Endpoint>): void {
+function fill(builders: SliceBuilder, desired: Map<string, Endpoint>): void {
   for (const [id, endpoint] of desired) {
-    if (sizeOf(filling) >= MAX_ENDPOINTS_PER_SLICE) return
-    filling.added.push(endpoint)
+    if (sizeOf(builders) >= MAX_ENDPOINTS_PER_SLICE) return
+    builders.added.push(endpoint)
     desired.delete(id)
   }
 }
@@ -175,10 +175,10 @@ function placeEndpoints(
   { service, addressType, create }: ReconcileState,
   { ports }: PortGroup,
   desired: Map<string, Endpoint>,
-  filling: SliceBuilder[],
+  builders: SliceBuilder[],
   untouched: EndpointSlice[],
 ): void {
-  for (const builder of filling.length > 1 ? filling.toSorted((a, b) => sizeOf(b) - sizeOf(a)) : filling)
+  for (const builder of builders.length > 1 ? builders.toSorted((a, b) => sizeOf(b) - sizeOf(a)) : builders)
     fill(builder, desired)
   while (desired.size > 0) {
     const existing = desired.size < MAX_ENDPOINTS_PER_SLICE ? getSliceToFill(untouched, desired.size) : undefined
@@ -187,7 +187,7 @@ function placeEndpoints(
       : { slice: newSlice(service, addressType, ports), retained: NO_ENDPOINTS, added: [] }
     if (existing) untouched.splice(untouched.indexOf(existing), 1)
     fill(next, desired)
-    if (existing) filling.push(next)
+    if (existing) builders.push(next)
     else create.push(buildSlice(next, service))
   }
 }
@@ -196,17 +196,17 @@ function placeEndpoints(
 function reconcileByPortMapping(state: ReconcileState, slices: readonly EndpointSlice[], group: PortGroup): void {
   const { service, update, remove, unchanged, shuffled, dirtyPods } = state
   const untouched: EndpointSlice[] = []
-  const filling: SliceBuilder[] = []
+  const builders: SliceBuilder[] = []
   for (const slice of slices) {
     const list = listOf(slice)
     const retained = retainEndpoints(list, group.endpoints, dirtyPods)
     if (retained.length === 0) remove.push(slice)
     else if (retained === list && (dirtyPods || equalJson(slice.metadata.labels, labelsFor(service))))
       untouched.push(slice)
-    else filling.push({ slice, retained, added: [] })
+    else builders.push({ slice, retained, added: [] })
   }
-  if (group.endpoints.size > 0) placeEndpoints(state, group, shuffled(group.endpoints), filling, untouched)
-  for (const builder of filling) update.push(buildSlice(builder, service))
+  if (group.endpoints.size > 0) placeEndpoints(state, group, shuffled(group.endpoints), builders, untouched)
+  for (const builder of builders) update.push(buildSlice(builder, service))
   for (const slice of untouched) unchanged.push(slice)
 }
 
@@ -238,7 +238,7 @@ export function reconcileByAddressType(
     service,
     addressType,
     shuffled,
-    dirtyPods: dirtyPods,
+    dirtyPods,
     create: [],
     update: [],
     remove: [],

@@ -33,11 +33,11 @@ const newSyncCache = (): SyncCache => ({
 
 export const syncCacheOf = incrementalAggregate<Service, Pod, SyncCache>({
   resource: 'pods',
-  found: podIndexQuery,
+  indexQuery: podIndexQuery,
   belongsTo: selectsPod,
-  begin: newSyncCache,
-  change: (_, { changes }, before, after) => void changes.push({ before, after }),
-  basis: nodeTopologyIn,
+  initialize: newSyncCache,
+  update: (_, { changes }, before, after) => void changes.push({ before, after }),
+  dependency: nodeTopologyIn,
 })
 
 const isWritten = (draft: SliceDraft, slice: EndpointSlice): boolean =>

@@ -34,14 +34,14 @@ const changedAt = (pod: Pod | undefined): Time => (pod && conditionOf(pod, 'Read
 interface TimeChange {
   readonly pod: string
   readonly before: Time
-  readonly now: Time
+  readonly after: Time
 }
 
 function changedTimes(changes: readonly PodChange[]): TimeChange[] {
   const updates: TimeChange[] = []
   for (const change of changes) {
-    const [before, now] = [changedAt(change.before), changedAt(change.after)]
-    if (now !== before) updates.push({ pod: (change.after ?? change.before)!.metadata.name, before, now })
+    const [before, after] = [changedAt(change.before), changedAt(change.after)]
+    if (after !== before) updates.push({ pod: (change.after ?? change.before)!.metadata.name, before, after })
   }
   return updates
 }
@@ -51,9 +51,9 @@ function allTimes(seen: Sorted<string>, pods: readonly Pod[]): TimeChange[] {
   for (const name of sortedKeys(seen)) times.set(name, undefined)
   for (const pod of pods) times.set(pod.metadata.name, changedAt(pod))
   const updates: TimeChange[] = []
-  for (const [pod, now] of times) {
+  for (const [pod, after] of times) {
     const before = getSorted(seen, pod)
-    if (now !== before) updates.push({ pod, before, now })
+    if (after !== before) updates.push({ pod, before, after })
   }
   return updates
 }
@@ -72,9 +72,9 @@ export function computeTriggerTime(
   let time = seen?.service === created ? undefined : created
   const updates = changes ? changedTimes(changes) : allTimes(times, pods)
   if (updates.length > 1) updates.sort((a, b) => (a.pod < b.pod ? -1 : 1))
-  for (const { pod, before, now } of updates) {
-    if (now !== undefined && (before === undefined || now > before)) time = earlier(time, now)
-    times = now === undefined ? deleteSorted(times, pod) : setSorted(times, pod, now)
+  for (const { pod, before, after } of updates) {
+    if (after !== undefined && (before === undefined || after > before)) time = earlier(time, after)
+    times = after === undefined ? deleteSorted(times, pod) : setSorted(times, pod, after)
   }
   return { time, seen: { service: created, pods: times } }
 }

@@ -23,7 +23,7 @@ import type { SliceChanges, SliceDraft } from './reconciler.ts'
 function disabled(changes: SliceChanges, reason: string, addressType: string): HintResult {
   const message = `${reason}, addressType: ${addressType}`
   const event: HintEvent = { type: 'Warning', reason: 'TopologyAwareHintsDisabled', message }
-  return { division: applyHints(changes, noHints), events: [event], enabled: false }
+  return { changes: applyHints(changes, noHints), events: [event], enabled: false }
 }
 
 interface Node extends KubeObject {
@@ -84,20 +84,21 @@ function allocate(shares: ReadonlyMap<string, number> | undefined, count: number
 
 type Counts = Map<string, number>
 
-const count = (counts: Counts, zone: string, by: number): void => void counts.set(zone, (counts.get(zone) ?? 0) + by)
+const count = (counts: Counts, zone: string, delta: number): void =>
+  void counts.set(zone, (counts.get(zone) ?? 0) + delta)
 
 /** Whether a slice can keep its hints. If so, they are added to `hinted`. */
 function keepsHints(slice: EndpointSlice, hinted: Counts, allocations: Allocations, spare: number): boolean {
-  const own: Counts = new Map()
+  const sliceCounts: Counts = new Map()
   for (const { hints } of (slice.endpoints ?? []).filter(isReady)) {
     if (!hints?.forZones?.length) return false
-    for (const { name } of hints.forZones) count(own, name, 1)
+    for (const { name } of hints.forZones) count(sliceCounts, name, 1)
   }
-  for (const [zone, hints] of own) {
+  for (const [zone, hints] of sliceCounts) {
     const allocation = allocations.get(zone)
     if (!allocation || hints + (hinted.get(zone) ?? 0) > allocation.minimum + spare) return false
   }
-  for (const [zone, hints] of own) count(hinted, zone, hints)
+  for (const [zone, hints] of sliceCounts) count(hinted, zone, hints)
   return true
 }
 
@@ -167,13 +168,13 @@ export function addProportionalHints(
     return disabled(changes, 'One or more endpoints do not have a zone specified', addressType)
   for (const { zone } of moving) count(hinted, zone!, 1)
   const { giving, receiving } = getGivingAndReceivingZones(allocations, hinted)
-  const rehint = redistributeHints(giving, receiving)
+  const hintsFor = redistributeHints(giving, receiving)
   const message = `Topology Aware Hints has been enabled, addressType: ${addressType}`
   return {
-    division: {
+    changes: {
       ...changes,
-      create: create.map((slice) => withHints(slice, rehint)),
-      update: [...update, ...stale].map((slice) => withHints(slice, rehint)),
+      create: create.map((slice) => withHints(slice, hintsFor)),
+      update: [...update, ...stale].map((slice) => withHints(slice, hintsFor)),
       unchanged: unchanged.filter((slice) => !stale.includes(slice)),
     },
     events: wasEnabled ? [] : [{ type: 'Normal', reason: 'TopologyAwareHintsEnabled', message }],

@@ -145,9 +145,9 @@ function removeOwnerReferences(resource: ResourceName, object: KubeObject, uids:
 
 function attemptToDeleteItem(view: View, resource: ResourceName, object: KubeObject): readonly Command[] {
   const { ownerReferences = [], namespace } = object.metadata
-  const owners = ownerReferences.map((owner) => ({ owner, is: classifyReference(view, owner, namespace) }))
-  if (owners.length === 0 || owners.some(({ is }) => is === 'unknown')) return []
-  const stale = owners.filter(({ is }) => is !== 'solid').map(({ owner }) => owner)
+  const owners = ownerReferences.map((owner) => ({ owner, state: classifyReference(view, owner, namespace) }))
+  if (owners.length === 0 || owners.some(({ state }) => state === 'unknown')) return []
+  const stale = owners.filter(({ state }) => state !== 'solid').map(({ owner }) => owner)
   if (stale.length === 0) return []
   if (stale.length < owners.length)
     return [
@@ -157,7 +157,7 @@ function attemptToDeleteItem(view: View, resource: ResourceName, object: KubeObj
         stale.map(({ uid }) => uid),
       ),
     ]
-  const ownerWaits = owners.some(({ is }) => is === 'waiting')
+  const ownerWaits = owners.some(({ state }) => state === 'waiting')
   return [
     ...(ownerWaits ? unblockOwnerReferences(resource, object, dependentsOf(view, object.metadata.uid)) : []),
     deleteObject(resource, object, policyFor(view, object, ownerWaits)),
@@ -206,14 +206,14 @@ const hasStaleOwner = (view: View, { metadata }: KubeObject): boolean =>
 
 function keysOf({ resource, key, before, after }: Change, view: View): readonly Key[] {
   if (!after) return before ? [...dependentIds(view, before.metadata.uid), ...waitingOwners(view, before)] : []
-  const [old, now] = [before?.metadata, after.metadata]
+  const [old, current] = [before?.metadata, after.metadata]
   const ids: Key[] = []
-  if (old?.ownerReferences !== now.ownerReferences) {
+  if (old?.ownerReferences !== current.ownerReferences) {
     if (hasStaleOwner(view, after)) ids.push(`${NEWLY_OWNED}${idOf(resource, key)}`)
     if (before) ids.push(...waitingOwners(view, before))
   }
-  if (now.deletionTimestamp === undefined || old?.finalizers === now.finalizers) return ids
-  if (waitsForDependents(after)) ids.push(...dependentIds(view, now.uid), idOf(resource, key))
+  if (current.deletionTimestamp === undefined || old?.finalizers === current.finalizers) return ids
+  if (waitsForDependents(after)) ids.push(...dependentIds(view, current.uid), idOf(resource, key))
   else if (orphansDependents(after)) ids.push(idOf(resource, key))
   return ids
 }

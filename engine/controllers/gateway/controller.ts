@@ -81,8 +81,8 @@ const SYNC_BY_RESOURCE: Readonly<Record<ResourceName, (view: View, key: Key) => 
 
 /** Queue keys are prefixed with the resource name. */
 function reconcile(view: View, key: Key): readonly Command[] {
-  const isUp = view.byIndex<Pod>('pods', 'label', `kube-system/app=${NAME}`).some((pod) => isPodReady(pod))
-  if (!isUp) return []
+  const isRunning = view.byIndex<Pod>('pods', 'label', `kube-system/app=${NAME}`).some((pod) => isPodReady(pod))
+  if (!isRunning) return []
   const slash = key.indexOf('/')
   return SYNC_BY_RESOURCE[key.slice(0, slash)]!(view, key.slice(slash + 1))
 }

@@ -44,7 +44,7 @@ function listenerConditions(
     trueUnless('Accepted', accepted, 'the listener is accepted'),
     {
       type: 'Conflicted',
-      holds: Boolean(conflicted),
+      isTrue: Boolean(conflicted),
       ...(conflicted ?? { reason: 'NoConflicts', message: 'the listener has no conflicts' }),
     },
     trueUnless('ResolvedRefs', resolved, 'everything that it refers to was found'),
@@ -118,7 +118,7 @@ function droppedRules({ spec }: HttpRoute): readonly ConditionSpec[] {
   })
   if (reasons.length === 0) return []
   const message = `Dropped Rule ${reasons.join('; ')}`
-  return [{ type: 'PartiallyInvalid', holds: true, reason: 'UnsupportedValue', message }]
+  return [{ type: 'PartiallyInvalid', isTrue: true, reason: 'UnsupportedValue', message }]
 }
 
 /** Includes mirror backends. */

@@ -40,7 +40,7 @@ const loadBalancerAddresses = ({ status }: Service): readonly IngressLoadBalance
   (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => (ip ? { ip } : { hostname: hostname! }))
 
 /** The load balancer's address if there is one, otherwise the IPs of the nodes that run its Pods. */
-function balancerOrNodes(service: Service, pods: readonly Pod[]): readonly IngressLoadBalancerIngress[] {
+function loadBalancerOrNodeAddresses(service: Service, pods: readonly Pod[]): readonly IngressLoadBalancerIngress[] {
   const assigned = loadBalancerAddresses(service)
   if (assigned.length > 0) return assigned
   return [...new Set(pods.flatMap(({ status }) => status?.hostIP ?? []))].sort().map((ip) => ({ ip }))
@@ -68,28 +68,31 @@ function syncEvents(
 }
 
 /** What was last reported for an object. A bare number is a generation without warnings. */
-type Memory = number | { readonly generation: number; readonly warnings: readonly string[] } | undefined
+type SavedState = number | { readonly generation: number; readonly warnings: readonly string[] } | undefined
 
-const generationIn = (memory: Memory): number | undefined => (typeof memory === 'object' ? memory.generation : memory)
+const generationIn = (savedState: SavedState): number | undefined =>
+  typeof savedState === 'object' ? savedState.generation : savedState
 
 /** Records the warnings that are new, and remembers them with the generation. */
 function reportWarnings(
   involvedObject: KubeObject,
-  found: readonly SettingWarning[],
-  memory: Memory,
+  warnings: readonly SettingWarning[],
+  savedState: SavedState,
   { source, account: as }: Implementation,
 ): readonly Command[] {
-  const known = typeof memory === 'object' ? memory.warnings : []
+  const reportedMessages = typeof savedState === 'object' ? savedState.warnings : []
   const { generation = 0 } = involvedObject.metadata
-  const events = found
-    .filter(({ message }) => !known.includes(message))
+  const events = warnings
+    .filter(({ message }) => !reportedMessages.includes(message))
     .map(({ reason, message }) => ({
       ...recordEvent(involvedObject, 'Warning', reason, message),
       ...(source && { source }),
       ...(as && { as }),
     }))
-  if (events.length === 0 && found.length === known.length && generationIn(memory) === generation) return []
-  const value: Memory = found.length === 0 ? generation : { generation, warnings: found.map(({ message }) => message) }
+  if (events.length === 0 && warnings.length === reportedMessages.length && generationIn(savedState) === generation)
+    return []
+  const value: SavedState =
+    warnings.length === 0 ? generation : { generation, warnings: warnings.map(({ message }) => message) }
   return [...events, { kind: 'saveState', value }]
 }
 
@@ -101,19 +104,19 @@ const WAIT_FOR_PODS: readonly Command[] = [{ kind: 'requeueAfter', after: second
 /** Marks the keys of ConfigMaps in the workqueue. */
 const CONFIG_MAP = 'configmap:'
 
-function reconcileConfigMap(view: View, key: Key, memory: Memory): readonly Command[] {
+function reconcileConfigMap(view: View, key: Key, savedState: SavedState): readonly Command[] {
   const implementation = IMPLEMENTATIONS.find(({ configMap }) => configMap === key)!
   const configMap = view.get<ConfigMap>('configmaps', key)
   if (!configMap || !view.get('services', implementation.service)) return [{ kind: 'saveState', value: undefined }]
   if (readyPods(view, implementation).length === 0) return WAIT_FOR_PODS
-  return reportWarnings(configMap, programs().ingressConfigWarnings(configMap), memory, implementation)
+  return reportWarnings(configMap, programs().ingressConfigWarnings(configMap), savedState, implementation)
 }
 
-function reconcileIngress(view: View, key: Key, memory: Memory): readonly Command[] {
+function reconcileIngress(view: View, key: Key, savedState: SavedState): readonly Command[] {
   const ingress = view.get<Ingress>(INGRESSES, key)
   const implementation = ingress && IMPLEMENTATIONS.find(({ controller }) => isManagedBy(controller, view, ingress))
   const service = implementation && view.get<Service>('services', implementation.service)
-  if (!service) return memory === undefined ? [] : [{ kind: 'saveState', value: undefined }]
+  if (!service) return savedState === undefined ? [] : [{ kind: 'saveState', value: undefined }]
   const pods = readyPods(view, implementation)
   if (pods.length === 0) return WAIT_FOR_PODS
   const warnings = programs().ingressWarnings(view, ingress, implementation.controller)
@@ -122,8 +125,8 @@ function reconcileIngress(view: View, key: Key, memory: Memory): readonly Comman
   const status = { loadBalancer: { ingress: addresses } }
   const statusUpdate = updateStatus(INGRESSES, { ...ingress, status } as Ingress)
   return [
-    ...(generationIn(memory) === ingress.metadata.generation ? [] : syncEvents(view, ingress, implementation)),
-    ...reportWarnings(ingress, warnings, memory, implementation),
+    ...(generationIn(savedState) === ingress.metadata.generation ? [] : syncEvents(view, ingress, implementation)),
+    ...reportWarnings(ingress, warnings, savedState, implementation),
     ...(JSON.stringify(reported) === JSON.stringify(addresses)
       ? []
       : [implementation.account ? { ...statusUpdate, as: implementation.account } : statusUpdate]),
@@ -149,7 +152,7 @@ const IMPLEMENTATIONS: readonly Implementation[] = [
     pods: 'kube-system/app=ingress-controller',
     service: 'kube-system/ingress-controller',
     configMap: OWN_CONFIG_MAP,
-    addressesOf: balancerOrNodes,
+    addressesOf: loadBalancerOrNodeAddresses,
     warnsOnMissingCertificate: true,
   },
   // Matches the upstream deploy.yaml.
@@ -179,8 +182,8 @@ export const ingressController: Controller = {
     services: (change, view) => [...allIngressKeys(change, view), ...configMapKeys(change, view)],
     configmaps: configMapKeys,
   },
-  reconcile: (view, key, memory) =>
+  reconcile: (view, key, savedState) =>
     key.startsWith(CONFIG_MAP)
-      ? reconcileConfigMap(view, key.slice(CONFIG_MAP.length), memory as Memory)
-      : reconcileIngress(view, key, memory as Memory),
+      ? reconcileConfigMap(view, key.slice(CONFIG_MAP.length), savedState as SavedState)
+      : reconcileIngress(view, key, savedState as SavedState),
 }

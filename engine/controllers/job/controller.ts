@@ -31,14 +31,14 @@ import { trackJobStatusAndRemoveFinalizers } from './tracking.ts'
 /** Pod events are batched into one sync per second. */
 const SYNC_BATCH_PERIOD: Millis = seconds(1)
 
-interface Memory {
+interface SavedState {
   /** The last synced generation. */
   readonly generation: number
   /** When the batched sync is due, if Pods have changed. */
-  readonly due?: Millis
+  readonly batchedSyncAt?: Millis
   /** When a backoff or the active deadline expires. */
-  readonly wake?: Millis
-  readonly setbacks?: BackoffRecord
+  readonly timerAt?: Millis
+  readonly backoffRecord?: BackoffRecord
 }
 
 const JOB_NAME = 'batch.kubernetes.io/job-name'
@@ -58,14 +58,14 @@ const RESUMED = { type: 'Suspended', reason: 'JobResumed', message: 'Job resumed
 
 interface StatusUpdate {
   readonly status: JobStatus
-  readonly notes: readonly Command[]
+  readonly events: readonly Command[]
 }
 
 /** A Job that was never suspended has no Suspended condition. Resuming resets `startTime`. */
 function syncSuspendedCondition({ job, view }: JobSyncState, status: JobStatus): StatusUpdate {
   const before = conditionIn(status, 'Suspended')?.status
   const suspended = isSuspended(job)
-  if (suspended ? before === 'True' : before !== 'True') return { status, notes: [] }
+  if (suspended ? before === 'True' : before !== 'True') return { status, events: [] }
   const condition = suspended ? SUSPENDED : RESUMED
   const { startTime: _, ...stopped } = status
   const conditions = withCondition(
@@ -74,7 +74,7 @@ function syncSuspendedCondition({ job, view }: JobSyncState, status: JobStatus):
   )
   return {
     status: { ...stopped, conditions, ...(!suspended && { startTime: timestamp(view.now) }) },
-    notes: [record(job, 'Normal', suspended ? 'Suspended' : 'Resumed', condition.message)],
+    events: [record(job, 'Normal', suspended ? 'Suspended' : 'Resumed', condition.message)],
   }
 }
 
@@ -87,7 +87,7 @@ function baseStatus({ job, view }: JobSyncState, { active, ready, terminating }:
 interface SyncResult {
   readonly commands: readonly Command[]
   /** The time until a backoff or deadline expires. */
-  readonly wait: Millis | undefined
+  readonly requeueAfter: Millis | undefined
 }
 
 /** Updates the status without the Pods that could not be created, and retries. */
@@ -98,60 +98,68 @@ const onCreateFailure = (state: JobSyncState, unchanged: ManageResult): readonly
 
 function syncJob(state: JobSyncState): SyncResult {
   const { job, view } = state
-  const ending = finishedConditionOf(state)
-  const result = ending ? deleteActivePods(state) : manageJob(state, (unchanged) => onCreateFailure(state, unchanged))
+  const finishedCondition = finishedConditionOf(state)
+  const result = finishedCondition
+    ? deleteActivePods(state)
+    : manageJob(state, (unchanged) => onCreateFailure(state, unchanged))
   const base = baseStatus(state, result)
-  const condition = ending ?? completionCondition(state, result.active)
+  const condition = finishedCondition ?? completionCondition(state, result.active)
   const update: StatusUpdate =
-    condition || isDeleting(job) ? { status: base, notes: [] } : syncSuspendedCondition(state, base)
-  const waits = [result.wait, condition ? undefined : deadlineIn({ ...job, status: base } as Job, view.now)]
-  const wait = Math.min(...waits.filter((one) => one !== undefined))
+    condition || isDeleting(job) ? { status: base, events: [] } : syncSuspendedCondition(state, base)
+  const waits = [result.requeueAfter, condition ? undefined : deadlineIn({ ...job, status: base } as Job, view.now)]
+  const requeueAfter = Math.min(...waits.filter((one) => one !== undefined))
   return {
     commands: [
       ...result.commands,
       ...trackJobStatusAndRemoveFinalizers(state, update.status, condition, result),
-      ...update.notes,
+      ...update.events,
     ],
-    wait: wait > 0 && wait < Number.POSITIVE_INFINITY ? wait : undefined,
+    requeueAfter: requeueAfter > 0 && requeueAfter < Number.POSITIVE_INFINITY ? requeueAfter : undefined,
   }
 }
 
-const remember = (value: Memory): Command => ({ kind: 'saveState', value })
+const saveState = (value: SavedState): Command => ({ kind: 'saveState', value })
 
 /** A spec change is synced immediately. Other changes are batched. */
-function deferSync(job: Job, memory: Memory | undefined, now: Millis): readonly Command[] | undefined {
-  if (memory?.generation !== job.metadata.generation || now >= (memory?.wake ?? Number.POSITIVE_INFINITY))
+function deferSync(job: Job, savedState: SavedState | undefined, now: Millis): readonly Command[] | undefined {
+  if (savedState?.generation !== job.metadata.generation || now >= (savedState?.timerAt ?? Number.POSITIVE_INFINITY))
     return undefined
-  if (memory?.due === undefined)
-    return [remember({ ...memory!, due: now + SYNC_BATCH_PERIOD }), { kind: 'requeueAfter', after: SYNC_BATCH_PERIOD }]
-  return now < memory.due ? [] : undefined
+  if (savedState?.batchedSyncAt === undefined)
+    return [
+      saveState({ ...savedState!, batchedSyncAt: now + SYNC_BATCH_PERIOD }),
+      { kind: 'requeueAfter', after: SYNC_BATCH_PERIOD },
+    ]
+  return now < savedState.batchedSyncAt ? [] : undefined
 }
 
 function reconcile(view: View, key: Key, saved: unknown): readonly Command[] {
   const job = view.get<Job>(JOBS, key)
-  const memory = saved as Memory | undefined
+  const savedState = saved as SavedState | undefined
   if (!job || isFinishedJob(job)) return [{ kind: 'saveState', value: undefined }, ...releaseOrphanPods(view, key)]
   if (job.spec.managedBy !== undefined && job.spec.managedBy !== 'kubernetes.io/job-controller') return []
-  const deferred = deferSync(job, memory, view.now)
+  const deferred = deferSync(job, savedState, view.now)
   if (deferred) return deferred
   const claimed = claimObjects<Pod>(view, 'pods', job, job.spec.selector!, () => true, [TRACKING_FINALIZER])
   if (claimed.commands.length > 0) return [...claimed.commands, { kind: 'requeueAfter', after: 0 }]
-  const state = jobSyncStateOf(view, job, claimed.owned, memory?.setbacks)
-  const { commands, wait } = syncJob(state)
+  const state = jobSyncStateOf(view, job, claimed.owned, savedState?.backoffRecord)
+  const { commands, requeueAfter } = syncJob(state)
   // A sync for a spec change does not postpone a pending batched sync.
-  const due = memory?.due !== undefined && memory.due > view.now ? memory.due : undefined
-  const after: Memory = {
+  const batchedSyncAt =
+    savedState?.batchedSyncAt !== undefined && savedState.batchedSyncAt > view.now
+      ? savedState.batchedSyncAt
+      : undefined
+  const nextState: SavedState = {
     generation: job.metadata.generation ?? 0,
-    ...(due !== undefined && { due }),
-    ...(state.backoff && { setbacks: state.backoff }),
-    ...(wait !== undefined && { wake: view.now + wait }),
+    ...(batchedSyncAt !== undefined && { batchedSyncAt }),
+    ...(state.backoff && { backoffRecord: state.backoff }),
+    ...(requeueAfter !== undefined && { timerAt: view.now + requeueAfter }),
   }
-  const requeue: readonly Command[] = wait === undefined ? [] : [{ kind: 'requeueAfter', after: wait }]
-  return [remember(after), ...commands, ...releaseOrphanPods(view, key, job), ...requeue]
+  const requeue: readonly Command[] = requeueAfter === undefined ? [] : [{ kind: 'requeueAfter', after: requeueAfter }]
+  return [saveState(nextState), ...commands, ...releaseOrphanPods(view, key, job), ...requeue]
 }
 
-function keysOfPod({ before, after }: Change): readonly Key[] {
-  const pod = (after ?? before)!
+function keysOfPod({ before, after: nextState }: Change): readonly Key[] {
+  const pod = (nextState ?? before)!
   const owner = controllerOf(pod) ?? (before && controllerOf(before))
   const name = owner ? owner.kind === 'Job' && owner.name : isTracked(pod as Pod) && pod.metadata.labels?.[JOB_NAME]
   return name ? [keyFor(pod.metadata.namespace, name)] : []

@@ -30,7 +30,7 @@ export interface ManageResult {
   readonly ready: number
   readonly terminating: number
   /** The remaining backoff before Pods may be created. */
-  readonly wait?: Millis
+  readonly requeueAfter?: Millis
 }
 
 const REMOVALS = 0
@@ -50,7 +50,7 @@ const deletion = (job: Job, pod: Pod): Command =>
     onError: eventSpec(job, 'Warning', 'FailedDelete', 'Error deleting: %s'),
   })
 
-function without(state: JobSyncState, pods: readonly Pod[], commands: readonly Command[]): ManageResult {
+function resultAfterDeleting(state: JobSyncState, pods: readonly Pod[], commands: readonly Command[]): ManageResult {
   return {
     commands,
     active: state.active.length - pods.length,
@@ -61,7 +61,7 @@ function without(state: JobSyncState, pods: readonly Pod[], commands: readonly C
 
 /** Deletes excess Pods, removing their finalizers first so that they are not counted. */
 const deleteJobPods = (state: JobSyncState, pods: readonly Pod[]): ManageResult =>
-  without(
+  resultAfterDeleting(
     state,
     pods,
     pods.flatMap((pod) => [removeTrackingFinalizer(pod, REMOVALS), deletion(state.job, pod)]),
@@ -69,7 +69,7 @@ const deleteJobPods = (state: JobSyncState, pods: readonly Pod[]): ManageResult 
 
 /** Deletes all active Pods of a finishing Job. */
 export const deleteActivePods = (state: JobSyncState): ManageResult =>
-  without(
+  resultAfterDeleting(
     state,
     state.active,
     state.active.map((pod) => deletion(state.job, pod)),
@@ -96,8 +96,8 @@ function activePodsForRemoval(state: JobSyncState, desired: number): readonly Po
   const first = duplicatedIndexPods(state)
   const duplicates = new Set(first)
   const rest = state.active.filter((pod) => !duplicates.has(pod))
-  const more = state.active.length - desired - first.length
-  return more > 0 ? [...first, ...podsToDelete(state, rest, more)] : first
+  const excess = state.active.length - desired - first.length
+  return excess > 0 ? [...first, ...podsToDelete(state, rest, excess)] : first
 }
 
 const INDEX_ENV = 'JOB_COMPLETION_INDEX'
@@ -110,12 +110,12 @@ function withCompletionIndexEnv(container: Container): Container {
 }
 
 function indexedTemplate({ metadata, spec }: PodTemplateSpec, job: Job, index: number): PodTemplateSpec {
-  const mark = { [INDEX]: String(index) }
+  const indexEntry = { [INDEX]: String(index) }
   return {
     metadata: {
       ...metadata,
-      labels: { ...metadata?.labels, ...mark },
-      annotations: { ...metadata?.annotations, ...mark },
+      labels: { ...metadata?.labels, ...indexEntry },
+      annotations: { ...metadata?.annotations, ...indexEntry },
     },
     spec: {
       ...spec!,
@@ -126,20 +126,25 @@ function indexedTemplate({ metadata, spec }: PodTemplateSpec, job: Job, index: n
   }
 }
 
-function buildPod({ job, kept }: JobSyncState, index: number | undefined): Record<string, unknown> {
+function buildPod({ job, podsWithDelayedDeletion }: JobSyncState, index: number | undefined): Record<string, unknown> {
   const { template, backoffLimitPerIndex } = job.spec
   const podTemplate = index === undefined ? template : indexedTemplate(template, job, index)
   const { metadata, spec } = podTemplate
-  const notes =
+  const events =
     index !== undefined && backoffLimitPerIndex !== undefined
-      ? { annotations: { ...metadata?.annotations, ...indexFailureAnnotations(job, kept.get(index)) } }
+      ? {
+          annotations: {
+            ...metadata?.annotations,
+            ...indexFailureAnnotations(job, podsWithDelayedDeletion.get(index)),
+          },
+        }
       : {}
   return {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
       ...inheritedMetadata(podTemplate),
-      ...notes,
+      ...events,
       generateName: index === undefined ? `${job.metadata.name}-` : `${job.metadata.name}-${index}-`,
       namespace: job.metadata.namespace,
       ownerReferences: [controllerReference(job)],
@@ -180,8 +185,8 @@ function nextIndexes(
 }
 
 /** The remaining per-index backoff. */
-function indexBackoff({ kept, view }: JobSyncState, index: number): Millis {
-  const pod = kept.get(index)
+function indexBackoff({ podsWithDelayedDeletion, view }: JobSyncState, index: number): Millis {
+  const pod = podsWithDelayedDeletion.get(index)
   return pod ? remainingBackoff({ count: failuresOf(pod) + 1, last: podFinishedTime(pod) }, view.now) : 0
 }
 
@@ -196,16 +201,18 @@ function createPods(state: JobSyncState, count: number, onFailure: CreateFailure
   const { job, backoff, view } = state
   const unchanged = unchangedResult(state)
   const hasPerIndexBackoff = job.spec.backoffLimitPerIndex !== undefined
-  const wait = hasPerIndexBackoff ? 0 : remainingBackoff(backoff, view.now)
-  if (wait > 0) return { ...unchanged, active: 0, wait }
+  const requeueAfter = hasPerIndexBackoff ? 0 : remainingBackoff(backoff, view.now)
+  if (requeueAfter > 0) return { ...unchanged, active: 0, requeueAfter }
   const desired = isIndexed(job) ? nextIndexes(state, count) : Array<undefined>(count).fill(undefined)
-  const now = desired.filter((index) => index === undefined || !hasPerIndexBackoff || indexBackoff(state, index) === 0)
-  if (now.length === 0 && desired.length > 0)
-    return { ...unchanged, active: 0, wait: Math.min(...desired.map((index) => indexBackoff(state, index!))) }
+  const startable = desired.filter(
+    (index) => index === undefined || !hasPerIndexBackoff || indexBackoff(state, index) === 0,
+  )
+  if (startable.length === 0 && desired.length > 0)
+    return { ...unchanged, active: 0, requeueAfter: Math.min(...desired.map((index) => indexBackoff(state, index!))) }
   return {
     ...unchanged,
-    commands: creations(state, now, onFailure(unchanged)),
-    active: state.active.length + now.length,
+    commands: creations(state, startable, onFailure(unchanged)),
+    active: state.active.length + startable.length,
   }
 }
 
@@ -222,8 +229,8 @@ export type CreateFailureHandler = (unchanged: ManageResult) => readonly Command
 export function manageJob(state: JobSyncState, onFailure: CreateFailureHandler): ManageResult {
   if (isSuspended(state.job)) return deleteJobPods(state, state.active)
   const desired = desiredActivePods(state)
-  const tooMany = activePodsForRemoval(state, desired)
-  if (tooMany.length > 0) return deleteJobPods(state, tooMany.slice(0, MAX_PODS_PER_SYNC))
+  const excess = activePodsForRemoval(state, desired)
+  if (excess.length > 0) return deleteJobPods(state, excess.slice(0, MAX_PODS_PER_SYNC))
   const awaitedTerminating = replacesOnlyFailed(state.job) ? state.terminating : 0
   const missing = desired - awaitedTerminating - state.active.length
   return missing > 0 ? createPods(state, Math.min(missing, MAX_PODS_PER_SYNC), onFailure) : unchangedResult(state)

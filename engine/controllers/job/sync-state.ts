@@ -35,7 +35,7 @@ export interface JobSyncState {
   /** Only with `backoffLimitPerIndex`. */
   readonly failedIndexes: Indexes | undefined
   /** Failed Pods that keep their finalizer until a replacement carries their index's failure count. */
-  readonly kept: ReadonlyMap<number, Pod>
+  readonly podsWithDelayedDeletion: ReadonlyMap<number, Pod>
   readonly backoff: BackoffRecord | undefined
 }
 
@@ -86,15 +86,15 @@ function failedIndexesOf(job: Job, pods: readonly Pod[]): Indexes | undefined {
 const isLater = (one: Pod, other: Pod): boolean =>
   failuresOf(one) >= failuresOf(other) && podFinishedTime(one) >= podFinishedTime(other)
 
-function podsWithDelayedDeletion(job: Job, failed: readonly Pod[], settled: Indexes): ReadonlyMap<number, Pod> {
-  const kept = new Map<number, Pod>()
+function podsWithDelayedDeletion(job: Job, failed: readonly Pod[], settledIndexes: Indexes): ReadonlyMap<number, Pod> {
+  const delayed = new Map<number, Pod>()
   for (const pod of failed) {
     const index = indexIn(job, pod)
-    if (index === undefined || hasIndex(settled, index)) continue
-    const before = kept.get(index)
-    if (!before || isLater(pod, before)) kept.set(index, pod)
+    if (index === undefined || hasIndex(settledIndexes, index)) continue
+    const before = delayed.get(index)
+    if (!before || isLater(pod, before)) delayed.set(index, pod)
   }
-  return kept
+  return delayed
 }
 
 const lengthOf = (list: readonly unknown[] | undefined): number => list?.length ?? 0
@@ -107,21 +107,21 @@ export function jobSyncStateOf(
   view: View,
   job: Job,
   pods: readonly Pod[],
-  setbacks: BackoffRecord | undefined,
+  backoffRecord: BackoffRecord | undefined,
 ): JobSyncState {
   const status: JobStatus = job.status ?? {}
   const { succeeded = 0, failed = 0, uncountedTerminatedPods: uncounted } = status
   const recorded = uncountedOf(status)
-  const ended = pods.filter((pod) => isTracked(pod) && isCounted(job, pod))
-  const fresh = ended.filter((pod) => !recorded.has(pod.metadata.uid))
-  const newSucceeded = fresh.filter((pod) => pod.status?.phase === 'Succeeded')
-  const newFailed = fresh.filter((pod) => isFailedPod(job, pod))
+  const tracked = pods.filter((pod) => isTracked(pod) && isCounted(job, pod))
+  const unrecorded = tracked.filter((pod) => !recorded.has(pod.metadata.uid))
+  const newSucceeded = unrecorded.filter((pod) => pod.status?.phase === 'Succeeded')
+  const newFailed = unrecorded.filter((pod) => isFailedPod(job, pod))
   const active = pods.filter((pod) => isPodActive(stateOf(pod)))
   const completions = job.spec.completions ?? 0
-  const done = ended.filter((pod) => pod.status?.phase === 'Succeeded')
-  const succeededIndexes = withIndexes(readIndexes(status.completedIndexes, completions), indexesOf(job, done))
+  const succeededPods = tracked.filter((pod) => pod.status?.phase === 'Succeeded')
+  const succeededIndexes = withIndexes(readIndexes(status.completedIndexes, completions), indexesOf(job, succeededPods))
   const failedIndexes = failedIndexesOf(job, pods)
-  const settled = allIndexes(succeededIndexes, failedIndexes ?? [], withIndexes([], indexesOf(job, active)))
+  const settledIndexes = allIndexes(succeededIndexes, failedIndexes ?? [], withIndexes([], indexesOf(job, active)))
   return {
     view,
     job,
@@ -136,13 +136,13 @@ export function jobSyncStateOf(
       failed + newFailed.filter((pod) => matchPodFailurePolicy(job, pod).counts).length + lengthOf(uncounted?.failed),
     succeededIndexes,
     failedIndexes,
-    kept: failedIndexes
+    podsWithDelayedDeletion: failedIndexes
       ? podsWithDelayedDeletion(
           job,
-          ended.filter((pod) => isFailedPod(job, pod)),
-          settled,
+          tracked.filter((pod) => isFailedPod(job, pod)),
+          settledIndexes,
         )
       : new Map(),
-    backoff: newBackoffRecord(setbacks, newSucceeded, newFailed),
+    backoff: newBackoffRecord(backoffRecord, newSucceeded, newFailed),
   }
 }

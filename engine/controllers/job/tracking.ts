@@ -21,18 +21,22 @@ import { indexIn, type JobSyncState } from './sync-state.ts'
 const RELEASES = -2
 
 /** Whether the Pod's finalizer can be removed once it is recorded. */
-function canRemoveFinalizer({ job, kept }: JobSyncState, condition: ConditionSpec | undefined, pod: Pod): boolean {
+function canRemoveFinalizer(
+  { job, podsWithDelayedDeletion }: JobSyncState,
+  condition: ConditionSpec | undefined,
+  pod: Pod,
+): boolean {
   if (isDeleting(job) || condition || pod.status?.phase === 'Succeeded') return true
   if (!isFailedPod(job, pod)) return false
   const index = indexIn(job, pod)
-  return index === undefined || kept.get(index) !== pod
+  return index === undefined || podsWithDelayedDeletion.get(index) !== pod
 }
 
 /** Whether the Pod counts as a failure. When a Job fails, all of its unfinished Pods do. */
 function countsAsFailure({ job }: JobSyncState, condition: ConditionSpec | undefined, pod: Pod): boolean {
-  const over = condition?.type === 'FailureTarget' || isFailedPod(job, pod)
+  const finishing = condition?.type === 'FailureTarget' || isFailedPod(job, pod)
   const isValid = !isIndexed(job) || indexIn(job, pod) !== undefined
-  return pod.status?.phase !== 'Succeeded' && over && isValid && matchPodFailurePolicy(job, pod).counts
+  return pod.status?.phase !== 'Succeeded' && finishing && isValid && matchPodFailurePolicy(job, pod).counts
 }
 
 type Uncounted = NonNullable<JobStatus['uncountedTerminatedPods']>
@@ -78,9 +82,9 @@ function recordUncounted(
   const { succeeded = [], failed = [] } = before.uncounted
   const isNew = ({ metadata }: Pod) => !succeeded.includes(metadata.uid) && !failed.includes(metadata.uid)
   const uids = (pods: readonly Pod[]) => shuffled(state, pods).map(({ metadata }) => metadata.uid)
-  const fresh = toRelease.filter(isNew)
-  const done = isIndexed(state.job) ? [] : fresh.filter(({ status }) => status?.phase === 'Succeeded')
-  const newlyFailed = fresh.filter((pod) => countsAsFailure(state, condition, pod))
+  const unrecorded = toRelease.filter(isNew)
+  const done = isIndexed(state.job) ? [] : unrecorded.filter(({ status }) => status?.phase === 'Succeeded')
+  const newlyFailed = unrecorded.filter((pod) => countsAsFailure(state, condition, pod))
   return {
     ...before,
     uncounted: { succeeded: [...succeeded, ...uids(done)], failed: [...failed, ...uids(newlyFailed)] },
@@ -152,16 +156,18 @@ export function trackJobStatusAndRemoveFinalizers(
   const toRelease = pods.filter((pod) => isTracked(pod) && canRemoveFinalizer(state, condition, pod))
   const { succeeded = 0, failed = 0, uncountedTerminatedPods: uncounted = {} } = job.status ?? {}
   const initial = countReleased({ succeeded, failed, uncounted }, (uid) => tracked.has(uid))
-  const noted = recordUncounted(state, condition, toRelease, initial)
-  const first = statusWith(state, withInterimCondition(state, base, condition), noted)
+  const recorded = recordUncounted(state, condition, toRelease, initial)
+  const interimStatus = statusWith(state, withInterimCondition(state, base, condition), recorded)
   const released = new Set(toRelease.map(({ metadata }) => metadata.uid))
-  const counted = countReleased(noted, (uid) => tracked.has(uid) && !released.has(uid))
-  const over = condition && isEmpty(counted.uncounted) && terminating === 0 ? condition : undefined
-  const second = statusWith(state, first, counted)
-  const last = over ? finished(state, second, over) : second
+  const counted = countReleased(recorded, (uid) => tracked.has(uid) && !released.has(uid))
+  const finishing = condition && isEmpty(counted.uncounted) && terminating === 0 ? condition : undefined
+  const countedStatus = statusWith(state, interimStatus, counted)
+  const finalStatus = finishing ? finished(state, countedStatus, finishing) : countedStatus
   return [
-    ...(equalJson(first, job.status) ? [] : [updateStatus(JOBS, { ...job, status: first } as Job)]),
+    ...(equalJson(interimStatus, job.status) ? [] : [updateStatus(JOBS, { ...job, status: interimStatus } as Job)]),
     ...toRelease.map((pod) => removeTrackingFinalizer(pod, RELEASES)),
-    ...(equalJson(last, first) ? [] : [overwrite(job, last, over && finishedEvent(state, over))]),
+    ...(equalJson(finalStatus, interimStatus)
+      ? []
+      : [overwrite(job, finalStatus, finishing && finishedEvent(state, finishing))]),
   ]
 }

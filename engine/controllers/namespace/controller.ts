@@ -139,9 +139,9 @@ function failingConditionsOf({ resources, finalizers }: Remaining): FailingCondi
 }
 
 /** State between syncs: when to resume, or that deletion is in progress. */
-type Memory = { readonly due: Millis } | { readonly emptying: true } | undefined
+type SavedState = { readonly nextSyncAt: Millis } | { readonly isDeletingContent: true } | undefined
 
-const remember = (value: Memory): Command => ({ kind: 'saveState', value })
+const saveState = (value: SavedState): Command => ({ kind: 'saveState', value })
 
 const deleteCollection = (resource: ResourceName, namespace: string): Command =>
   requestCommand(
@@ -153,13 +153,13 @@ const hasLive = (view: View, resource: ResourceName, namespace: string): boolean
   view.list(resource, namespace).some((object) => !isDeleting(object))
 
 const deleteCollections = (resources: readonly ResourceName[], namespace: string): readonly Command[] => [
-  remember({ emptying: true }),
+  saveState({ isDeletingContent: true }),
   ...resources.map((resource) => deleteCollection(resource, namespace)),
   { kind: 'requeueAfter', after: 0 },
 ]
 
 const requeueAfter = (view: View, after: Millis): readonly Command[] => [
-  remember({ due: view.now + after }),
+  saveState({ nextSyncAt: view.now + after }),
   { kind: 'requeueAfter', after },
 ]
 
@@ -226,16 +226,16 @@ function deleteAllContent(view: View, namespace: Namespace): readonly Command[] 
   if (remaining.resources.size > 0) return reportAndWait(view, reported, FINALIZER_ESTIMATE_SECONDS)
   // Upstream retries with backoff. Here the next change of an APIService resumes the deletion.
   if (undiscovered) return reported
-  return [remember(undefined), ...reported, finalize(namespace)]
+  return [saveState(undefined), ...reported, finalize(namespace)]
 }
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   const namespace = view.get<Namespace>('namespaces', key)
-  const state = memory as Memory
-  if (!namespace || !isDeleting(namespace)) return state ? [remember(undefined)] : []
+  const state = savedState as SavedState
+  if (!namespace || !isDeleting(namespace)) return state ? [saveState(undefined)] : []
   if (!namespace.spec?.finalizers?.includes(FINALIZER)) return []
   if (!state) return requeueAfter(view, DELAY)
-  if ('due' in state && view.now < state.due) return []
+  if ('nextSyncAt' in state && view.now < state.nextSyncAt) return []
   return deleteAllContent(view, namespace)
 }
 

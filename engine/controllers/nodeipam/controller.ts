@@ -13,21 +13,21 @@ import type { Node } from '../../kinds/core/node/node.ts'
 import { nth, parseCidr } from '../../std/ipv4.ts'
 import { patch } from '../requests.ts'
 
-const [FIRST, LAST, BEHIND_SERVICES] = [244, 255, 112]
+const [FIRST, LAST, AFTER_SERVICE_CIDR] = [244, 255, 112]
 
 /** 10.244.0.0 to 10.255.255.0, and 10.112.0.0 to 10.243.255.0. */
-const MAX_CIDRS = (LAST + 1 - BEHIND_SERVICES) * 256
+const MAX_CIDRS = (LAST + 1 - AFTER_SERVICE_CIDR) * 256
 
 export function cidrAt(number: number): string {
   const second = FIRST + (number >> 8)
-  return `10.${second <= LAST ? second : second - LAST - 1 + BEHIND_SERVICES}.${number & 255}.0/24`
+  return `10.${second <= LAST ? second : second - LAST - 1 + AFTER_SERVICE_CIDR}.${number & 255}.0/24`
 }
 
 /** All nodes share one queue key, because they share the allocation cursor. */
 export const IPAM_KEY: Key = 'nodes'
 
 /** The memory of a controller whose flags are not the default. Otherwise it is only the cursor. */
-export interface IpamMemory {
+export interface IpamState {
   readonly next: number
   /** Null without `--allocate-node-cidrs`. */
   readonly range: { readonly cidr: string; readonly maskSize: number } | null
@@ -35,21 +35,25 @@ export interface IpamMemory {
 
 interface Pool {
   readonly size: number
-  readonly at: (number: number) => string
+  readonly cidrAt: (number: number) => string
 }
 
-function poolOf(range: IpamMemory['range'] | undefined): Pool {
-  if (!range) return { size: MAX_CIDRS, at: cidrAt }
+function poolOf(range: IpamState['range'] | undefined): Pool {
+  if (!range) return { size: MAX_CIDRS, cidrAt }
   const [cluster, { maskSize }] = [parseCidr(range.cidr), range]
   const size = Math.floor(2 ** (maskSize - cluster.length))
-  return { size, at: (number) => `${nth(cluster, number * 2 ** (32 - maskSize))}/${maskSize}` }
+  return { size, cidrAt: (number) => `${nth(cluster, number * 2 ** (32 - maskSize))}/${maskSize}` }
 }
 
 /** The first free CIDR from `start`. Undefined if all are in use. */
-function nextFree(pool: Pool, taken: readonly Pick<ReadonlySet<string>, 'has'>[], start: number): number | undefined {
+function nextFree(
+  pool: Pool,
+  allocated: readonly Pick<ReadonlySet<string>, 'has'>[],
+  start: number,
+): number | undefined {
   for (let i = 0; i < pool.size; i++) {
     const number = (start + i) % pool.size
-    if (!taken.some((ranges) => ranges.has(pool.at(number)))) return number
+    if (!allocated.some((ranges) => ranges.has(pool.cidrAt(number)))) return number
   }
   return undefined
 }
@@ -61,39 +65,39 @@ function assign(node: Node, podCIDR: string): Command {
 
 interface CidrUsage {
   /** The number of nodes that use each CIDR. It exceeds one only after manual assignment. */
-  readonly taken: Map<string, number>
+  readonly allocated: Map<string, number>
   /** Nodes without a CIDR, by name. */
-  readonly waiting: Map<Key, Node>
+  readonly nodesWithoutCidr: Map<Key, Node>
 }
 
 const cidrUsageOf = resourceAggregate<Node, CidrUsage>(
   'nodes',
-  () => ({ taken: new Map(), waiting: new Map() }),
-  ({ taken, waiting }, before, after) => {
+  () => ({ allocated: new Map(), nodesWithoutCidr: new Map() }),
+  ({ allocated, nodesWithoutCidr }, before, after) => {
     const [old, now] = [before?.spec?.podCIDR, after?.spec?.podCIDR]
-    if (now) taken.set(now, (taken.get(now) ?? 0) + 1)
-    if (old && taken.get(old) === 1) taken.delete(old)
-    else if (old) taken.set(old, taken.get(old)! - 1)
+    if (now) allocated.set(now, (allocated.get(now) ?? 0) + 1)
+    if (old && allocated.get(old) === 1) allocated.delete(old)
+    else if (old) allocated.set(old, allocated.get(old)! - 1)
     const { name } = (after ?? before)!.metadata
-    if (after && !now && !isDeleting(after)) waiting.set(name, after)
-    else waiting.delete(name)
+    if (after && !now && !isDeleting(after)) nodesWithoutCidr.set(name, after)
+    else nodesWithoutCidr.delete(name)
   },
 )
 
-function reconcile(view: View, _key: Key, memory: unknown): readonly Command[] {
-  const { taken, waiting } = cidrUsageOf(view)
-  const configured = typeof memory === 'object' ? (memory as IpamMemory) : undefined
-  if (waiting.size === 0 || configured?.range === null) return []
+function reconcile(view: View, _key: Key, savedState: unknown): readonly Command[] {
+  const { allocated, nodesWithoutCidr } = cidrUsageOf(view)
+  const configured = typeof savedState === 'object' ? (savedState as IpamState) : undefined
+  if (nodesWithoutCidr.size === 0 || configured?.range === null) return []
   const pool = poolOf(configured?.range)
   const assigned = new Set<string>()
-  let next = configured?.next ?? (memory as number | undefined) ?? 0
+  let next = configured?.next ?? (savedState as number | undefined) ?? 0
   const commands: Command[] = []
-  for (const name of [...waiting.keys()].sort()) {
-    const number = nextFree(pool, [taken, assigned], next)
+  for (const name of [...nodesWithoutCidr.keys()].sort()) {
+    const number = nextFree(pool, [allocated, assigned], next)
     if (number === undefined) break
-    assigned.add(pool.at(number))
+    assigned.add(pool.cidrAt(number))
     next = number + 1
-    commands.push(assign(waiting.get(name)!, pool.at(number)))
+    commands.push(assign(nodesWithoutCidr.get(name)!, pool.cidrAt(number)))
   }
   return [{ kind: 'saveState', value: configured ? { ...configured, next } : next }, ...commands]
 }

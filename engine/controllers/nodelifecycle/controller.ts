@@ -55,7 +55,7 @@ function reconcileNodeLabels(node: Node): readonly Command[] {
   return Object.keys(labels).length > 0 ? [patch('nodes', node, 'strategic', { metadata: { labels } })] : []
 }
 
-interface KnownNode {
+interface ObservedNode {
   readonly uid: string
   /** When the controller first observed the node. The grace period never starts earlier. */
   readonly since: Millis
@@ -67,18 +67,18 @@ const nodeReference = (name: string, uid: string): KubeObject => ({
   metadata: { name, uid, resourceVersion: '', creationTimestamp: '' },
 })
 
-function registerNode(node: Node, tracked: KnownNode | undefined, now: Millis): readonly Command[] {
+function registerNode(node: Node, tracked: ObservedNode | undefined, now: Millis): readonly Command[] {
   const { name, uid } = node.metadata
   const registration = `Node ${name} event: Registered Node ${name} in Controller`
   if (tracked?.uid === uid) return []
-  const next: KnownNode = { uid, since: now }
+  const next: ObservedNode = { uid, since: now }
   return [
     { kind: 'saveState', value: next },
     record(nodeReference(name, uid), 'Normal', 'RegisteredNode', registration),
   ]
 }
 
-function removeNode(name: string, tracked: KnownNode): readonly Command[] {
+function removeNode(name: string, tracked: ObservedNode): readonly Command[] {
   const message = `Node ${name} event: Removing Node ${name} from Controller`
   return [
     { kind: 'saveState', value: undefined },
@@ -86,7 +86,7 @@ function removeNode(name: string, tracked: KnownNode): readonly Command[] {
   ]
 }
 
-function reconcileNode(view: View, key: Key, tracked: KnownNode | undefined): readonly Command[] {
+function reconcileNode(view: View, key: Key, tracked: ObservedNode | undefined): readonly Command[] {
   const node = view.get<Node>('nodes', key)
   if (!node) return tracked ? removeNode(key, tracked) : []
   const heartbeat = lastHeartbeat(view, node)
@@ -96,10 +96,10 @@ function reconcileNode(view: View, key: Key, tracked: KnownNode | undefined): re
   const registration = registerNode(node, tracked, view.now)
   if (remaining !== undefined && remaining <= 0 && readyConditionOf(node)?.status !== 'Unknown')
     return [...registration, ...markNodeUnreachable(view, node), { kind: 'requeueAfter', after: 0 }]
-  const stop = removeNoExecuteTaint(node)
+  const taintRemoval = removeNoExecuteTaint(node)
   return [
     ...registration,
-    ...(stop ? [stop] : []),
+    ...(taintRemoval ? [taintRemoval] : []),
     ...(remaining !== undefined && remaining > 0 ? [{ kind: 'requeueAfter', after: remaining } as const] : []),
   ]
 }
@@ -128,24 +128,24 @@ interface Health {
   /** The number of Ready nodes. No NoExecute taints are added while it is zero. */
   ready: number
   /** Nodes that still need a NoExecute taint, by zone and name. */
-  readonly waiting: Map<string, Map<string, Node>>
+  readonly nodesToTaint: Map<string, Map<string, Node>>
 }
 
-function setWaiting({ waiting }: Health, node: Node, waits: boolean): void {
+function setNeedsTaint({ nodesToTaint }: Health, node: Node, needsTaint: boolean): void {
   const { name } = node.metadata
-  const zone = waiting.get(zoneOf(node)) ?? new Map<string, Node>()
-  if (waits) waiting.set(zoneOf(node), zone.set(name, node))
-  else if (zone.delete(name) && zone.size === 0) waiting.delete(zoneOf(node))
+  const zone = nodesToTaint.get(zoneOf(node)) ?? new Map<string, Node>()
+  if (needsTaint) nodesToTaint.set(zoneOf(node), zone.set(name, node))
+  else if (zone.delete(name) && zone.size === 0) nodesToTaint.delete(zoneOf(node))
 }
 
 const healthOfNodes = resourceAggregate<Node, Health>(
   'nodes',
-  () => ({ ready: 0, waiting: new Map() }),
+  () => ({ ready: 0, nodesToTaint: new Map() }),
   (health, before, after) => {
     health.ready +=
       Number(after !== undefined && isNodeReady(after)) - Number(before !== undefined && isNodeReady(before))
-    if (before) setWaiting(health, before, false)
-    if (after && needsNoExecuteTaint(after)) setWaiting(health, after, true)
+    if (before) setNeedsTaint(health, before, false)
+    if (after && needsNoExecuteTaint(after)) setNeedsTaint(health, after, true)
   },
 )
 
@@ -154,8 +154,8 @@ function pickNextNode(view: View, nodes: readonly Node[]): Node {
   let [first, lowest] = [nodes[0]!, 1]
   if (nodes.length < 2) return first
   for (const node of nodes) {
-    const drawn = view.draw('zone', node.metadata.uid)
-    if (drawn < lowest) [first, lowest] = [node, drawn]
+    const randomKey = view.draw('zone', node.metadata.uid)
+    if (randomKey < lowest) [first, lowest] = [node, randomKey]
   }
   return first
 }
@@ -163,26 +163,27 @@ function pickNextNode(view: View, nodes: readonly Node[]): Node {
 /** Adds NoExecute taints to a zone's nodes, one per interval. */
 function reconcileZone(view: View, zone: string, last: Millis | undefined): readonly Command[] {
   const health = healthOfNodes(view)
-  const waiting = [...(health.waiting.get(zone)?.values() ?? [])]
-  if (health.ready === 0 || waiting.length === 0) return []
+  const nodesToTaint = [...(health.nodesToTaint.get(zone)?.values() ?? [])]
+  if (health.ready === 0 || nodesToTaint.length === 0) return []
   const remaining = last === undefined ? 0 : last + EVICTION_INTERVAL - view.now
   if (remaining > 0) return [{ kind: 'requeueAfter', after: remaining }]
-  const next = pickNextNode(view, waiting)
-  const requeue: readonly Command[] = waiting.length > 1 ? [{ kind: 'requeueAfter', after: EVICTION_INTERVAL }] : []
+  const next = pickNextNode(view, nodesToTaint)
+  const requeue: readonly Command[] =
+    nodesToTaint.length > 1 ? [{ kind: 'requeueAfter', after: EVICTION_INTERVAL }] : []
   return [{ kind: 'saveState', value: view.now }, addNoExecuteTaint(next, view.now), ...requeue]
 }
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   if (key.startsWith(ZONE_KEY_PREFIX))
-    return reconcileZone(view, key.slice(ZONE_KEY_PREFIX.length), memory as Millis | undefined)
+    return reconcileZone(view, key.slice(ZONE_KEY_PREFIX.length), savedState as Millis | undefined)
   if (key.startsWith(TAINTS_KEY_PREFIX))
-    return reconcileLabelsAndTaints(view, key.slice(TAINTS_KEY_PREFIX.length), memory as Millis | undefined)
-  return reconcileNode(view, key, memory as KnownNode | undefined)
+    return reconcileLabelsAndTaints(view, key.slice(TAINTS_KEY_PREFIX.length), savedState as Millis | undefined)
+  return reconcileNode(view, key, savedState as ObservedNode | undefined)
 }
 
 /** The zones with nodes that still need a taint. */
-const waitingZones = (view: View): readonly Key[] =>
-  [...healthOfNodes(view).waiting.keys()].sort().map((zone) => ZONE_KEY_PREFIX + zone)
+const zonesToTaint = (view: View): readonly Key[] =>
+  [...healthOfNodes(view).nodesToTaint.keys()].sort().map((zone) => ZONE_KEY_PREFIX + zone)
 
 /**
  * A node that is not Ready enqueues its zone. A node that becomes Ready enqueues all waiting zones, because it may end
@@ -194,7 +195,7 @@ function keysOfNode({ key, before, after }: Change, view: View): readonly Key[] 
   if (!now) return keys
   if (needsNoExecuteTaint(now)) keys.push(`${ZONE_KEY_PREFIX}${zoneOf(now)}`)
   const hasRecovered = old !== undefined && isNodeReady(now) && !isNodeReady(old)
-  return hasRecovered ? [...keys, ...waitingZones(view)] : keys
+  return hasRecovered ? [...keys, ...zonesToTaint(view)] : keys
 }
 
 const keysOfLease = ({ key }: Change): readonly Key[] =>

@@ -18,10 +18,10 @@ export interface ScaleEvent {
   readonly at: Millis
 }
 
-/** Recent recommendations (`advice`) and scale events (`steps`). */
+/** Recent recommendations (`recommendations`) and scale events (`scaleEvents`). */
 export interface ScalingHistory {
-  readonly advice: readonly Recommendation[]
-  readonly steps: readonly ScaleEvent[]
+  readonly recommendations: readonly Recommendation[]
+  readonly scaleEvents: readonly ScaleEvent[]
 }
 
 export interface ScaleRequest {
@@ -54,22 +54,28 @@ const stabilizationWindowOf = (rules: HPAScalingRules | undefined, fallback: Mil
   rules?.stabilizationWindowSeconds === undefined ? fallback : seconds(rules.stabilizationWindowSeconds)
 
 const recommendationsWithin = (
-  advice: readonly Recommendation[],
+  recommendations: readonly Recommendation[],
   { now, replicas }: ScaleRequest,
   window: Millis,
-): readonly number[] => [replicas, ...advice.filter(({ at }) => at > now - window).map((one) => one.replicas)]
+): readonly number[] => [replicas, ...recommendations.filter(({ at }) => at > now - window).map((one) => one.replicas)]
 
 /** Applies the stabilization windows to the recommendation. */
 export function stabilizeRecommendation(
   { behavior }: HorizontalPodAutoscalerSpec,
-  { advice }: ScalingHistory,
+  { recommendations }: ScalingHistory,
   request: ScaleRequest,
 ): NormalizedReplicas {
   const { current, replicas } = request
   const highest = Math.max(
-    ...recommendationsWithin(advice, request, stabilizationWindowOf(behavior?.scaleDown, DEFAULT_STABILIZATION_WINDOW)),
+    ...recommendationsWithin(
+      recommendations,
+      request,
+      stabilizationWindowOf(behavior?.scaleDown, DEFAULT_STABILIZATION_WINDOW),
+    ),
   )
-  const lowest = Math.min(...recommendationsWithin(advice, request, stabilizationWindowOf(behavior?.scaleUp, 0)))
+  const lowest = Math.min(
+    ...recommendationsWithin(recommendations, request, stabilizationWindowOf(behavior?.scaleUp, 0)),
+  )
   const stable = behavior ? Math.min(Math.max(current, lowest), highest) : highest
   if (stable === replicas) return { ...READY, replicas }
   return { ...(behavior && replicas >= current ? UP : DOWN), replicas: stable }
@@ -93,17 +99,17 @@ const TOO_FAST_DOWN = {
 }
 const WITHIN = { reason: 'DesiredWithinRange', message: 'the desired count is within the acceptable range' }
 
-const replicaChangeSince = (steps: readonly ScaleEvent[], from: Millis): number =>
-  steps.reduce((sum, { at, change }) => (at > from ? sum + change : sum), 0)
+const replicaChangeSince = (scaleEvents: readonly ScaleEvent[], from: Millis): number =>
+  scaleEvents.reduce((sum, { at, change }) => (at > from ? sum + change : sum), 0)
 
 /** The limit of one policy, relative to the replicas at the start of its period. */
 function policyLimit(
   { type, value, periodSeconds }: HPAScalingPolicy,
-  { steps }: ScalingHistory,
+  { scaleEvents }: ScalingHistory,
   request: ScaleRequest,
   direction: 1 | -1,
 ) {
-  const start = request.current - replicaChangeSince(steps, request.now - seconds(periodSeconds))
+  const start = request.current - replicaChangeSince(scaleEvents, request.now - seconds(periodSeconds))
   if (type === 'Pods') return start + direction * value
   const share = start * (1 + (direction * value) / 100)
   return direction > 0 ? Math.ceil(share) : Math.trunc(share)
@@ -114,9 +120,9 @@ function limitOf(rules: HPAScalingRules, history: ScalingHistory, request: Scale
   const { selectPolicy, policies = [] } = rules
   if (selectPolicy === 'Disabled') return request.current
   const limits = policies.map((policy) => policyLimit(policy, history, request, direction))
-  const isFarthest = selectPolicy !== 'Min'
-  const farthest = isFarthest === direction > 0 ? Math.max(...limits) : Math.min(...limits)
-  return direction > 0 ? Math.max(farthest, request.current) : Math.min(farthest, request.current)
+  const selectsMax = selectPolicy !== 'Min'
+  const selected = selectsMax === direction > 0 ? Math.max(...limits) : Math.min(...limits)
+  return direction > 0 ? Math.max(selected, request.current) : Math.min(selected, request.current)
 }
 
 /** Without `behavior`, the replicas may double, or grow to four. */
@@ -161,16 +167,16 @@ const MAX_POLICY_PERIOD = minutes(30)
 /** Drops expired history and appends the new entries. */
 export function updateHistory(
   { behavior }: HorizontalPodAutoscalerSpec,
-  { advice, steps }: ScalingHistory,
+  { recommendations, scaleEvents }: ScalingHistory,
   now: Millis,
-  more: Partial<ScalingHistory>,
+  added: Partial<ScalingHistory>,
 ): ScalingHistory {
   const window = Math.max(
     stabilizationWindowOf(behavior?.scaleDown, DEFAULT_STABILIZATION_WINDOW),
     stabilizationWindowOf(behavior?.scaleUp, 0),
   )
   return {
-    advice: [...advice.filter(({ at }) => at > now - window), ...(more.advice ?? [])],
-    steps: [...steps.filter(({ at }) => at > now - MAX_POLICY_PERIOD), ...(more.steps ?? [])],
+    recommendations: [...recommendations.filter(({ at }) => at > now - window), ...(added.recommendations ?? [])],
+    scaleEvents: [...scaleEvents.filter(({ at }) => at > now - MAX_POLICY_PERIOD), ...(added.scaleEvents ?? [])],
   }
 }

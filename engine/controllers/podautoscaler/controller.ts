@@ -36,16 +36,16 @@ import { type ScaleTarget, targetOf } from './target.ts'
 const DEFAULT_TOLERANCE = 0.1
 
 /** Per-autoscaler state kept between syncs. */
-interface Memory {
+interface SavedState {
   /** The time of the next sync. An earlier wake-up is a leftover timer of a deleted autoscaler. */
-  readonly due: Millis
-  readonly past?: ScalingHistory
+  readonly nextSyncAt: Millis
+  readonly history?: ScalingHistory
 }
 
 interface Rescaling {
   readonly from: number
   readonly to: number
-  readonly why: string
+  readonly reason: string
   readonly metrics: readonly MetricStatus[] | null
 }
 
@@ -56,11 +56,11 @@ function withRescaleFailure(sync: HpaSync, { from, metrics }: Rescaling): HpaSyn
 }
 
 function rescale(sync: HpaSync, { resource, scale }: ScaleTarget, change: Rescaling): HpaSync {
-  const { scaler: hpa, view } = sync
-  const { from, to, why, metrics } = change
+  const { hpa, view } = sync
+  const { from, to, reason, metrics } = change
   const { namespace, name } = scale.metadata
-  const size = `New size: ${to}; reason: ${why}`
-  const ask = requestCommand(
+  const size = `New size: ${to}; reason: ${reason}`
+  const scaleUpdate = requestCommand(
     {
       verb: 'update',
       resource,
@@ -76,18 +76,18 @@ function rescale(sync: HpaSync, { resource, scale }: ScaleTarget, change: Rescal
     },
   )
   const message = `the HPA controller was able to update the target scale to ${to}`
-  const able = withCondition(sync, 'AbleToScale', true, 'SucceededRescale', message)
-  const numbered = withReplicaCounts(able, from, to, metrics)
-  const status = { ...numbered.status, lastScaleTime: timestamp(view.now) }
-  const step = hpa.spec.behavior ? { steps: [{ change: to - from, at: view.now }] } : {}
-  const past = updateHistory(hpa.spec, sync.past!, view.now, step)
-  return withStatusUpdate({ ...numbered, status, past, commands: [...sync.commands, ask] })
+  const withAbleToScale = withCondition(sync, 'AbleToScale', true, 'SucceededRescale', message)
+  const withCounts = withReplicaCounts(withAbleToScale, from, to, metrics)
+  const status = { ...withCounts.status, lastScaleTime: timestamp(view.now) }
+  const scaleEvent = hpa.spec.behavior ? { scaleEvents: [{ change: to - from, at: view.now }] } : {}
+  const history = updateHistory(hpa.spec, sync.history!, view.now, scaleEvent)
+  return withStatusUpdate({ ...withCounts, status, history, commands: [...sync.commands, scaleUpdate] })
 }
 
 interface MetricsRecommendation {
   readonly sync: HpaSync
   readonly replicas: number
-  readonly title: string
+  readonly metricName: string
   readonly metrics: readonly MetricStatus[]
 }
 
@@ -106,7 +106,7 @@ function computeReplicasForMetrics(
   { scale }: ScaleTarget,
   { selector, pods }: SelectedPods,
 ): MetricsRecommendation | (SyncFailure & Pick<MetricsRecommendation, 'metrics'>) {
-  const { view, scaler: hpa } = initial
+  const { view, hpa } = initial
   const { spec } = hpa
   const specReplicas = scale.spec?.replicas ?? 0
   const inputs = {
@@ -121,29 +121,34 @@ function computeReplicasForMetrics(
   const failures = results.filter(isFailed)
   const valid = results.filter((result): result is MetricResult => !isFailed(result))
   const metrics = results.map((result) => (isFailed(result) ? UNKNOWN : result.status))
-  const sync = failures.reduce((state, { reason, problem }) => withWarning(state, reason, problem), initial)
+  const sync = failures.reduce((state, { reason, error }) => withWarning(state, reason, error), initial)
   const best = valid.reduce<MetricResult | undefined>(
     (highest, one) => (highest && highest.replicas >= one.replicas ? highest : one),
     undefined,
   )
   const [first] = failures
   if (first && (!best || best.replicas < specReplicas)) {
-    const message = `the HPA was unable to compute the replica count: ${first.problem}`
-    const problem = `invalid metrics (${failures.length} invalid out of ${results.length}), first error is: ${first.summary}`
-    return { sync: withCondition(sync, 'ScalingActive', false, first.reason, message), problem, metrics }
+    const message = `the HPA was unable to compute the replica count: ${first.error}`
+    const error = `invalid metrics (${failures.length} invalid out of ${results.length}), first error is: ${first.summary}`
+    return { sync: withCondition(sync, 'ScalingActive', false, first.reason, message), error, metrics }
   }
-  const { replicas, title } = best!
-  const message = `the HPA was able to successfully calculate a replica count from ${title}`
-  return { sync: withCondition(sync, 'ScalingActive', true, 'ValidMetricFound', message), replicas, title, metrics }
+  const { replicas, metricName } = best!
+  const message = `the HPA was able to successfully calculate a replica count from ${metricName}`
+  return {
+    sync: withCondition(sync, 'ScalingActive', true, 'ValidMetricFound', message),
+    replicas,
+    metricName,
+    metrics,
+  }
 }
 
 function failComputeReplicas(
-  { sync, problem }: SyncFailure,
+  { sync, error }: SyncFailure,
   current: number,
   metrics: readonly MetricStatus[] | null,
 ): HpaSync {
-  const numbered = withReplicaCounts(sync, current, sync.status.desiredReplicas, metrics)
-  return withWarning(withStatusUpdate(numbered), 'FailedComputeMetricsReplicas', problem)
+  const withCounts = withReplicaCounts(sync, current, sync.status.desiredReplicas, metrics)
+  return withWarning(withStatusUpdate(withCounts), 'FailedComputeMetricsReplicas', error)
 }
 
 const withNormalizedCondition = (
@@ -155,47 +160,53 @@ const withNormalizedCondition = (
 
 function scaleByMetrics(sync: HpaSync, target: ScaleTarget, from: number): HpaSync {
   const found = selectPods(sync, target)
-  if ('problem' in found) return failComputeReplicas(found, from, null)
-  const advice = computeReplicasForMetrics(sync, target, found)
-  if ('problem' in advice) return failComputeReplicas(advice, from, advice.metrics)
-  const { spec } = sync.scaler
-  const { metrics, replicas, title } = advice
+  if ('error' in found) return failComputeReplicas(found, from, null)
+  const recommendations = computeReplicasForMetrics(sync, target, found)
+  if ('error' in recommendations) return failComputeReplicas(recommendations, from, recommendations.metrics)
+  const { spec } = sync.hpa
+  const { metrics, replicas, metricName } = recommendations
   const request = { now: sync.view.now, current: from, replicas }
-  const stabilized = stabilizeRecommendation(spec, sync.past!, request)
-  const bounded = applyScalingLimits(spec, sync.past!, { ...request, replicas: stabilized.replicas })
-  const able = withNormalizedCondition(advice.sync, 'AbleToScale', true, stabilized)
-  const withLimit = withNormalizedCondition(able, 'ScalingLimited', bounded.replicas !== stabilized.replicas, bounded)
-  const past = updateHistory(spec, sync.past!, request.now, { advice: [{ replicas, at: request.now }] })
-  const next = { ...withLimit, past }
+  const stabilized = stabilizeRecommendation(spec, sync.history!, request)
+  const bounded = applyScalingLimits(spec, sync.history!, { ...request, replicas: stabilized.replicas })
+  const withAbleToScale = withNormalizedCondition(recommendations.sync, 'AbleToScale', true, stabilized)
+  const withLimit = withNormalizedCondition(
+    withAbleToScale,
+    'ScalingLimited',
+    bounded.replicas !== stabilized.replicas,
+    bounded,
+  )
+  const history = updateHistory(spec, sync.history!, request.now, { recommendations: [{ replicas, at: request.now }] })
+  const next = { ...withLimit, history }
   if (bounded.replicas === from) return withStatusUpdate(withReplicaCounts(next, from, from, metrics))
-  const why = replicas > from ? `${title} above target` : replicas < from ? 'All metrics below target' : ''
-  return rescale(next, target, { from, to: bounded.replicas, why, metrics })
+  const reason = replicas > from ? `${metricName} above target` : replicas < from ? 'All metrics below target' : ''
+  return rescale(next, target, { from, to: bounded.replicas, reason, metrics })
 }
 
 const SCALING_DISABLED = 'scaling is disabled since the replica count of the target is zero'
 
 function reconcileScale(sync: HpaSync, target: ScaleTarget): HpaSync {
-  const { minReplicas = 1, maxReplicas } = sync.scaler.spec
+  const { minReplicas = 1, maxReplicas } = sync.hpa.spec
   const from = target.scale.spec?.replicas ?? 0
   if (from === 0 && minReplicas !== 0)
     return withStatusUpdate(
       withReplicaCounts(withCondition(sync, 'ScalingActive', false, 'ScalingDisabled', SCALING_DISABLED), 0, 0, null),
     )
-  const rescaleToBound = (to: number, why: string): HpaSync => rescale(sync, target, { from, to, why, metrics: null })
+  const rescaleToBound = (to: number, reason: string): HpaSync =>
+    rescale(sync, target, { from, to, reason, metrics: null })
   if (from > maxReplicas) return rescaleToBound(maxReplicas, 'Current number of replicas above Spec.MaxReplicas')
   if (from < minReplicas) return rescaleToBound(minReplicas, 'Current number of replicas below Spec.MinReplicas')
   return scaleByMetrics(sync, target, from)
 }
 
 /** Drops the last scale event if the scale update failed. */
-function dropFailedScaleEvent(past: ScalingHistory, { spec, status }: HorizontalPodAutoscaler): ScalingHistory {
-  const isRefused = status?.conditions?.some(({ reason }) => reason === 'FailedUpdateScale')
-  return isRefused && spec.behavior ? { ...past, steps: past.steps.slice(0, -1) } : past
+function dropFailedScaleEvent(history: ScalingHistory, { spec, status }: HorizontalPodAutoscaler): ScalingHistory {
+  const hasFailed = status?.conditions?.some(({ reason }) => reason === 'FailedUpdateScale')
+  return hasFailed && spec.behavior ? { ...history, scaleEvents: history.scaleEvents.slice(0, -1) } : history
 }
 
-function reconcileAutoscaler(view: View, hpa: HorizontalPodAutoscaler, past: ScalingHistory | undefined): HpaSync {
+function reconcileAutoscaler(view: View, hpa: HorizontalPodAutoscaler, history: ScalingHistory | undefined): HpaSync {
   const status = hpa.status ?? { desiredReplicas: 0 }
-  const initial: HpaSync = { view, scaler: hpa, status, commands: [], ...(past && { past }) }
+  const initial: HpaSync = { view, hpa, status, commands: [], ...(history && { history }) }
   const target = targetOf(view, hpa)
   if (isErrorMessage(target)) {
     const message = `the HPA controller was unable to get the target's current scale: ${target}`
@@ -204,12 +215,15 @@ function reconcileAutoscaler(view: View, hpa: HorizontalPodAutoscaler, past: Sca
     )
   }
   const message = "the HPA controller was able to get the target's current scale"
-  const able = withCondition(initial, 'AbleToScale', true, 'SucceededGetScale', message)
-  const first: ScalingHistory = { advice: [{ replicas: target.scale.spec?.replicas ?? 0, at: view.now }], steps: [] }
-  return reconcileScale({ ...able, past: past ? dropFailedScaleEvent(past, hpa) : first }, target)
+  const withAbleToScale = withCondition(initial, 'AbleToScale', true, 'SucceededGetScale', message)
+  const first: ScalingHistory = {
+    recommendations: [{ replicas: target.scale.spec?.replicas ?? 0, at: view.now }],
+    scaleEvents: [],
+  }
+  return reconcileScale({ ...withAbleToScale, history: history ? dropFailedScaleEvent(history, hpa) : first }, target)
 }
 
-const remember = (value: Memory | undefined): Command => ({ kind: 'saveState', value })
+const saveState = (value: SavedState | undefined): Command => ({ kind: 'saveState', value })
 
 /** Only creation and deletion enqueue an autoscaler. Its first sync follows one period later. */
 const createdOrDeletedKeys = ({ key, before, after }: Change): readonly Key[] => (before && after ? [] : [key])
@@ -219,16 +233,16 @@ export const autoscalerWithSyncPeriod = (period: Millis): Controller => ({
   workers: 5,
   readsAggregatedApis: true,
   watches: { [AUTOSCALERS]: createdOrDeletedKeys },
-  reconcile: (view, key, memory) => {
+  reconcile: (view, key, savedState) => {
     const hpa = view.get<HorizontalPodAutoscaler>(AUTOSCALERS, key)
-    if (!hpa) return [remember(undefined)]
-    const { due, past } = (memory as Memory | undefined) ?? { due: undefined }
-    if (due !== undefined && view.now < due) return []
+    if (!hpa) return [saveState(undefined)]
+    const { nextSyncAt, history } = (savedState as SavedState | undefined) ?? { nextSyncAt: undefined }
+    if (nextSyncAt !== undefined && view.now < nextSyncAt) return []
     const requeue: Command = { kind: 'requeueAfter', after: period }
     const next = view.now + period
-    if (due === undefined) return [remember({ due: next }), requeue]
-    const sync = reconcileAutoscaler(view, hpa, past)
-    return [remember({ due: next, ...(sync.past && { past: sync.past }) }), requeue, ...sync.commands]
+    if (nextSyncAt === undefined) return [saveState({ nextSyncAt: next }), requeue]
+    const sync = reconcileAutoscaler(view, hpa, history)
+    return [saveState({ nextSyncAt: next, ...(sync.history && { history: sync.history }) }), requeue, ...sync.commands]
   },
 })
 

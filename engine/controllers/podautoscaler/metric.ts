@@ -40,18 +40,18 @@ export interface MetricQuery {
 export interface MetricResult {
   readonly replicas: number
   /** The metric's name in conditions and Events. */
-  readonly title: string
+  readonly metricName: string
   readonly status: MetricStatus
 }
 
-/** `problem` goes in the condition and the Event. `summary` goes in the aggregate error. */
+/** `error` goes in the condition and the Event. `summary` goes in the aggregate error. */
 export interface MetricFailure {
   readonly reason: string
-  readonly problem: ErrorMessage
+  readonly error: ErrorMessage
   readonly summary: string
 }
 
-export const isFailed = (result: MetricResult | MetricFailure): result is MetricFailure => 'problem' in result
+export const isFailed = (result: MetricResult | MetricFailure): result is MetricFailure => 'error' in result
 
 const milliOf = (amount: string | undefined): number => milliValueOfQuantity(quantityOf(amount ?? '0'))
 
@@ -93,27 +93,27 @@ function computeResourceMetric(query: MetricQuery, resource: Resource): MetricRe
   const found = isErrorMessage(samples) ? samples : propose(query, samples, resource)
   const isUtilization = target.averageValue === undefined
   if (isErrorMessage(found)) {
-    const problem = `failed to get ${name} ${isUtilization ? 'utilization' : 'usage'}: ${found}`
+    const error = `failed to get ${name} ${isUtilization ? 'utilization' : 'usage'}: ${found}`
     return container === undefined
       ? {
           reason: 'FailedGetResourceMetric',
-          problem,
-          summary: `failed to get ${name} resource metric value: ${problem}`,
+          error,
+          summary: `failed to get ${name} resource metric value: ${error}`,
         }
       : {
           reason: 'FailedGetContainerResourceMetric',
-          problem,
-          summary: `failed to get ${container} container metric value: ${problem}`,
+          error,
+          summary: `failed to get ${container} container metric value: ${error}`,
         }
   }
   const part = container === undefined || !isUtilization ? 'resource' : 'container resource'
-  const title = `${name} ${part}${isUtilization ? ' utilization (percentage of request)' : ''}`
+  const metricName = `${name} ${part}${isUtilization ? ' utilization (percentage of request)' : ''}`
   const current = usedOf(name, found)
   const status: MetricStatus =
     container === undefined
       ? { type: 'Resource', resource: { name, current } }
       : { type: 'ContainerResource', containerResource: { name, current, container } }
-  return { replicas: found.replicas, title, status }
+  return { replicas: found.replicas, metricName, status }
 }
 
 function computePodsMetric(
@@ -124,9 +124,9 @@ function computePodsMetric(
   const samples = podSamples(view, namespace, selectorText(selector), metric)
   const found = isErrorMessage(samples) ? samples : getMetricReplicas(inputs, samples, milliOf(target.averageValue))
   if (isErrorMessage(found))
-    return { reason: 'FailedGetPodsMetric', problem: found, summary: `failed to get pods metric value: ${found}` }
+    return { reason: 'FailedGetPodsMetric', error: found, summary: `failed to get pods metric value: ${found}` }
   const status: MetricStatus = { type: 'Pods', pods: { metric, current: averageOf(found) } }
-  return { replicas: found.replicas, title: `pods metric ${metric.name}`, status }
+  return { replicas: found.replicas, metricName: `pods metric ${metric.name}`, status }
 }
 
 /** Dispatches on the target type, Value or AverageValue. */
@@ -164,19 +164,19 @@ function computeObjectMetric(query: MetricQuery, source: ObjectSource): MetricRe
       `unable to get metric ${metric.name}: ${describedObject.kind} on ${query.namespace} ${describedObject.name}/${milli}`
     : byTarget(query.inputs, milli, target)
   if (isErrorMessage(found)) {
-    const problem = isPerPod ? `failed to get ${metric.name} object metric: ${found}` : found
+    const error = isPerPod ? `failed to get ${metric.name} object metric: ${found}` : found
     return {
       reason: 'FailedGetObjectMetric',
-      problem: found,
-      summary: `failed to get object metric value: ${problem}`,
+      error: found,
+      summary: `failed to get object metric value: ${error}`,
     }
   }
   const status: MetricStatus = {
     type: 'Object',
     object: { metric, current: valueOf(found, target), describedObject },
   }
-  const title = isPerPod ? `external metric ${goText(metric)}` : `${describedObject.kind} metric ${metric.name}`
-  return { replicas: found.replicas, title, status }
+  const metricName = isPerPod ? `external metric ${goText(metric)}` : `${describedObject.kind} metric ${metric.name}`
+  return { replicas: found.replicas, metricName, status }
 }
 
 function computeExternalMetric(
@@ -192,10 +192,10 @@ function computeExternalMetric(
   if (isErrorMessage(found)) {
     const which = target.averageValue === undefined ? `external metric ${name}` : `${name} external metric`
     const summary = `failed to get ${name} external metric value: failed to get ${which}: ${found}`
-    return { reason: 'FailedGetExternalMetric', problem: found, summary }
+    return { reason: 'FailedGetExternalMetric', error: found, summary }
   }
   const status: MetricStatus = { type: 'External', external: { metric, current: valueOf(found, target) } }
-  return { replicas: found.replicas, title: `external metric ${goText(metric)}`, status }
+  return { replicas: found.replicas, metricName: `external metric ${goText(metric)}`, status }
 }
 
 export function computeReplicasForMetric(query: MetricQuery, metric: MetricSpec): MetricResult | MetricFailure {

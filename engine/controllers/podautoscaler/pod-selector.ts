@@ -35,20 +35,20 @@ function canSee(one: Hpa, other: Hpa, target: ScaleTarget): boolean {
 }
 
 /** Other autoscalers that select one of these Pods. */
-function overlappingAutoscalers({ view, scaler }: HpaSync, pods: readonly Pod[]): readonly HorizontalPodAutoscaler[] {
-  const all = view.list<HorizontalPodAutoscaler>(AUTOSCALERS, scaler.metadata.namespace)
+function overlappingAutoscalers({ view, hpa }: HpaSync, pods: readonly Pod[]): readonly HorizontalPodAutoscaler[] {
+  const all = view.list<HorizontalPodAutoscaler>(AUTOSCALERS, hpa.metadata.namespace)
   return all.filter((other) => {
-    const target = other.metadata.uid === scaler.metadata.uid ? '' : targetOf(view, other)
-    if (isErrorMessage(target) || !target.scale.status?.selector || !canSee(scaler, other, target)) return false
+    const target = other.metadata.uid === hpa.metadata.uid ? '' : targetOf(view, other)
+    if (isErrorMessage(target) || !target.scale.status?.selector || !canSee(hpa, other, target)) return false
     const selector = selectorIn(target.scale)
     return !isErrorMessage(selector) && pods.some(({ metadata }) => matchesLabels(selector, metadata.labels))
   })
 }
 
 /** Upstream lists them from a set, in random order. */
-function shuffle({ view, scaler }: HpaSync, keys: readonly Key[]): readonly Key[] {
-  const drawn = keys.map((key) => ({ key, at: view.draw('rival', key, keyOf(scaler), view.now) }))
-  return drawn.sort((a, b) => a.at - b.at).map(({ key }) => key)
+function shuffle({ view, hpa }: HpaSync, keys: readonly Key[]): readonly Key[] {
+  const randomKey = keys.map((key) => ({ key, at: view.draw('rival', key, keyOf(hpa), view.now) }))
+  return randomKey.sort((a, b) => a.at - b.at).map(({ key }) => key)
 }
 
 export interface SelectedPods {
@@ -59,17 +59,11 @@ export interface SelectedPods {
 /** The sync ends early. The condition and the Event are already recorded. */
 export interface SyncFailure {
   readonly sync: HpaSync
-  readonly problem: ErrorMessage
+  readonly error: ErrorMessage
 }
 
-function failSync(
-  sync: HpaSync,
-  reason: string,
-  problem: ErrorMessage,
-  message = problem,
-  event = reason,
-): SyncFailure {
-  return { sync: withCondition(withWarning(sync, event, problem), 'ScalingActive', false, reason, message), problem }
+function failSync(sync: HpaSync, reason: string, error: ErrorMessage, message = error, event = reason): SyncFailure {
+  return { sync: withCondition(withWarning(sync, event, error), 'ScalingActive', false, reason, message), error }
 }
 
 /** Returns the target's Pods, or fails if the selector is missing, invalid or ambiguous. */
@@ -79,13 +73,13 @@ export function selectPods(sync: HpaSync, { scale }: ScaleTarget): SelectedPods 
   if (!text) return failSync(sync, 'InvalidSelector', 'selector is required', missing, 'SelectorRequired')
   const selector = selectorIn(scale)
   if (isErrorMessage(selector)) {
-    const problem = `couldn't convert selector into a corresponding internal selector object: ${selector}`
-    return failSync(sync, 'InvalidSelector', problem)
+    const error = `couldn't convert selector into a corresponding internal selector object: ${selector}`
+    return failSync(sync, 'InvalidSelector', error)
   }
-  const pods = listPodsBySelector(sync.view, sync.scaler.metadata.namespace!, selector)
+  const pods = listPodsBySelector(sync.view, sync.hpa.metadata.namespace!, selector)
   const others = overlappingAutoscalers(sync, pods)
   if (others.length === 0) return { selector, pods }
-  const names = shuffle(sync, [sync.scaler, ...others].map(keyOf))
-  const problem = `pods by selector ${text} are controlled by multiple HPAs: [${names.join(' ')}]`
-  return failSync(sync, 'AmbiguousSelector', problem)
+  const names = shuffle(sync, [sync.hpa, ...others].map(keyOf))
+  const error = `pods by selector ${text} are controlled by multiple HPAs: [${names.join(' ')}]`
+  return failSync(sync, 'AmbiguousSelector', error)
 }

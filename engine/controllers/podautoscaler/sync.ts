@@ -19,10 +19,10 @@ export const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
 
 export interface HpaSync {
   readonly view: View
-  readonly scaler: HorizontalPodAutoscaler
+  readonly hpa: HorizontalPodAutoscaler
   readonly status: HorizontalPodAutoscalerStatus
   readonly commands: readonly Command[]
-  readonly past?: ScalingHistory
+  readonly history?: ScalingHistory
 }
 
 export type ConditionType = 'AbleToScale' | 'ScalingActive' | 'ScalingLimited'
@@ -46,7 +46,7 @@ export function withCondition(
 
 export const withWarning = (sync: HpaSync, reason: string, message: string): HpaSync => ({
   ...sync,
-  commands: [...sync.commands, record(sync.scaler, 'Warning', reason, message)],
+  commands: [...sync.commands, record(sync.hpa, 'Warning', reason, message)],
 })
 
 /** Treats absent and null `currentMetrics` as equal. */
@@ -55,10 +55,10 @@ const withMetrics = (status: HorizontalPodAutoscalerStatus | undefined) => ({
   currentMetrics: status?.currentMetrics ?? null,
 })
 
-export function updateStatusIfNeeded({ scaler, status }: HpaSync): readonly Command[] {
-  if (equalJson(withMetrics(status), withMetrics(scaler.status))) return []
+export function updateStatusIfNeeded({ hpa, status }: HpaSync): readonly Command[] {
+  if (equalJson(withMetrics(status), withMetrics(hpa.status))) return []
   const ignoredErrors = ['Conflict', 'NotFound'] as const
-  return [updateStatus(AUTOSCALERS, { ...scaler, status } as HorizontalPodAutoscaler, { ignoredErrors })]
+  return [updateStatus(AUTOSCALERS, { ...hpa, status } as HorizontalPodAutoscaler, { ignoredErrors })]
 }
 
 /** Builds the status with its fields in stored order. */

@@ -23,19 +23,19 @@ const isOutOfService = (node: Node): boolean =>
 
 const CLEAR_STATE: Command = { kind: 'saveState', value: undefined }
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   const pod = view.get<Pod>('pods', key)
-  if (!pod) return memory === undefined ? [] : [CLEAR_STATE]
+  if (!pod) return savedState === undefined ? [] : [CLEAR_STATE]
   const { nodeName } = pod.spec
   if (!nodeName) return isDeleting(pod) ? markFailedAndDeletePod(pod, view.now, false) : []
   const node = view.get<Node>('nodes', nodeName)
   if (node) {
-    const cleanup = memory === undefined ? [] : [CLEAR_STATE]
+    const cleanup = savedState === undefined ? [] : [CLEAR_STATE]
     return isDeleting(pod) && isOutOfService(node)
       ? [...cleanup, ...markFailedAndDeletePod(pod, view.now, false)]
       : cleanup
   }
-  const since = (memory as Millis | undefined) ?? view.now
+  const since = (savedState as Millis | undefined) ?? view.now
   const remaining = since + QUARANTINE - view.now
   if (remaining <= 0) return [CLEAR_STATE, ...markFailedAndDeletePod(pod, view.now, true)]
   return [

@@ -138,7 +138,7 @@ function manageReplicas(view: View, state: SyncState): readonly Command[] {
 
 /** Adopts and releases Pods, skipping the search when there is nothing to do. */
 function claimPods(view: View, replicaSet: ReplicaSet, counts: ReplicaCounts): readonly Command[] {
-  if (isDeleting(replicaSet) || (counts.lost === 0 && !hasOrphans(view, replicaSet))) return NO_COMMANDS
+  if (isDeleting(replicaSet) || (counts.unselected === 0 && !hasOrphans(view, replicaSet))) return NO_COMMANDS
   return claimObjects<Pod>(view, 'pods', replicaSet, replicaSet.spec.selector, isPodActive).commands
 }
 

@@ -20,7 +20,7 @@ export interface ReplicaCounts {
   ready: number
   terminating: number
   /** Active Pods that no longer match the selector. */
-  lost: number
+  unselected: number
   /** The most recently evaluated labels, with the results. Pods from one template share their labels. */
   labels: PodLabels
   isSelected: boolean
@@ -39,18 +39,18 @@ function evaluateLabels(totals: ReplicaCounts, labels: PodLabels): void {
   totals.isFullyLabeled = hasAllLabels(labels, totals.replicaSet)
 }
 
-/** Adds a Pod to the counts, or removes it if `by` is -1. */
-function count(totals: ReplicaCounts, pod: Pod, by: number): void {
+/** Adds a Pod to the counts, or removes it if `delta` is -1. */
+function count(totals: ReplicaCounts, pod: Pod, delta: number): void {
   if (pod.metadata.labels !== totals.labels) evaluateLabels(totals, pod.metadata.labels)
   if (isPodActive(pod)) {
     if (!totals.isSelected) {
-      totals.lost += by
+      totals.unselected += delta
       return
     }
-    totals.active += by
-    if (totals.isFullyLabeled) totals.fullyLabeled += by
-    if (isPodReady(pod)) totals.ready += by
-  } else if (totals.isSelected && isPodTerminating(pod)) totals.terminating += by
+    totals.active += delta
+    if (totals.isFullyLabeled) totals.fullyLabeled += delta
+    if (isPodReady(pod)) totals.ready += delta
+  } else if (totals.isSelected && isPodTerminating(pod)) totals.terminating += delta
 }
 
 const readyAt = (pod: Pod): string | null | undefined =>
@@ -65,34 +65,34 @@ export const affectsReplicaCounts = (before: Pod, after: Pod): boolean =>
   isPodReady(before) !== isPodReady(after) ||
   readyAt(before) !== readyAt(after)
 
-function begin(_: View, replicaSet: ReplicaSet, pods: readonly Pod[]): ReplicaCounts {
-  const counts = { active: 0, fullyLabeled: 0, ready: 0, terminating: 0, lost: 0 }
+function initialize(_: View, replicaSet: ReplicaSet, pods: readonly Pod[]): ReplicaCounts {
+  const counts = { active: 0, fullyLabeled: 0, ready: 0, terminating: 0, unselected: 0 }
   const totals: ReplicaCounts = { replicaSet, ...counts, labels: undefined, isSelected: false, isFullyLabeled: false }
   evaluateLabels(totals, undefined)
   for (const pod of pods) count(totals, pod, 1)
   return totals
 }
 
-function change(_: View, totals: ReplicaCounts, before: Pod | undefined, after: Pod | undefined): void {
+function update(_: View, totals: ReplicaCounts, before: Pod | undefined, after: Pod | undefined): void {
   if (before) count(totals, before, -1)
   if (after) count(totals, after, 1)
 }
 
 export const replicaCountsOf = incrementalAggregate<ReplicaSet, Pod, ReplicaCounts>({
   resource: 'pods',
-  found: ({ metadata }) => ['owner', metadata.uid],
+  indexQuery: ({ metadata }) => ['owner', metadata.uid],
   belongsTo: ({ metadata }, pod) => controllerOf(pod)?.uid === metadata.uid,
-  begin,
-  change,
+  initialize,
+  update,
 })
 
 /** Pods that the ReplicaSet would adopt. */
 const orphansOf = incrementalAggregate<ReplicaSet, Pod, { count: number }>({
   resource: 'pods',
-  found: ({ metadata }) => ['orphan', metadata.namespace ?? ''],
+  indexQuery: ({ metadata }) => ['orphan', metadata.namespace ?? ''],
   belongsTo: ({ spec }, pod) => isPodActive(pod) && matchesSelector(spec.selector, pod.metadata.labels),
-  begin: (_, __, pods) => ({ count: pods.length }),
-  change: (_, orphans, before, after) => {
+  initialize: (_, __, pods) => ({ count: pods.length }),
+  update: (_, orphans, before, after) => {
     orphans.count += Number(after !== undefined) - Number(before !== undefined)
   },
 })

@@ -37,12 +37,12 @@ interface Candidate {
   readonly readyAt: Millis | undefined
   readonly createdAt: Millis
   /** Compared in order. The lowest is deleted first. */
-  readonly before: readonly number[]
+  readonly rank: readonly number[]
   readonly restarts: readonly number[]
   readonly tieBreaker: number
 }
 
-function candidateOf(pod: Pod, neighbours: number, draw: Draw): Candidate {
+function candidateOf(pod: Pod, colocatedPods: number, draw: Draw): Candidate {
   const ready = isPodReady(pod)
   const phase = PHASES[pod.status?.phase ?? ''] ?? 0
   return {
@@ -50,7 +50,7 @@ function candidateOf(pod: Pod, neighbours: number, draw: Draw): Candidate {
     ready,
     readyAt: readySince(pod),
     createdAt: instantOf(pod.metadata.creationTimestamp) ?? 0,
-    before: [pod.spec.nodeName ? 1 : 0, phase, ready ? 1 : 0, deletionCost(pod), -neighbours],
+    rank: [pod.spec.nodeName ? 1 : 0, phase, ready ? 1 : 0, deletionCost(pod), -colocatedPods],
     restarts: [-maxRestarts(pod.status?.containerStatuses ?? []), -sidecarRestarts(pod)],
     tieBreaker: draw('victim', pod.metadata.uid),
   }
@@ -76,7 +76,7 @@ function compareAges(a: Candidate, b: Candidate, since: 'readyAt' | 'createdAt',
 }
 
 const compareCandidates = (a: Candidate, b: Candidate, now: Millis): number =>
-  compareInOrder(a.before, b.before) ||
+  compareInOrder(a.rank, b.rank) ||
   (a.ready && b.ready ? compareAges(a, b, 'readyAt', now) : 0) ||
   compareInOrder(a.restarts, b.restarts) ||
   compareAges(a, b, 'createdAt', now)

@@ -102,8 +102,8 @@ const findPodResourceClaim = (
 function applyPodStatus({ metadata: { name, namespace = '' } }: Pod, status: object): Command {
   const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace }, status }
   const options = { fieldManager: 'ResourceClaimController', force: true }
-  const ask = { verb: 'patch', resource: 'pods', subresource: 'status', patchType: 'apply' } as const
-  return requestCommand({ ...ask, namespace, name, body, options })
+  const statusPatch = { verb: 'patch', resource: 'pods', subresource: 'status', patchType: 'apply' } as const
+  return requestCommand({ ...statusPatch, namespace, name, body, options })
 }
 
 /** Creates the claims, then records their names in the Pod's status. */
@@ -124,14 +124,14 @@ function syncPod(view: View, pod: Pod): readonly Command[] {
 
 const POD_KEY_PREFIX = 'pod '
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   if (key.startsWith(POD_KEY_PREFIX)) {
     const pod = view.get<Pod>('pods', key.slice(POD_KEY_PREFIX.length))
     return pod ? syncPod(view, pod) : []
   }
   const claim = view.get<ResourceClaim>(CLAIMS, key)
-  if (claim) return syncClaim(view, claim, memory === true)
-  return memory === undefined ? [] : [saveState(undefined)]
+  if (claim) return syncClaim(view, claim, savedState === true)
+  return savedState === undefined ? [] : [saveState(undefined)]
 }
 
 /** Enqueues the Pod and all of its claims. */

@@ -19,11 +19,11 @@ import { getStatefulSetRevisions, historyOf, revisionOf, templateIn, truncateHis
 import { updateStatefulSetStatus } from './status.ts'
 import { isAvailable, STATEFUL_SETS, type SyncState } from './sync-state.ts'
 
-const podEvents = ({ set }: SyncState, what: 'Create' | 'Update' | 'Delete', pod: string) => {
-  const prefix = `${what} Pod ${pod} in StatefulSet ${set.metadata.name}`
+const podEvents = ({ set }: SyncState, verb: 'Create' | 'Update' | 'Delete', pod: string) => {
+  const prefix = `${verb} Pod ${pod} in StatefulSet ${set.metadata.name}`
   return {
-    onSuccess: eventSpec(set, 'Normal', `Successful${what}`, `${prefix} successful`),
-    onError: eventSpec(set, 'Warning', `Failed${what}`, `${prefix} failed error: %s`),
+    onSuccess: eventSpec(set, 'Normal', `Successful${verb}`, `${prefix} successful`),
+    onError: eventSpec(set, 'Warning', `Failed${verb}`, `${prefix} failed error: %s`),
   }
 }
 
@@ -31,8 +31,8 @@ const deletePod = (state: SyncState, pod: Pod): Command =>
   remove('pods', pod, undefined, podEvents(state, 'Delete', pod.metadata.name))
 
 function updateIdentity(state: SyncState, ordinal: number, pod: Pod): readonly Command[] {
-  const named = withIdentityLabels(pod, ordinal)
-  return named === pod ? [] : [update('pods', named, podEvents(state, 'Update', pod.metadata.name))]
+  const relabelled = withIdentityLabels(pod, ordinal)
+  return relabelled === pod ? [] : [update('pods', relabelled, podEvents(state, 'Update', pod.metadata.name))]
 }
 
 /** Pods below the partition keep the current revision. */
@@ -71,19 +71,19 @@ function processReplica(state: SyncState, ordinal: number, pod: Pod | undefined)
   const { set, view } = state
   const missing = pod.status?.phase === 'Pending' ? createMissingClaims(view, set, pod.metadata.name) : []
   const isHealthy = !isDeleting(pod) && isAvailable(state, pod)
-  const names = isHealthy || !isOrdered(set) ? updateIdentity(state, ordinal, pod) : []
-  return { commands: [...missing, ...updateClaimOwners(view, set, pod), ...names], blocks: !isHealthy }
+  const identityUpdates = isHealthy || !isOrdered(set) ? updateIdentity(state, ordinal, pod) : []
+  return { commands: [...missing, ...updateClaimOwners(view, set, pod), ...identityUpdates], blocks: !isHealthy }
 }
 
 const inBatch = (commands: readonly Command[], batch: number): readonly Command[] =>
   commands.map((command) => (command.kind === 'request' ? { ...command, batch } : command))
 
 /** Processes items one at a time if ordered, and otherwise in slow-start batches. */
-function runForAll<T>(items: readonly T[], ordered: boolean, move: (item: T) => StepResult): StepResult {
+function runForAll<T>(items: readonly T[], ordered: boolean, process: (item: T) => StepResult): StepResult {
   const commands: Command[] = []
   for (const [index, item] of items.entries()) {
-    const { commands: more, blocks } = move(item)
-    commands.push(...(ordered ? more : inBatch(more, slowStartBatch(index))))
+    const { commands: itemCommands, blocks } = process(item)
+    commands.push(...(ordered ? itemCommands : inBatch(itemCommands, slowStartBatch(index))))
     if (blocks && ordered) return { commands, blocks: true }
   }
   return { commands, blocks: false }
@@ -170,7 +170,7 @@ const createsPod = (command: Command): command is ApiCommand =>
 /** Defers the SuccessfulCreate Event and the status update until the claims have their owner. */
 function deferUntilClaimsOwned(commands: readonly Command[], rest: readonly Command[]): readonly Command[] {
   const events = commands.filter(createsPod).flatMap(({ onSuccess }) => onSuccess ?? [])
-  const podEvents = events.map((note): Command => ({ kind: 'record', ...note }))
+  const podEvents = events.map((event): Command => ({ kind: 'record', ...event }))
   const withoutEvents = commands.map((command): Command => {
     if (!createsPod(command)) return command
     const { onSuccess: _, ...others } = command

@@ -78,6 +78,6 @@ export const revisionOf = ({ metadata }: Pod): string | undefined => metadata.la
 export function truncateHistory(set: StatefulSet, revisions: Revisions, pods: readonly Pod[]): readonly Command[] {
   const live = new Set([revisions.current.metadata.name, revisions.update.metadata.name, ...pods.map(revisionOf)])
   const unused = revisions.all.filter(({ metadata }) => !live.has(metadata.name))
-  const tooMany = Math.max(0, unused.length - (set.spec.revisionHistoryLimit ?? 10))
-  return unused.slice(0, tooMany).map((revision) => remove(REVISIONS, revision))
+  const excess = Math.max(0, unused.length - (set.spec.revisionHistoryLimit ?? 10))
+  return unused.slice(0, excess).map((revision) => remove(REVISIONS, revision))
 }

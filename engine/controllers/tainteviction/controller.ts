@@ -43,8 +43,8 @@ function keysOfPod({ key, after }: Change, view: View): readonly Key[] {
 }
 
 /** A deleted Pod needs no work unless an eviction was scheduled for it. */
-const reconcile = (view: View, key: Key, memory: unknown): readonly Command[] =>
-  memory === undefined && !view.get('pods', key) ? [] : processPodOnNode(view, key, memory)
+const reconcile = (view: View, key: Key, savedState: unknown): readonly Command[] =>
+  savedState === undefined && !view.get('pods', key) ? [] : processPodOnNode(view, key, savedState)
 
 export const taintEvictionController: Controller = {
   name: 'taint-eviction-controller',

@@ -33,15 +33,15 @@ function minTolerationTime(pod: Pod, taints: readonly Taint[]): Millis | undefin
 interface TimedEviction {
   readonly uid: string
   readonly since: Millis
-  readonly due: Millis
-  readonly done?: true
+  readonly evictAt: Millis
+  readonly isEvicted?: true
 }
 
-const event = (pod: Pod, what: string): Command =>
-  record(pod, 'Normal', 'TaintManagerEviction', `${what} deletion of Pod ${keyOf(pod)}`)
+const event = (pod: Pod, verb: string): Command =>
+  record(pod, 'Normal', 'TaintManagerEviction', `${verb} deletion of Pod ${keyOf(pod)}`)
 
 const cancelEviction = (pod: Pod, eviction: TimedEviction | undefined): readonly Command[] =>
-  eviction && !eviction.done ? [{ kind: 'saveState', value: undefined }, event(pod, 'Cancelling')] : []
+  eviction && !eviction.isEvicted ? [{ kind: 'saveState', value: undefined }, event(pod, 'Cancelling')] : []
 
 /** Adds the DisruptionTarget condition. */
 function addDisruptionCondition(pod: Pod, now: Millis): readonly Command[] {
@@ -64,7 +64,7 @@ function addDisruptionCondition(pod: Pod, now: Millis): readonly Command[] {
 function evict(pod: Pod, eviction: TimedEviction, now: Millis): readonly Command[] {
   const marking = record(pod, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${keyOf(pod)}`)
   return [
-    { kind: 'saveState', value: { ...eviction, done: true } },
+    { kind: 'saveState', value: { ...eviction, isEvicted: true } },
     marking,
     ...addDisruptionCondition(pod, now),
     remove('pods', pod),
@@ -78,19 +78,19 @@ function scheduleEviction(
   now: Millis,
 ): readonly Command[] {
   const since = eviction?.since ?? now
-  const next: TimedEviction = { uid: pod.metadata.uid, since, due: since + wait }
+  const next: TimedEviction = { uid: pod.metadata.uid, since, evictAt: since + wait }
   if (wait === 0) return [...cancelEviction(pod, eviction), ...evict(pod, next, now)]
-  if (next.due <= now) return evict(pod, next, now)
-  const saveState: readonly Command[] = eviction?.due === next.due ? [] : [{ kind: 'saveState', value: next }]
-  return [...saveState, { kind: 'requeueAfter', after: next.due - now }]
+  if (next.evictAt <= now) return evict(pod, next, now)
+  const saveState: readonly Command[] = eviction?.evictAt === next.evictAt ? [] : [{ kind: 'saveState', value: next }]
+  return [...saveState, { kind: 'requeueAfter', after: next.evictAt - now }]
 }
 
-export function processPodOnNode(view: View, key: Key, memory: unknown): readonly Command[] {
+export function processPodOnNode(view: View, key: Key, savedState: unknown): readonly Command[] {
   const pod = view.get<Pod>('pods', key)
-  const saved = memory as TimedEviction | undefined
+  const saved = savedState as TimedEviction | undefined
   if (!pod) return saved ? [{ kind: 'saveState', value: undefined }] : []
   const eviction = saved?.uid === pod.metadata.uid ? saved : undefined
-  if (eviction?.done) return []
+  if (eviction?.isEvicted) return []
   const taints = noExecuteTaints(view.get<Node>('nodes', pod.spec.nodeName ?? ''))
   const wait = taints.length > 0 ? minTolerationTime(pod, taints) : undefined
   return wait === undefined ? cancelEviction(pod, eviction) : scheduleEviction(pod, wait, eviction, view.now)

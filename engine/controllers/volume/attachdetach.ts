@@ -57,12 +57,12 @@ function updateNodeStatus(node: Node, volumes: NodeVolumes): Command {
   })
 }
 
-interface Memory {
+interface SavedState {
   /** When a detach was first requested, by node. */
-  readonly unwanted?: Readonly<Record<string, Millis>>
+  readonly detachRequestedAt?: Readonly<Record<string, Millis>>
   /** The uids of Pods that already have a Multi-Attach Event. */
-  readonly told?: readonly string[]
-  readonly tries?: number
+  readonly reportedPods?: readonly string[]
+  readonly attachFailures?: number
 }
 
 const MAX_WAIT_FOR_UNMOUNT = minutes(6)
@@ -99,7 +99,7 @@ function checkAttachment(
   volume: PersistentVolume,
   attachment: VolumeAttachment,
   pods: readonly Pod[],
-  tries: number,
+  attachFailures: number,
 ) {
   const { attached, attachError } = attachment.status ?? {}
   const volumeName = JSON.stringify(volume.metadata.name)
@@ -112,7 +112,7 @@ function checkAttachment(
   }
   if (attached || !attachError) return []
   const message = `AttachVolume.Attach failed for volume ${volumeName} : ${attachError.message}`
-  const after = Math.min(MAX_BACKOFF, seconds(0.5) * 2 ** tries)
+  const after = Math.min(MAX_BACKOFF, seconds(0.5) * 2 ** attachFailures)
   return [...recordOnPods(pods, 'Warning', 'FailedAttachVolume', message), { kind: 'requeueAfter', after } as const]
 }
 
@@ -159,20 +159,20 @@ interface SyncState {
   readonly volume: PersistentVolume
   readonly desiredNodes: PodsByNode
   readonly attachments: readonly VolumeAttachment[]
-  readonly memory: Memory
+  readonly savedState: SavedState
 }
 
 /** Detaches the volume from nodes where no Pod uses it. */
 function detachUnusedVolumes(
-  { view, volume, desiredNodes: podsByNode, attachments, memory }: SyncState,
-  unwanted: Record<string, Millis>,
+  { view, volume, desiredNodes: podsByNode, attachments, savedState }: SyncState,
+  detachRequestedAt: Record<string, Millis>,
 ): readonly Command[] {
   const name = uniqueVolumeName(volume.spec!.csi!)
   return attachments.flatMap((one): readonly Command[] => {
     const { nodeName } = one.spec
     if (podsByNode.has(nodeName) || isDeleting(one)) return []
-    const since = own(memory.unwanted, nodeName) ?? view.now
-    unwanted[nodeName] = since
+    const since = own(savedState.detachRequestedAt, nodeName) ?? view.now
+    detachRequestedAt[nodeName] = since
     const mounted = detachDelay(view.get<Node>('nodes', nodeName), name, since, view.now)
     const after = Math.max(mounted, remainingAttachTime(one, view.now))
     if (after === 0) return detach(view, one, name)
@@ -185,21 +185,21 @@ function detachUnusedVolumes(
  * Multi-Attach Event.
  */
 function attachDesiredVolumes(
-  { view, volume, desiredNodes: podsByNode, attachments, memory }: SyncState,
+  { view, volume, desiredNodes: podsByNode, attachments, savedState }: SyncState,
   reported: string[],
 ): readonly Command[] {
   const isFree = attachments.length === 0
   const isBusy = attachments.some((one) => isDeleting(one) || remainingAttachTime(one, view.now) > 0)
   const users = attachments.flatMap(({ spec }) => podsByNode.get(spec.nodeName) ?? [])
   return [...podsByNode].flatMap(([node, pods], index): readonly Command[] => {
-    const own = attachments.find(({ spec }) => spec.nodeName === node)
-    if (own) return checkAttachment(view, volume, own, pods, memory.tries ?? 0)
+    const nodeAttachment = attachments.find(({ spec }) => spec.nodeName === node)
+    if (nodeAttachment) return checkAttachment(view, volume, nodeAttachment, pods, savedState.attachFailures ?? 0)
     if (isMultiAttachAllowed(volume) || (isFree && index === 0)) return [attachment(volume, node)]
     if (isFree || isBusy) return []
     reported.push(...pods.map(({ metadata }) => metadata.uid))
     return reportMultiAttachError(
       volume,
-      pods.filter(({ metadata }) => !memory.told?.includes(metadata.uid)),
+      pods.filter(({ metadata }) => !savedState.reportedPods?.includes(metadata.uid)),
       users,
     )
   })
@@ -208,15 +208,19 @@ function attachDesiredVolumes(
 function reconcile(view: View, name: Key, saved: unknown): readonly Command[] {
   const volume = view.get<PersistentVolume>(VOLUMES, name)
   if (!volume?.spec?.csi || !requiresAttach(view, volume.spec.csi.driver)) return []
-  const memory = (saved ?? {}) as Memory
+  const savedState = (saved ?? {}) as SavedState
   const attachments = view.byIndex<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
-  const state = { view, volume, desiredNodes: desiredAttachments(view, volume), attachments: attachments, memory }
-  const [unwanted, reported]: [Record<string, Millis>, string[]] = [{}, []]
-  const detaching = detachUnusedVolumes(state, unwanted)
+  const state = { view, volume, desiredNodes: desiredAttachments(view, volume), attachments, savedState }
+  const [detachRequestedAt, reported]: [Record<string, Millis>, string[]] = [{}, []]
+  const detaching = detachUnusedVolumes(state, detachRequestedAt)
   const attaching = attachDesiredVolumes(state, reported)
   const isFailing = attaching.some((command) => command.kind === 'requeueAfter')
-  const isSteady = Object.keys(unwanted).length === 0 && reported.length === 0 && !isFailing
-  const next: Memory = { unwanted, told: reported, tries: isFailing ? (memory.tries ?? 0) + 1 : 0 }
+  const isSteady = Object.keys(detachRequestedAt).length === 0 && reported.length === 0 && !isFailing
+  const next: SavedState = {
+    detachRequestedAt,
+    reportedPods: reported,
+    attachFailures: isFailing ? (savedState.attachFailures ?? 0) + 1 : 0,
+  }
   return [{ kind: 'saveState', value: isSteady ? undefined : next }, ...detaching, ...attaching]
 }
 

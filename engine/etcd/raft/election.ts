@@ -19,46 +19,47 @@ export function startElectionTimer(ctx: RaftContext): void {
   const { member, at } = ctx
   const jitter = at.draw('election', member.name, member.term, at.now)
   const delay = ELECTION_TIMEOUT + Math.floor(jitter * ELECTION_TIMEOUT)
-  updateMember(ctx, { silentSince: at.now })
-  ctx.effects.push({ kind: 'after', delay, fact: { type: 'patience/ended', since: at.now } })
+  updateMember(ctx, { contactLostAt: at.now })
+  ctx.effects.push({ kind: 'after', delay, fact: { type: 'election/timedOut', since: at.now } })
 }
 
 /** A leader that has lost its quorum steps down (CheckQuorum). */
 export function onElectionTimeout(ctx: RaftContext, since: Millis): void {
-  if (ctx.member.silentSince !== since) return
-  const leads = ctx.member.role === 'leader'
+  if (ctx.member.contactLostAt !== since) return
+  const isLeader = ctx.member.role === 'leader'
   becomeFollower(ctx, ctx.member.term, null)
-  if (!leads && isVoter(ctx.member)) campaign(ctx, true)
+  if (!isLeader && isVoter(ctx.member)) campaign(ctx, true)
 }
 
-export function campaign(ctx: RaftContext, isPre: boolean, isTransfer = false): void {
+export function campaign(ctx: RaftContext, isPreVote: boolean, isTransfer = false): void {
   const { name, term, log, membership } = ctx.member
   const next = term + 1
   const votes = sortedFrom([[name, true] as const])
-  if (isPre) updateMember(ctx, { role: 'pre-candidate', votes })
+  if (isPreVote) updateMember(ctx, { role: 'pre-candidate', votes })
   else updateMember(ctx, { role: 'candidate', term: next, votedFor: name, leader: null, votes })
   for (const voter of membership.voters)
-    if (voter !== name) send(ctx, voter, { type: 'vote/asked', isPre, term: next, last: lastPosition(log), isTransfer })
+    if (voter !== name)
+      send(ctx, voter, { type: 'MsgVote', isPreVote, term: next, last: lastPosition(log), isTransfer })
   tallyVotes(ctx)
 }
 
 function tallyVotes(ctx: RaftContext): void {
   const { votes, membership, role, term } = ctx.member
   const granted = sortedValues(votes).filter((vote) => vote).length
-  const refused = votes.size - granted
+  const rejected = votes.size - granted
   if (granted >= quorumOf(membership)) {
     if (role === 'pre-candidate') campaign(ctx, false)
     else becomeLeader(ctx)
-  } else if (refused > membership.voters.length - quorumOf(membership)) becomeFollower(ctx, term, null)
+  } else if (rejected > membership.voters.length - quorumOf(membership)) becomeFollower(ctx, term, null)
 }
 
 export function onVoteResponse(
   ctx: RaftContext,
   from: string,
-  { isPre, term, granted }: MessageOf<'vote/answered'>,
+  { isPreVote, term, granted }: MessageOf<'MsgVoteResp'>,
 ): void {
   const { member } = ctx
-  const isCurrentElection = isPre
+  const isCurrentElection = isPreVote
     ? member.role === 'pre-candidate'
     : member.role === 'candidate' && term === member.term
   if (!isCurrentElection) return
@@ -67,16 +68,16 @@ export function onVoteResponse(
 }
 
 /** A member in recent contact with a leader rejects other candidates. */
-export const isInLeaderLease = ({ member: { leader, silentSince }, at }: RaftContext): boolean =>
-  leader !== null && (silentSince === null || at.now - silentSince < ELECTION_TIMEOUT)
+export const isInLeaderLease = ({ member: { leader, contactLostAt }, at }: RaftContext): boolean =>
+  leader !== null && (contactLostAt === null || at.now - contactLostAt < ELECTION_TIMEOUT)
 
-const isBehind = (last: Position, mine: Position): boolean =>
-  last.term < mine.term || (last.term === mine.term && last.index < mine.index)
+const isBehind = (last: Position, ownLast: Position): boolean =>
+  last.term < ownLast.term || (last.term === ownLast.term && last.index < ownLast.index)
 
-export function onVoteRequest(ctx: RaftContext, from: string, { isPre, term, last }: MessageOf<'vote/asked'>): void {
+export function onVoteRequest(ctx: RaftContext, from: string, { isPreVote, term, last }: MessageOf<'MsgVote'>): void {
   const { member } = ctx
   const canVote = member.votedFor === from || (member.votedFor === null && member.leader === null)
-  const granted = (canVote || (isPre && term > member.term)) && !isBehind(last, lastPosition(member.log))
-  if (granted && !isPre) updateMember(ctx, { votedFor: from, silentSince: null })
-  send(ctx, from, { type: 'vote/answered', isPre, term: granted ? term : member.term, granted })
+  const granted = (canVote || (isPreVote && term > member.term)) && !isBehind(last, lastPosition(member.log))
+  if (granted && !isPreVote) updateMember(ctx, { votedFor: from, contactLostAt: null })
+  send(ctx, from, { type: 'MsgVoteResp', isPreVote, term: granted ? term : member.term, granted })
 }

@@ -34,7 +34,7 @@ export type GroupResult = readonly [Members, readonly MemberEffect[]]
 
 const HEARTBEAT: Millis = 100
 
-const isVote = (fact: RaftFact): boolean => fact.type === 'message/arrived' && fact.message.type.startsWith('vote/')
+const isVote = (fact: RaftFact): boolean => fact.type === 'message/arrived' && fact.message.type.startsWith('MsgVote')
 
 const hasLeadershipChanged = (before: Member, after: Member): boolean =>
   before.role !== after.role || before.leader !== after.leader || before.term !== after.term
@@ -68,8 +68,9 @@ const reachesQuorum = ({ name, membership }: Member, { canReach }: RaftNetwork):
 function isInContact(members: Members, member: Member, network: RaftNetwork): boolean {
   if (member.role === 'leader') return reachesQuorum(member, network)
   const leader = member.leader === null ? undefined : getSorted(members, member.leader)
-  const isLed = leader?.role === 'leader' && leader.term === member.term && network.canReach(leader.name, member.name)
-  return isLed && allMembersOf(leader.membership).includes(member.name)
+  const hasLeader =
+    leader?.role === 'leader' && leader.term === member.term && network.canReach(leader.name, member.name)
+  return hasLeader && allMembersOf(leader.membership).includes(member.name)
 }
 
 /** A removed member learns of its removal from the leader and stops. */
@@ -84,9 +85,9 @@ const needsElectionTimer = (members: Members, member: Member, network: RaftNetwo
   member.leader !== null || (isVoter(member) && reachesQuorum(member, network) && !isRemoved(members, member, network))
 
 function contactChangeOf(members: Members, member: Member, network: RaftNetwork): RaftFact | undefined {
-  const heard = isInContact(members, member, network)
-  if (member.silentSince !== null) return heard ? { type: 'silence/ended' } : undefined
-  return !heard && needsElectionTimer(members, member, network) ? { type: 'silence/began' } : undefined
+  const inContact = isInContact(members, member, network)
+  if (member.contactLostAt !== null) return inContact ? { type: 'contact/restored' } : undefined
+  return !inContact && needsElectionTimer(members, member, network) ? { type: 'contact/lost' } : undefined
 }
 
 /** Whether a reachable follower lags in log, commit index or leader. */
@@ -99,8 +100,8 @@ function needsHeartbeat(
   const last = lastIndex(log)
   return !visitSorted(progress, ({ match }, to) => {
     const other = getSorted(members, to)
-    const knows = match === last && other?.committed === committed && other.leader === name && other.term === term
-    return knows || !canReach(name, to)
+    const isUpToDate = match === last && other?.committed === committed && other.leader === name && other.term === term
+    return isUpToDate || !canReach(name, to)
   })
 }
 
@@ -109,11 +110,11 @@ export function checkConnectivity(members: Members, network: RaftNetwork): Group
   const effects: MemberEffect[] = []
   let next = members
   for (const name of sortedKeys(members)) {
-    const silence = network.canReach(name, name) && contactChangeOf(next, getSorted(next, name)!, network)
-    if (silence) next = stepMember(next, name, silence, network, effects)
+    const contactChange = network.canReach(name, name) && contactChangeOf(next, getSorted(next, name)!, network)
+    if (contactChange) next = stepMember(next, name, contactChange, network, effects)
     const member = getSorted(next, name)!
-    if (member.isBeating || !needsHeartbeat(next, member, network)) continue
-    next = setSorted(next, name, { ...member, isBeating: true })
+    if (member.isHeartbeatScheduled || !needsHeartbeat(next, member, network)) continue
+    next = setSorted(next, name, { ...member, isHeartbeatScheduled: true })
     effects.push({ by: name, kind: 'after', delay: HEARTBEAT, fact: { type: 'heartbeat/due' } })
   }
   return [next, effects]
@@ -122,8 +123,8 @@ export function checkConnectivity(members: Members, network: RaftNetwork): Group
 export function dispatchToMember(members: Members, name: string, fact: RaftFact, network: RaftNetwork): GroupResult {
   if (!network.canReach(name, name)) return [members, []]
   const effects: MemberEffect[] = []
-  const [next, noticed] = checkConnectivity(stepMember(members, name, fact, network, effects), network)
-  return [next, [...effects, ...noticed]]
+  const [next, connectivityEffects] = checkConnectivity(stepMember(members, name, fact, network, effects), network)
+  return [next, [...effects, ...connectivityEffects]]
 }
 
 /** Handles a fact and delivers all resulting messages synchronously. */

@@ -35,47 +35,47 @@ interface VolatileState {
   /** Per follower, while this member leads. */
   readonly progress: Sorted<Progress>
   /** When contact with the leader (for a leader: with a quorum) was lost. Null while in contact. */
-  readonly silentSince: Millis | null
+  readonly contactLostAt: Millis | null
   /** The leadership transferee, which takes over once it has caught up. */
-  readonly successor: string | null
+  readonly leadTransferee: string | null
   /** A heartbeat is scheduled. */
-  readonly isBeating: boolean
+  readonly isHeartbeatScheduled: boolean
 }
 
 export type Member = PersistentState & VolatileState
 
 export type Message =
   | {
-      readonly type: 'vote/asked'
+      readonly type: 'MsgVote'
       /** A pre-vote, which does not increase the term. */
-      readonly isPre: boolean
+      readonly isPreVote: boolean
       readonly term: number
       readonly last: Position
       /** The leader requested this election. */
       readonly isTransfer: boolean
     }
-  | { readonly type: 'vote/answered'; readonly isPre: boolean; readonly term: number; readonly granted: boolean }
+  | { readonly type: 'MsgVoteResp'; readonly isPreVote: boolean; readonly term: number; readonly granted: boolean }
   | {
-      readonly type: 'entries/sent'
+      readonly type: 'MsgApp'
       readonly term: number
       readonly after: Position
       readonly entries: readonly Entry[]
       readonly committed: number
     }
-  | { readonly type: 'snapshot/sent'; readonly term: number; readonly upTo: Position; readonly membership: Membership }
+  | { readonly type: 'MsgSnap'; readonly term: number; readonly upTo: Position; readonly membership: Membership }
   /** If accepted, the logs match up to `index`. Otherwise they do not match beyond it. */
-  | { readonly type: 'entries/answered'; readonly term: number; readonly accepted: boolean; readonly index: number }
-  | { readonly type: 'campaign/asked'; readonly term: number }
+  | { readonly type: 'MsgAppResp'; readonly term: number; readonly accepted: boolean; readonly index: number }
+  | { readonly type: 'MsgTimeoutNow'; readonly term: number }
 
 export type RaftFact =
   | { readonly type: 'message/arrived'; readonly from: string; readonly message: Message }
-  | { readonly type: 'silence/began' }
-  | { readonly type: 'silence/ended' }
+  | { readonly type: 'contact/lost' }
+  | { readonly type: 'contact/restored' }
   /** The election timeout expired. */
-  | { readonly type: 'patience/ended'; readonly since: Millis }
+  | { readonly type: 'election/timedOut'; readonly since: Millis }
   | { readonly type: 'heartbeat/due' }
   | { readonly type: 'entry/proposed'; readonly content: Omit<Entry, 'term'> }
-  | { readonly type: 'transfer/asked'; readonly to: string }
+  | { readonly type: 'transfer/requested'; readonly to: string }
 
 export type RaftEffect =
   | { readonly kind: 'send'; readonly to: string; readonly message: Message }
@@ -90,9 +90,9 @@ const INITIAL_VOLATILE_STATE: VolatileState = {
   leader: null,
   votes: emptySorted(),
   progress: emptySorted(),
-  silentSince: null,
-  successor: null,
-  isBeating: false,
+  contactLostAt: null,
+  leadTransferee: null,
+  isHeartbeatScheduled: false,
 }
 
 export const newMember = (name: string, membership: Membership, snapshotCount = 10_000): Member => ({

@@ -130,10 +130,11 @@ function wait(sim: Simulation, millis: number): void {
 }
 
 /** Removes a voter, adds a learner or promotes a learner. */
-function changed({ voters, learners }: Member['membership'], who: string): Entry['membership'] {
-  if (learners.includes(who)) return { voters: [...voters, who], learners: learners.filter((name) => name !== who) }
-  if (!voters.includes(who)) return { voters, learners: [...learners, who] }
-  return voters.length > 1 ? { voters: voters.filter((name) => name !== who), learners } : undefined
+function changed({ voters, learners }: Member['membership'], member: string): Entry['membership'] {
+  if (learners.includes(member))
+    return { voters: [...voters, member], learners: learners.filter((name) => name !== member) }
+  if (!voters.includes(member)) return { voters, learners: [...learners, member] }
+  return voters.length > 1 ? { voters: voters.filter((name) => name !== member), learners } : undefined
 }
 
 const resolved = (sim: Simulation, action: Action): Action =>
@@ -149,7 +150,7 @@ function perform(sim: Simulation, planned: Action, onRestart: RestartHook): void
   }
   if (action.do === 'wait') return wait(sim, action.millis)
   if (action.do === 'propose') return tell({ type: 'entry/proposed', content: { data: sim.proposals++ } })
-  if (action.do === 'transfer') return tell({ type: 'transfer/asked', to: action.who })
+  if (action.do === 'transfer') return tell({ type: 'transfer/requested', to: action.who })
   if (action.do === 'change') {
     const leader = sortedValues(members).find(({ role }) => role === 'leader')
     const membership = leader && changed(leader.membership, action.who)
@@ -189,15 +190,21 @@ const begin = (size: number): Simulation => {
 }
 
 const actions = (size: number): fc.Arbitrary<Action> => {
-  const who = fc.constantFrom(LEADER, ...NAMES.slice(0, size))
+  const member = fc.constantFrom(LEADER, ...NAMES.slice(0, size))
   return fc.oneof(
-    { weight: 6, arbitrary: fc.record({ do: fc.constant('propose' as const), who }) },
+    { weight: 6, arbitrary: fc.record({ do: fc.constant('propose' as const), who: member }) },
     {
       weight: 2,
-      arbitrary: fc.record({ do: fc.constantFrom('crash' as const, 'transfer' as const, 'change' as const), who }),
+      arbitrary: fc.record({
+        do: fc.constantFrom('crash' as const, 'transfer' as const, 'change' as const),
+        who: member,
+      }),
     },
-    { weight: 4, arbitrary: fc.record({ do: fc.constantFrom('start' as const, 'restart' as const), who }) },
-    { weight: 4, arbitrary: fc.record({ do: fc.constantFrom('cut' as const, 'heal' as const), who, other: who }) },
+    { weight: 4, arbitrary: fc.record({ do: fc.constantFrom('start' as const, 'restart' as const), who: member }) },
+    {
+      weight: 4,
+      arbitrary: fc.record({ do: fc.constantFrom('cut' as const, 'heal' as const), who: member, other: member }),
+    },
     {
       weight: 8,
       arbitrary: fc.record({

@@ -36,35 +36,35 @@ import {
 
 /** Pre-vote requests and grants carry a future term that must not be adopted. */
 const isPreVoteMessage = (message: Message): boolean =>
-  (message.type === 'vote/asked' && message.isPre) ||
-  (message.type === 'vote/answered' && message.isPre && message.granted)
+  (message.type === 'MsgVote' && message.isPreVote) ||
+  (message.type === 'MsgVoteResp' && message.isPreVote && message.granted)
 
 /** Replies with the current term, so that a stale sender steps down. */
 function onStaleMessage(ctx: RaftContext, from: string, message: Message): void {
   const { term } = ctx.member
-  if (message.type === 'entries/sent' || message.type === 'snapshot/sent')
-    send(ctx, from, { type: 'entries/answered', term, accepted: false, index: 0 })
-  if (message.type === 'vote/asked' && message.isPre)
-    send(ctx, from, { type: 'vote/answered', isPre: true, term, granted: false })
+  if (message.type === 'MsgApp' || message.type === 'MsgSnap')
+    send(ctx, from, { type: 'MsgAppResp', term, accepted: false, index: 0 })
+  if (message.type === 'MsgVote' && message.isPreVote)
+    send(ctx, from, { type: 'MsgVoteResp', isPreVote: true, term, granted: false })
 }
 
 function onMessage(ctx: RaftContext, from: string, message: Message): void {
   if (message.term < ctx.member.term) return onStaleMessage(ctx, from, message)
-  if (message.type === 'vote/asked' && !message.isTransfer && message.term > ctx.member.term && isInLeaderLease(ctx))
+  if (message.type === 'MsgVote' && !message.isTransfer && message.term > ctx.member.term && isInLeaderLease(ctx))
     return
   if (message.term > ctx.member.term && !isPreVoteMessage(message)) becomeFollower(ctx, message.term, null)
   switch (message.type) {
-    case 'vote/asked':
+    case 'MsgVote':
       return onVoteRequest(ctx, from, message)
-    case 'vote/answered':
+    case 'MsgVoteResp':
       return onVoteResponse(ctx, from, message)
-    case 'entries/sent':
+    case 'MsgApp':
       return handleAppendEntries(ctx, from, message)
-    case 'snapshot/sent':
+    case 'MsgSnap':
       return onSnapshot(ctx, from, message)
-    case 'entries/answered':
+    case 'MsgAppResp':
       return onAppendResponse(ctx, from, message)
-    case 'campaign/asked':
+    case 'MsgTimeoutNow':
       return isVoter(ctx.member) ? campaign(ctx, false, true) : undefined
   }
 }
@@ -74,26 +74,26 @@ export const hasPendingConfChange = ({ log, committed }: Member): boolean =>
   sortedValues(log.entries, committed + 1).some(({ membership }) => membership !== undefined)
 
 function step(ctx: RaftContext, fact: RaftFact): void {
-  const leads = ctx.member.role === 'leader'
+  const isLeader = ctx.member.role === 'leader'
   switch (fact.type) {
     case 'message/arrived':
       return onMessage(ctx, fact.from, fact.message)
-    case 'silence/began':
+    case 'contact/lost':
       return startElectionTimer(ctx)
-    case 'silence/ended':
-      return updateMember(ctx, { silentSince: null })
-    case 'patience/ended':
+    case 'contact/restored':
+      return updateMember(ctx, { contactLostAt: null })
+    case 'election/timedOut':
       return onElectionTimeout(ctx, fact.since)
     case 'heartbeat/due':
-      updateMember(ctx, { isBeating: false })
-      return leads ? broadcastAppend(ctx) : undefined
+      updateMember(ctx, { isHeartbeatScheduled: false })
+      return isLeader ? broadcastAppend(ctx) : undefined
     case 'entry/proposed':
-      return leads && !(fact.content.membership && hasPendingConfChange(ctx.member))
+      return isLeader && !(fact.content.membership && hasPendingConfChange(ctx.member))
         ? propose(ctx, fact.content)
         : undefined
-    case 'transfer/asked':
-      if (!leads || !hasSorted(ctx.member.progress, fact.to)) return
-      updateMember(ctx, { successor: fact.to })
+    case 'transfer/requested':
+      if (!isLeader || !hasSorted(ctx.member.progress, fact.to)) return
+      updateMember(ctx, { leadTransferee: fact.to })
       return maybeTransferLeadership(ctx)
   }
 }

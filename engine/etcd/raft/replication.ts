@@ -26,7 +26,7 @@ const peersOf = ({ member }: RaftContext): readonly string[] =>
 export function becomeLeader(ctx: RaftContext): void {
   const next = lastIndex(ctx.member.log) + 1
   const progress = sortedFrom(peersOf(ctx).map((name) => [name, { match: 0, next }] as const))
-  updateMember(ctx, { role: 'leader', leader: ctx.member.name, silentSince: null, progress })
+  updateMember(ctx, { role: 'leader', leader: ctx.member.name, contactLostAt: null, progress })
   propose(ctx, {})
 }
 
@@ -52,17 +52,17 @@ function sendAppend(ctx: RaftContext, to: string): void {
   const before = termAt(log, index)
   if (before === undefined) {
     const upTo = { index: committed, term: termAt(log, committed)! }
-    return send(ctx, to, { type: 'snapshot/sent', term, upTo, membership })
+    return send(ctx, to, { type: 'MsgSnap', term, upTo, membership })
   }
   const entries = sortedValues(log.entries, follower.next)
-  send(ctx, to, { type: 'entries/sent', term, after: { index, term: before }, entries, committed })
+  send(ctx, to, { type: 'MsgApp', term, after: { index, term: before }, entries, committed })
   if (entries.length > 0) withProgress(ctx, to, { ...follower, next: follower.next + entries.length })
 }
 
 export function onAppendResponse(
   ctx: RaftContext,
   name: string,
-  { accepted, index, term }: MessageOf<'entries/answered'>,
+  { accepted, index, term }: MessageOf<'MsgAppResp'>,
 ): void {
   const follower = getSorted(ctx.member.progress, name)
   if (ctx.member.role !== 'leader' || term !== ctx.member.term || !follower) return
@@ -80,10 +80,10 @@ export function onAppendResponse(
 
 /** Transfers leadership once the transferee has caught up. */
 export function maybeTransferLeadership(ctx: RaftContext): void {
-  const { successor, progress, log, term } = ctx.member
-  if (successor === null || getSorted(progress, successor)?.match !== lastIndex(log)) return
-  send(ctx, successor, { type: 'campaign/asked', term })
-  updateMember(ctx, { successor: null })
+  const { leadTransferee, progress, log, term } = ctx.member
+  if (leadTransferee === null || getSorted(progress, leadTransferee)?.match !== lastIndex(log)) return
+  send(ctx, leadTransferee, { type: 'MsgTimeoutNow', term })
+  updateMember(ctx, { leadTransferee: null })
 }
 
 /**
@@ -115,9 +115,9 @@ function applyConfChange(ctx: RaftContext, membership: NonNullable<Entry['member
   updateMember(ctx, { membership })
   if (ctx.member.role !== 'leader') return
   const { progress, log } = ctx.member
-  const fresh: Progress = { match: 0, next: lastIndex(log) + 1 }
+  const initialProgress: Progress = { match: 0, next: lastIndex(log) + 1 }
   updateMember(ctx, {
-    progress: sortedFrom(peersOf(ctx).map((name) => [name, getSorted(progress, name) ?? fresh] as const)),
+    progress: sortedFrom(peersOf(ctx).map((name) => [name, getSorted(progress, name) ?? initialProgress] as const)),
   })
   if (!membership.voters.includes(ctx.member.name)) becomeFollower(ctx, ctx.member.term, null)
 }
@@ -133,11 +133,10 @@ function compactLog(ctx: RaftContext): void {
 export function handleAppendEntries(
   ctx: RaftContext,
   leader: string,
-  { after, entries, committed, term }: MessageOf<'entries/sent'>,
+  { after, entries, committed, term }: MessageOf<'MsgApp'>,
 ): void {
   becomeFollower(ctx, term, leader)
-  const respond = (accepted: boolean, index: number) =>
-    send(ctx, leader, { type: 'entries/answered', term, accepted, index })
+  const respond = (accepted: boolean, index: number) => send(ctx, leader, { type: 'MsgAppResp', term, accepted, index })
   if (after.index < ctx.member.committed) return respond(true, ctx.member.committed)
   if (termAt(ctx.member.log, after.index) !== after.term) return respond(false, findConflictByTerm(ctx, after))
   for (const [i, entry] of entries.entries()) appendEntry(ctx, after.index + 1 + i, entry)
@@ -164,14 +163,14 @@ function appendEntry(ctx: RaftContext, index: number, entry: Entry): void {
 export function onSnapshot(
   ctx: RaftContext,
   leader: string,
-  { upTo: last, membership, term }: MessageOf<'snapshot/sent'>,
+  { upTo: last, membership, term }: MessageOf<'MsgSnap'>,
 ): void {
   becomeFollower(ctx, term, leader)
   if (last.index > ctx.member.committed) {
-    const agrees = termAt(ctx.member.log, last.index) === last.term
-    const log = agrees ? logFrom(ctx.member.log, last) : { snapshot: last, entries: emptySorted<Entry, number>() }
+    const matches = termAt(ctx.member.log, last.index) === last.term
+    const log = matches ? logFrom(ctx.member.log, last) : { snapshot: last, entries: emptySorted<Entry, number>() }
     updateMember(ctx, { log, committed: last.index, membership })
     ctx.effects.push({ kind: 'restore', index: last.index })
   }
-  send(ctx, leader, { type: 'entries/answered', term, accepted: true, index: ctx.member.committed })
+  send(ctx, leader, { type: 'MsgAppResp', term, accepted: true, index: ctx.member.committed })
 }

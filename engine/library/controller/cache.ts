@@ -17,7 +17,7 @@ import {
   type LoggedChange,
   objectChangesSince,
   type Store,
-  withoutHistory,
+  withoutChangeLog,
 } from '../../etcd/store.ts'
 import { stringifyJson } from '../../std/int64.ts'
 import { getSorted, setSorted } from '../../std/sorted.ts'
@@ -39,7 +39,7 @@ export function rewind(store: Store, revision: number): Store | undefined {
     (later, { resource, key, before }) => applyChange(later, indexRules, resource, key, before),
     store.collections,
   )
-  return collections && { ...withoutHistory(store), revision, collections }
+  return collections && { ...withoutChangeLog(store), revision, collections }
 }
 
 /** A world whose API server returns the cached objects of one resource. */

@@ -22,7 +22,7 @@ import { cancelScheduledFacts } from '../../cluster/faults/machine-faults.ts'
 import { requestLatency } from '../../cluster/latency.ts'
 import { sendWatchEvents } from '../../cluster/watch-dispatch.ts'
 import { atOf, controllerStateOf, scheduleFact, storeOf, type World, withController } from '../../cluster/world.ts'
-import { changesByListing, emptyStore, type LoggedChange, withoutHistory } from '../../etcd/store.ts'
+import { changesByListing, emptyStore, type LoggedChange, withoutChangeLog } from '../../etcd/store.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
 import { DURATION, either, fail, isRecord, millisOf, OBJECT, optional, requireFields, STRING } from '../arguments.ts'
 import { isApiError } from './api-error.ts'
@@ -173,7 +173,7 @@ function onInformerFact(
   const stalled = stalledAt(state, fact.resource)
   if (fact.type === 'informer/stalled') {
     const at =
-      stalled ?? rewind(store, Math.min(fact.revision ?? store.revision, store.revision)) ?? withoutHistory(store)
+      stalled ?? rewind(store, Math.min(fact.revision ?? store.revision, store.revision)) ?? withoutChangeLog(store)
     return withController(world, client, {
       ...state,
       savedStates: setSorted(state.savedStates, informerKey(fact.resource), at),

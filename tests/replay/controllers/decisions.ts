@@ -226,7 +226,7 @@ const withTimes = <T>(value: T): T =>
 function replayDecision(decision: Decision): ReplayState {
   const { then: recorded } = decision
   const controller = withFakeMetrics(autoscalerWithSyncPeriod(PERIOD), () => tableOf(decision))
-  const replay: ReplayState = { server: serverFor(decision), memory: { due: 0 }, written: [], said: [] }
+  const replay: ReplayState = { server: serverFor(decision), memory: { nextSyncAt: 0 }, written: [], said: [] }
   const isOver = (at: Millis): boolean =>
     at > 2 * RECORDING_DURATION ||
     (at + MAX_SYNC_DELAY > RECORDING_DURATION && replay.written.length >= recorded.length)

@@ -55,9 +55,9 @@ const DEFAULT_CAPABILITIES =
 export function describeForbiddenCapabilities(pod: PodLike, allowed: readonly string[]): string {
   const added: string[] = []
   const offenders = containersWhere(pod, ({ capabilities }) => {
-    const beyond = (capabilities?.add ?? []).filter((item) => !allowed.includes(item))
-    added.push(...beyond)
-    return beyond.length > 0
+    const disallowed = (capabilities?.add ?? []).filter((item) => !allowed.includes(item))
+    added.push(...disallowed)
+    return disallowed.length > 0
   })
   if (offenders.length === 0) return ''
   return `${named('container', offenders)} must not include ${quoted(sorted(added))} in securityContext.capabilities.add`
@@ -81,7 +81,7 @@ export const hostPathVolumes: Check = ({ spec }) => {
 /** Formats a detail such as `container "c" uses hostPort 80`. */
 function describeUse(
   pod: PodLike,
-  thing: string,
+  subject: string,
   usedBy: (item: Container) => readonly string[],
   quote = quoted,
 ): string {
@@ -89,7 +89,7 @@ function describeUse(
   if (found.length === 0) return ''
   const all = sorted(found.flatMap(usedBy))
   const names = found.map(({ name }) => name)
-  return `${named('container', names)} ${found.length === 1 ? 'uses' : 'use'} ${plural(thing, all)} ${quote(all)}`
+  return `${named('container', names)} ${found.length === 1 ? 'uses' : 'use'} ${plural(subject, all)} ${quote(all)}`
 }
 
 const plain = (texts: readonly string[]): string => texts.join(', ')

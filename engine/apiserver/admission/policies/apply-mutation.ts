@@ -15,18 +15,18 @@ import type { AdmissionAttributes } from './attributes.ts'
 
 /** Replaces the object and marks the request as untrusted. Returns the same context if nothing changed. */
 export function withMutatedObject(
-  { exchange, object }: AdmissionAttributes,
+  { ctx, object }: AdmissionAttributes,
   draft: Draft,
   mode: FieldValidation,
 ): RequestContext | Status {
-  if (equalJson(object, draft)) return exchange
-  const { resource, served, request } = exchange
+  if (equalJson(object, draft)) return ctx
+  const { resource, served, request } = ctx
   const { object: read, error } = decodeAs(served, draft, mode)
   if (error !== undefined) return internalError(error)
-  const { managedFields } = exchange.object!.metadata
+  const { managedFields } = ctx.object!.metadata
   const decoded = { ...read, metadata: { ...(read.metadata as object), managedFields } } as KubeObject
   const { trusted: _, ...untrusted } = request
-  return { ...exchange, request: untrusted, object: resource.strategy.defaults?.(decoded) ?? decoded }
+  return { ...ctx, request: untrusted, object: resource.strategy.defaults?.(decoded) ?? decoded }
 }
 
 const OPERATIONS = ['add', 'copy', 'move', 'remove', 'replace', 'test']

@@ -19,7 +19,7 @@ import { connectOptionsOf, isConnect } from './connect-options.ts'
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 
 export interface AdmissionAttributes {
-  readonly exchange: RequestContext
+  readonly ctx: RequestContext
   readonly operation: Operation
   readonly subresource: string
   readonly object: Draft | undefined
@@ -42,10 +42,10 @@ function withoutBlanks(object: KubeObject): Draft {
 const expandObject = ({ served }: RequestContext, object: KubeObject): KubeObject =>
   withExpandedManagedFields(served, object.metadata.uid ? expandStored(object) : object)
 
-function objectIn(exchange: RequestContext, object: KubeObject | undefined): Draft | undefined {
+function objectIn(ctx: RequestContext, object: KubeObject | undefined): Draft | undefined {
   if (!object) return undefined
-  const expanded = expandObject(exchange, object)
-  return exchange.request.subresource === 'scale' ? scaleOf(expanded, exchange.served) : withoutBlanks(expanded)
+  const expanded = expandObject(ctx, object)
+  return ctx.request.subresource === 'scale' ? scaleOf(expanded, ctx.served) : withoutBlanks(expanded)
 }
 
 /** An unconditional update takes the stored resourceVersion. */
@@ -55,22 +55,21 @@ function withStoredVersion(object: KubeObject | undefined, old: KubeObject | und
 }
 
 /** For subresources with their own body kind, the body is the admitted object. */
-function bodyIn(exchange: RequestContext): Draft {
-  if (isConnect(exchange)) return connectOptionsOf(exchange)
-  const { request, body } = exchange
+function bodyIn(ctx: RequestContext): Draft {
+  if (isConnect(ctx)) return connectOptionsOf(ctx)
+  const { request, body } = ctx
   const { namespace, name } = request
   const metadata = { name, ...(namespace && { namespace }), ...(body?.metadata as object) }
   return { ...body, metadata } as Draft
 }
 
-export function admissionAttributesOf(exchange: RequestContext): AdmissionAttributes {
-  const operation = operationOf(exchange)
-  const subresource = exchange.request.subresource ?? ''
-  if (operation === 'DELETE')
-    return { exchange, operation, subresource, object: undefined, old: objectIn(exchange, exchange.old) }
-  if (!exchange.object) return { exchange, operation, subresource, object: bodyIn(exchange), old: undefined }
-  const object = objectIn(exchange, withStoredVersion(exchange.object, exchange.old))
-  return { exchange, operation, subresource, object, old: objectIn(exchange, exchange.old) }
+export function admissionAttributesOf(ctx: RequestContext): AdmissionAttributes {
+  const operation = operationOf(ctx)
+  const subresource = ctx.request.subresource ?? ''
+  if (operation === 'DELETE') return { ctx, operation, subresource, object: undefined, old: objectIn(ctx, ctx.old) }
+  if (!ctx.object) return { ctx, operation, subresource, object: bodyIn(ctx), old: undefined }
+  const object = objectIn(ctx, withStoredVersion(ctx.object, ctx.old))
+  return { ctx, operation, subresource, object, old: objectIn(ctx, ctx.old) }
 }
 
 const optionsOf = ({ dryRun, fieldManager, fieldValidation, ...rest }: Options): Draft => ({
@@ -97,21 +96,21 @@ function kindOf(object: TypeMeta | undefined) {
 const resourceOf = ({ group, version, plural }: ServedKind) => ({ group, version, resource: plural })
 
 /** Empty for deletecollection. */
-export const requestNameOf = ({ exchange, object }: AdmissionAttributes): string => {
+export const requestNameOf = ({ ctx, object }: AdmissionAttributes): string => {
   const { name } = (object?.metadata ?? {}) as { readonly name?: string }
-  return name ?? exchange.request.name ?? ''
+  return name ?? ctx.request.name ?? ''
 }
 
 /** The object's name in error messages. */
-export function displayNameOf({ exchange, object }: AdmissionAttributes): string {
+export function displayNameOf({ ctx, object }: AdmissionAttributes): string {
   const { name, generateName } = (object?.metadata ?? {}) as { readonly name?: string; readonly generateName?: string }
-  return exchange.request.name || name || generateName || 'Unknown'
+  return ctx.request.name || name || generateName || 'Unknown'
 }
 
 /** Builds the AdmissionRequest in the matched version. */
 export function buildAdmissionRequest(attrs: AdmissionAttributes, matched: ServedKind): Draft {
-  const { exchange, operation, subresource, object, old } = attrs
-  const { request, served } = exchange
+  const { ctx, operation, subresource, object, old } = attrs
+  const { request, served } = ctx
   const objects = inVersion(attrs, matched)
   return {
     kind: kindOf(objects.object ?? objects.old),
@@ -138,8 +137,8 @@ type VersionedObjects = Pick<AdmissionAttributes, 'object' | 'old'>
 
 /** Converts objects of the resource's own kind to the matched version. */
 export function inVersion(attrs: AdmissionAttributes, matched: ServedKind): VersionedObjects {
-  const { exchange, object, old } = attrs
-  const { strategy } = exchange.resource
+  const { ctx, object, old } = attrs
+  const { strategy } = ctx.resource
   const apiVersion = apiVersionOf(matched)
   const converted = (input: Draft | undefined): Draft | undefined => {
     if (!input || input.kind !== matched.kind || input.apiVersion === apiVersion) return input

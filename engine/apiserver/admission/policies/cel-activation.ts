@@ -62,7 +62,7 @@ const authorizerFunction =
   }
 
 function authorizerFor(attrs: AdmissionAttributes): TaggedValue & Lazy {
-  const { request, resource, store } = attrs.exchange
+  const { request, resource, store } = attrs.ctx
   const decide = authorizerFunction(store, request.user)
   const check = {
     group: resource.group,
@@ -80,9 +80,9 @@ function authorizerFor(attrs: AdmissionAttributes): TaggedValue & Lazy {
 const TIMES = ['creationTimestamp', 'deletionTimestamp']
 
 /** namespaceObject is typed, so its timestamps become CEL timestamps. */
-function namespaceValue({ exchange }: AdmissionAttributes): Value {
-  const { namespace } = exchange.request
-  const value = valueOfJson((namespace && getObject(exchange.store, 'namespaces', namespace)) || null)
+function namespaceValue({ ctx }: AdmissionAttributes): Value {
+  const { namespace } = ctx.request
+  const value = valueOfJson((namespace && getObject(ctx.store, 'namespaces', namespace)) || null)
   const metadata = isMap(value) ? value.get('metadata') : undefined
   if (!isMap(value) || !isMap(metadata ?? null)) return value
   const fields = [...(metadata as ReadonlyMap<Value, Value>)].map(([name, inner]) => [

@@ -19,70 +19,71 @@ export { withConversionWebhook } from './conversion-webhook.ts'
 
 /** A mutating policy or webhook. */
 interface Mutator {
-  /** When to reinvoke: after any mutation ('always'), or only after a later mutator's ('behind'). */
-  readonly reinvocation: 'always' | 'behind' | undefined
-  readonly change: (ctx: RequestContext) => RequestContext | Status
+  /** When to reinvoke: after any mutation ('always'), or only after a later mutator's ('ifChangedLater'). */
+  readonly reinvocation: 'always' | 'ifChangedLater' | undefined
+  readonly mutate: (ctx: RequestContext) => RequestContext | Status
 }
 
 const mutatingWebhooksFor = (ctx: RequestContext, at: ServerContext): readonly Mutator[] =>
   webhooksIn(ctx.store, 'mutating').map((webhook) => ({
-    reinvocation: webhook.reinvocationPolicy === 'IfNeeded' ? 'behind' : undefined,
-    change: (input) => runWebhook(input, webhook, true, at),
+    reinvocation: webhook.reinvocationPolicy === 'IfNeeded' ? 'ifChangedLater' : undefined,
+    mutate: (input) => runWebhook(input, webhook, true, at),
   }))
 
 function mutatorsFor(ctx: RequestContext, at: ServerContext): readonly Mutator[] {
   const policies = boundPolicies(admissionAttributesOf(ctx), 'mutating').map((bound) => ({
     reinvocation: bound.policy.spec.reinvocationPolicy === 'IfNeeded' ? ('always' as const) : undefined,
-    change: (input: RequestContext) => runMutatingPolicy(input, bound),
+    mutate: (input: RequestContext) => runMutatingPolicy(input, bound),
   }))
   return [...policies, ...mutatingWebhooksFor(ctx, at)]
 }
 
 interface PassResult {
-  readonly exchange: RequestContext
+  readonly ctx: RequestContext
   /** The object after each mutator. */
-  readonly left: readonly unknown[]
+  readonly objectAfter: readonly unknown[]
 }
 
 function runPass(initial: RequestContext, mutators: readonly Mutator[]): PassResult | Status {
-  const left: unknown[] = []
+  const objectAfter: unknown[] = []
   let ctx = initial
-  for (const { change: runMutatingAdmission } of mutators) {
-    const next = runMutatingAdmission(ctx)
+  for (const { mutate } of mutators) {
+    const next = mutate(ctx)
     if (isStatus(next)) return next
     ctx = next
-    left.push(ctx.object)
-    if (ctx.rejection) return { exchange: ctx, left }
+    objectAfter.push(ctx.object)
+    if (ctx.rejection) return { ctx, objectAfter }
   }
-  return { exchange: ctx, left }
+  return { ctx, objectAfter }
 }
 
 /** Mutating webhooks can still deny a request that has no object to change. */
 function admitUnchanged(ctx: RequestContext, at: ServerContext): RequestContext | Status {
   const pass = runPass(ctx, mutatingWebhooksFor(ctx, at))
   if (isStatus(pass)) return pass
-  return pass.exchange.rejection ? pass.exchange : runValidatingAdmission(pass.exchange, at)
+  return pass.ctx.rejection ? pass.ctx : runValidatingAdmission(pass.ctx, at)
 }
 
-/** The mutating phase; policies do not mutate Scale objects. `fillIn` reinvokes the built-in mutating plugins. */
+/** The mutating phase; policies do not mutate Scale objects. `reinvokeBuiltIn` reinvokes the built-in mutating plugins. */
 export function runMutatingAdmission(
   ctx: RequestContext,
-  fillIn: (ctx: RequestContext) => RequestContext | Status,
+  reinvokeBuiltIn: (ctx: RequestContext) => RequestContext | Status,
   at: ServerContext,
 ) {
   if (skipsMutation(ctx)) return admitUnchanged(ctx, at)
   const mutators = ctx.request.subresource === 'scale' ? mutatingWebhooksFor(ctx, at) : mutatorsFor(ctx, at)
   const first = runPass(ctx, mutators)
-  if (isStatus(first) || first.exchange.rejection) return isStatus(first) ? first : first.exchange
-  if (first.exchange.object === ctx.object) return first.exchange
-  const filled = fillIn(first.exchange)
-  if (isStatus(filled)) return filled
+  if (isStatus(first) || first.ctx.rejection) return isStatus(first) ? first : first.ctx
+  if (first.ctx.object === ctx.object) return first.ctx
+  const reinvokedCtx = reinvokeBuiltIn(first.ctx)
+  if (isStatus(reinvokedCtx)) return reinvokedCtx
   const reinvoked = mutators.filter(
     ({ reinvocation }, index) =>
-      reinvocation === 'always' || (reinvocation === 'behind' && first.left[index] !== filled.object),
+      reinvocation === 'always' ||
+      (reinvocation === 'ifChangedLater' && first.objectAfter[index] !== reinvokedCtx.object),
   )
-  const second = runPass(filled, reinvoked)
-  return isStatus(second) ? second : second.exchange
+  const second = runPass(reinvokedCtx, reinvoked)
+  return isStatus(second) ? second : second.ctx
 }
 
 /** The validating phase. */

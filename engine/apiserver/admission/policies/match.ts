@@ -30,9 +30,9 @@ function matchesResource(patterns: readonly string[] | undefined, resource: stri
   })
 }
 
-function matchesScope(scope: string | undefined, { exchange }: AdmissionAttributes): boolean {
+function matchesScope(scope: string | undefined, { ctx }: AdmissionAttributes): boolean {
   if (scope === undefined || scope === '*') return true
-  return (scope === 'Namespaced') === exchange.resource.namespaced
+  return (scope === 'Namespaced') === ctx.resource.namespaced
 }
 
 const matchesRule = (rule: Rule, attrs: AdmissionAttributes, { group, version, plural }: ServedKind): boolean =>
@@ -49,7 +49,7 @@ function findMatchingVersion(
   attrs: AdmissionAttributes,
   matchPolicy = 'Equivalent',
 ): ServedKind | undefined {
-  const { served, resource } = attrs.exchange
+  const { served, resource } = attrs.ctx
   const versions = matchPolicy === 'Exact' ? [served] : [served, ...resource.versions]
   return versions.find((version) => rules.some((rule) => matchesRule(rule, attrs, version)))
 }
@@ -66,10 +66,10 @@ const isEmptySelector = (selector: LabelSelector | undefined): boolean =>
 /** A Namespace is matched by its own labels. Other cluster-scoped objects always match. */
 function matchesNamespaceSelector(
   selector: LabelSelector | undefined,
-  { exchange, object, old }: AdmissionAttributes,
+  { ctx, object, old }: AdmissionAttributes,
 ): boolean {
   if (isEmptySelector(selector)) return true
-  const { request, resource, store } = exchange
+  const { request, resource, store } = ctx
   if (resource.name === 'namespaces') return matchesSelector(selector, labelsOf(object ?? old))
   if (!request.namespace) return true
   return matchesSelector(selector, labelsOf(getObject(store, 'namespaces', request.namespace)))
@@ -82,8 +82,7 @@ const matchesObjectSelector = (selector: LabelSelector | undefined, { object, ol
   )
 
 /** Admission configuration is exempt, so that a broken policy or webhook can always be removed. */
-const isExempt = ({ exchange }: AdmissionAttributes): boolean =>
-  exchange.resource.group === 'admissionregistration.k8s.io'
+const isExempt = ({ ctx }: AdmissionAttributes): boolean => ctx.resource.group === 'admissionregistration.k8s.io'
 
 /** The API version in which the request matches, or undefined. Absent rules match every request. */
 export function matchedVersion(criteria: MatchCriteria, attrs: AdmissionAttributes): ServedKind | undefined {
@@ -95,7 +94,7 @@ export function matchedVersion(criteria: MatchCriteria, attrs: AdmissionAttribut
   )
     return undefined
   if (findMatchingVersion(excluded, attrs, matchPolicy)) return undefined
-  return rules ? findMatchingVersion(rules, attrs, matchPolicy) : attrs.exchange.served
+  return rules ? findMatchingVersion(rules, attrs, matchPolicy) : attrs.ctx.served
 }
 
 /** For policies and bindings, an empty rule list means no restriction. */

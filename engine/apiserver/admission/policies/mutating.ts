@@ -25,7 +25,7 @@ import {
 } from './policy-bindings.ts'
 
 function deniedStatus(attrs: AdmissionAttributes, { policy, binding }: BoundPolicy, detail: string): Status {
-  const { group, plural } = attrs.exchange.resource
+  const { group, plural } = attrs.ctx.resource
   const message = `policy '${policy.metadata.name}' with binding '${binding.metadata.name}' denied request: ${detail}`
   const details = { name: displayNameOf(attrs), ...(group && { group }), kind: plural, causes: [{ message }] }
   return failure(403, 'Invalid', message, details)
@@ -52,21 +52,19 @@ function applyMutationResult(attrs: AdmissionAttributes, patchType: string, resu
   const object = attrs.object!
   const output = jsonOfValue(result)
   if (patchType === 'ApplyConfiguration')
-    return (
-      checkTypeNames(result, 'Object') ?? applyConfiguration(object, output ?? {}, wholeShapeOf(attrs.exchange.served))
-    )
+    return checkTypeNames(result, 'Object') ?? applyConfiguration(object, output ?? {}, wholeShapeOf(attrs.ctx.served))
   const patched = applyAdmissionPatch(object, output as readonly Operation[])
   if (typeof patched !== 'string') return patched
   return patched.startsWith('testing value') ? object : `JSON Patch: ${patched}`
 }
 
 function runMutation(attrs: AdmissionAttributes, invocation: PolicyInvocation, index: number): RequestContext | Status {
-  const { policy, names, budget } = invocation
+  const { policy, activation: names, budget } = invocation
   const result = evaluateExpression(compiledPolicyOf(policy).mutations[index]!, names, budget)
   const output = isErrorValue(result)
     ? result.errorMessage
     : applyMutationResult(attrs, policy.spec.mutations![index]!.patchType, result)
-  if (typeof output === 'string') return failsClosed(policy) ? deniedStatus(attrs, invocation, output) : attrs.exchange
+  if (typeof output === 'string') return failsClosed(policy) ? deniedStatus(attrs, invocation, output) : attrs.ctx
   return withMutatedObject(attrs, output, 'Strict')
 }
 
@@ -94,7 +92,7 @@ export function runMutatingPolicy(ctx: RequestContext, bound: BoundPolicy): Requ
       if (isFailClosed) return deniedStatus(attrs, bound, invocation.problem)
       continue
     }
-    const matches = evaluateMatchConditions(compiledPolicyOf(bound.policy).conditions, invocation.names)
+    const matches = evaluateMatchConditions(compiledPolicyOf(bound.policy).conditions, invocation.activation)
     if (typeof matches === 'string' && isFailClosed) return deniedStatus(attrs, bound, matches)
     const next = matches === true ? runMutations(current, bound, invocationIndex) : current
     if (isStatus(next)) return next

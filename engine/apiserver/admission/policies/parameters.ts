@@ -23,8 +23,8 @@ export interface ParamsError {
 
 export const isParamsError = (found: readonly unknown[] | ParamsError): found is ParamsError => 'problem' in found
 
-const findParamKind = ({ exchange }: AdmissionAttributes, { apiVersion, kind }: ParamKind): ServedKind | undefined =>
-  kindsIn(exchange.store).find(
+const findParamKind = ({ ctx }: AdmissionAttributes, { apiVersion, kind }: ParamKind): ServedKind | undefined =>
+  kindsIn(ctx.store).find(
     (served) => served.kind === kind && joinGroupVersion(served.group, served.version) === apiVersion,
   )
 
@@ -33,7 +33,7 @@ function findParamObjects(
   served: ServedKind,
   ref: ParamRef,
 ): readonly KubeObject[] | ParamsError {
-  const { store, request } = attrs.exchange
+  const { store, request } = attrs.ctx
   const resource = storedName(resourceNameOf(served))
   const namespace = served.namespaced ? ref.namespace || request.namespace : undefined
   if (served.namespaced && !namespace)

@@ -30,12 +30,9 @@ export const compiledPolicyOf = memoize(({ spec }: Policy) => cel().compilePolic
 
 const GROUP = 'admissionregistration.k8s.io'
 
-export function boundPolicies(
-  { exchange }: AdmissionAttributes,
-  which: 'validating' | 'mutating',
-): readonly BoundPolicy[] {
+export function boundPolicies({ ctx }: AdmissionAttributes, which: 'validating' | 'mutating'): readonly BoundPolicy[] {
   const all = (what: string): readonly KubeObject[] =>
-    listObjects(exchange.store, `${which}admission${what}.${GROUP}` as ResourceName)
+    listObjects(ctx.store, `${which}admission${what}.${GROUP}` as ResourceName)
   const bindings = all('policybindings') as readonly Binding[]
   return (all('policies') as readonly Policy[]).flatMap((policy) =>
     bindings.filter(({ spec }) => spec.policyName === policy.metadata.name).map((binding) => ({ policy, binding })),
@@ -53,7 +50,7 @@ function versionFor({ policy, binding }: BoundPolicy, attrs: AdmissionAttributes
 /** One evaluation of a bound policy. There is one per parameter object. */
 export interface PolicyInvocation extends BoundPolicy {
   readonly version: ServedKind
-  readonly names: Activation
+  readonly activation: Activation
   /** Shared by the policy's variables and its validations, messages or one mutation. */
   readonly budget: CostBudget
   readonly params: Value | undefined
@@ -85,7 +82,7 @@ export function invocationsFor(
   const { variables } = compiledPolicyOf(policy)
   return found.map((params) => {
     const budget = newCostBudget()
-    return { ...bound, version, params, budget, names: withVariables(names, variables, params, budget) }
+    return { ...bound, version, params, budget, activation: withVariables(names, variables, params, budget) }
   })
 }
 

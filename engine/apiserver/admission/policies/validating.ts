@@ -33,7 +33,7 @@ interface PolicyViolation extends BoundPolicy {
 const MAX_MESSAGE_LENGTH = 5 * 1024
 
 /** Evaluates a messageExpression. Multi-line and overlong results are ignored. */
-function evaluateMessage(expression: Expression, { names, budget }: PolicyInvocation): string {
+function evaluateMessage(expression: Expression, { activation: names, budget }: PolicyInvocation): string {
   const text = expression.program ? evaluateExpression(expression, names, budget) : undefined
   if (typeof text !== 'string' || text.includes('\n') || text.length > MAX_MESSAGE_LENGTH) return ''
   return text.trim()
@@ -59,7 +59,7 @@ function violationsOf(
 
 /** As upstream, every messageExpression is evaluated, with the budget that the validations leave. */
 function evaluateInvocation(invocation: PolicyInvocation): readonly PolicyViolation[] {
-  const { policy, names, budget } = invocation
+  const { policy, activation: names, budget } = invocation
   const { conditions, validations } = compiledPolicyOf(policy)
   const matches = evaluateMatchConditions(conditions, names)
   if (matches !== true) return matches === false ? [] : errorViolations(invocation, matches)
@@ -91,7 +91,7 @@ function deniedStatus(attrs: AdmissionAttributes, violation: PolicyViolation): S
   const { message } = violation
   const reason = (violation.reason ?? 'Invalid') as Reason
   const text = `${describePolicy(violation)} denied request: ${message}`
-  const { message: whole = '', details } = forbidden(attrs.exchange.resource, displayNameOf(attrs), text)
+  const { message: whole = '', details } = forbidden(attrs.ctx.resource, displayNameOf(attrs), text)
   return failure(CODES[reason] ?? 422, reason, whole, { ...details, causes: [{ message: text }] })
 }
 

@@ -22,12 +22,12 @@ export interface AdmissionResponse {
 
 /** A call error or invalid response, which is subject to failurePolicy. */
 export interface CallError {
-  readonly fault: string
+  readonly callError: string
   /** What the client is told if failurePolicy ignores the error. */
   readonly warning?: string
 }
 
-export const callFailed = (text: string): CallError => ({ fault: `failed to call webhook: ${text}` })
+export const callFailed = (text: string): CallError => ({ callError: `failed to call webhook: ${text}` })
 
 export const tryParseJson = (text: string): Draft | undefined => parsePlainJson(text) as Draft | undefined
 
@@ -124,7 +124,7 @@ export function decodeResponse(result: ProxyResponse, sent: SentReview): Admissi
   const undecodable = typeError(response)
   if (undecodable) return callFailed(undecodable)
   const invalid = verify(review, sent)
-  if (invalid) return { fault: `received invalid webhook response: ${invalid}` }
+  if (invalid) return { callError: `received invalid webhook response: ${invalid}` }
   return sent.mayPatch ? response : { ...response, patch: '' }
 }
 
@@ -137,7 +137,7 @@ export function decodePatch(patch: string): readonly Operation[] | CallError {
     operations === undefined
       ? `invalid character '${text.replace(/^\{/, '')[0]}' looking for beginning of object key string`
       : `json: cannot unmarshal ${jsonTypeOf(operations)} into Go value of type jsonpatch.Patch`
-  return { fault: `received undecodable patch in webhook response: ${problem}` }
+  return { callError: `received undecodable patch in webhook response: ${problem}` }
 }
 
 /** A denial keeps the webhook's status code, reason and details, if it provides them. */

@@ -175,7 +175,7 @@ function sendReview(
   { webhook, attributes: attrs, version, mayPatch }: WebhookInvocation,
   at: ServerContext,
 ): AdmissionResponse | CallError {
-  const { store, key, resource, request } = attrs.exchange
+  const { store, key, resource, request } = attrs.ctx
   const uid = randomUid(
     at.draw,
     'review',
@@ -192,12 +192,12 @@ function sendReview(
   }
   const phase = mayPatch ? 'mutating' : 'validating'
   // As upstream, a webhook is called again if the stored object has changed in the meantime.
-  const stored = attrs.exchange.old?.metadata.resourceVersion ?? ''
+  const stored = attrs.ctx.old?.metadata.resourceVersion ?? ''
   const callKey = [phase, webhook.name, resource.name, key, attrs.subresource, stored].join(' ')
   const posted = postToWebhook(webhook, { phase, key: callKey, uid, body: stringifyJson(review) }, store, at)
   if (!('problem' in posted))
     return decodeResponse(posted, { apiVersion: review.apiVersion, uid: posted.uid ?? uid, mayPatch })
-  if (posted.isMisconfigured) return { fault: `could not get REST client: ${posted.problem}` }
+  if (posted.isMisconfigured) return { callError: `could not get REST client: ${posted.problem}` }
   return { ...callFailed(posted.problem), ...(posted.isNotCalled && { warning: skippedWarning(webhook, posted) }) }
 }
 
@@ -208,9 +208,7 @@ function versionFor(webhook: Webhook, attrs: AdmissionAttributes): ServedKind | 
   if (!version || !webhook.matchConditions?.length) return version
   const matches = evaluateMatchConditions(conditionsFor(webhook), activationFor(attrs, version))
   if (typeof matches === 'boolean') return matches ? version : undefined
-  return webhook.failurePolicy === 'Ignore'
-    ? undefined
-    : forbidden(attrs.exchange.resource, displayNameOf(attrs), matches)
+  return webhook.failurePolicy === 'Ignore' ? undefined : forbidden(attrs.ctx.resource, displayNameOf(attrs), matches)
 }
 
 function applyResponsePatch(
@@ -219,22 +217,22 @@ function applyResponsePatch(
   { patch = '' }: AdmissionResponse,
 ): RequestContext | Status | CallError {
   const operations = decodePatch(patch)
-  if ('fault' in operations) return operations
-  const { exchange, subresource } = attrs
-  if (operations.length === 0) return exchange
+  if ('callError' in operations) return operations
+  const { ctx, subresource } = attrs
+  if (operations.length === 0) return ctx
   if (!attrs.object)
     return internalError(
       `admission webhook "${name}" attempted to modify the object, which is not supported for this operation`,
     )
-  if (!exchange.object || subresource === 'scale')
-    return withWarnings(exchange, [
+  if (!ctx.object || subresource === 'scale')
+    return withWarnings(ctx, [
       `the patch of webhook "${name}" was not applied: kubefold does not model changes to a ${attrs.object.kind}`,
     ])
   const object = applyAdmissionPatch(attrs.object, operations)
   return typeof object === 'string' ? internalError(object) : withMutatedObject(attrs, object, 'Ignore')
 }
 
-const isFault = (value: object): value is CallError => 'fault' in value
+const isCallError = (value: object): value is CallError => 'callError' in value
 
 /** Calls a webhook if it matches, and applies its patch, warnings or denial. */
 export function runWebhook(
@@ -249,10 +247,12 @@ export function runWebhook(
   const admissionResponse = sendReview({ webhook, attributes: attrs, version, mayPatch }, at)
   const timedOut = deadlineError(at.timer)
   if (timedOut) return timedOut
-  const after = isFault(admissionResponse) ? admissionResponse : applyResponse(ctx, webhook, attrs, admissionResponse)
-  if (!isFault(after)) return after
+  const after = isCallError(admissionResponse)
+    ? admissionResponse
+    : applyResponse(ctx, webhook, attrs, admissionResponse)
+  if (!isCallError(after)) return after
   if (webhook.failurePolicy === 'Ignore') return after.warning ? withWarnings(ctx, [after.warning]) : ctx
-  return internalError(`failed calling webhook "${webhook.name}": ${after.fault}`)
+  return internalError(`failed calling webhook "${webhook.name}": ${after.callError}`)
 }
 
 function applyResponse(
@@ -263,5 +263,5 @@ function applyResponse(
 ): RequestContext | Status | CallError {
   const after = withWarnings(ctx, admissionResponse.warnings ?? [])
   if (!admissionResponse.allowed) return { ...after, rejection: deniedStatus(webhook.name, admissionResponse) }
-  return admissionResponse.patch ? applyResponsePatch({ ...attrs, exchange: after }, webhook, admissionResponse) : after
+  return admissionResponse.patch ? applyResponsePatch({ ...attrs, ctx: after }, webhook, admissionResponse) : after
 }

@@ -32,8 +32,8 @@ export const MEMBER_FAULT_TYPES: readonly FaultType[] = [
     appliesTo: hasSeveralMembers,
     fired: whenChanged('etcd', (before, after) =>
       sortedValues(before.etcd).some(
-        ({ name, role, silentSince }) =>
-          role === 'leader' && silentSince !== null && getSorted(after.etcd, name)?.role === 'follower',
+        ({ name, role, contactLostAt }) =>
+          role === 'leader' && contactLostAt !== null && getSorted(after.etcd, name)?.role === 'follower',
       ),
     ),
   },

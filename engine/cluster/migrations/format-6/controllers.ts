@@ -40,6 +40,66 @@ const INFORMERS: readonly Renaming[] = [
     has: ['line', 'lastNumber', 'states'],
     keys: { line: 'queued', lastNumber: 'lastSequence', working: 'processing' },
   },
+  {
+    under: ['states'],
+    has: ['height'],
+    values: { values: { waits: 'queued', taken: 'processing', wanted: 'dirty' } },
+  },
+]
+
+const savedState = (has: readonly string[], keys: Readonly<Record<string, string>>): Renaming => ({
+  under: ['memory'],
+  has,
+  keys,
+})
+
+/** What each controller keeps for a key between syncs. Where several entries match, the first applies. */
+const SAVED_STATES: readonly Renaming[] = [
+  savedState(['generation'], { due: 'batchedSyncAt', wake: 'timerAt', setbacks: 'backoffRecord' }),
+  savedState(['uid', 'since'], { due: 'evictAt', done: 'isEvicted' }),
+  savedState([], { due: 'nextSyncAt', past: 'history', emptying: 'isDeletingContent', hasActed: 'hasChangedPods' }),
+  savedState(['wish', 'hosts'], { wish: 'configKey' }),
+  savedState(['unwanted'], { unwanted: 'detachRequestedAt', told: 'reportedPods', tries: 'attachFailures' }),
+  {
+    ...savedState(['what', 'done'], { what: 'step', done: 'doneAt' }),
+    values: {
+      what: {
+        made: 'provision',
+        larger: 'expandVolume',
+        inside: 'expandFileSystem',
+        attached: 'attach',
+        detached: 'detach',
+        copied: 'snapshot',
+      },
+    },
+  },
+  { has: ['advice', 'steps'], keys: { advice: 'recommendations', steps: 'scaleEvents' } },
+  { has: ['at', 'pause'], keys: { at: 'deletedAt', pause: 'backoff' } },
+  { has: ['balancers', 'slowness'], keys: { slowness: 'provisioningTime' } },
+]
+
+const raftType = (type: string, newType: string, has: readonly string[]): Renaming => ({
+  where: { type },
+  has,
+  values: { type: { [type]: newType } },
+})
+
+const RAFT: readonly Renaming[] = [
+  {
+    has: ['votedFor', 'silentSince'],
+    keys: { silentSince: 'contactLostAt', successor: 'leadTransferee', isBeating: 'isHeartbeatScheduled' },
+  },
+  { has: ['isPre', 'term'], keys: { isPre: 'isPreVote' } },
+  raftType('vote/asked', 'MsgVote', ['term']),
+  raftType('vote/answered', 'MsgVoteResp', ['term']),
+  raftType('entries/sent', 'MsgApp', ['term']),
+  raftType('entries/answered', 'MsgAppResp', ['term']),
+  raftType('snapshot/sent', 'MsgSnap', ['term']),
+  raftType('campaign/asked', 'MsgTimeoutNow', ['term']),
+  raftType('silence/began', 'contact/lost', []),
+  raftType('silence/ended', 'contact/restored', []),
+  raftType('patience/ended', 'election/timedOut', ['since']),
+  raftType('transfer/asked', 'transfer/requested', ['to']),
 ]
 
 const API_SERVER: readonly Renaming[] = [
@@ -55,6 +115,11 @@ const API_SERVER: readonly Renaming[] = [
   {
     has: ['store', 'named'],
     keys: { named: 'generatedNameCounts', isGuarded: 'hasDynamicAdmission', told: 'auditAndEncryption' },
+  },
+  { has: ['said', 'sealedSince'], keys: { said: 'auditLog', sealedSince: 'encryptedSince' } },
+  {
+    has: ['seen', 'tellsExisting'],
+    keys: { seen: 'lastRevision', tellsExisting: 'sendsInitialEvents', hasTold: 'hasSentEvents', until: 'deadline' },
   },
   { under: ['bootstrap'], has: ['at', 'written'], keys: { written: 'materialized' } },
 ]
@@ -76,4 +141,11 @@ const STORE: readonly Renaming[] = [
   },
 ]
 
-export const CONTROLLERS: readonly Renaming[] = [...COMMANDS, ...INFORMERS, ...API_SERVER, ...STORE]
+export const CONTROLLERS: readonly Renaming[] = [
+  ...COMMANDS,
+  ...INFORMERS,
+  ...SAVED_STATES,
+  ...API_SERVER,
+  ...STORE,
+  ...RAFT,
+]

@@ -46,10 +46,16 @@ const hasFinalizer = ({ metadata }: KubeObject, finalizer: string): boolean =>
 const isReady = ({ status }: Snapshot): boolean => status?.readyToUse === true
 
 /** Reports each error once, then retries silently. */
-function fail(view: View, snapshot: Snapshot, reason: string, message: string, more: object = {}): readonly Command[] {
+function fail(
+  view: View,
+  snapshot: Snapshot,
+  reason: string,
+  message: string,
+  statusFields: object = {},
+): readonly Command[] {
   if (snapshot.status?.error?.message === message) return [{ kind: 'requeue' }]
   const error = { message, time: timestamp(view.now) }
-  const updated: Snapshot = { ...snapshot, status: { ...snapshot.status, ...more, error } }
+  const updated: Snapshot = { ...snapshot, status: { ...snapshot.status, ...statusFields, error } }
   return [updateStatus(SNAPSHOTS, updated), record(snapshot, 'Warning', reason, message), { kind: 'requeue' }]
 }
 
@@ -163,7 +169,7 @@ function statusFor(
   { metadata, status: contentStatus }: SnapshotContent,
 ): NonNullable<Snapshot['status']> {
   const { creationTime, restoreSize, readyToUse = false, error } = contentStatus ?? {}
-  const { error: _told, ...previous } = status ?? {}
+  const { error: _previousError, ...previous } = status ?? {}
   return {
     ...previous,
     boundVolumeSnapshotContentName: metadata.name,
@@ -256,19 +262,19 @@ function syncSnapshot(view: View, key: Key): readonly Command[] {
     : withClass(view, snapshot)
 }
 
-function syncContent(view: View, name: Key, memory: unknown): readonly Command[] {
+function syncContent(view: View, name: Key, savedState: unknown): readonly Command[] {
   const content = view.get<SnapshotContent>(CONTENTS, name)
   if (!content) return []
   if (content.spec.volumeSnapshotRef.uid && !isDeleting(content) && !hasFinalizer(content, CONTENT_FINALIZER))
     return writeAndRequeue(update(CONTENTS, withFinalizer(content, CONTENT_FINALIZER)))
-  return syncDriverSnapshot(view, content, memory)
+  return syncDriverSnapshot(view, content, savedState)
 }
 
-function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, savedState: unknown): readonly Command[] {
   if (!isRunning(view, `kube-system/app.kubernetes.io/name=${NAME}`)) return [REQUEUE_LATER]
   const space = key.indexOf(' ')
   const name = key.slice(space + 1)
-  return key.slice(0, space) === CONTENTS ? syncContent(view, name, memory) : syncSnapshot(view, name)
+  return key.slice(0, space) === CONTENTS ? syncContent(view, name, savedState) : syncSnapshot(view, name)
 }
 
 /** A content enqueues its snapshot. A class enqueues all snapshots. */

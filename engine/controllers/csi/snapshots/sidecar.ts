@@ -34,7 +34,7 @@ function sizeOf(view: View, volumeHandle: string): number {
   return amountOf(volume?.spec?.capacity?.['storage'] as string | undefined)
 }
 
-function createSnapshot(view: View, content: SnapshotContent, memory: unknown): readonly Command[] {
+function createSnapshot(view: View, content: SnapshotContent, savedState: unknown): readonly Command[] {
   const { volumeHandle, snapshotHandle: existingHandle } = content.spec.source
   const creationTime = (EPOCH + view.now) * NANOSECONDS
   if (volumeHandle === undefined)
@@ -43,8 +43,8 @@ function createSnapshot(view: View, content: SnapshotContent, memory: unknown): 
   const status = { snapshotHandle, creationTime, readyToUse: true, restoreSize: sizeOf(view, volumeHandle) }
   return runOperation(
     view,
-    memory,
-    'copied',
+    savedState,
+    'snapshot',
     [copyDisk(NAME, volumeHandle, snapshotHandle)],
     [patchContentStatus(content, status)],
   )
@@ -63,9 +63,9 @@ function deleteSnapshot(content: SnapshotContent): readonly Command[] {
     : []
 }
 
-export function syncDriverSnapshot(view: View, content: SnapshotContent, memory: unknown): readonly Command[] {
+export function syncDriverSnapshot(view: View, content: SnapshotContent, savedState: unknown): readonly Command[] {
   if (content.spec.driver !== NAME) return []
   if (!isRunning(view, CONTROLLER)) return [REQUEUE_LATER]
   if (isDeleting(content)) return deleteSnapshot(content)
-  return content.status?.readyToUse ? [] : createSnapshot(view, content, memory)
+  return content.status?.readyToUse ? [] : createSnapshot(view, content, savedState)
 }

@@ -38,16 +38,16 @@ const VOLUME_KEY_PREFIX = 'volume '
 
 export const keyOfVolume = (name: string): Key => `${VOLUME_KEY_PREFIX}${name}`
 
-type Sync<T> = (view: View, object: T, memory: unknown) => readonly Command[]
+type Sync<T> = (view: View, object: T, savedState: unknown) => readonly Command[]
 
 /** Builds a reconcile function that dispatches on claim and volume keys. */
 export const claimAndVolumeReconciler =
   (syncClaim: Sync<PersistentVolumeClaim>, syncVolume: Sync<PersistentVolume>) =>
-  (view: View, key: Key, memory: unknown): readonly Command[] => {
+  (view: View, key: Key, savedState: unknown): readonly Command[] => {
     if (key.startsWith(VOLUME_KEY_PREFIX)) {
       const volume = view.get<PersistentVolume>(VOLUMES, key.slice(VOLUME_KEY_PREFIX.length))
-      return volume ? syncVolume(view, volume, memory) : []
+      return volume ? syncVolume(view, volume, savedState) : []
     }
     const claim = view.get<PersistentVolumeClaim>(CLAIMS, key)
-    return claim ? syncClaim(view, claim, memory) : []
+    return claim ? syncClaim(view, claim, savedState) : []
   }

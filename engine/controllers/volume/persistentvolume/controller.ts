@@ -40,23 +40,25 @@ const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
 const PRE_RESIZE_CAPACITY = 'volume.alpha.kubernetes.io/pre-resize-capacity'
 
 /** The volume's claim is bound to a different volume. */
-function handleClaimBoundElsewhere(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
+function handleClaimBoundElsewhere(view: View, volume: PersistentVolume, savedState: unknown): readonly Command[] {
   const { persistentVolumeReclaimPolicy: policy } = volume.spec ?? {}
   const isProvisioned = volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined
   return isProvisioned && policy === 'Delete'
-    ? reclaimVolume(view, volume, memory)
+    ? reclaimVolume(view, volume, savedState)
     : writeAndRequeue(update(VOLUMES, unbindVolume(volume)))
 }
 
-function syncVolume(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
+function syncVolume(view: View, volume: PersistentVolume, savedState: unknown): readonly Command[] {
   const { claimRef, volumeMode = 'Filesystem' } = volume.spec ?? {}
   const { name } = volume.metadata
   if (!claimRef?.uid) return updateVolumePhase(volume, 'Available')
   const claim = view.get<PersistentVolumeClaim>(CLAIMS, keyFor(claimRef.namespace, claimRef.name ?? ''))
-  if (claim?.metadata.uid !== claimRef.uid) return reclaimVolume(view, volume, memory)
+  if (claim?.metadata.uid !== claimRef.uid) return reclaimVolume(view, volume, savedState)
   const { volumeName, volumeMode: requestedMode = 'Filesystem' } = claim.spec ?? {}
   if (volumeName)
-    return volumeName === name ? updateVolumePhase(volume, 'Bound') : handleClaimBoundElsewhere(view, volume, memory)
+    return volumeName === name
+      ? updateVolumePhase(volume, 'Bound')
+      : handleClaimBoundElsewhere(view, volume, savedState)
   if (requestedMode === volumeMode) return []
   const cause = 'due to incompatible volumeMode.'
   return [

@@ -89,29 +89,40 @@ interface PodEvent {
 const forwardedEvents = (view: View, volume: PersistentVolume, pod: Pod): readonly EventCommand[] =>
   view
     .list<never>('events', NAMESPACE)
-    .filter(({ involvedObject: about }: PodEvent) => about.kind === 'Pod' && about.name === pod.metadata.name)
+    .filter(
+      ({ involvedObject }: PodEvent) => involvedObject.kind === 'Pod' && involvedObject.name === pod.metadata.name,
+    )
     .map(
       ({ type, message }: PodEvent) => record(volume, type, 'RecyclerPod', `Recycler pod: ${message}`) as EventCommand,
     )
 
 /** The Event messages already forwarded, or the time of the next retry. */
-type Memory = readonly string[] | Millis | undefined
+type SavedState = readonly string[] | Millis | undefined
 
-const remember = (value: Memory): Command => ({ kind: 'saveState', value })
+const saveState = (value: SavedState): Command => ({ kind: 'saveState', value })
 
-function watchRecycler(view: View, volume: PersistentVolume, pod: Pod, memory: Memory): readonly Command[] {
+function watchRecycler(view: View, volume: PersistentVolume, pod: Pod, savedState: SavedState): readonly Command[] {
   const events = forwardedEvents(view, volume, pod)
-  const fresh = events.filter(({ message }) => !(Array.isArray(memory) && memory.includes(message)))
+  const newEvents = events.filter(({ message }) => !(Array.isArray(savedState) && savedState.includes(message)))
   if (!isPodTerminal(pod))
-    return [...fresh, remember(events.map(({ message }) => message)), { kind: 'requeueAfter', after: POLL_INTERVAL }]
-  const ended = [...fresh, remove('pods', pod)]
+    return [
+      ...newEvents,
+      saveState(events.map(({ message }) => message)),
+      { kind: 'requeueAfter', after: POLL_INTERVAL },
+    ]
+  const cleanup = [...newEvents, remove('pods', pod)]
   if (pod.status?.phase === 'Succeeded') {
-    const freed = writeAndRequeue(update(VOLUMES, unbindVolume(volume)))
-    return [...ended, remember(undefined), record(volume, 'Normal', 'VolumeRecycled', 'Volume recycled'), ...freed]
+    const unbinding = writeAndRequeue(update(VOLUMES, unbindVolume(volume)))
+    return [
+      ...cleanup,
+      saveState(undefined),
+      record(volume, 'Normal', 'VolumeRecycled', 'Volume recycled'),
+      ...unbinding,
+    ]
   }
   const cause = pod.status?.message ?? 'pod failed, pod.Status.Message unknown'
   const failure = failVolume(volume, 'VolumeFailedRecycle', `Recycle failed: failed to recycle volume: ${cause}`)
-  return [...ended, remember(view.now + untilResync(view)), ...failure]
+  return [...cleanup, saveState(view.now + untilResync(view)), ...failure]
 }
 
 const usersOf = (view: View, { spec }: PersistentVolume): readonly Key[] =>
@@ -124,24 +135,25 @@ const usersOf = (view: View, { spec }: PersistentVolume): readonly Key[] =>
     .filter((pod) => !isPodTerminal(pod))
     .map(keyOf)
 
-function recycleVolume(view: View, volume: PersistentVolume, memory: Memory): readonly Command[] {
+function recycleVolume(view: View, volume: PersistentVolume, savedState: SavedState): readonly Command[] {
   const { hostPath, nfs } = volume.spec ?? {}
   if (!hostPath && !nfs) return failVolume(volume, 'VolumeFailedRecycle', 'No recycler plugin found for the volume!')
-  if (typeof memory === 'number' && memory > view.now) return [{ kind: 'requeueAfter', after: memory - view.now }]
+  if (typeof savedState === 'number' && savedState > view.now)
+    return [{ kind: 'requeueAfter', after: savedState - view.now }]
   const users = usersOf(view, volume)
   if (users.length > 0)
     return [record(volume, 'Normal', 'VolumeFailedRecycle', `Volume is used by pods: ${[...users].sort().join(',')}`)]
   const recyclerPod = view.get<Pod>('pods', keyFor(NAMESPACE, recyclerName(volume)))
   return recyclerPod
-    ? watchRecycler(view, volume, recyclerPod, memory)
+    ? watchRecycler(view, volume, recyclerPod, savedState)
     : [create('pods', NAMESPACE, buildRecyclerPod(volume)), { kind: 'requeueAfter', after: POLL_INTERVAL }]
 }
 
 /** Marks the volume Released, and then applies its reclaim policy. */
-export function reclaimVolume(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
+export function reclaimVolume(view: View, volume: PersistentVolume, savedState: unknown): readonly Command[] {
   const { phase } = volume.status ?? {}
   if (phase !== 'Released' && phase !== 'Failed') return updateVolumePhase(volume, 'Released')
   const policy = volume.spec?.persistentVolumeReclaimPolicy
   if (policy === 'Delete') return deleteVolume(volume)
-  return policy === 'Recycle' ? recycleVolume(view, volume, memory as Memory) : []
+  return policy === 'Recycle' ? recycleVolume(view, volume, savedState as SavedState) : []
 }

@@ -88,7 +88,7 @@ export const customResourceDefinitionKind = defineKind<CustomResourceDefinition>
   needsResourceVersion: true,
   plainFinalizers: true,
   defaults: defaulter<CustomResourceDefinition>({}, { spec: (value) => dropPreserveUnknownFields(spec(value)) }),
-  ending: markTerminating,
+  markTerminating,
   prepareCreate: withInitialStatus,
   prepareUpdate: (object, old, subresource) => {
     const prepared = preserveSpecOrStatus(object, old, subresource)

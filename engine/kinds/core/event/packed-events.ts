@@ -16,16 +16,16 @@ export type PackedEvents = readonly (EventSource | EventTemplate | string | numb
 export const SLOTS_PER_EVENT = 6
 export const HEADER_SLOTS = 2
 
-export const templateAt = (packed: PackedEvents, at: number): EventTemplate => packed[at + 1] as EventTemplate
-export const timeAt = (packed: PackedEvents, at: number): Millis | CompactEvent =>
-  packed[at + 4] as Millis | CompactEvent
+export const templateAt = (packed: PackedEvents, offset: number): EventTemplate => packed[offset + 1] as EventTemplate
+export const timeAt = (packed: PackedEvents, offset: number): Millis | CompactEvent =>
+  packed[offset + 4] as Millis | CompactEvent
 
 /** The offsets of a source's Events. For a source that uses series, all Events count. */
 export function offsetsOfSource({ component, host, series }: EventSource, packed: PackedEvents): readonly number[] {
   const offsets: number[] = []
-  for (let at = HEADER_SLOTS; at < packed.length; at += SLOTS_PER_EVENT) {
-    const source = packed[at] as EventSource
-    if (series || (source.component === component && source.host === host)) offsets.push(at)
+  for (let offset = HEADER_SLOTS; offset < packed.length; offset += SLOTS_PER_EVENT) {
+    const source = packed[offset] as EventSource
+    if (series || (source.component === component && source.host === host)) offsets.push(offset)
   }
   return offsets
 }
@@ -56,9 +56,9 @@ export function compactEventAt(packed: PackedEvents, offset: number): CompactEve
 
 /** The offset of the Event written at this revision; the array's length if there is none. */
 export function offsetOfRevision(packed: PackedEvents, revision: number): number {
-  let at = HEADER_SLOTS
-  while (at < packed.length && packed[at + 5] !== revision) at += SLOTS_PER_EVENT
-  return at
+  let offset = HEADER_SLOTS
+  while (offset < packed.length && packed[offset + 5] !== revision) offset += SLOTS_PER_EVENT
+  return offset
 }
 
 /** Replaces the Event written at revision `before`, or appends a new one. */

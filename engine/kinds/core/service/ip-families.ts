@@ -45,25 +45,25 @@ function toSingleStack(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
 }
 
 function validateRelease(spec: ServiceSpec, old: ServiceSpec): readonly FieldError[] {
-  const said = (subject: string) =>
+  const specified = (subject: string) =>
     invalid(POLICY, spec.ipFamilyPolicy, `must be 'SingleStack' to release the secondary ${subject}`)
   return [
-    ...(shortened(spec, old, 'clusterIPs') ? [said('cluster IP')] : NO_ERRORS),
-    ...(shortened(spec, old, 'ipFamilies') ? [said('IP family')] : NO_ERRORS),
+    ...(shortened(spec, old, 'clusterIPs') ? [specified('cluster IP')] : NO_ERRORS),
+    ...(shortened(spec, old, 'ipFamilies') ? [specified('IP family')] : NO_ERRORS),
   ]
 }
 
 function validateSingleStack({ ipFamilyPolicy, clusterIPs = [], ipFamilies = [] }: ServiceSpec): readonly FieldError[] {
   if (ipFamilyPolicy !== 'SingleStack') return NO_ERRORS
-  const said = (subject: string) =>
+  const specified = (subject: string) =>
     invalid(
       POLICY,
       ipFamilyPolicy,
       `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${subject} are specified`,
     )
   return [
-    ...(clusterIPs.length === 2 ? [said('cluster IPs')] : NO_ERRORS),
-    ...(ipFamilies.length === 2 ? [said('IP families')] : NO_ERRORS),
+    ...(clusterIPs.length === 2 ? [specified('cluster IPs')] : NO_ERRORS),
+    ...(ipFamilies.length === 2 ? [specified('IP families')] : NO_ERRORS),
   ]
 }
 
@@ -139,10 +139,10 @@ export function initIpFamilies(
 ): IpFamilyResult {
   if (isExternalName(requested) || isUnchangedPreferDualStack(requested, old)) return { spec: requested }
   const policy = policyOf(requested, old)
-  const said: ServiceSpec = { ...requested, ipFamilyPolicy: policy }
-  const malformed = validateClusterIps(said)
+  const specified: ServiceSpec = { ...requested, ipFamilyPolicy: policy }
+  const malformed = validateClusterIps(specified)
   if (malformed.length > 0) return { problems: malformed }
-  const spec = old && policy === 'SingleStack' ? toSingleStack(said, old) : said
+  const spec = old && policy === 'SingleStack' ? toSingleStack(specified, old) : specified
   const released = old && policy !== 'SingleStack' ? validateRelease(spec, old) : NO_ERRORS
   const { families, problems } = inferFamilies(spec, cluster)
   const contradictory = [...released, ...validateSingleStack(spec), ...problems]

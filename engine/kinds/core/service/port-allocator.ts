@@ -15,7 +15,7 @@ const FIRST_PORT = 30_000
 const LAST_PORT = 32_767
 const RESERVED_PORTS = 86
 
-/** `mine` holds the node ports that this request has allocated so far. */
+/** `ownPorts` holds the node ports that this request has allocated so far. */
 interface UsedPorts {
   readonly own: ReadonlySet<number>
   readonly isTaken: (port: number) => boolean
@@ -30,14 +30,15 @@ function portsOfOthers(
   if (context.dryRun) return () => false
   const owner = ownerOf(service)
   const holders = (port: number): readonly Service[] =>
-    context.by
-      ? context.by<Service>('services', 'nodePort', String(port))
+    context.byIndex
+      ? context.byIndex<Service>('services', 'nodePort', String(port))
       : context.list<Service>('services').filter((other) => nodePortsOf(other).includes(port))
   return (port) => holders(port).some((other) => !old || ownerOf(other) !== owner)
 }
 
 /** A dry run returns the port after the highest requested one, or one above the range. */
-const nextDryRunPort = (mine: ReadonlySet<number>): number => (mine.size > 0 ? Math.max(...mine) : 32_768) + 1
+const nextDryRunPort = (ownPorts: ReadonlySet<number>): number =>
+  (ownPorts.size > 0 ? Math.max(...ownPorts) : 32_768) + 1
 
 function freePort(used: UsedPorts, context: KindContext, purpose: string): number | undefined {
   const span = LAST_PORT - FIRST_PORT + 1 - RESERVED_PORTS
@@ -85,9 +86,9 @@ function planPorts(
   service: Service,
   context: KindContext,
 ): PortPlan {
-  const held = old ? nodePortSetOf(old) : new Set<number>()
+  const heldPorts = old ? nodePortSetOf(old) : new Set<number>()
   const others = portsOfOthers(service, old, context)
-  const used = { own: new Set<number>(), isTaken: (port: number) => held.has(port) || others(port) }
+  const used = { own: new Set<number>(), isTaken: (port: number) => heldPorts.has(port) || others(port) }
   const byNumber = new Map<number, number>()
   const planned: ServicePort[] = []
   for (const [index, port] of ports.entries()) {
@@ -101,7 +102,7 @@ function planPorts(
       shared !== 0 && requested !== shared ? requested || shared : requested || samePortNumber(port, ports)
     const isNew = shared === 0 || (requested !== 0 && requested !== shared)
     const error =
-      isNew && candidate !== 0 && !held.has(candidate) ? checkRequestedPort(candidate, used, context) : undefined
+      isNew && candidate !== 0 && !heldPorts.has(candidate) ? checkRequestedPort(candidate, used, context) : undefined
     if (error) return { ports, problem: invalid(`spec.ports[${index}].nodePort`, candidate, error) }
     const allocatedPort =
       candidate || shared || anyPort(used, context, `${service.metadata.namespace}/${service.metadata.name}`)

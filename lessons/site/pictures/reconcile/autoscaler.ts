@@ -56,8 +56,9 @@ function readingOf(spec: MetricSpec, status: MetricStatus | undefined): MetricRe
 
 function recommendationOf(world: World, hpa: HorizontalPodAutoscaler): number | undefined {
   const controller = getSorted(world.controllers, 'horizontal-pod-autoscaler')
-  const memory = controller && (getSorted(controller.savedStates, keyOf(hpa)) as { past?: ScalingHistory } | undefined)
-  return memory?.past?.advice.at(-1)?.replicas
+  const memory =
+    controller && (getSorted(controller.savedStates, keyOf(hpa)) as { history?: ScalingHistory } | undefined)
+  return memory?.history?.advice.at(-1)?.replicas
 }
 
 export function decisionOf(world: World, hpa: HorizontalPodAutoscaler): Decision {
