@@ -59,7 +59,7 @@ function client() {
   const status = { ...created.status, acceptedNames: NAMES, conditions }
   const body = { ...created, status }
   send({ verb: 'update', resource: RESOURCE, subresource: 'status', name: created.metadata.name, body })
-  return { ask: send, store: () => server.store }
+  return { send, store: () => server.store }
 }
 
 const thing = (name: string, spec: object, version = 'v1') => ({
@@ -72,7 +72,7 @@ const thing = (name: string, spec: object, version = 'v1') => ({
 const specOf = ({ body }: Response): unknown => (body as KubeObject & { readonly spec: unknown }).spec
 
 test('each version prunes to its schema, and writes use the storage version', () => {
-  const { ask: send } = client()
+  const { send } = client()
   send({ verb: 'create', body: thing('x', { a: '1', items: [{ k: 'one' }] }) })
   expect(specOf(send({ verb: 'get', name: 'x', version: 'v1beta1' }))).toEqual({ a: '1' })
   const body = { spec: { a: '2' } }
@@ -81,7 +81,7 @@ test('each version prunes to its schema, and writes use the storage version', ()
 })
 
 test('field managers share a list by its x-kubernetes-list-map-keys', () => {
-  const { ask: send } = client()
+  const { send } = client()
   const apply = (manager: string, spec: object, force = false) =>
     send({
       verb: 'patch',
@@ -110,7 +110,7 @@ test('field managers share a list by its x-kubernetes-list-map-keys', () => {
 })
 
 test('a watch ends when its CRD changes', () => {
-  const { ask: send, store } = client()
+  const { send, store } = client()
   const { watch } = send({ verb: 'watch' })
   send({ verb: 'create', body: thing('x', {}) })
   const [going, events] = nextEvents(watch!, store(), 0)
@@ -136,7 +136,7 @@ const STORAGE = { storage: true }
 
 /** A client whose CRD gets new versions over time. */
 function evolvingClient(...first: readonly object[]) {
-  const { ask: send, store } = client()
+  const { send, store } = client()
   const patchCrd = (body: object, subresource?: string) => {
     const { code } = send({
       verb: 'patch',

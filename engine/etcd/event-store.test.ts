@@ -22,7 +22,7 @@ function setUp() {
     return response
   }
   const list = (options: Options = {}) => send({ verb: 'list', options }).body as ObjectList
-  return { ask: send, list, at, store: () => server.store }
+  return { send, list, at, store: () => server.store }
 }
 
 const namesOf = (items: readonly KubeObject[]): readonly string[] => items.map(({ metadata }) => metadata.name)
@@ -42,7 +42,7 @@ test('paginated results equal the full list, in name order', () => {
 })
 
 test('edits and deletions show in watches but not in a list at an older resourceVersion', () => {
-  const { ask: send, list, at, store } = setUp()
+  const { send, list, at, store } = setUp()
   const before = list()
   const [first, second, third] = before.items as [KubeObject, KubeObject, KubeObject]
   const { watch } = send({ verb: 'watch', options: { resourceVersion: before.metadata.resourceVersion } })
@@ -61,7 +61,7 @@ test('edits and deletions show in watches but not in a list at an older resource
 })
 
 test('users can create Events', () => {
-  const { ask: send, list } = setUp()
+  const { send, list } = setUp()
   const body = { metadata: { name: 'news' }, involvedObject: { namespace: 'default' }, message: 'hello' }
   expect(send({ verb: 'create', body }).code).toBe(201)
   expect(send({ verb: 'create', body }).code).toBe(409)

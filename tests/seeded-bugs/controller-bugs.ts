@@ -53,8 +53,8 @@ export const CONTROLLER_BUGS: readonly SeededBug[] = [
     patches: [
       {
         file: 'controllers/job/tracking.ts',
-        replace: 'statusWith(state, withInterimCondition(state, base, condition), noted)',
-        with: 'statusWith(state, withInterimCondition(state, base, condition), countReleased(noted, () => false))',
+        replace: 'statusWith(state, withInterimCondition(state, base, condition), recorded)',
+        with: 'statusWith(state, withInterimCondition(state, base, condition), countReleased(recorded, () => false))',
       },
     ],
     violates: 'status.succeeded of a Job never exceeds',

@@ -215,17 +215,17 @@ const shouldEvaluate = (rule: ValidationRule, { value, before }: RuleInput): boo
     : !before || !equalJson(before.value, value)
 
 function evaluateRecursively(input: RuleInput, validation: Validation): void {
-  const { value, schema, place: path, before } = input
+  const { value, schema, path, before } = input
   if (value === null || value === undefined) return
-  const ruleSchema = path === '' ? { ...input, schema: rootSchemaOf(schema) } : input
+  const ruleInput = path === '' ? { ...input, schema: rootSchemaOf(schema) } : input
   for (const rule of schema['x-kubernetes-validations'] ?? []) {
     const error =
-      !validation.isStopped && shouldEvaluate(rule, input) ? evaluateRule(rule, ruleSchema, validation) : undefined
+      !validation.isStopped && shouldEvaluate(rule, input) ? evaluateRule(rule, ruleInput, validation) : undefined
     if (error) validation.errors.push(error)
   }
-  forEachChild(value, schema, path, (inner, cached, childPath, name) =>
+  forEachChild(value, schema, path, (inner, childSchema, childPath, name) =>
     evaluateRecursively(
-      { value: inner, schema: cached, path: childPath, before: oldChildOf(before, schema, inner, name) },
+      { value: inner, schema: childSchema, path: childPath, before: oldChildOf(before, schema, inner, name) },
       validation,
     ),
   )

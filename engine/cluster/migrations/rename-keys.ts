@@ -15,7 +15,7 @@ export interface Renaming {
   readonly under?: readonly string[]
   /** The new key for each old one. */
   readonly keys?: Readonly<Record<string, string>>
-  /** For an old key, the new string for each old one. */
+  /** For an old key, the new string for each old one, also in a list. */
   readonly values?: Readonly<Record<string, Readonly<Record<string, string>>>>
 }
 
@@ -30,8 +30,11 @@ function renameEntry(node: Fields, holder: string, key: string, renamings: reado
   const value = node[key]
   const applying = renamings.filter((renaming) => matches(renaming, node, holder))
   const newKey = applying.map(({ keys = {} }) => own(keys, key)).find(Boolean)
-  const newValue = applying.map(({ values = {} }) => typeof value === 'string' && own(own(values, key) ?? {}, value))
-  return [newKey ?? key, newValue.find(Boolean) || value]
+  const tables = applying.flatMap(({ values = {} }) => own(values, key) ?? [])
+  const renameString = (item: unknown): unknown =>
+    tables.map((table) => typeof item === 'string' && own(table, item)).find(Boolean) || item
+  const isRenamedList = Array.isArray(value) && tables.length > 0 && value.some((item) => renameString(item) !== item)
+  return [newKey ?? key, isRenamedList ? value.map(renameString) : renameString(value)]
 }
 
 /** Renames the keys of one object, and leaves the objects inside it alone. */

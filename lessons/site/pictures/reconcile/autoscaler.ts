@@ -58,7 +58,7 @@ function recommendationOf(world: World, hpa: HorizontalPodAutoscaler): number | 
   const controller = getSorted(world.controllers, 'horizontal-pod-autoscaler')
   const memory =
     controller && (getSorted(controller.savedStates, keyOf(hpa)) as { history?: ScalingHistory } | undefined)
-  return memory?.history?.advice.at(-1)?.replicas
+  return memory?.history?.recommendations.at(-1)?.replicas
 }
 
 export function decisionOf(world: World, hpa: HorizontalPodAutoscaler): Decision {
