@@ -64,12 +64,12 @@ function callServer(connection: Connection, words: readonly string[]): string {
     connection.isClosing = true
     return ''
   }
-  if (reply.is === 'nothing') return connection.version === 3 ? '_\r\n' : '$-1\r\n'
-  if (reply.is === 'number') return `:${reply.number}\r\n`
-  if (reply.is === 'list')
+  if (reply.kind === 'nothing') return connection.version === 3 ? '_\r\n' : '$-1\r\n'
+  if (reply.kind === 'number') return `:${reply.number}\r\n`
+  if (reply.kind === 'list')
     return /^config$/i.test(words[0]!) ? map(connection, reply.items.map(bulk)) : array(reply.items.map(bulk))
-  if (reply.is === 'status') return `+${reply.text}\r\n`
-  return reply.is === 'error' ? error(reply.text) : bulk(reply.text)
+  if (reply.kind === 'status') return `+${reply.text}\r\n`
+  return reply.kind === 'error' ? error(reply.text) : bulk(reply.text)
 }
 
 const NO_AUTHENTICATION = error('ERR kubefold does not model authentication: connect without a password')

@@ -27,15 +27,19 @@ export function apiServerLocation({ controlPlane, faults }: World): NetworkLocat
   const running = controlPlane ? sortedEntries(controlPlane.running) : []
   const [node] =
     running.find(([name, components]) => components['kube-apiserver'] && !hasSorted(faults.down, name)) ?? []
-  return node === undefined ? OUTSIDE : { of: 'machine', node }
+  return node === undefined ? OUTSIDE : { kind: 'machine', node }
 }
 
 /** `node` is the machine that has the address, if the caller knows it. */
 export function connectFromApiServer(world: World, address: string, port: number, node?: string): Connection {
-  const { judge, ...network } = forLongLivedConnections(world)
+  const { checkPolicies, ...network } = forLongLivedConnections(world)
   // The address of the control plane behind a stand-in node is unknown, so no ipBlock could be said to exclude it.
   const isPoliced = node === undefined || !getSorted(world.machines, node)?.isStandIn
-  const topology = { ...network, ...(judge && isPoliced && { judge }), ...(node && { outsideRoute: () => node }) }
+  const topology = {
+    ...network,
+    ...(checkPolicies && isPoliced && { checkPolicies }),
+    ...(node && { outsideRoute: () => node }),
+  }
   const options = { fromAddress: SERVER_HOST, attempt: world.factCount }
   return connect(topology, apiServerLocation(world), address, port, 'tcp', options)
 }
@@ -53,7 +57,7 @@ export function dialPod(world: World, namespace: string, name: string, port: num
 /** Connects to a port that the Service has. A failure names the cluster IP. */
 export function dialService(world: World, service: Service, port: number): Dialled {
   const address = service.spec?.clusterIP ?? ''
-  if (apiServerLocation(world).of === 'machine')
+  if (apiServerLocation(world).kind === 'machine')
     return resultOf(world, connectFromApiServer(world, address, port), address)
   const target = pickServiceEndpoint(storeOf(world), service, String(port), atOf(world))
   if (isStatus(target)) return { error: 'refused', address }
@@ -63,14 +67,14 @@ export function dialService(world: World, service: Service, port: number): Diall
 
 /** Connects to an IP address. A control plane outside the cluster uses a node as its gateway. */
 export function dialAddress(world: World, address: string, port: number): Dialled {
-  if (apiServerLocation(world).of === 'machine')
+  if (apiServerLocation(world).kind === 'machine')
     return resultOf(world, connectFromApiServer(world, address, port), address)
   const [node] = sortedEntries(world.machines).find(([name]) => !hasSorted(world.faults.down, name)) ?? []
   if (node === undefined) return { error: 'refused', address }
   const options = { attempt: world.factCount }
   return resultOf(
     world,
-    connect(forLongLivedConnections(world), { of: 'machine', node }, address, port, 'tcp', options),
+    connect(forLongLivedConnections(world), { kind: 'machine', node }, address, port, 'tcp', options),
     address,
   )
 }

@@ -89,7 +89,7 @@ const unenforcedVerdict = (node: string, { pod, policies }: PodWithPolicies): Po
 export function policyEvaluator(
   world: World,
   network: NetworkTopology['network'],
-): NonNullable<NetworkTopology['judge']> {
+): NonNullable<NetworkTopology['checkPolicies']> {
   return (node, hook, packet) => {
     const source = findPodByIp(world, node, packet.source, network)
     const target = findPodByIp(world, node, packet.destination, network)

@@ -71,9 +71,9 @@ export const isApiServer = (address: string, port: number): boolean => address =
 
 /** The Pod or host daemon that listens on a port. */
 function serverAt(world: World, place: NetworkLocation, address: string, port: number): string | undefined {
-  const machine = place.of === 'outside' ? undefined : getSorted(world.machines, place.node)
-  if (!machine || place.of === 'outside') return undefined
-  if (place.of === 'machine') return serverOnHost(machine, port) ?? daemonAt(machine, address, port)
+  const machine = place.kind === 'outside' ? undefined : getSorted(world.machines, place.node)
+  if (!machine || place.kind === 'outside') return undefined
+  if (place.kind === 'machine') return serverOnHost(machine, port) ?? daemonAt(machine, address, port)
   return isServing(machine, place.uid, port) ? place.uid : undefined
 }
 
@@ -82,9 +82,9 @@ export function placeOfPod(
   world: World,
   { machine, pod }: { readonly machine: string; readonly pod: string },
 ): NetworkLocation {
-  if (pod === HOST) return { of: 'machine', node: machine }
+  if (pod === HOST) return { kind: 'machine', node: machine }
   const record = getSorted(getSorted(world.machines, machine)!.pods, pod)
-  return record?.pod.spec.hostNetwork ? { of: 'machine', node: machine } : { of: 'pod', node: machine, uid: pod }
+  return record?.pod.spec.hostNetwork ? { kind: 'machine', node: machine } : { kind: 'pod', node: machine, uid: pod }
 }
 
 const SERVICE_CIDRS = 'servicecidrs.networking.k8s.io'
@@ -129,13 +129,13 @@ export function machinesOf(world: World): NetworkTopology {
     nodeOf: (address) => namesByAddress(world.machines).get(address),
     isNeighbour: (address) => address === SERVER_HOST,
     listens: (place, _protocol, address, port) =>
-      place.of === 'outside' ? isApiServer(address, port) : serverAt(world, place, address, port) !== undefined,
-    isCut: (from, to) => hasSorted(world.faults.cutLinks, linkName([from, to])),
+      place.kind === 'outside' ? isApiServer(address, port) : serverAt(world, place, address, port) !== undefined,
+    isPartitioned: (from, to) => hasSorted(world.faults.cutLinks, linkName([from, to])),
     assuredFlows: (name) => liveFlows(packetLogOn(world, name), world.now).filter(isAssured).length,
     now: world.now,
     draw: atOf(world).draw,
     ...(world.cloud && { outsideRoute: (packet) => pickBackendNode(world, packet) }),
-    ...(hasPolicies(world) && { judge: policyEvaluator(world, network) }),
+    ...(hasPolicies(world) && { checkPolicies: policyEvaluator(world, network) }),
   }
 }
 
@@ -332,12 +332,12 @@ interface Resolved {
 export type Destination = (Reached | { readonly isApiServer: true }) & Resolved
 
 export function reachedServer(world: World, { reached, verdict }: Connection): Reached | undefined {
-  if (verdict.outcome !== 'answered' || !reached || reached.place.of === 'outside') return undefined
+  if (verdict.outcome !== 'answered' || !reached || reached.location.kind === 'outside') return undefined
   const { source, sourcePort, destination, destinationPort: port } = reached.packet
-  const pod = serverAt(world, reached.place, destination, port)
+  const pod = serverAt(world, reached.location, destination, port)
   if (pod === undefined) return undefined
   const [remote, local] = [`${source}:${sourcePort}`, `${destination}:${port}`]
-  return { machine: reached.place.node, pod, port, remote, local }
+  return { machine: reached.location.node, pod, port, remote, local }
 }
 
 /** Routes a connection from a Pod to a server, or returns the error that the program sees. */
@@ -352,7 +352,7 @@ export function destinationOf(
   const found = resolveHost(world, from, host, recorder)
   if ('error' in found) return found
   const connection = connect(machinesOf(world), placeOfPod(world, from), found.address, port, protocol, { attempt })
-  const isOutside = connection.verdict.outcome === 'answered' && connection.reached?.place.of === 'outside'
+  const isOutside = connection.verdict.outcome === 'answered' && connection.reached?.location.kind === 'outside'
   const reached = isOutside ? ({ isApiServer: true } as const) : reachedServer(world, connection)
   if (reached) return { ...reached, ...found, connection }
   recorder?.connection(connection)

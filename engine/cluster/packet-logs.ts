@@ -20,8 +20,8 @@ export const withPacketLog = (world: World, name: string, log: PacketLog): World
 })
 
 /** The machines that a trace passed through. */
-export const machinesIn = ({ hops, notes }: Trace): readonly string[] => [
-  ...new Set([...hops, ...notes].flatMap(({ node }) => node ?? [])),
+export const machinesIn = ({ hops, kernelRecords }: Trace): readonly string[] => [
+  ...new Set([...hops, ...kernelRecords].flatMap(({ node }) => node ?? [])),
 ]
 
 export const withTrace = (world: World, traced: Trace): World =>

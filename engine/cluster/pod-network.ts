@@ -44,7 +44,7 @@ function canPeer(world: World, a: MachineNetwork, b: MachineNetwork): boolean {
     now: world.now,
   }
   const connects = ({ node }: MachineNetwork, { address }: MachineNetwork): boolean =>
-    connect(pair, { of: 'machine', node }, address, BGP_PORT).error === undefined
+    connect(pair, { kind: 'machine', node }, address, BGP_PORT).error === undefined
   return connects(a, b) || connects(b, a)
 }
 

@@ -38,7 +38,7 @@ function cutOffError(world: World, node: string): string | undefined {
   const network = forLongLivedConnections(world)
   let error: string | undefined
   for (const address of apiServerAddresses(world)) {
-    const connection = connect(network, { of: 'machine', node }, address, SERVER_PORT)
+    const connection = connect(network, { kind: 'machine', node }, address, SERVER_PORT)
     if (connection.verdict.outcome === 'answered' || connection.verdict.outcome === 'closed') return undefined
     error ??= dialErrorText(failureOf(connection, SERVER_HOST), SERVER_PORT)
   }
@@ -64,7 +64,7 @@ function reconnect(world: World, node: string): World {
   const machine = machineOf(world, node)
   const cleared = withKubelet(world, node, ({ disconnected: _ended, ...kubelet }) => kubelet)
   const unit = servicesOf(machine).kubelet
-  if (hasSorted(world.faults.down, node) || !isUp(unit) || unit.deaf) return cleared
+  if (hasSorted(world.faults.down, node) || !isUp(unit) || unit.dialError) return cleared
   return scheduleFact(cleared, 0, {
     type: machine.kubelet.registered ? 'kubelet/reconnected' : 'kubelet/started',
     machine: node,

@@ -8,7 +8,7 @@
  */
 import type { Progress } from '../kubectl/command.ts'
 import { writeStdout } from '../kubectl/session.ts'
-import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
+import { catchTemplateError, fail, isTemplateError } from '../lang/go-template/errors.ts'
 import { jsonAtPath } from '../std/json-value.ts'
 import type { Millis } from '../std/time.ts'
 import { currentTimestamp, type HelmContext, type HelmContinuation, log } from './context.ts'
@@ -30,23 +30,22 @@ import { deleteRelease, getRelease, historyOrNone, type Release, updateRelease, 
 export type ActionType = 'install' | 'upgrade' | 'rollback' | 'uninstall' | 'test'
 
 export interface ActionState {
-  readonly deed: ActionType
+  readonly actionType: ActionType
   readonly name: string
   readonly namespace: string
   readonly revision: number
   /** The revision whose objects are currently in the cluster, or 0 if there is none. */
-  readonly before: number
+  readonly previousRevision: number
   readonly step: number
   /** The start time of the current step. */
   readonly since: Millis
-  /** The number of finished hooks in this step. `isMade` is set once the next hook's objects are created. */
-  readonly hooks: number
-  readonly isMade: boolean
+  /** The number of finished hooks in this step. `isHookCreated` is set once the next hook's objects are created. */
+  readonly finishedHooks: number
+  readonly isHookCreated: boolean
   /** The earlier failure that this action rolls back. It is reported at the end. */
-  readonly because?: string
+  readonly rollbackCause?: string
   /** The prefix of errors, such as `UPGRADE FAILED: `. */
-  readonly failure: string
-  readonly says?: string
+  readonly errorPrefix: string
 }
 
 type Step = (ctx: HelmContext, action: ActionState) => ActionState | 'done'
@@ -55,8 +54,9 @@ const nowOf = ({ session }: HelmContext): Millis => session.client.now
 
 export const startAction = (
   ctx: HelmContext,
-  action: Pick<ActionState, 'deed' | 'name' | 'namespace' | 'revision' | 'before' | 'failure'> & Partial<ActionState>,
-): ActionState => ({ step: 0, since: nowOf(ctx), hooks: 0, isMade: false, ...action })
+  action: Pick<ActionState, 'actionType' | 'name' | 'namespace' | 'revision' | 'previousRevision' | 'errorPrefix'> &
+    Partial<ActionState>,
+): ActionState => ({ step: 0, since: nowOf(ctx), finishedHooks: 0, isHookCreated: false, ...action })
 
 const releaseFor = (ctx: HelmContext, { namespace, name, revision }: ActionState): Release =>
   getRelease(ctx, namespace, name, revision)
@@ -76,7 +76,7 @@ const hasTimedOut = (ctx: HelmContext, { since }: ActionState): boolean =>
 const formatNotReady = ({ item: { resource, namespace, name }, status, message }: ResourceStatus): string =>
   `resource ${resource.kind}/${namespace}/${name} not ready. status: ${status}, message: ${message}`
 
-/** Whether all objects are ready. Throws a fault if one has failed and none is in progress, or on timeout. */
+/** Whether all objects are ready. Throws a `TemplateError` if one has failed and none is in progress, or on timeout. */
 function checkReady(ctx: HelmContext, action: ActionState, statuses: readonly ResourceStatus[]): boolean {
   const timedOut = hasTimedOut(ctx, action)
   if (!timedOut && statuses.some(({ status }) => status !== 'Current' && status !== 'Failed')) return false
@@ -139,7 +139,7 @@ function startHook(ctx: HelmContext, action: ActionState, release: Release, hook
   }
   updateRelease(ctx, withRun(release, hook, { started_at: currentTimestamp(ctx), phase: 'Running' }))
   for (const item of items) applyResource(ctx, item)
-  return { ...action, isMade: true, since: nowOf(ctx) }
+  return { ...action, isHookCreated: true, since: nowOf(ctx) }
 }
 
 function endHook(
@@ -152,7 +152,7 @@ function endHook(
   const updated = withRun(release, hook, { completed_at: currentTimestamp(ctx), phase })
   updateRelease(ctx, updated)
   if (phase === 'Failed' && hasDeletePolicy(hook, 'hook-failed')) deleteHook(ctx, release, hook)
-  return { ...action, isMade: false, hooks: action.hooks + 1, since: nowOf(ctx) }
+  return { ...action, isHookCreated: false, finishedHooks: action.finishedHooks + 1, since: nowOf(ctx) }
 }
 
 /** A hook stays until all hooks of its event have ended, because a later one may need it. */
@@ -166,28 +166,30 @@ const hookStep =
     if (ctx.flags.names.includes('no-hooks')) return 'done'
     const release = releaseFor(ctx, action)
     const hooks = hooksFor(release, event)
-    const hook = hooks[action.hooks]
+    const hook = hooks[action.finishedHooks]
     if (!hook) {
       deleteSucceeded(ctx, release, hooks.toReversed())
       return 'done'
     }
-    if (!action.isMade) return startHook(ctx, action, release, hook)
+    if (!action.isHookCreated) return startHook(ctx, action, release, hook)
     const statuses = hookResources(ctx, release, hook).map((item) => ({
       item,
       ...completionStatusOf(getLive(ctx, item)),
     }))
-    const settled = orFault(() => checkReady(ctx, action, statuses))
-    if (!isFault(settled)) return settled ? endHook(ctx, action, release, hook, 'Succeeded') : action
+    const settled = catchTemplateError(() => checkReady(ctx, action, statuses))
+    if (!isTemplateError(settled)) return settled ? endHook(ctx, action, release, hook, 'Succeeded') : action
     endHook(ctx, action, release, hook, 'Failed')
-    deleteSucceeded(ctx, release, hooks.slice(0, action.hooks))
-    return fail(failure + settled.fault, settled)
+    deleteSucceeded(ctx, release, hooks.slice(0, action.finishedHooks))
+    return fail(failure + settled.message, settled)
   }
 
 const applyResources: Step = (ctx, action) => {
   const before =
-    action.before > 0 ? releaseResources(ctx, getRelease(ctx, action.namespace, action.name, action.before)) : []
+    action.previousRevision > 0
+      ? releaseResources(ctx, getRelease(ctx, action.namespace, action.name, action.previousRevision))
+      : []
   const desired = releaseResources(ctx, releaseFor(ctx, action))
-  if (action.deed !== 'install') updateResources(ctx, before, desired)
+  if (action.actionType !== 'install') updateResources(ctx, before, desired)
   else for (const item of desired) applyResource(ctx, item)
   return 'done'
 }
@@ -198,8 +200,8 @@ const SUCCESS_DESCRIPTIONS: Readonly<Partial<Record<ActionType, string>>> = {
 }
 
 /** An upgrade supersedes the revision that it started from, even a failed one. */
-const isReplaced = ({ deed: action, before }: ActionState, { version }: Release): boolean =>
-  action === 'upgrade' && version === before
+const isReplaced = ({ actionType: action, previousRevision }: ActionState, { version }: Release): boolean =>
+  action === 'upgrade' && version === previousRevision
 
 /** Marks the new revision as deployed and the previous ones as superseded. */
 const markDeployed: Step = (ctx, action) => {
@@ -208,7 +210,7 @@ const markDeployed: Step = (ctx, action) => {
       updateRelease(ctx, withStatus(old, 'superseded'))
   const release = releaseFor(ctx, action)
   const description = ctx.flags.names.includes('description') ? ctx.flags.text('description') : undefined
-  updateRelease(ctx, withStatus(release, 'deployed', description ?? SUCCESS_DESCRIPTIONS[action.deed]))
+  updateRelease(ctx, withStatus(release, 'deployed', description ?? SUCCESS_DESCRIPTIONS[action.actionType]))
   return 'done'
 }
 
@@ -278,19 +280,19 @@ const FAILURE_PREFIXES: Readonly<Partial<Record<ActionType, (name: string) => st
 }
 
 /** Marks the release as failed, and rolls it back if --rollback-on-failure is set. */
-function handleFailure(ctx: HelmContext, action: ActionState, fault: string, undo: FailureHandler): ActionState {
-  const describe = FAILURE_PREFIXES[action.deed]
-  if (describe) updateRelease(ctx, withStatus(releaseFor(ctx, action), 'failed', describe(action.name) + fault))
-  if (action.deed === 'upgrade') log(ctx, 'WARN', 'upgrade failed', { name: action.name, error: fault })
-  const rollback = action.because === undefined && rollsBackOnFailure(ctx) ? undo(ctx, action, fault) : undefined
-  return rollback ?? fail(action.failure + (action.because ?? fault))
+function handleFailure(ctx: HelmContext, action: ActionState, error: string, undo: FailureHandler): ActionState {
+  const describe = FAILURE_PREFIXES[action.actionType]
+  if (describe) updateRelease(ctx, withStatus(releaseFor(ctx, action), 'failed', describe(action.name) + error))
+  if (action.actionType === 'upgrade') log(ctx, 'WARN', 'upgrade failed', { name: action.name, error })
+  const rollback = action.rollbackCause === undefined && rollsBackOnFailure(ctx) ? undo(ctx, action, error) : undefined
+  return rollback ?? fail(action.errorPrefix + (action.rollbackCause ?? error))
 }
 
 const rollsBackOnFailure = ({ flags }: HelmContext): boolean =>
   flags.names.includes('rollback-on-failure') || flags.names.includes('atomic')
 
 /** Starts the action that reverts a failed one. */
-export type FailureHandler = (ctx: HelmContext, action: ActionState, fault: string) => ActionState | undefined
+export type FailureHandler = (ctx: HelmContext, action: ActionState, error: string) => ActionState | undefined
 
 /** Runs steps until one has to wait. Returns undefined when the action is complete. */
 export function advanceAction(
@@ -300,14 +302,15 @@ export function advanceAction(
 ): HelmContinuation | undefined {
   let action = initial
   for (;;) {
-    const step = STEPS[action.deed][action.step]
-    if (!step) return action.because === undefined ? undefined : fail(action.failure + action.because)
-    const next = orFault(() => step(ctx, action))
-    if (isFault(next)) action = handleFailure(ctx, action, next.fault, undo)
-    else if (next === 'done') action = { ...action, step: action.step + 1, hooks: 0, isMade: false, since: nowOf(ctx) }
-    else if (next.hooks > action.hooks) action = next
-    else return { waits: next, lookAgainAfter: POLL_INTERVAL }
+    const step = STEPS[action.actionType][action.step]
+    if (!step) return action.rollbackCause === undefined ? undefined : fail(action.errorPrefix + action.rollbackCause)
+    const next = catchTemplateError(() => step(ctx, action))
+    if (isTemplateError(next)) action = handleFailure(ctx, action, next.message, undo)
+    else if (next === 'done')
+      action = { ...action, step: action.step + 1, finishedHooks: 0, isHookCreated: false, since: nowOf(ctx) }
+    else if (next.finishedHooks > action.finishedHooks) action = next
+    else return { progress: next, resumeAfter: POLL_INTERVAL }
   }
 }
 
-export const isActionState = (progress: Progress): progress is Progress & ActionState => 'deed' in progress
+export const isActionState = (progress: Progress): progress is Progress & ActionState => 'actionType' in progress

@@ -5,7 +5,7 @@
  */
 
 import type { FileContent } from '../kubectl/client.ts'
-import { fail } from '../lang/go-template/fault.ts'
+import { fail } from '../lang/go-template/errors.ts'
 import { textOfUtf8, utf8Bytes } from '../std/base64.ts'
 import { type Budget, enforce, newBudget, spend } from '../std/budget.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'

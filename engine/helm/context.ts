@@ -1,5 +1,5 @@
 /**
- * The context of one helm invocation: its arguments, flags and session. Errors are thrown as a `Fault` and printed in
+ * The context of one helm invocation: its arguments, flags and session. Errors are thrown as a `TemplateError` and printed in
  * one place, after `Error:`.
  */
 import type { Progress } from '../kubectl/command.ts'
@@ -7,7 +7,7 @@ import { isKubectlError, isNotFound, type KubectlError, messageOf } from '../kub
 import type { Flags, FlagValues } from '../kubectl/flags.ts'
 import { connectionOf } from '../kubectl/kubeconfig.ts'
 import { type RestRequest, requestObject, type Session, writeStderr } from '../kubectl/session.ts'
-import { type Fault, fail } from '../lang/go-template/fault.ts'
+import { fail, type TemplateError } from '../lang/go-template/errors.ts'
 import { goQuote } from '../std/go-text.ts'
 import type { JsonObject } from '../std/json-value.ts'
 import type { Millis } from '../std/time.ts'
@@ -21,8 +21,8 @@ export interface HelmContext {
 
 /** The result of a command that is still running: its saved state and the delay until it is resumed. */
 export interface HelmContinuation {
-  readonly waits: Progress
-  readonly lookAgainAfter: Millis
+  readonly progress: Progress
+  readonly resumeAfter: Millis
 }
 
 /** A command finishes immediately or returns a continuation. */
@@ -36,10 +36,10 @@ export interface HelmCommand {
   readonly short: string
   readonly flags: Flags
   /** The minimum and maximum number of arguments. */
-  readonly takes: readonly [least: number, most: number]
+  readonly argCount: readonly [least: number, most: number]
   readonly commands?: readonly HelmCommand[]
   readonly run?: Run
-  readonly follow?: (ctx: HelmContext, progress: Progress) => HelmContinuation | undefined
+  readonly resume?: (ctx: HelmContext, progress: Progress) => HelmContinuation | undefined
 }
 
 /** Logs in the text format of Go's log/slog. */
@@ -54,15 +54,15 @@ export function log(
   writeStderr(session, `level=${level} msg=${quoteIfNeeded(message)}${pairs.join('')}\n`)
 }
 
-export const faultOf = (error: KubectlError): Fault => ({
-  fault: error.by === 'network' ? `kubernetes cluster unreachable: ${error.message}` : messageOf(error),
+export const toHelmError = (error: KubectlError): TemplateError => ({
+  message: error.origin === 'network' ? `kubernetes cluster unreachable: ${error.message}` : messageOf(error),
 })
 
-/** Sends a request and returns the object. Returns undefined on NotFound and throws a fault on other errors. */
+/** Sends a request and returns the object. Returns undefined on NotFound and throws a `TemplateError` on other errors. */
 export function requestOrUndefined(ctx: HelmContext, request: RestRequest): JsonObject | undefined {
   const response = requestObject(ctx.session, request)
   if (!isKubectlError(response)) return response
-  return isNotFound(response) ? undefined : fail(faultOf(response).fault)
+  return isNotFound(response) ? undefined : fail(toHelmError(response).message)
 }
 
 export function namespaceOf({ session, flags }: HelmContext): string {

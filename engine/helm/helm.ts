@@ -13,7 +13,7 @@ import { type FlagValues, parseFlags } from '../kubectl/flags.ts'
 import type { Outcome, RunningCommand } from '../kubectl/outcome.ts'
 import { emptyOutput, writeStdout } from '../kubectl/session.ts'
 import { suggestions } from '../kubectl/suggest.ts'
-import { fail, isFault, orFault, orFaultOrLimit } from '../lang/go-template/fault.ts'
+import { catchTemplateError, catchTemplateOrLimitError, fail, isTemplateError } from '../lang/go-template/errors.ts'
 import { optionError, subcommandError } from '../shell/options/not-modelled.ts'
 import { goQuote } from '../std/go-text.ts'
 import { own } from '../std/own.ts'
@@ -53,12 +53,19 @@ const COMMANDS: readonly HelmCommand[] = [
   ...CHART_COMMANDS,
   ...INSPECT_COMMANDS,
   ...RELEASE_COMMANDS,
-  { name: 'env', usage: '', short: 'helm client environment information', takes: [0, 1], flags: {}, run: environment },
+  {
+    name: 'env',
+    usage: '',
+    short: 'helm client environment information',
+    argCount: [0, 1],
+    flags: {},
+    run: environment,
+  },
   {
     name: 'version',
     usage: '',
     short: 'print the helm version information',
-    takes: [0, 0],
+    argCount: [0, 0],
     flags: { short: { kind: 'bool', help: 'print only the version number' } },
     run: version,
   },
@@ -68,14 +75,14 @@ export const ROOT: HelmCommand = {
   name: 'helm',
   usage: '',
   short: 'The Kubernetes package manager',
-  takes: [0, 0],
+  argCount: [0, 0],
   flags: {},
   commands: [...COMMANDS].sort((a, b) => (a.name < b.name ? -1 : 1)),
 }
 
 const formatArgCount = (count: number): string => `${count} argument${count === 1 ? '' : 's'}`
 
-function validateArgCount([min, max]: HelmCommand['takes'], count: number): string | undefined {
+function validateArgCount([min, max]: HelmCommand['argCount'], count: number): string | undefined {
   if (count >= min && count <= max) return undefined
   if (max === 0) return 'accepts no arguments'
   if (min === max) return `requires ${formatArgCount(min)}`
@@ -93,7 +100,7 @@ function checkArguments(path: string, command: HelmCommand, args: readonly strin
     const hint = similar.length > 0 ? `\n\nDid you mean this?\n${similar.map((name) => `\t${name}\n`).join('')}` : ''
     fail(`unknown command ${goQuote(args[0]!)} for "helm"${hint}\nRun 'helm --help' for usage.`)
   }
-  const error = validateArgCount(command.takes, args.length)
+  const error = validateArgCount(command.argCount, args.length)
   if (error) fail(`${goQuote(path)} ${error}\n\nUsage:  ${usageLine(path, command)}`)
 }
 
@@ -136,22 +143,27 @@ function prepareCommand(argv: readonly string[], client: Client): readonly [Helm
 }
 
 function outcomeOf(ctx: HelmContext, argv: readonly string[], run: () => unknown): Outcome {
-  const result = orFaultOrLimit(() => [run()] as const)
+  const result = catchTemplateOrLimitError(() => [run()] as const)
   const { out, err, errorsFirst } = ctx.session.output
   const first = errorsFirst ? ({ errorsFirst: true } as const) : {}
-  if (isFault(result)) return { out, err: `${err}Error: ${result.fault}\n`, code: 1, ...first }
-  const waits = result[0] as HelmContinuation | undefined
-  if (!waits) return { out, err, code: 0, ...first }
-  return { out, err, ...first, running: { argv, progress: waits.waits, lookAgainAfter: waits.lookAgainAfter } }
+  if (isTemplateError(result)) return { out, err: `${err}Error: ${result.message}\n`, code: 1, ...first }
+  const continuation = result[0] as HelmContinuation | undefined
+  if (!continuation) return { out, err, code: 0, ...first }
+  return {
+    out,
+    err,
+    ...first,
+    running: { argv, progress: continuation.progress, resumeAfter: continuation.resumeAfter },
+  }
 }
 
 function start(argv: readonly string[], client: Client, progress?: Progress): Outcome {
-  const prepared = orFault(() => ({ made: prepareCommand(argv, client) }))
-  if (isFault(prepared)) return { out: '', err: `Error: ${prepared.fault}\n`, code: 1 }
-  if (typeof prepared.made === 'string') return { out: prepared.made, err: '', code: 0 }
-  const [command, , ctx] = prepared.made
+  const prepared = catchTemplateError(() => ({ result: prepareCommand(argv, client) }))
+  if (isTemplateError(prepared)) return { out: '', err: `Error: ${prepared.message}\n`, code: 1 }
+  if (typeof prepared.result === 'string') return { out: prepared.result, err: '', code: 0 }
+  const [command, , ctx] = prepared.result
   if (progress) ctx.session.output.err = ''
-  return outcomeOf(ctx, argv, () => (progress ? command.follow?.(ctx, progress) : command.run?.(ctx)))
+  return outcomeOf(ctx, argv, () => (progress ? command.resume?.(ctx, progress) : command.run?.(ctx)))
 }
 
 /** Runs one command line, without the word `helm`. */

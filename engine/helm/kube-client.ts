@@ -8,10 +8,10 @@
 import { pathOf, type Resource, resourceForKind } from '../kubectl/discovery.ts'
 import { isKubectlError, isNotFound, type KubectlError, messageOf } from '../kubectl/errors.ts'
 import { requestObject } from '../kubectl/session.ts'
-import { fail } from '../lang/go-template/fault.ts'
+import { fail, isTemplateError } from '../lang/go-template/errors.ts'
 import { goQuote } from '../std/go-text.ts'
 import { isMap, type JsonObject, jsonAtPath, withJsonAtPath } from '../std/json-value.ts'
-import { faultOf, type HelmContext, requestOrUndefined } from './context.ts'
+import { type HelmContext, requestOrUndefined, toHelmError } from './context.ts'
 
 export interface ResourceInfo {
   readonly resource: Resource
@@ -34,7 +34,7 @@ function buildResource(ctx: HelmContext, object: JsonObject, defaultNamespace: s
   ]
   if (kind === '') fail(`Object 'Kind' is missing in '${JSON.stringify(object)}'`)
   const resource = resourceForKind(ctx.session, apiVersion, kind)
-  if (isKubectlError(resource)) return fail(faultOf(resource).fault)
+  if (isKubectlError(resource)) return fail(toHelmError(resource).message)
   const named = textAt(object, 'metadata', 'namespace')
   if (!resource)
     return fail(
@@ -134,7 +134,7 @@ function formatResource({ resource, name, namespace }: ResourceInfo): string {
   return `${namespace}/${name} ${version}, Kind=${resource.kind}`
 }
 
-const isConflict = (error: KubectlError): boolean => error.by === 'server' && error.status.code === 409
+const isConflict = (error: KubectlError): boolean => error.origin === 'server' && error.status.code === 409
 
 export const MANAGER = 'helm'
 
@@ -183,10 +183,10 @@ export function updateResources(
     try {
       applyResource(ctx, item)
     } catch (thrown) {
-      const { fault } = thrown as { readonly fault?: string }
-      if (fault === undefined) throw thrown
-      if (isNew) fail(`failed to create resource: ${fault}`)
-      errors.push(fault)
+      if (!isTemplateError(thrown)) throw thrown
+      const { message } = thrown
+      if (isNew) fail(`failed to create resource: ${message}`)
+      errors.push(message)
     }
   }
   if (errors.length > 0) fail(errors.join(' && '))

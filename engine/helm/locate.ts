@@ -8,7 +8,7 @@
 
 import { absolutePath, joinPath } from '../kubectl/paths.ts'
 import { writeStdout } from '../kubectl/session.ts'
-import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
+import { catchTemplateError, fail, isTemplateError } from '../lang/go-template/errors.ts'
 import { newBudget, spend } from '../std/budget.ts'
 import { lazy } from '../std/cache.ts'
 import { goQuote } from '../std/go-text.ts'
@@ -50,7 +50,7 @@ export function saveRepositories(ctx: HelmContext, repositories: readonly Reposi
 
 const isSameUrl = (a: string, b: string): boolean => a.replace(/\/+$/, '') === b.replace(/\/+$/, '')
 
-/** The charts in a repository. Throws a fault if it is unreachable. */
+/** The charts in a repository. Throws a `TemplateError` if it is unreachable. */
 export function fetchIndex(url: string): readonly Chart[] {
   if (isSameUrl(url, REPOSITORY_URL)) return builtInCharts()
   const host = /^https?:\/\/([^/:]+)/.exec(url)?.[1]
@@ -64,7 +64,8 @@ export function fetchIndex(url: string): readonly Chart[] {
 export function refreshRepositories({ session }: HelmContext, repositories: readonly Repository[]): void {
   writeStdout(session, 'Hang tight while we grab the latest from your chart repositories...\n')
   for (const { name, url } of repositories) {
-    if (isFault(orFault(() => fetchIndex(url)))) fail(`failed to update the following repositories: [${url}]`)
+    if (isTemplateError(catchTemplateError(() => fetchIndex(url))))
+      fail(`failed to update the following repositories: [${url}]`)
     writeStdout(session, `...Successfully got an update from the ${goQuote(name)} chart repository\n`)
   }
   writeStdout(session, 'Update Complete. ⎈Happy Helming!⎈\n')

@@ -4,7 +4,7 @@
  * Upstream: helm.sh/helm/v4/pkg/release/v1/util
  */
 
-import { fail } from '../lang/go-template/fault.ts'
+import { fail } from '../lang/go-template/errors.ts'
 import { type Limit, limitMessage } from '../std/budget.ts'
 import { type Cache, sizedCache, weakCache } from '../std/cache.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../std/json-value.ts'

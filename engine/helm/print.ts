@@ -4,7 +4,7 @@
  * Upstream: helm.sh/helm/v4/pkg/cmd (status.go, list.go, history.go), pkg/cli/output
  */
 import { writeStdout } from '../kubectl/session.ts'
-import { fail } from '../lang/go-template/fault.ts'
+import { fail } from '../lang/go-template/errors.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
 import type { JsonValue } from '../std/json-value.ts'
@@ -54,7 +54,7 @@ export interface ReleasePrintOptions {
   readonly withoutNotes?: boolean
   readonly isDryRun?: boolean
   /** Extra text after the test results, used for values. */
-  readonly more?: string
+  readonly extraText?: string
   readonly withManifest?: boolean
 }
 
@@ -78,7 +78,7 @@ export function releaseText(release: Release, options: ReleasePrintOptions = {})
       ? `HOOKS:\n${hooks.map((hook) => sourceText(hook.path, hook.manifest)).join('')}MANIFEST:\n${manifest}\n`
       : ''
   const notes = info.notes && !options.withoutNotes ? `NOTES:\n${info.notes.trim()}\n` : ''
-  return `${heading.join('\n')}\n${testsText(release)}${options.more ?? ''}${manifestSection}${notes}`
+  return `${heading.join('\n')}\n${testsText(release)}${options.extraText ?? ''}${manifestSection}${notes}`
 }
 
 /** The release without its chart, for structured output. */

@@ -37,7 +37,7 @@ const count = (object: JsonObject, part: 'spec' | 'status', field: string, fallb
   Number(jsonAtPath(object, part, field) ?? fallback)
 
 /** Returns InProgress with the message of the first unmet check. */
-const firstUnmet = (steps: readonly (readonly [is: boolean, message: string])[]): Readiness | undefined => {
+const firstPending = (steps: readonly (readonly [isPending: boolean, message: string])[]): Readiness | undefined => {
   const step = steps.find(([isMissing]) => isMissing)
   return step && inProgress(step[1])
 }
@@ -54,7 +54,7 @@ function deploymentStatus(object: JsonObject): Readiness {
   ]
   const hasNewSet = conditionOf(object, 'Progressing')?.reason === 'NewReplicaSetAvailable'
   return (
-    firstUnmet([
+    firstPending([
       [desired > replicas, `Replicas: ${replicas}/${desired}`],
       [desired > updated, `Updated: ${updated}/${desired}`],
       [replicas > desired, `Pending termination: ${replicas - desired}`],
@@ -73,7 +73,7 @@ function statefulSetStatus(object: JsonObject): Readiness {
   const statusCount = (field: string): number => count(object, 'status', field)
   const isMixed = jsonAtPath(object, 'status', 'currentRevision') !== jsonAtPath(object, 'status', 'updateRevision')
   return (
-    firstUnmet([
+    firstPending([
       [desired > statusCount('replicas'), `Replicas: ${statusCount('replicas')}/${desired}`],
       [desired > statusCount('readyReplicas'), `Ready: ${statusCount('readyReplicas')}/${desired}`],
       [statusCount('replicas') > desired, `Pending termination: ${statusCount('replicas') - desired}`],
@@ -91,7 +91,7 @@ function daemonSetStatus(object: JsonObject): Readiness {
     `${name}: ${statusCount(field)}/${desired}`,
   ]
   return (
-    firstUnmet([
+    firstPending([
       [
         jsonAtPath(object, 'status', 'observedGeneration') === undefined,
         'DaemonSet status.observedGeneration not found',
@@ -108,7 +108,7 @@ function replicaSetStatus(object: JsonObject): Readiness {
   const desired = count(object, 'spec', 'replicas', 1)
   const statusCount = (field: string): number => count(object, 'status', field)
   return (
-    firstUnmet([
+    firstPending([
       [isTrue(object, 'ReplicaFailure'), 'Replica Failure condition. Check Pods'],
       [desired > statusCount('fullyLabeledReplicas'), `Labelled: ${statusCount('fullyLabeledReplicas')}/${desired}`],
       [desired > statusCount('availableReplicas'), `Available: ${statusCount('availableReplicas')}/${desired}`],

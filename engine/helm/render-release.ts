@@ -7,7 +7,7 @@ import { discover, groupVersion, pathOf, resourceForKind } from '../kubectl/disc
 import { isKubectlError } from '../kubectl/errors.ts'
 import { readFile } from '../kubectl/paths.ts'
 import { functions } from '../lang/go-template/call.ts'
-import { fail, isFault, orFault, refuse } from '../lang/go-template/fault.ts'
+import { catchTemplateError, fail, isTemplateError, rejectInput } from '../lang/go-template/errors.ts'
 import { isMap, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../lang/go-template/values.ts'
 import { type Chart, type Files, readValues } from './chart/chart.ts'
 import { mergeMaps, type Table } from './chart/coalesce.ts'
@@ -16,7 +16,7 @@ import { type ReleaseOptions, type RenderEnvironment, render } from './chart/ren
 import { validateAgainstSchema } from './chart/schema.ts'
 import { parseConstraint, parseSemver, satisfies } from './chart/semver.ts'
 import { parseInto, parseLiteralInto, typedValue, type ValueParser } from './chart/strvals.ts'
-import { faultOf, type HelmContext, requestOrUndefined } from './context.ts'
+import { type HelmContext, requestOrUndefined, toHelmError } from './context.ts'
 import { fromJson } from './functions/formats.ts'
 import { KNOWN_VERSIONS } from './known-versions.ts'
 import { type DocumentCache, type Hook, type Manifest, sortManifests, sourceText } from './manifests.ts'
@@ -26,10 +26,10 @@ function readText(ctx: HelmContext, path: string): string {
   return text === undefined ? fail(`open ${path}: no such file or directory`) : String(text)
 }
 
-/** Runs a function and prefixes the message of any fault. */
+/** Runs a function and prefixes the message of any `TemplateError`. */
 export function withErrorPrefix<Result>(prefix: string, run: () => Result): Result {
-  const result = orFault(run)
-  return isFault(result) ? fail(prefix + result.fault, result) : result
+  const result = catchTemplateError(run)
+  return isTemplateError(result) ? fail(prefix + result.message, result) : result
 }
 
 /** Merges the values files in order, then applies the --set flags. */
@@ -39,7 +39,8 @@ export function mergeUserValues(ctx: HelmContext): ValueMap {
   let table = files.reduce<ValueMap>(mergeMaps, {}) as Table
   for (const line of flags.list('set-json')) {
     if (line.trim().startsWith('{')) table = mergeMaps(table, jsonTable(line)) as Table
-    else if (isFault(orFault(() => parseInto(table, line, 'json')))) fail(`failed parsing --set-json data ${line}`)
+    else if (isTemplateError(catchTemplateError(() => parseInto(table, line, 'json'))))
+      fail(`failed parsing --set-json data ${line}`)
   }
   const each = (name: string, parseValue: ValueParser): void => {
     for (const line of flags.list(name))
@@ -116,7 +117,7 @@ const defaultCapabilities = (ctx: HelmContext): Value => {
 function clusterCapabilities(ctx: HelmContext): Value {
   const version = requestOrUndefined(ctx, { method: 'GET', path: '/version' })
   const resources = discover(ctx.session)
-  if (isKubectlError(resources)) return fail(faultOf(resources).fault)
+  if (isKubectlError(resources)) return fail(toHelmError(resources).message)
   const names = resources.flatMap((resource) => [groupVersion(resource), `${groupVersion(resource)}/${resource.kind}`])
   return capabilitiesWith(String(version?.gitVersion), [...new Set(names)])
 }
@@ -192,13 +193,13 @@ export function renderRelease(loaded: Chart, options: RenderOptions): Rendered {
   const values = coalesceValues(chart, supplied)
   const schemaErrors = skipsSchemaValidation ? '' : validateAgainstSchema(chart, values)
   if (schemaErrors)
-    refuse(`values don't meet the specifications of the schema(s) in the following chart(s):\n${schemaErrors}`)
+    rejectInput(`values don't meet the specifications of the schema(s) in the following chart(s):\n${schemaErrors}`)
   checkKubeVersion(chart, environment.capabilities)
   const files = render(chart, values, release, environment)
   const objects = Object.fromEntries(Object.entries(files).filter(([path]) => !path.endsWith(NOTES)))
-  const sorted = orFault(() => sortManifests(objects, options.documents))
-  if (!isFault(sorted)) return { chart, ...sorted, files: objects, notes: notesIn(files, chart, withAllNotes) }
+  const sorted = catchTemplateError(() => sortManifests(objects, options.documents))
+  if (!isTemplateError(sorted)) return { chart, ...sorted, files: objects, notes: notesIn(files, chart, withAllNotes) }
   const texts = Object.entries(objects).filter(([, text]) => text.trim() !== '')
   options.onInvalidYaml?.(texts.map(([path, text]) => sourceText(path, text)).join(''))
-  return fail(sorted.fault)
+  return fail(sorted.message)
 }

@@ -8,7 +8,7 @@
 
 import { isKubectlError, messageOf } from '../kubectl/errors.ts'
 import { requestObject } from '../kubectl/session.ts'
-import { fail } from '../lang/go-template/fault.ts'
+import { fail } from '../lang/go-template/errors.ts'
 import { toJson, type ValueMap } from '../lang/go-template/values.ts'
 import { decodeBase64, encodeBase64, textOfUtf8, utf8Bytes } from '../std/base64.ts'
 import { type Limit, newBudget } from '../std/budget.ts'
@@ -180,7 +180,7 @@ export function listReleases(ctx: HelmContext, namespace: string | undefined, se
 
 const NOT_FOUND = 'release: not found'
 
-/** A release's revisions, oldest first. Throws a fault if there are none. */
+/** A release's revisions, oldest first. Throws a `TemplateError` if there are none. */
 export function historyOf(ctx: HelmContext, namespace: string, name: string): readonly Release[] {
   const found = listReleases(ctx, namespace, `name=${name}`)
   return found.length > 0 ? found.toSorted((a, b) => a.version - b.version) : fail(NOT_FOUND)

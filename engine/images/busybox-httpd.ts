@@ -33,7 +33,7 @@ function earlyExit(host: ProgramHost) {
 
 export const busyboxHttpd = httpServer({
   ports: (host) => [Number((flagValue(host, '-p') ?? '80').replace(/^.*:/, ''))],
-  instead: earlyExit,
+  runInstead: earlyExit,
   handle: (request, host) => {
     const path = `${flagValue(host, '-h') ?? host.workingDirectory}${pathOf(request)}`
     const file = path.endsWith('/') ? `${path}index.html` : path

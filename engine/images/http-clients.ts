@@ -145,7 +145,7 @@ export const networkCommand =
   (host: Caller): Command => ({
     run: (state, input, command) => {
       if (input.type === 'signal') return [null, { exit: 130 }]
-      if (input.type === 'woke') return [null, toCommandOutput(state as CommandResult)]
+      if (input.type === 'timer') return [null, toCommandOutput(state as CommandResult)]
       const result = run(host, command)
       const { first, delay = first ? 1 : 0 } = result
       if (delay === 0) return [null, toCommandOutput(result)]

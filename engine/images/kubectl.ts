@@ -77,7 +77,7 @@ const withStartupDelay = (command: Command): Command => ({
     if (!previous && input.type === 'signal') return [previous, { exit: 130 }]
     if (!previous) return [{ state: undefined }, { wakeAt: host.now() + STARTUP_DELAY }]
     const { state } = previous as Started
-    const first: CommandInput = state === undefined && input.type === 'woke' ? { type: 'start' } : input
+    const first: CommandInput = state === undefined && input.type === 'timer' ? { type: 'start' } : input
     const [next, output] = command.run(state, first, host)
     return [{ state: next }, output]
   },

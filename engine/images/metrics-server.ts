@@ -15,7 +15,7 @@ import { textResponse } from './web-server.ts'
 export interface MetricsServerState {
   /** The time of the first scrape. */
   readonly firstAt: Millis
-  readonly trusts: boolean
+  readonly trustsKubelets: boolean
   /** Set once metrics are available, so that later probes do not depend on the clock. */
   readonly isReady?: true
 }
@@ -43,11 +43,14 @@ function scrapeErrors(host: ProgramHost): string {
 
 function start(host: ProgramHost): readonly [MetricsServerState, ProgramOutput] {
   const now = host.now()
-  const state = { firstAt: metricsPeriodStart(now) + METRICS_PERIOD, trusts: host.argv.includes(INSECURE_TLS_FLAG) }
+  const state = {
+    firstAt: metricsPeriodStart(now) + METRICS_PERIOD,
+    trustsKubelets: host.argv.includes(INSECURE_TLS_FLAG),
+  }
   const stderr =
     logLine('I', now, 'serving.go:380', 'Generated self-signed cert (/tmp/apiserver.crt, /tmp/apiserver.key)') +
     logLine('I', now, 'secure_serving.go:211', `Serving securely on [::]:${PORT}`)
-  return [state, { listens: [PORT], stderr, ...(!state.trusts && { wakeAt: state.firstAt }) }]
+  return [state, { listens: [PORT], stderr, ...(!state.trustsKubelets && { wakeAt: state.firstAt }) }]
 }
 
 const NOT_READY = '[+]ping ok\n[-]metric-storage-ready failed: reason withheld\nreadyz check failed\n'
@@ -57,10 +60,10 @@ export const metricsServer: Program<MetricsServerState> = {
   run: (state, input, host) => {
     if (!state) return start(host)
     if (input.type === 'signal') return [state, { exit: 0 }]
-    if (input.type === 'woke') return [state, { stderr: scrapeErrors(host), wakeAt: host.now() + METRICS_PERIOD }]
+    if (input.type === 'timer') return [state, { stderr: scrapeErrors(host), wakeAt: host.now() + METRICS_PERIOD }]
     if (input.type !== 'http') return [state, {}]
     if (input.request.path !== '/readyz' || state.isReady) return [state, { response: textResponse('ok') }]
-    if (!state.trusts || host.now() < state.firstAt) return [state, { response: textResponse(NOT_READY, 500) }]
+    if (!state.trustsKubelets || host.now() < state.firstAt) return [state, { response: textResponse(NOT_READY, 500) }]
     return [{ ...state, isReady: true }, { response: textResponse('ok') }]
   },
 }

@@ -23,12 +23,12 @@ function checkDataDirectory(host: ProgramHost): ProgramOutput | undefined {
   }
 }
 
-const { beginning: _, ...server } = httpServer({
+const { precomputedStart: _, ...server } = httpServer({
   ports: [PORT],
   banner: `{"msg":"Waiting for connections","attr":{"port":${PORT}}}\n`,
   handle: () => textResponse('', 400),
   ends: { SIGTERM: 0, SIGINT: 0 },
-  instead: checkDataDirectory,
+  runInstead: checkDataDirectory,
 })
 
 /** It has no precomputed start, because the entrypoint changes files. */

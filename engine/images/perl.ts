@@ -40,6 +40,6 @@ export const perl: Program<null> = {
     if (digits < 1 || digits > MAX_DIGITS)
       return [null, { stderr: `perl: kubefold supports only \`print bpi(N)\`, with N up to ${MAX_DIGITS}\n`, exit: 1 }]
     if (input.type === 'start') return [null, { wakeAt: host.now() + seconds(digits / 500) }]
-    return [null, input.type === 'woke' ? { stdout: `${computePi(digits)}\n`, exit: 0 } : {}]
+    return [null, input.type === 'timer' ? { stdout: `${computePi(digits)}\n`, exit: 0 } : {}]
   },
 }

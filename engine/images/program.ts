@@ -20,7 +20,7 @@ export type SignalName = 'SIGTERM' | 'SIGKILL' | 'SIGINT' | 'SIGHUP' | 'SIGUSR1'
 export type ProgramInput =
   | { readonly type: 'start' }
   /** The timer set with `wakeAt` has fired. */
-  | { readonly type: 'woke' }
+  | { readonly type: 'timer' }
   | { readonly type: 'signal'; readonly signal: SignalName }
   | { readonly type: 'http'; readonly port: number; readonly request: HttpRequest }
   /** A line received on a port that does not serve HTTP. */
@@ -45,7 +45,7 @@ export interface ProgramHost {
   readonly draw: Draw
   readonly hostKeys?: HostKeys | undefined
   /** Whether this is PID 1 of the container, which ignores signals that it has no handler for. */
-  readonly isFirst: boolean
+  readonly isPid1: boolean
   /** Whether this is a foreground child of a shell that is PID 1. */
   readonly isChildOfInit?: true
   /** Whether stdin is open. Otherwise the process reads EOF at once. */
@@ -110,12 +110,12 @@ export interface Program<State = unknown, Host extends ProgramHost = ProgramHost
   /** Lets the runtime skip computing the environment. */
   readonly ignoresEnvironment?: true
   /** The precomputed state and output of startup, for programs whose startup depends only on their ports being free. */
-  readonly beginning?: readonly [State, ProgramOutput]
+  readonly precomputedStart?: readonly [State, ProgramOutput]
   /** The program reads stdin. */
-  readonly reads?: true
+  readonly readsStdin?: true
   /** The program is woken when the kubelet has updated its Pod's volumes. */
   readonly watchesFiles?: true
-  /** A mount under this path changes startup, so `beginning` does not apply. */
+  /** A mount under this path changes startup, so `precomputedStart` does not apply. */
   readonly configDir?: string
   readonly run: (state: State | undefined, input: ProgramInput, host: Host) => readonly [State, ProgramOutput]
 }
@@ -132,7 +132,7 @@ export const SIGNAL_NUMBERS: Readonly<Record<SignalName, number>> = {
 
 /** The default action for a signal without a handler: PID 1 ignores it, and any other process terminates. */
 export const defaultSignalAction = (signal: SignalName, host: ProgramHost): ProgramOutput =>
-  host.isFirst ? {} : { exit: 128 + SIGNAL_NUMBERS[signal] }
+  host.isPid1 ? {} : { exit: 128 + SIGNAL_NUMBERS[signal] }
 
 export const getEnv = (host: ProgramHost, name: string): string | undefined => {
   for (let i = host.environment.length - 1; i >= 0; i--)

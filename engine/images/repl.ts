@@ -47,7 +47,7 @@ function handleInput<State>(
 }
 
 export const replProgram = <State>(repl: Repl<State>): Program<ReplSession<State> | null> => ({
-  reads: true,
+  readsStdin: true,
   run: (session, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
     if (!session) {

@@ -30,13 +30,14 @@ const CONNECT_TIMEOUT = seconds(5)
 
 export interface UpstreamFailure {
   readonly code: 502 | 504
-  readonly why: string
+  readonly explanation: string
   readonly after: Millis
   /** Whether the endpoint received the request. */
   readonly wasSent: boolean
 }
 
-export const isUpstreamFailure = (result: HttpResponse | UpstreamFailure): result is UpstreamFailure => 'why' in result
+export const isUpstreamFailure = (result: HttpResponse | UpstreamFailure): result is UpstreamFailure =>
+  'explanation' in result
 
 interface CallOptions {
   readonly connectTimeout?: Millis | undefined
@@ -53,12 +54,12 @@ export function callServer(
 ): HttpResponse | UpstreamFailure {
   const result = host.fetch(address, port, { ...withForwardedHeaders(request), ...(isSecure && { isSecure }) })
   const { after = 0 } = result
-  const timedOut = { code: 504, why: `${address}:${port} did not answer` } as const
+  const timedOut = { code: 504, explanation: `${address}:${port} did not answer` } as const
   if (!isFetchFailure(result)) return after > readTimeout ? { ...timedOut, after: readTimeout, wasSent: true } : result
   if (result.error === 'timeout' || after > connectTimeout)
     return { ...timedOut, after: Math.min(after, connectTimeout), wasSent: false }
-  const why = `${address}:${port} ${result.error === 'refused' ? 'refused the connection' : 'is unreachable'}`
-  return { code: 502, why, after, wasSent: false }
+  const explanation = `${address}:${port} ${result.error === 'refused' ? 'refused the connection' : 'is unreachable'}`
+  return { code: 502, explanation, after, wasSent: false }
 }
 
 export const randomIndex = (servers: readonly UpstreamServer[], request: HttpRequest, host: ProgramHost): number =>
@@ -73,7 +74,7 @@ export function proxyTo(
 ): HttpResponse {
   const timeouts = { connectTimeout: Math.min(CONNECT_TIMEOUT, timeout), readTimeout: timeout }
   const result = callServer(servers[randomIndex(servers, request, host)]!, request, host, timeouts)
-  return isUpstreamFailure(result) ? { ...errorResponse(result.code, result.why), after: result.after } : result
+  return isUpstreamFailure(result) ? { ...errorResponse(result.code, result.explanation), after: result.after } : result
 }
 
 interface ProxyOptions {

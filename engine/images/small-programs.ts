@@ -56,7 +56,7 @@ export const stress: Program<null> = {
     if (input.type === 'signal') return [null, { exit: 143 }]
     const [, count = '0', unit = ''] = /^(\d{1,9})([smhd]?)$/.exec(flagValue(host, '--timeout', '-t') ?? '') ?? []
     const timeout = Number(count) * own(TIME_UNITS, unit)!
-    if (input.type === 'woke')
+    if (input.type === 'timer')
       return [null, { stdout: `stress: info: [1] successful run completed in ${timeout}s\n`, exit: 0 }]
     if (input.type !== 'start') return [null, {}]
     const size = flagValue(host, '--vm-bytes', '-mem-total')

@@ -28,11 +28,11 @@ interface State {
   readonly mode: 'web' | 'hog' | 'signals' | 'crash'
   readonly startedAt: number
   readonly listening: boolean
-  readonly sick: boolean
-  readonly took: number
+  readonly isUnhealthy: boolean
+  readonly allocatedMb: number
   readonly draining: boolean
   /** The exit code requested through /exit. */
-  readonly leaving: number | null
+  readonly requestedExit: number | null
 }
 
 type Step = readonly [State, ProgramOutput]
@@ -50,10 +50,10 @@ function start(host: ProgramHost): Step {
     mode: mode ?? 'web',
     startedAt: host.now(),
     listening: false,
-    sick: false,
-    took: 0,
+    isUnhealthy: false,
+    allocatedMb: 0,
     draining: false,
-    leaving: null,
+    requestedExit: null,
   }
   if (!mode) return [state, { stderr: `app: unknown command ${requestedMode}\n`, exit: 2 }]
   if (mode === 'signals') return [state, { stdout: 'started\n' }]
@@ -81,11 +81,11 @@ const MB = 1024 ** 2
 const BASE_MEMORY = 3 * MB
 
 function allocate(state: State, host: ProgramHost): Step {
-  const took = state.took + STEP_MB
-  if (state.took >= Number(host.argv[2] ?? '0')) return [state, {}]
+  const allocatedMb = state.allocatedMb + STEP_MB
+  if (state.allocatedMb >= Number(host.argv[2] ?? '0')) return [state, {}]
   return [
-    { ...state, took },
-    { stdout: `took ${took} MB\n`, memory: took * MB + BASE_MEMORY, wakeAt: host.now() + 50 },
+    { ...state, allocatedMb },
+    { stdout: `took ${allocatedMb} MB\n`, memory: allocatedMb * MB + BASE_MEMORY, wakeAt: host.now() + 50 },
   ]
 }
 
@@ -95,7 +95,7 @@ function wake(state: State, host: ProgramHost): Step {
     const code = Number(host.argv[3] ?? '0')
     return [state, { stdout: `leaving with ${code}\n`, exit: code }]
   }
-  if (state.leaving !== null) return [state, { exit: state.leaving }]
+  if (state.requestedExit !== null) return [state, { exit: state.requestedExit }]
   return state.draining ? [state, { exit: 0 }] : listen(state, host)
 }
 
@@ -126,7 +126,7 @@ function onSignal(state: State, signal: SignalName, host: ProgramHost): Step {
 }
 
 function health(state: State, host: ProgramHost): HttpResponse {
-  if (state.sick) return textResponse('sick\n', 500)
+  if (state.isUnhealthy) return textResponse('sick\n', 500)
   const delay = envNumber(host, 'READY_DELAY')
   return delay > 0 && host.now() - state.startedAt < seconds(delay)
     ? textResponse('not yet\n', 503)
@@ -143,13 +143,13 @@ function sortedHeaders(request: HttpRequest): readonly (readonly [string, string
 
 const HANDLERS: Readonly<Record<string, (state: State, request: HttpRequest, host: ProgramHost) => Step>> = {
   '/healthz': (state, _request, host) => [state, { response: health(state, host) }],
-  '/sick': (state) => [{ ...state, sick: true }, { response: textResponse('now sick\n') }],
-  '/well': (state) => [{ ...state, sick: false }, { response: textResponse('now well\n') }],
+  '/sick': (state) => [{ ...state, isUnhealthy: true }, { response: textResponse('now sick\n') }],
+  '/well': (state) => [{ ...state, isUnhealthy: false }, { response: textResponse('now well\n') }],
   '/exit': (state, request, host) => {
-    const leaving = Number(queryOf(request).get('code') ?? '0')
+    const requestedExit = Number(queryOf(request).get('code') ?? '0')
     return [
-      { ...state, leaving },
-      { stdout: `asked to exit ${leaving}\n`, wakeAt: host.now() },
+      { ...state, requestedExit },
+      { stdout: `asked to exit ${requestedExit}\n`, wakeAt: host.now() },
     ]
   },
   '/sleep': (state, request) => {
@@ -166,7 +166,7 @@ const HANDLERS: Readonly<Record<string, (state: State, request: HttpRequest, hos
 
 function serve(state: State, port: number, request: HttpRequest, host: ProgramHost): Step {
   if (isHealthCheck(request)) {
-    const health = healthOfService(request, '', state.sick ? 'NOT_SERVING' : 'SERVING')
+    const health = healthOfService(request, '', state.isUnhealthy ? 'NOT_SERVING' : 'SERVING')
     return [state, port === envNumber(host, 'GRPC_PORT') ? { response: health } : {}]
   }
   const handler = own(HANDLERS, pathOf(request))
@@ -179,7 +179,7 @@ function step(state: State | undefined, input: ProgramInput, host: ProgramHost):
   if (!state) return start(host)
   if (input.type === 'signal') return onSignal(state, input.signal, host)
   if (input.type === 'http') return serve(state, input.port, input.request, host)
-  return input.type === 'woke' ? wake(state, host) : [state, {}]
+  return input.type === 'timer' ? wake(state, host) : [state, {}]
 }
 
 export const switchableServer: Program<State> = { run: step }

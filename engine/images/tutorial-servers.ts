@@ -39,7 +39,7 @@ const notFound = `nginx: [emerg] host not found in upstream "${BACKEND}" in /etc
 export const helloFrontend = httpServer({
   ports: () => [80],
   needsEnvironment: true,
-  instead: (host) => (resolveAddress(host, BACKEND) ? undefined : { stderr: notFound, exit: 1 }),
+  runInstead: (host) => (resolveAddress(host, BACKEND) ? undefined : { stderr: notFound, exit: 1 }),
   handle: (request, host) => {
     const answer = host.fetch(BACKEND, 80, request)
     return isFetchFailure(answer) ? errorPage(502) : answer

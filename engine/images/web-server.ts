@@ -20,7 +20,7 @@ export interface HttpServerOptions<Host extends ProgramHost = ProgramHost> {
    * Returns output that replaces normal startup, such as the result of `-v` or an error about missing or unwritable
    * files.
    */
-  readonly instead?: (host: Host) => ProgramOutput | undefined
+  readonly runInstead?: (host: Host) => ProgramOutput | undefined
 }
 
 /** Whether the command line ends with an option such as `-t` or `-s reload`, which does not start a server. */
@@ -46,10 +46,10 @@ const precomputeStart = <Host extends ProgramHost>({
   typeof ports === 'function' || typeof banner === 'function' ? undefined : [UP, listenOutput(ports, banner)]
 
 function start<Host extends ProgramHost>(
-  { ports, banner, instead }: HttpServerOptions<Host>,
+  { ports, banner, runInstead }: HttpServerOptions<Host>,
   host: Host,
 ): ProgramOutput {
-  const earlyOutput = instead?.(host)
+  const earlyOutput = runInstead?.(host)
   if (earlyOutput) return earlyOutput
   const requested = typeof ports === 'function' ? ports(host) : ports
   const taken = requested.find(host.isListening)
@@ -62,10 +62,10 @@ export const httpServer = <Host extends ProgramHost = ProgramHost>(
   server: HttpServerOptions<Host>,
 ): Program<string, Host> => {
   const { handle, log, ends = DEFAULT_EXIT_CODES, needsEnvironment } = server
-  const beginning = precomputeStart(server)
+  const precomputedStart = precomputeStart(server)
   return {
     ...(!needsEnvironment && { ignoresEnvironment: true as const }),
-    ...(beginning && { beginning }),
+    ...(precomputedStart && { precomputedStart }),
     run: (state, input, host) => {
       if (input.type === 'start') return [UP, start(server, host)]
       if (input.type === 'signal') {

@@ -36,7 +36,7 @@ export interface Attachment {
   /** Overrides the Pod's termination grace period, in seconds. */
   readonly grace?: number
   /** The command exits with the container's exit code. */
-  readonly tellsEnd: boolean
+  readonly returnsExitCode: boolean
   readonly until: number
 }
 
@@ -100,7 +100,7 @@ function follow(session: Session, stage: AttachState): CommandResult {
   if (jsonAtPath(state, 'running') || terminated) return attach(session, stage)
   if (session.client.now > attachment.until)
     return deletePodIfRequested(session, attachment) ?? kubectlError('timed out waiting for the condition')
-  return { progress: stage, lookAgainAfter: 100, ...(attachment.stdin && { readsInput: true, isWorking: true }) }
+  return { progress: stage, resumeAfter: 100, ...(attachment.stdin && { readsInput: true, isWorking: true }) }
 }
 
 /** Fetches the container's log. */
@@ -134,7 +134,7 @@ function attach(session: Session, stage: AttachState): CommandResult {
   const tty = canUseTerminal(session, attachment.tty)
   if (!attachment.quiet) writeStderr(session, ATTACH_NOTES)
   const connection = connectionTo('attach', attachment, { stdin: attachment.stdin, tty })
-  return { ...stayConnected({ ...stage, step: 'attached', connection, prompt }, connection), lookAgainAfter: 1 }
+  return { ...stayConnected({ ...stage, step: 'attached', connection, prompt }, connection), resumeAfter: 1 }
 }
 
 function pumpStreams(session: Session, stage: AttachState, before: StreamConnection): CommandResult {
@@ -153,7 +153,9 @@ function pumpStreams(session: Session, stage: AttachState, before: StreamConnect
 }
 
 const leave = (session: Session, attachment: Attachment): CommandResult =>
-  attachment.tellsEnd ? follow(session, { attachment, step: 'ending' }) : deletePodIfRequested(session, attachment)
+  attachment.returnsExitCode
+    ? follow(session, { attachment, step: 'ending' })
+    : deletePodIfRequested(session, attachment)
 
 function finish(session: Session, { attachment }: AttachState): CommandResult {
   writeStdout(session, reattachMessage(attachment))

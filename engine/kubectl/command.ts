@@ -15,8 +15,8 @@ export type Progress = object
 /** The result of a command that is still running: its saved state and the maximum delay until it is resumed. */
 export interface Continuation {
   readonly progress: Progress
-  readonly lookAgainAfter: Millis
-  /** A program to run first in the same terminal. `follow` receives its result as `ended`. */
+  readonly resumeAfter: Millis
+  /** A program to run first in the same terminal. `resume` receives its result as `ended`. */
   readonly runs?: readonly string[]
   /**
    * The command reads terminal input; on resume, the client's stdin holds the new input. With `keys` it also receives
@@ -70,8 +70,8 @@ export interface Command {
   readonly deprecated?: string
   /** If absent, the command only has subcommands and prints its help. */
   readonly run?: (invocation: Invocation) => CommandResult
-  /** Resumes the command from the state that `run` or the previous `follow` returned. */
-  readonly follow?: (invocation: Invocation, progress: Progress, ended?: ProgramResult) => CommandResult
+  /** Resumes the command from the state that `run` or the previous `resume` returned. */
+  readonly resume?: (invocation: Invocation, progress: Progress, ended?: ProgramResult) => CommandResult
   /** Returns completions for the next argument. */
   readonly complete?: (invocation: Invocation, prefix: string) => readonly string[] | Completion | undefined
   /** `--help` shows an empty line. */
@@ -84,9 +84,9 @@ export interface Command {
   readonly exit?: number
 }
 
-export const continueWith = (progress: Progress, lookAgainAfter: Millis = 1000): Continuation => ({
+export const continueWith = (progress: Progress, resumeAfter: Millis = 1000): Continuation => ({
   progress,
-  lookAgainAfter,
+  resumeAfter,
 })
 
 export const isContinuation = (result: CommandResult): result is Continuation =>

@@ -70,7 +70,7 @@ export function completePluginLine(
   const program = client.programs?.().find((path) => baseName(path) === helper)
   if (program === undefined) {
     const missing = `[Debug] Plugin kubectl-${name} does not provide a matching completion executable\n`
-    return completionOutcome({ words: candidates, directive: 0 }, err + missing, withDescriptions)
+    return completionOutcome({ candidates, directive: 0 }, err + missing, withDescriptions)
   }
   const args = words.slice(depth)
   return {
@@ -79,7 +79,7 @@ export function completePluginLine(
     running: {
       argv: [withDescriptions ? '__complete' : '__completeNoDesc', ...words],
       progress: { candidates },
-      lookAgainAfter: 0,
+      resumeAfter: 0,
       runs: [program, ...args],
     },
   }
@@ -90,12 +90,14 @@ function parseCompletionOutput({ code, output }: ProgramResult): Completion {
   const lines = code === 0 ? output.split('\n').filter((line) => line !== '') : []
   const directiveMatch = /^:(\d+)$/.exec(lines.at(-1) ?? '')
   return directiveMatch
-    ? { words: lines.slice(0, -1), directive: Number(directiveMatch[1]) }
-    : { words: lines, directive: 0 }
+    ? { candidates: lines.slice(0, -1), directive: Number(directiveMatch[1]) }
+    : { candidates: lines, directive: 0 }
 }
 
 export function finishPluginCompletion({ argv, progress }: RunningCommand, ended: ProgramResult | undefined): Outcome {
-  const { words, directive } = ended ? parseCompletionOutput(ended) : { words: [], directive: NO_FILES }
+  const { candidates: words, directive } = ended
+    ? parseCompletionOutput(ended)
+    : { candidates: [], directive: NO_FILES }
   const { candidates } = progress as { readonly candidates: readonly string[] }
-  return completionOutcome({ words: [...candidates, ...words], directive }, '', argv[0] === '__complete')
+  return completionOutcome({ candidates: [...candidates, ...words], directive }, '', argv[0] === '__complete')
 }

@@ -18,7 +18,7 @@ import { findObjects, itemsOf, listObjects, nameAt, namespaceOf } from './resour
 import type { Session } from './session.ts'
 
 const matchPrefix = (list: readonly string[], prefix: string): Completion => ({
-  words: list.filter((word) => word.startsWith(prefix)),
+  candidates: list.filter((word) => word.startsWith(prefix)),
   directive: NO_FILES,
 })
 
@@ -126,16 +126,16 @@ export function completeFlagValue(invocation: Invocation, command: Command, flag
   switch (flag) {
     case 'subresource':
       if (command.name === 'can-i') break
-      return { words: ['status', 'scale', 'resize'], directive: NO_FILES }
+      return { candidates: ['status', 'scale', 'resize'], directive: NO_FILES }
     case 'namespace':
       return matchPrefix(objectNames(invocation, 'namespaces'), prefix)
     case 'filename':
-      return { words: ['json', 'yaml', 'yml'], directive: FILTER_EXTENSIONS }
+      return { candidates: ['json', 'yaml', 'yml'], directive: FILTER_EXTENSIONS }
     default:
   }
   // A command's own flag shadows the global flag of the same name.
   const section = hasOwn(command.flags, flag) ? undefined : own(IN_KUBECONFIG, flag)
-  return section ? matchPrefix(configNames(invocation, section), prefix) : { words: [], directive: 0 }
+  return section ? matchPrefix(configNames(invocation, section), prefix) : { candidates: [], directive: 0 }
 }
 
 /**
@@ -143,9 +143,9 @@ export function completeFlagValue(invocation: Invocation, command: Command, flag
  * completed.
  */
 function typesFor(invocation: Invocation, types: readonly string[], prefix: string): readonly string[] {
-  if (types.length > 0) return matchPrefix(types, prefix).words
+  if (types.length > 0) return matchPrefix(types, prefix).candidates
   const before = prefix.slice(0, prefix.lastIndexOf(',') + 1)
-  return matchPrefix(typeNames(invocation), prefix.slice(before.length)).words.map((name) => before + name)
+  return matchPrefix(typeNames(invocation), prefix.slice(before.length)).candidates.map((name) => before + name)
 }
 
 /** The object names of one type, except those already on the command line. */
@@ -187,8 +187,8 @@ export function typeThenNames(
     )
   }
   const found = typesFor(invocation, types, prefix)
-  if (args.length === 0) return { words: found, directive: NO_FILES }
-  return { words: found.map((type) => `${type}/`), directive: NO_FILES | NO_SPACE }
+  if (args.length === 0) return { candidates: found, directive: NO_FILES }
+  return { candidates: found.map((type) => `${type}/`), directive: NO_FILES | NO_SPACE }
 }
 
 /** Like `typeThenNames`, restricted to some types. */
@@ -220,14 +220,14 @@ export const podThenPort = (invocation: Invocation, prefix: string): Completion 
 export function completePod(invocation: Invocation, prefix: string): Completion {
   if (invocation.args.length > 0) return NO_COMPLETION
   if (prefix.includes('/')) return typeThenNames(invocation, prefix)
-  const pods = matchPrefix(objectNames(invocation, 'pods'), prefix).words
+  const pods = matchPrefix(objectNames(invocation, 'pods'), prefix).candidates
   const directive = pods.length > 0 ? NO_FILES : NO_FILES | NO_SPACE
-  return { words: [...pods, ...matchPrefix(TYPES_WITH_PODS, prefix).words], directive }
+  return { candidates: [...pods, ...matchPrefix(TYPES_WITH_PODS, prefix).candidates], directive }
 }
 
 /** Runs the command's own completion. Without one, the shell completes file names. */
 export function completeArguments(invocation: Invocation, command: Command, prefix: string): Completion {
   const candidates = command.complete?.(invocation, prefix)
-  if (candidates === undefined) return { words: [], directive: 0 }
-  return 'words' in candidates ? candidates : matchPrefix(candidates, prefix)
+  if (candidates === undefined) return { candidates: [], directive: 0 }
+  return 'candidates' in candidates ? candidates : matchPrefix(candidates, prefix)
 }

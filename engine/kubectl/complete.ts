@@ -78,7 +78,7 @@ interface LastWord {
   readonly flag?: string
   readonly prefix: string
   /** The complete words before it. */
-  readonly settled: readonly string[]
+  readonly precedingWords: readonly string[]
   readonly problem?: string
 }
 
@@ -87,24 +87,24 @@ const NAMES_FLAG = /^(?:--([^=]+)|-[^-=]*([^-=]))$/s
 /** Detects whether a flag's value is being completed: `-o=…`, `--output=…`, or the word after `-o` or `--output`. */
 function lastWord({ command, flags, words }: FoundCommand, prefix: string): LastWord {
   const equals = prefix.startsWith('-') ? prefix.indexOf('=') : -1
-  if (equals < 0 && prefix.startsWith('-')) return { prefix, settled: words }
+  if (equals < 0 && prefix.startsWith('-')) return { prefix, precedingWords: words }
   const [, long, short] = NAMES_FLAG.exec(equals < 0 ? (words.at(-1) ?? '') : prefix.slice(0, equals)) ?? []
-  if (long === undefined && short === undefined) return { prefix, settled: words }
+  if (long === undefined && short === undefined) return { prefix, precedingWords: words }
   const name = long ?? flagByShort(flags, short!)
   const flag = name === 'help' ? HELP : name === undefined ? undefined : own(flags, name)
   if (!flag)
     return {
       prefix,
-      settled: words,
+      precedingWords: words,
       problem: `Subcommand '${command.name}' does not support flag '${long ?? short}'`,
     }
-  if (equals >= 0) return { flag: name!, prefix: prefix.slice(equals + 1), settled: words }
+  if (equals >= 0) return { flag: name!, prefix: prefix.slice(equals + 1), precedingWords: words }
   return noOptDefaultOf(flag) !== undefined
-    ? { prefix, settled: words }
-    : { flag: name!, prefix, settled: words.slice(0, -1) }
+    ? { prefix, precedingWords: words }
+    : { flag: name!, prefix, precedingWords: words.slice(0, -1) }
 }
 
-const DEFAULT_COMPLETION: Completion = { words: [], directive: 0 }
+const DEFAULT_COMPLETION: Completion = { candidates: [], directive: 0 }
 
 interface CompletionResult {
   readonly completion: Completion
@@ -126,15 +126,15 @@ function completeWord(
   const { root, command, provided } = line
   const endsFlags = invocation.dashAt >= 0
   if (flag !== undefined && !endsFlags) return completeFlagValue(invocation, command, flag, prefix)
-  if (prefix.startsWith('-') && !endsFlags) return { words: flagNames(line, prefix), directive: NO_FILES }
+  if (prefix.startsWith('-') && !endsFlags) return { candidates: flagNames(line, prefix), directive: NO_FILES }
   const expectsSubcommand =
     command.commands !== undefined &&
     invocation.args.length === 0 &&
     !provided.some((name) => hasOwn(command.flags, name))
   const children = expectsSubcommand ? subcommands(root, command, prefix, client) : []
-  const { words, directive } = completeArguments(invocation, command, prefix)
+  const { candidates: words, directive } = completeArguments(invocation, command, prefix)
   return {
-    words: [...children, ...requiredFlags(command, provided, prefix), ...words],
+    candidates: [...children, ...requiredFlags(command, provided, prefix), ...words],
     directive: expectsSubcommand && !command.complete ? NO_FILES : directive,
   }
 }
@@ -151,9 +151,9 @@ function completionsFor(root: Command, words: readonly string[], client: Client)
     return { completion, err: (before[0]!.startsWith('-') ? '' : CLEARED_FLAGS_MESSAGE) + err }
   }
   const last = lastWord({ ...found, flags }, prefix)
-  const line = parseFlags(flags, last.settled)
+  const line = parseFlags(flags, last.precedingWords)
   if ('problem' in line)
-    return completionError(`Error while parsing flags from args [${last.settled.join(' ')}]: ${line.problem}`)
+    return completionError(`Error while parsing flags from args [${last.precedingWords.join(' ')}]: ${line.problem}`)
   if (last.problem && line.dashAt < 0) return completionError(last.problem)
   if (line.help) return { completion: NO_COMPLETION, err: '' }
   const session: Session = { client, commandPath: '__complete', flags: line.values, output: emptyOutput(), state: {} }

@@ -13,11 +13,11 @@ export const FILTER_EXTENSIONS = 8
 
 export interface Completion {
   /** Each candidate can be followed by a tab and a description. */
-  readonly words: readonly string[]
+  readonly candidates: readonly string[]
   readonly directive: number
 }
 
-export const NO_COMPLETION: Completion = { words: [], directive: NO_FILES }
+export const NO_COMPLETION: Completion = { candidates: [], directive: NO_FILES }
 
 const DIRECTIVE_NAMES: readonly (readonly [number, string])[] = [
   [1, 'ShellCompDirectiveError'],
@@ -34,8 +34,12 @@ const directiveText = (directive: number): string =>
     .join(', ') || 'ShellCompDirectiveDefault'
 
 /** Formats the result for the shell: one candidate per line, then `:DIRECTIVE`. */
-export function completionOutcome({ words, directive }: Completion, err: string, withDescriptions: boolean): Outcome {
-  const shown = withDescriptions ? words : words.map((word) => word.split('\t')[0]!)
+export function completionOutcome(
+  { candidates, directive }: Completion,
+  err: string,
+  withDescriptions: boolean,
+): Outcome {
+  const shown = withDescriptions ? candidates : candidates.map((word) => word.split('\t')[0]!)
   const out = [...shown.map((word) => word.trim()), `:${directive}`].map((line) => `${line}\n`).join('')
   return { out, err: `${err}Completion ended with directive: ${directiveText(directive)}\n`, code: 0 }
 }

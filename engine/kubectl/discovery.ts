@@ -83,7 +83,7 @@ export const klog = (session: Session, level: LogLevel, where: string, text: str
 
 /** Logs the error that client-go prints for each discovery attempt that cannot reach the server. */
 export function logDiscoveryError(session: Session, error: KubectlError): void {
-  if (error.by !== 'network') return
+  if (error.origin !== 'network') return
   klog(
     session,
     'E',

@@ -30,12 +30,12 @@ export interface EditState {
   readonly file: string
   readonly heading: string
   /** The object's name in errors: `configmaps "a"`. */
-  readonly about: string
+  readonly objectName: string
   readonly original: string
   /** The content that was rejected last. */
-  readonly refused?: string
+  readonly rejectedContent?: string
   /** The content to reopen the editor with. */
-  readonly shows?: string
+  readonly nextContent?: string
 }
 
 /** The delay before the editor reopens. A non-interactive editor can loop forever, so this leaves time for Ctrl-C. */
@@ -69,7 +69,7 @@ function runEditor(session: Session, state: Progress, edit: EditState, text: str
   session.client.files.write(absolutePath(session.client, edit.file), text)
   const { words, isLine } = editorOf(session)
   const runs = isLine ? ['sh', '-c', `${words.at(-1)} ${goQuote(edit.file)}`] : [...words, edit.file]
-  return { progress: { ...state, edit }, lookAgainAfter: 1000, runs }
+  return { progress: { ...state, edit }, resumeAfter: 1000, runs }
 }
 
 /** A unique temporary file name. */
@@ -80,7 +80,7 @@ const fileFor = ({ client }: Session, extension: string): string =>
 export function openEditor(
   { flags, session }: Invocation,
   objects: readonly JsonObject[],
-  about: string,
+  objectName: string,
   state: Progress = {},
   heading: string = HEADING,
 ): CommandResult {
@@ -89,7 +89,12 @@ export function openEditor(
   const isJson = output === 'json'
   const asYaml = output === 'kyaml' ? formatKyaml : formatYaml
   const original = isJson ? `${goJsonOf(shown, { indent: '    ' })}\n` : asYaml(shown)
-  const edit = { file: fileFor(session, isJson ? 'json' : 'yaml'), heading: isJson ? '' : heading, about, original }
+  const edit = {
+    file: fileFor(session, isJson ? 'json' : 'yaml'),
+    heading: isJson ? '' : heading,
+    objectName,
+    original,
+  }
   return runEditor(session, state, edit, edit.heading + original)
 }
 
@@ -101,8 +106,8 @@ function preservedFileError({ session }: Invocation, { file }: EditState, error:
 
 function reopenWith(progress: Progress, saved: string, reasons: readonly EditReason[]): CommandResult {
   const { edit } = progress as { readonly edit: EditState }
-  const shows = edit.heading + reasons.map(formatReason).join('') + saved
-  return continueWith({ ...progress, edit: { ...edit, refused: saved, shows } }, REOPEN_DELAY)
+  const nextContent = edit.heading + reasons.map(formatReason).join('') + saved
+  return continueWith({ ...progress, edit: { ...edit, rejectedContent: saved, nextContent } }, REOPEN_DELAY)
 }
 
 /** Parses and validates the saved content. Returns an error message if it is invalid. */
@@ -123,7 +128,7 @@ function isSameYaml(a: string, b: string): boolean {
 function objectsIn({ session }: Invocation, { file }: EditState): readonly Target[] | KubectlError {
   const plan = planTargets(session, { args: [], filenames: [file] })
   if (isKubectlError(plan)) return plan
-  return plan.is === 'targets' ? (combineErrors(plan.errors) ?? plan.targets) : []
+  return plan.kind === 'targets' ? (combineErrors(plan.errors) ?? plan.targets) : []
 }
 
 function validateNamespace({ session }: Invocation, targets: readonly Target[]): KubectlError | undefined {
@@ -140,7 +145,7 @@ function editorError(invocation: Invocation, edit: EditState, code: number): Kub
   const { words, isLine } = editorOf(invocation.session)
   const summary = code === 127 && !isLine ? 'unable to launch the editor' : 'there was a problem with the editor'
   const error = kubectlError(`${summary} ${goQuote(words.join(' '))}`)
-  return edit.refused === undefined ? error : preservedFileError(invocation, edit, error)
+  return edit.rejectedContent === undefined ? error : preservedFileError(invocation, edit, error)
 }
 
 /** Processes the saved file once the editor exits. `accept` performs the command's action on the edited objects. */
@@ -152,19 +157,20 @@ export function afterEditor(
 ): CommandResult {
   const { session } = invocation
   const { edit: stored } = progress as { readonly edit: EditState }
-  const { shows, ...edit } = stored
-  if (!ended) return shows === undefined ? continueWith(progress) : runEditor(session, progress, edit, shows)
+  const { nextContent, ...edit } = stored
+  if (!ended)
+    return nextContent === undefined ? continueWith(progress) : runEditor(session, progress, edit, nextContent)
   writeStdout(session, ended.output)
   if (ended.code !== 0) return editorError(invocation, edit, ended.code)
   const text = readFile(session.client, edit.file)
   const saved = withoutComments(typeof text === 'string' ? text : '')
-  if (edit.refused !== undefined && (saved === edit.refused || isSameYaml(saved, edit.refused)))
+  if (edit.rejectedContent !== undefined && (saved === edit.rejectedContent || isSameYaml(saved, edit.rejectedContent)))
     return preservedFileError(invocation, edit, kubectlError('Edit cancelled, no valid changes were saved.'))
   const validationError = validateEdited(invocation, saved)
   if (validationError !== undefined) {
-    writeStderr(session, `error: ${edit.about} is invalid\n`)
+    writeStderr(session, `error: ${edit.objectName} is invalid\n`)
     const details = [`<nil>: Invalid value: "The edited file failed validation": ${validationError}`]
-    return reopenWith(progress, saved, [{ head: `${edit.about} was not valid`, details }])
+    return reopenWith(progress, saved, [{ head: `${edit.objectName} was not valid`, details }])
   }
   const removeTempFile = (): void => session.client.files.remove(absolutePath(session.client, edit.file))
   if (isSameYaml(saved, edit.original)) {
@@ -178,7 +184,7 @@ export function afterEditor(
     return reopenWith(progress, saved, [{ head, details: [] }])
   }
   const result = validateNamespace(invocation, objects) ?? accept(objects, edit)
-  if (isKubectlError(result)) return result.by === 'silence' ? result : preservedFileError(invocation, edit, result)
+  if (isKubectlError(result)) return result.origin === 'exit' ? result : preservedFileError(invocation, edit, result)
   if (result && result.length > 0) return reopenWith(progress, saved, result)
   removeTempFile()
   return undefined

@@ -1,6 +1,6 @@
 /**
  * kubectl's errors. A `KubectlError` is returned, not thrown, and printed in one place. Its prefix (`error:`, `Error
- * from server (NotFound):`, `The Pod "x" is invalid:`) depends on its origin, `by`.
+ * from server (NotFound):`, `The Pod "x" is invalid:`) depends on its `origin`.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
  */
@@ -8,74 +8,74 @@ import type { Status, StatusCause } from '../api/status.ts'
 import { goQuote } from '../std/go-text.ts'
 import type { WatchCursor } from './watch.ts'
 
-export type KubectlError = { readonly refused: true; readonly exit?: number } & (
+export type KubectlError = { readonly isKubectlError: true; readonly exit?: number } & (
   | {
-      readonly by: 'kubectl'
+      readonly origin: 'kubectl'
       readonly message: string
       readonly bare?: true
-      readonly asked?: string
+      readonly prompt?: string
       /** A watch position from which the missing object can be awaited. */
-      readonly awaits?: WatchCursor
+      readonly watchCursor?: WatchCursor
     }
-  | { readonly by: 'server'; readonly status: Status; readonly message: string }
-  | { readonly by: 'network'; readonly server: string; readonly message: string; readonly isRefused: boolean }
-  | { readonly by: 'several'; readonly refusals: readonly KubectlError[] }
-  | { readonly by: 'silence' }
+  | { readonly origin: 'server'; readonly status: Status; readonly message: string }
+  | { readonly origin: 'network'; readonly server: string; readonly message: string; readonly isRefused: boolean }
+  | { readonly origin: 'aggregate'; readonly errors: readonly KubectlError[] }
+  | { readonly origin: 'exit' }
 )
 
 export const isKubectlError = (value: unknown): value is KubectlError =>
-  typeof value === 'object' && value !== null && (value as { refused?: unknown }).refused === true
+  typeof value === 'object' && value !== null && (value as { isKubectlError?: unknown }).isKubectlError === true
 
 export const kubectlError = (message: string, exit = 1): KubectlError => ({
-  refused: true,
-  by: 'kubectl',
+  isKubectlError: true,
+  origin: 'kubectl',
   message,
   exit,
 })
 
 /** An error that is printed without the `error:` prefix. */
 export const bareError = (message: string, exit = 1): KubectlError => ({
-  refused: true,
-  by: 'kubectl',
+  isKubectlError: true,
+  origin: 'kubectl',
   message,
   exit,
   bare: true,
 })
 
 /** The EOF error after a prompt that has no input to read. */
-export const promptEofError = (asked: string): KubectlError => ({
-  refused: true,
-  by: 'kubectl',
+export const promptEofError = (prompt: string): KubectlError => ({
+  isKubectlError: true,
+  origin: 'kubectl',
   message: 'EOF',
   exit: 1,
-  asked,
+  prompt,
 })
 
 /** Exits with a code and no message. */
-export const exitError = (exit = 1): KubectlError => ({ refused: true, by: 'silence', exit })
+export const exitError = (exit = 1): KubectlError => ({ isKubectlError: true, origin: 'exit', exit })
 
 export const serverError = (status: Status, message = status.message ?? ''): KubectlError => ({
-  refused: true,
-  by: 'server',
+  isKubectlError: true,
+  origin: 'server',
   status,
   message,
 })
 
 /** Returns undefined for no errors, the error itself for one, and an aggregate for several. */
 export function combineErrors(errors: readonly KubectlError[]): KubectlError | undefined {
-  return errors.length < 2 ? errors[0] : { refused: true, by: 'several', refusals: errors, exit: 1 }
+  return errors.length < 2 ? errors[0] : { isKubectlError: true, origin: 'aggregate', errors, exit: 1 }
 }
 
 /** Aggregates even a single error, so that each is printed on its own line without the `error:` prefix. */
 export const aggregateErrors = (errors: readonly KubectlError[]): KubectlError | undefined =>
-  errors.length === 0 ? undefined : { refused: true, by: 'several', refusals: errors, exit: 1 }
+  errors.length === 0 ? undefined : { isKubectlError: true, origin: 'aggregate', errors, exit: 1 }
 
 export const usageError = (commandPath: string, message: string): KubectlError =>
   kubectlError(`${message}\nSee '${commandPath} -h' for help and examples`)
 
 /** Prefixes an error's message. */
 export function withContext(error: KubectlError, context: string): KubectlError {
-  if (error.by === 'kubectl' || error.by === 'server') return { ...error, message: context + error.message }
+  if (error.origin === 'kubectl' || error.origin === 'server') return { ...error, message: context + error.message }
   return error
 }
 
@@ -94,7 +94,8 @@ export function reduceUntilError<Item, Result extends object>(
   return result
 }
 
-export const isNotFound = (error: KubectlError): boolean => error.by === 'server' && error.status.reason === 'NotFound'
+export const isNotFound = (error: KubectlError): boolean =>
+  error.origin === 'server' && error.status.reason === 'NotFound'
 const causeText = ({ field = '', message }: StatusCause): string => `${field}: ${message}`
 
 /** `The Pod "x" is invalid: spec.containers: Required value`, or one line for each cause. */
@@ -115,31 +116,31 @@ function serverText(status: Status, message: string): string {
 /** The method and URL at the start of a network error, which kubectl omits when it cannot connect. */
 const REQUEST_PREFIX = /^[A-Z][a-z]+ "[^"]*": /
 
-const networkText = (error: KubectlError & { by: 'network' }): string =>
+const networkText = (error: KubectlError & { origin: 'network' }): string =>
   error.isRefused
     ? `The connection to the server ${error.server} was refused - did you specify the right host or port?`
     : `Unable to connect to the server: ${error.message.replace(REQUEST_PREFIX, '')}`
 
 /** The message without a prefix, for use in a list or another message. */
 export function messageOf(error: KubectlError): string {
-  if (error.by === 'server') return error.message
-  if (error.by === 'kubectl') return error.message
-  if (error.by === 'network') return error.message
-  return error.by === 'several' ? error.refusals.map(messageOf).join(', ') : ''
+  if (error.origin === 'server') return error.message
+  if (error.origin === 'kubectl') return error.message
+  if (error.origin === 'network') return error.message
+  return error.origin === 'aggregate' ? error.errors.map(messageOf).join(', ') : ''
 }
 
 /** Formats an error for standard error, with a trailing newline. */
 export function formatKubectlError(error: KubectlError): string {
-  switch (error.by) {
-    case 'silence':
+  switch (error.origin) {
+    case 'exit':
       return ''
     case 'server':
       return `${error.status.reason === 'Invalid' ? invalidText(error.status) : serverText(error.status, error.message)}\n`
     case 'network':
       return `${networkText(error)}\n`
-    case 'several':
-      return error.refusals
-        .map((item) => (item.by === 'kubectl' ? `${item.message}\n` : formatListedError(item)))
+    case 'aggregate':
+      return error.errors
+        .map((item) => (item.origin === 'kubectl' ? `${item.message}\n` : formatListedError(item)))
         .join('')
     case 'kubectl': {
       const prefix = error.bare || error.message.startsWith('error: ') ? '' : 'error: '
@@ -150,6 +151,6 @@ export function formatKubectlError(error: KubectlError): string {
 }
 
 const formatListedError = (error: KubectlError): string =>
-  error.by === 'server' ? `${serverText(error.status, error.message)}\n` : formatKubectlError(error)
+  error.origin === 'server' ? `${serverText(error.status, error.message)}\n` : formatKubectlError(error)
 
 export const exitCodeOf = (error: KubectlError): number => error.exit ?? 1

@@ -37,7 +37,7 @@ export interface Flag {
   readonly deprecated?: string
   readonly required?: true
   /** The flag exists only if this environment variable is `true`. */
-  readonly switchedBy?: string
+  readonly featureGate?: string
   /** The error message for a flag that the real kubectl supports and kubefold does not. */
   readonly notModelled?: string
   /** Overrides the error message for a pair without `=`. */
@@ -49,7 +49,7 @@ export type Flags = Readonly<Record<string, Flag>>
 /** Drops feature-gated flags whose environment variable is not set. */
 export const enabledFlags = (flags: Flags, env: Readonly<Record<string, string>>): Flags =>
   Object.fromEntries(
-    Object.entries(flags).filter(([, { switchedBy }]) => switchedBy === undefined || env[switchedBy] === 'true'),
+    Object.entries(flags).filter(([, { featureGate }]) => featureGate === undefined || env[featureGate] === 'true'),
   )
 
 type FlagValue = string | boolean | number | readonly string[]

@@ -69,25 +69,25 @@ function unknownCommand(word: string): KubectlError {
 function outcomeOf(session: Session, result: CommandResult, argv: readonly string[], command: Command): Outcome {
   const { out, err, warned } = session.output
   if (isKubectlError(result)) {
-    const prompt = result.by === 'kubectl' ? (result.asked ?? '') : ''
+    const prompt = result.origin === 'kubectl' ? (result.prompt ?? '') : ''
     return {
       out: out + prompt,
       err: err + formatKubectlError(result),
       code:
-        command.exit !== undefined && result.by !== 'silence' && exitCodeOf(result) === 1
+        command.exit !== undefined && result.origin !== 'exit' && exitCodeOf(result) === 1
           ? command.exit
           : exitCodeOf(result),
     }
   }
   if (isContinuation(result)) {
-    const { progress, lookAgainAfter, runs, readsInput, isWorking } = result
+    const { progress, resumeAfter, runs, readsInput, isWorking } = result
     return {
       out,
       err,
       running: {
         argv,
         progress,
-        lookAgainAfter,
+        resumeAfter,
         ...(runs && { runs }),
         ...(readsInput && { readsInput }),
         ...(isWorking && { isWorking }),
@@ -214,7 +214,7 @@ function runPlugin(argv: readonly string[], client: Client): Outcome | undefined
   if (isRoot && argv[0]!.startsWith('-'))
     return finished('', `Error: flags cannot be placed before plugin name: ${argv[0]}\n`, 1)
   const runs = pluginFor(argv, client, isRoot ? 0 : 1)
-  return runs && { out: '', err: '', running: { argv, progress: {}, lookAgainAfter: 0, runs, becomes: true } }
+  return runs && { out: '', err: '', running: { argv, progress: {}, resumeAfter: 0, runs, isExec: true } }
 }
 
 const withStreamOrder = ({ output }: Session, outcome: Outcome): Outcome =>
@@ -267,6 +267,6 @@ export function resumeKubectl(running: RunningCommand, client: Client, ended?: P
   const { found, invocation } = prepared
   const { session } = invocation
   Object.assign(session.output, { err: '', errorsFirst: undefined, warned: running.warned ?? [] })
-  const result = found.command.follow?.(invocation, running.progress, ended)
+  const result = found.command.resume?.(invocation, running.progress, ended)
   return withStreamOrder(session, outcomeOf(session, result, running.argv, found.command))
 }

@@ -158,7 +158,7 @@ function withFlags(argv: readonly string[], flags: readonly string[]): readonly 
 interface OptionDefaults {
   readonly options: readonly PreferredOption[]
   readonly unknown: (flag: string) => string
-  readonly refused: (option: PreferredOption) => string
+  readonly describeRejection: (option: PreferredOption) => string
 }
 
 /** Adds the default flags that the arguments do not set. */
@@ -174,7 +174,7 @@ function applyOptions(
   for (const option of unset) {
     if (!Object.hasOwn(flags, option.name)) return { problem: defaults.unknown(option.name) }
     const parsed = parseFlags(flags, [`--${option.name}=${option.default}`])
-    if ('problem' in parsed) return { problem: `${defaults.refused(option)} err: ${parsed.problem}` }
+    if ('problem' in parsed) return { problem: `${defaults.describeRejection(option)} err: ${parsed.problem}` }
   }
   return withFlags(
     argv,
@@ -198,7 +198,8 @@ function expandAlias(
   return applyOptions(root, [...expanded, ...appendArgs], {
     options,
     unknown: (flag) => `invalid alias flag ${flag} in alias ${root.name}`,
-    refused: (option) => `could not apply value ${option.default} to flag ${option.name} in alias ${root.name}`,
+    describeRejection: (option) =>
+      `could not apply value ${option.default} to flag ${option.name} in alias ${root.name}`,
   })
 }
 
@@ -215,7 +216,7 @@ function withDefaults(
     const next = applyOptions(root, line, {
       options,
       unknown: (flag) => `invalid flag ${flag} for command ${command}`,
-      refused: (option) =>
+      describeRejection: (option) =>
         `could not apply override value ${option.default} to flag ${option.name} in command ${command}`,
     })
     if ('problem' in next) return next

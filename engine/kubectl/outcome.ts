@@ -8,11 +8,11 @@ import type { Progress } from './command.ts'
 export interface RunningCommand {
   readonly argv: readonly string[]
   readonly progress: Progress
-  readonly lookAgainAfter: Millis
+  readonly resumeAfter: Millis
   /** A program that must finish first, such as an editor or `diff`. */
   readonly runs?: readonly string[]
   /** That program replaces this command, like exec(2). */
-  readonly becomes?: true
+  readonly isExec?: true
   /** The command reads terminal input. With `keys` it also receives Ctrl-C. */
   readonly readsInput?: boolean | 'keys'
   /** With `readsInput`: the input is only forwarded, to a process that is not waiting for it. */

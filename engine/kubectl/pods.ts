@@ -148,11 +148,11 @@ export function listPodsOrWait(
   if (pods.length > 0) return pods
   const resourceVersion = String(jsonAtPath(list, 'metadata', 'resourceVersion') ?? '')
   return {
-    refused: true,
-    by: 'kubectl',
+    isKubectlError: true,
+    origin: 'kubectl',
     message: POD_WAIT_TIMEOUT_MESSAGE,
     exit: 1,
-    awaits: { ...listRequest, resourceVersion },
+    watchCursor: { ...listRequest, resourceVersion },
   }
 }
 

@@ -25,7 +25,7 @@ export interface StreamConnection {
   readonly query: Readonly<Record<string, string>>
   readonly stream?: string
   /** The message printed when the session ends. */
-  readonly farewell?: string
+  readonly closingMessage?: string
   /** The process will go on without input. */
   readonly isWorking?: boolean
 }
@@ -85,7 +85,7 @@ export function pollStream(session: Session, connection: StreamConnection, typed
 
 /** Maps the server's error for a stream request. BadRequest is reported as a failed connection upgrade. */
 function streamError(error: KubectlError): KubectlError {
-  if (error.by !== 'server' || error.status.reason === 'NotFound') return error
+  if (error.origin !== 'server' || error.status.reason === 'NotFound') return error
   return kubectlError(
     error.status.reason === 'BadRequest' ? `unable to upgrade connection: ${error.message}` : error.message,
   )
@@ -109,7 +109,7 @@ export const readStdin = ({ client }: Session): string => (typeof client.stdin =
 /** Polls again after 100 ms, or as soon as there is input. */
 export const stayConnected = (progress: unknown, connection: StreamConnection): Continuation => ({
   progress: progress as Progress,
-  lookAgainAfter: 100,
+  resumeAfter: 100,
   readsInput: connection.query.stdin === 'true' && (connection.query.tty === 'true' ? 'keys' : true),
   ...(connection.isWorking && { isWorking: true }),
 })
@@ -131,7 +131,7 @@ export function continueStream(
   if (isKubectlError(result)) return result
   const { code, connection } = result
   if (code === undefined) return stayConnected({ connection }, connection)
-  writeStdout(session, connection.farewell ?? '')
+  writeStdout(session, connection.closingMessage ?? '')
   return onExit(code)
 }
 
@@ -142,7 +142,7 @@ export function startStream(
   onExit: (code: number) => CommandResult,
 ): CommandResult {
   const state: StreamState = { connection, typed: readStdin(session) }
-  if (session.output.err !== '') return { ...stayConnected(state, connection), lookAgainAfter: 1 }
+  if (session.output.err !== '') return { ...stayConnected(state, connection), resumeAfter: 1 }
   return continueStream(session, { connection }, onExit)
 }
 

@@ -59,14 +59,14 @@ export interface ListRequest {
 
 export type TargetPlan =
   | {
-      readonly is: 'targets'
+      readonly kind: 'targets'
       readonly targets: readonly Target[]
       readonly errors: readonly KubectlError[]
       /** Whether the arguments name a single item: one name, or one file regardless of its content. */
       readonly single: boolean
       readonly fromFiles: boolean
     }
-  | { readonly is: 'listings'; readonly listings: readonly ListRequest[] }
+  | { readonly kind: 'listings'; readonly listings: readonly ListRequest[] }
 
 export interface TargetOptions {
   readonly args: readonly string[]
@@ -219,7 +219,7 @@ function planListings(session: Session, options: TargetOptions, parsedArgs: Reso
       fieldSelector: options.fieldSelector ?? '',
     })
   }
-  return { is: 'listings', listings }
+  return { kind: 'listings', listings }
 }
 
 function planNamed(session: Session, options: TargetOptions, parsedArgs: ResourceArgs): TargetPlan | KubectlError {
@@ -243,7 +243,7 @@ function planNamed(session: Session, options: TargetOptions, parsedArgs: Resourc
       return kubectlError('a resource cannot be retrieved by name across all namespaces')
     targets.push({ resource, name, namespace: resource.namespaced ? connection.namespace : '', source: '', object: {} })
   }
-  return { is: 'targets', targets, errors: [], single: pairs.length === 1, fromFiles: false }
+  return { kind: 'targets', targets, errors: [], single: pairs.length === 1, fromFiles: false }
 }
 
 function readKustomized(
@@ -279,7 +279,7 @@ function planFiles(session: Session, options: TargetOptions, parsedArgs: Resourc
       })
   // A kustomize error is reported like an unreadable file.
   if (isKubectlError(read) && options.kustomize)
-    return { is: 'targets', targets: [], errors: [read], single: false, fromFiles: true }
+    return { kind: 'targets', targets: [], errors: [read], single: false, fromFiles: true }
   if (isKubectlError(read)) return read
   const targets: Target[] = []
   const errors: KubectlError[] = [...read.errors]
@@ -292,7 +292,7 @@ function planFiles(session: Session, options: TargetOptions, parsedArgs: Resourc
   if (isKubectlError(selected)) return selected
   const files = new Set(read.manifests.map(({ source }) => source))
   const single = files.size === 1 && filenames.length < 2 && filenames[0] !== '-'
-  return { is: 'targets', targets: selected, errors, single, fromFiles: true }
+  return { kind: 'targets', targets: selected, errors, single, fromFiles: true }
 }
 
 const textAt = (object: JsonObject, ...path: string[]): string => {
@@ -362,7 +362,7 @@ function mapManifest(session: Session, { object, source }: Manifest): Target | K
 }
 
 const unrecognized = (_session: Session, error: KubectlError, source: string): KubectlError =>
-  error.by === 'network' ? kubectlError(`unable to recognize ${goQuote(source)}: ${messageOf(error)}`) : error
+  error.origin === 'network' ? kubectlError(`unable to recognize ${goQuote(source)}: ${messageOf(error)}`) : error
 
 export const targetPath = ({ resource, namespace, name }: Target, subresource?: string): string =>
   pathOf(resource, namespace || undefined, name, subresource)
@@ -417,7 +417,7 @@ export function listObjects(
 
 /** Adds the resource and selectors to a list error. */
 function listError(error: KubectlError, { resource, labelSelector, fieldSelector }: ListRequest): KubectlError {
-  if (error.by !== 'server' || (error.status.reason !== 'NotFound' && error.status.reason !== 'BadRequest'))
+  if (error.origin !== 'server' || (error.status.reason !== 'NotFound' && error.status.reason !== 'BadRequest'))
     return error
   const { group, version, plural } = resource
   const name = goQuote(`${group ? `${group}/` : '/'}${version}, Resource=${plural}`)
@@ -481,8 +481,8 @@ export function findObjects(session: Session, options: FindOptions): FoundObject
   const plan = planTargets(session, options)
   if (isKubectlError(plan)) return plan
   const targets: Target[] = []
-  const errors: KubectlError[] = plan.is === 'targets' ? [...plan.errors] : []
-  if (plan.is === 'listings') {
+  const errors: KubectlError[] = plan.kind === 'targets' ? [...plan.errors] : []
+  if (plan.kind === 'listings') {
     for (const listing of plan.listings) {
       const list = listObjects(session, listing, options.question, options.limit)
       if (isKubectlError(list)) errors.push(list)
@@ -514,15 +514,15 @@ export function visitObjects(
   options: VisitOptions,
   visit: (target: Target) => KubectlError | undefined,
 ): readonly KubectlError[] {
-  const errors: KubectlError[] = plan.is === 'targets' ? [...plan.errors] : []
+  const errors: KubectlError[] = plan.kind === 'targets' ? [...plan.errors] : []
   const collect = (error: KubectlError | undefined): void => void (error && errors.push(error))
-  for (const listing of plan.is === 'listings' ? plan.listings : []) {
+  for (const listing of plan.kind === 'listings' ? plan.listings : []) {
     const list = listObjects(session, listing, options.question, options.limit)
     if (isKubectlError(list)) collect(list)
     else for (const object of itemsOf(list, listing.resource)) collect(visit(targetOf(listing.resource, object)))
   }
-  for (const target of plan.is === 'targets' ? plan.targets : []) {
-    const needsFetch = options.latest || (plan.is === 'targets' && !plan.fromFiles)
+  for (const target of plan.kind === 'targets' ? plan.targets : []) {
+    const needsFetch = options.latest || (plan.kind === 'targets' && !plan.fromFiles)
     const object = needsFetch && !options.local ? getTarget(session, target, options.question) : target.object
     collect(isKubectlError(object) ? object : visit({ ...target, object }))
   }

@@ -166,7 +166,13 @@ export function networkError(
   const host = server.replace(/^https?:\/\//, '').replace(/\/.*$/, '')
   const verb = method[0] + method.slice(1).toLowerCase()
   const message = `${verb} "${server}${path}${encodeQuery(queryOf(query))}": ${reason}`
-  return { refused: true, by: 'network', server: host, message, isRefused: reason.includes('connection refused') }
+  return {
+    isKubectlError: true,
+    origin: 'network',
+    server: host,
+    message,
+    isRefused: reason.includes('connection refused'),
+  }
 }
 
 /** Sends a request and returns the response object. An HTTP error status becomes a KubectlError. */

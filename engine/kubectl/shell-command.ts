@@ -39,7 +39,7 @@ function scheduleFirstRequest(now: Millis, user: LastStart): Millis {
 interface State extends Waiting {
   readonly input: string
   /** Standard input has reached EOF. Reading again would return immediately and loop forever. */
-  readonly isOver?: boolean
+  readonly isStdinClosed?: boolean
   readonly running?: RunningCommand
 }
 
@@ -103,7 +103,7 @@ function clientFor(host: CommandHost, send: Send, stdin: string): Client {
 
 function toShellOutput(
   outcome: Outcome,
-  { input, isOver = false }: State,
+  { input, isStdinClosed = false }: State,
   host: CommandHost,
 ): readonly [State, CommandOutput] {
   const output = {
@@ -113,12 +113,12 @@ function toShellOutput(
   }
   if (!outcome.running) return [{ input }, { ...output, exit: outcome.code ?? 0 }]
   const state = { input, running: outcome.running }
-  const { runs, becomes = false } = outcome.running
-  if (runs) return [state, { ...output, runs: { argv: runs, capture: !becomes, mayBeMissing: true } }]
-  const reads = Boolean(outcome.running.readsInput) && !isOver
-  const wakeAt = host.now() + Math.max(outcome.running.lookAgainAfter, 1)
+  const { runs, isExec = false } = outcome.running
+  if (runs) return [state, { ...output, runs: { argv: runs, capture: !isExec, mayBeMissing: true } }]
+  const reads = Boolean(outcome.running.readsInput) && !isStdinClosed
+  const wakeAt = host.now() + Math.max(outcome.running.resumeAfter, 1)
   return [
-    { ...state, input: '', isOver },
+    { ...state, input: '', isStdinClosed },
     { ...output, ...(reads && { reads, isWorking: outcome.running.isWorking }), wakeAt },
   ]
 }
@@ -126,7 +126,7 @@ function toShellOutput(
 /** An API client program: kubectl or helm. */
 export interface Program {
   readonly start: (argv: readonly string[], client: Client) => Outcome
-  readonly follow: (running: RunningCommand, client: Client, ended?: ProgramResult) => Outcome
+  readonly resume: (running: RunningCommand, client: Client, ended?: ProgramResult) => Outcome
 }
 
 function resume(
@@ -140,8 +140,9 @@ function resume(
   const client = clientFor(host, send, typed)
   const ended = input.type === 'ended' ? { code: input.code, output: input.output } : undefined
   // On a raw TTY, Ctrl-D is an ordinary key and not EOF.
-  const isOver = state.isOver || (input.type === 'input' && input.end && state.running?.readsInput !== 'keys')
-  return toShellOutput(program.follow(state.running!, client, ended), { input: typed, isOver }, host)
+  const isStdinClosed =
+    state.isStdinClosed || (input.type === 'input' && input.end && state.running?.readsInput !== 'keys')
+  return toShellOutput(program.resume(state.running!, client, ended), { input: typed, isStdinClosed }, host)
 }
 
 /** Without a `user`, there is no startup delay between programs. */
@@ -162,7 +163,7 @@ export const toShellCommand = (
       deferred: _deferred,
       ...state
     }: State = saved ?? { input: '' }
-    const read = input.type === 'input' ? { input: state.input + input.text, isOver: input.end } : {}
+    const read = input.type === 'input' ? { input: state.input + input.text, isStdinClosed: input.end } : {}
     if (respondsAt > host.now() && input.type !== 'signal') return [{ ...saved!, ...read }, { wakeAt: respondsAt }]
     try {
       return step(program, saved && state, input, host, withLatency(send, host.now(), saved ?? {}))
@@ -175,7 +176,7 @@ export const toShellCommand = (
 })
 
 export const kubectlCommand = (send: Send): Command<State> =>
-  toShellCommand({ start: kubectl, follow: resumeKubectl }, 'Manage the Kubernetes cluster.', send)
+  toShellCommand({ start: kubectl, resume: resumeKubectl }, 'Manage the Kubernetes cluster.', send)
 
 function step(
   program: Program,
@@ -187,10 +188,11 @@ function step(
   if (input.type === 'signal' && state?.running?.readsInput === 'keys')
     return resume(program, state, { type: 'input', text: INTERRUPT, end: false }, host, send)
   if (input.type === 'signal') return [state ?? { input: '' }, { exit: 130 }]
-  if (state?.running?.becomes && input.type === 'ended') return [state, { exit: input.code }]
+  if (state?.running?.isExec && input.type === 'ended') return [state, { exit: input.code }]
   if (state?.running) return resume(program, state, input, host, send)
   const text = (state?.input ?? '') + (input.type === 'input' ? input.text : '')
-  const complete = input.type === 'input' ? input.end : state?.isOver || !readsInput(host.argv, host.isTerminal.input)
+  const complete =
+    input.type === 'input' ? input.end : state?.isStdinClosed || !readsInput(host.argv, host.isTerminal.input)
   if (!complete) return [{ input: text }, { reads: true }]
   return toShellOutput(program.start(host.argv.slice(1), clientFor(host, send, text)), { input: text }, host)
 }

@@ -11,35 +11,35 @@ import { POD_WAIT_TIMEOUT_MESSAGE } from './pods.ts'
 import { pollWatch, type WatchCursor } from './watch.ts'
 
 interface PodWait {
-  readonly place: WatchCursor
+  readonly cursor: WatchCursor
   readonly until: Millis
 }
 
 function waitForPod(
   invocation: Invocation,
   run: NonNullable<Command['run']>,
-  { place, until }: PodWait,
+  { cursor, until }: PodWait,
 ): CommandResult {
   const { session } = invocation
   const { now } = session.client
-  const batch = pollWatch(session, place)
+  const batch = pollWatch(session, cursor)
   if (isKubectlError(batch)) return batch
   if (batch.events.length > 0) return run(invocation)
   if (now >= until) return kubectlError(POD_WAIT_TIMEOUT_MESSAGE)
-  return continueWith({ awaited: { place: batch.place, until } }, Math.min(200, until - now))
+  return continueWith({ awaited: { cursor: batch.cursor, until } }, Math.min(200, until - now))
 }
 
 /** Wraps a command so that it waits up to --pod-running-timeout for a Pod. */
-export function withPodWait(command: Command & Required<Pick<Command, 'run' | 'follow'>>): Command {
+export function withPodWait(command: Command & Required<Pick<Command, 'run' | 'resume'>>): Command {
   const run = (invocation: Invocation): CommandResult => {
     const result = command.run(invocation)
-    if (!isKubectlError(result) || result.by !== 'kubectl' || !result.awaits) return result
+    if (!isKubectlError(result) || result.origin !== 'kubectl' || !result.watchCursor) return result
     const until = invocation.session.client.now + invocation.flags.number('pod-running-timeout')
-    return waitForPod(invocation, command.run, { place: result.awaits, until })
+    return waitForPod(invocation, command.run, { cursor: result.watchCursor, until })
   }
-  const follow: Command['follow'] = (invocation, progress, ended) =>
+  const resume: Command['resume'] = (invocation, progress, ended) =>
     'awaited' in progress
       ? waitForPod(invocation, command.run, progress.awaited as PodWait)
-      : command.follow(invocation, progress, ended)
-  return { ...command, run, follow }
+      : command.resume(invocation, progress, ended)
+  return { ...command, run, resume }
 }

@@ -17,18 +17,18 @@ export interface ObjectWatchCursor {
   readonly path: string
   readonly name: string
   /** The last resourceVersion seen. Empty before the first poll. */
-  readonly seen: string
+  readonly resourceVersion: string
 }
 
 export const objectCursorFor = ({ resource, namespace, name }: Target): ObjectWatchCursor => ({
   path: pathOf(resource, namespace || undefined),
   name,
-  seen: '',
+  resourceVersion: '',
 })
 
 export interface ObjectWatchBatch {
   readonly events: readonly WatchEvent[]
-  readonly place: ObjectWatchCursor
+  readonly cursor: ObjectWatchCursor
 }
 
 const isNotBookmark = ({ type }: WatchEvent): boolean => type !== 'BOOKMARK'
@@ -39,14 +39,17 @@ export function pollObjectWatch(session: Session, cursor: ObjectWatchCursor): Ob
     path: cursor.path,
     query: {
       fieldSelector: `metadata.name=${cursor.name}`,
-      ...(cursor.seen === '' ? INITIAL_EVENTS_QUERY : { allowWatchBookmarks: 'true' }),
+      ...(cursor.resourceVersion === '' ? INITIAL_EVENTS_QUERY : { allowWatchBookmarks: 'true' }),
       timeoutSeconds: '480',
     },
     accept: 'application/json',
-    resourceVersion: cursor.seen,
+    resourceVersion: cursor.resourceVersion,
   })
   if (isKubectlError(batch)) return batch
-  return { events: batch.events.filter(isNotBookmark), place: { ...cursor, seen: batch.place.resourceVersion } }
+  return {
+    events: batch.events.filter(isNotBookmark),
+    cursor: { ...cursor, resourceVersion: batch.cursor.resourceVersion },
+  }
 }
 
 export const versionOf = (object: JsonObject): string => String(jsonAtPath(object, 'metadata', 'resourceVersion') ?? '')

@@ -22,7 +22,7 @@ export interface WatchEvent {
 
 export interface WatchBatch {
   readonly events: readonly WatchEvent[]
-  readonly place: WatchCursor
+  readonly cursor: WatchCursor
 }
 
 /** The query parameters of a watch list: the existing objects are sent first, followed by a bookmark. */
@@ -54,5 +54,5 @@ export function pollWatch(session: Session, cursor: WatchCursor): WatchBatch | K
   })
   const resourceVersion =
     events.map(({ object }) => versionOf(object)).findLast((version) => version !== undefined) ?? cursor.resourceVersion
-  return { events, place: { ...cursor, resourceVersion } }
+  return { events, cursor: { ...cursor, resourceVersion } }
 }

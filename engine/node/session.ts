@@ -61,7 +61,7 @@ export interface SessionState {
 
 function isWorking(programs: ProgramRegistry, { program, state, wakeAt }: Process): boolean {
   if (wakeAt === undefined) return false
-  if (program !== 'shell' || !state) return !programs.get(program).reads
+  if (program !== 'shell' || !state) return !programs.get(program).readsStdin
   const { shell } = state as { readonly shell: Shell }
   return !isIdle(shell) && !readsInput(shell)
 }

@@ -13,8 +13,8 @@ export const variableOf = (scope: Scope, name: string): Variable | undefined => 
 
 /** Records work that the interpreter takes from its budget after the current step. */
 export function charge(scope: Scope, steps: number): void {
-  scope.unpaid = (scope.unpaid ?? 0) + steps
-  enforce(SHELL_STEPS, scope.unpaid)
+  scope.extraCost = (scope.extraCost ?? 0) + steps
+  enforce(SHELL_STEPS, scope.extraCost)
 }
 
 export function variableNames(scope: Scope): readonly string[] {

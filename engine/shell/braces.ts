@@ -37,11 +37,11 @@ function findGroups(atoms: readonly Atom[]): ReadonlyMap<number, readonly number
   return groups
 }
 
-const textWord = (text: string): Word => [{ is: 'text', text, quoted: false }]
+const textWord = (text: string): Word => [{ kind: 'text', text, quoted: false }]
 
 function join(left: Word, right: Word): Word {
   const [last, first] = [left.at(-1), right[0]]
-  if (last?.is !== 'text' || first?.is !== 'text' || last.quoted || first.quoted) return [...left, ...right]
+  if (last?.kind !== 'text' || first?.kind !== 'text' || last.quoted || first.quoted) return [...left, ...right]
   return [...left.slice(0, -1), { ...last, text: last.text + first.text }, ...right.slice(1)]
 }
 
@@ -75,7 +75,8 @@ function expandRange(expander: Expander, from: number, to: number): readonly Wor
   return words
 }
 
-const isUnquotedText = (part: WordPart): part is Extract<WordPart, { is: 'text' }> => part.is === 'text' && !part.quoted
+const isUnquotedText = (part: WordPart): part is Extract<WordPart, { kind: 'text' }> =>
+  part.kind === 'text' && !part.quoted
 
 export function expandBraces(word: Word): readonly Word[] {
   if (!word.some((part) => isUnquotedText(part) && part.text.includes('{'))) return [word]
@@ -85,7 +86,7 @@ export function expandBraces(word: Word): readonly Word[] {
   const words = expandRange({ atoms, groups: findGroups(atoms), built: 0, depth: 0 }, 0, atoms.length)
   enforce(
     TEXT_LENGTH,
-    words.length * words[0]!.reduce((sum, part) => sum + (part.is === 'text' ? part.text.length : 0), 0),
+    words.length * words[0]!.reduce((sum, part) => sum + (part.kind === 'text' ? part.text.length : 0), 0),
   )
   return words
 }

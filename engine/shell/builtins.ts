@@ -25,36 +25,36 @@ import { parseScript } from './parse.ts'
 import { runText } from './run-text.ts'
 import { MAIN_TASK, type ShellOptions, type Task } from './state.ts'
 
-const source: Builtin = (work, task, [path, ...args]) => {
+const source: Builtin = (interpreter, task, [path, ...args]) => {
   if (path === undefined) {
-    printError(work, task, 'source: filename argument required')
+    printError(interpreter, task, 'source: filename argument required')
     return 2
   }
-  const text = work.host.files.read(absolutePath(task.scope.directory, path))
-  if (isFileFailure(text)) return failWith(work, task, `${path}: ${text.failure}`)
+  const text = interpreter.host.files.read(absolutePath(task.scope.directory, path))
+  if (isFileFailure(text)) return failWith(interpreter, task, `${path}: ${text.failure}`)
   // `return` unwinds to this frame.
   task.frames.push({
-    is: 'call',
+    kind: 'call',
     positional: args.length > 0 ? task.scope.positional : null,
     locals: {},
     isSource: true,
   })
   if (args.length > 0) task.scope.positional = args
-  return runText(work, task, text)
+  return runText(interpreter, task, text)
 }
 
-const cd: Builtin = (work, task, args) => {
+const cd: Builtin = (interpreter, task, args) => {
   const to = args.find((arg) => !/^(--|-[LP])$/.test(arg))
-  const home = getVariable(work, task, 'HOME') ?? '/'
-  const target = to === '-' ? (getVariable(work, task, 'OLDPWD') ?? home) : (to ?? home)
+  const home = getVariable(interpreter, task, 'HOME') ?? '/'
+  const target = to === '-' ? (getVariable(interpreter, task, 'OLDPWD') ?? home) : (to ?? home)
   const path = absolutePath(task.scope.directory, target)
-  const stat = work.host.files.stat(path)
-  const denied = stat?.kind === 'directory' ? work.host.files.access?.(path, 1)?.failure : 'Not a directory'
-  const failure = stat ? denied : statFailure(work.host.files, path)
-  if (path !== '/' && failure) return failWith(work, task, `cd: ${target}: ${failure}`)
-  setVariable(work, task, 'OLDPWD', task.scope.directory)
+  const stat = interpreter.host.files.stat(path)
+  const denied = stat?.kind === 'directory' ? interpreter.host.files.access?.(path, 1)?.failure : 'Not a directory'
+  const failure = stat ? denied : statFailure(interpreter.host.files, path)
+  if (path !== '/' && failure) return failWith(interpreter, task, `cd: ${target}: ${failure}`)
+  setVariable(interpreter, task, 'OLDPWD', task.scope.directory)
   task.scope.directory = path
-  if (to === '-') write(work, task, 1, `${path}\n`)
+  if (to === '-') write(interpreter, task, 1, `${path}\n`)
   return 0
 }
 
@@ -84,11 +84,11 @@ function setOption(task: Task, name: string, on: boolean): string | undefined {
   return undefined
 }
 
-const shopt: Builtin = withOptions('shopt', 'qsu', (work, task, names, options) => {
+const shopt: Builtin = withOptions('shopt', 'qsu', (interpreter, task, names, options) => {
   const unknown = names.find((name) => !/^(nullglob|dotglob|inherit_errexit|expand_aliases)$/.test(name))
   if (unknown !== undefined || !(options.has('s') || options.has('u')))
     return failWith(
-      work,
+      interpreter,
       task,
       'shopt: kubefold models -s and -u with nullglob, dotglob, inherit_errexit and expand_aliases',
     )
@@ -96,17 +96,17 @@ const shopt: Builtin = withOptions('shopt', 'qsu', (work, task, names, options) 
   return 0
 })
 
-function printVariables(work: Interpreter, task: Task): number {
+function printVariables(interpreter: Interpreter, task: Task): number {
   for (const name of Object.keys(task.scope.variables).sort()) {
     const { value, array, isUnset } = task.scope.variables[name]!
     if (!array && !isUnset)
-      write(work, task, 1, `${name}=${/^[\w@%+=:,./-]*$/.test(value) ? value : singleQuoted(value)}\n`)
+      write(interpreter, task, 1, `${name}=${/^[\w@%+=:,./-]*$/.test(value) ? value : singleQuoted(value)}\n`)
   }
   return 0
 }
 
-const set: Builtin = (work, task, args) => {
-  if (args.length === 0) return printVariables(work, task)
+const set: Builtin = (interpreter, task, args) => {
+  if (args.length === 0) return printVariables(interpreter, task)
   const rest = [...args]
   for (let arg = rest[0]; arg !== undefined && /^[-+]/.test(arg); arg = rest[0]) {
     rest.shift()
@@ -116,33 +116,33 @@ const set: Builtin = (work, task, args) => {
     )
     const error = names.map((name) => setOption(task, name, arg.startsWith('-'))).find(Boolean)
     if (error === undefined) continue
-    printError(work, task, `set: ${error}`)
+    printError(interpreter, task, `set: ${error}`)
     return 2
   }
   if (rest.length > 0 || args.includes('--')) task.scope.positional = rest
   return 0
 }
 
-const shift: Builtin = (work, task, [count = '1']) => {
-  if (!/^\d+$/.test(count)) return failWith(work, task, `shift: ${count}: numeric argument required`)
+const shift: Builtin = (interpreter, task, [count = '1']) => {
+  if (!/^\d+$/.test(count)) return failWith(interpreter, task, `shift: ${count}: numeric argument required`)
   const by = Number(count)
   if (by > task.scope.positional.length) return 1
   task.scope.positional = task.scope.positional.slice(by)
   return 0
 }
 
-const isLoop = (frame: Task['frames'][number]): boolean => frame.is === 'while' || frame.is === 'for'
+const isLoop = (frame: Task['frames'][number]): boolean => frame.kind === 'while' || frame.kind === 'for'
 
 /** Unwinds frames for `break`, which pops the loop, and `continue`, which keeps it. */
 const leaveLoop =
   (isBreak: boolean): Builtin =>
-  (work, task, [levels = '1']) => {
+  (interpreter, task, [levels = '1']) => {
     if (!/^[1-9]\d*$/.test(levels))
-      return failWith(work, task, `${isBreak ? 'break' : 'continue'}: ${levels}: loop count out of range`)
+      return failWith(interpreter, task, `${isBreak ? 'break' : 'continue'}: ${levels}: loop count out of range`)
     let remaining = Math.min(Number(levels), task.frames.filter(isLoop).length)
     if (!task.frames.some(isLoop)) {
       printError(
-        work,
+        interpreter,
         task,
         `${isBreak ? 'break' : 'continue'}: only meaningful in a \`for', \`while', or \`until' loop`,
       )
@@ -150,7 +150,7 @@ const leaveLoop =
     }
     for (let top = task.frames.at(-1); top && remaining > 0; top = task.frames.at(-1)) {
       if (isLoop(top) && --remaining === 0 && !isBreak) {
-        if (top.is === 'while') top.condition = false
+        if (top.kind === 'while') top.condition = false
         break
       }
       leaveFrame(task)
@@ -160,34 +160,34 @@ const leaveLoop =
   }
 
 /** The argument of `exit` or `return`. */
-function requestedCode(work: Interpreter, task: Task, builtin: string, code: string | undefined): number {
+function requestedCode(interpreter: Interpreter, task: Task, builtin: string, code: string | undefined): number {
   if (code === undefined) return task.scope.lastCode
   if (/^\s*[-+]?\d{1,19}\s*$/.test(code)) return Number(BigInt.asUintN(8, BigInt(code)))
-  return failWith(work, task, `${builtin}: ${code}: numeric argument required`, 2)
+  return failWith(interpreter, task, `${builtin}: ${code}: numeric argument required`, 2)
 }
 
-const returnFrom: Builtin = (work, task, [code]) => {
+const returnFrom: Builtin = (interpreter, task, [code]) => {
   const at = task.frames.findLastIndex(isCall)
-  const requested = requestedCode(work, task, 'return', code)
+  const requested = requestedCode(interpreter, task, 'return', code)
   while (task.frames.length > at + 1) leaveFrame(task)
   return requested
 }
 
-const exit: Builtin = (work, task, [code]) => {
-  endTask(work, task, requestedCode(work, task, 'exit', code))
+const exit: Builtin = (interpreter, task, [code]) => {
+  endTask(interpreter, task, requestedCode(interpreter, task, 'exit', code))
   return undefined
 }
 
 const testAs =
   (name: string): Builtin =>
-  (work, task, args) => {
+  (interpreter, task, args) => {
     const result = testArguments(args, {
-      files: work.host.files,
+      files: interpreter.host.files,
       directory: task.scope.directory,
-      isTerminal: (descriptor) => work.host.interactive && isTerminal(task.channels[descriptor]),
+      isTerminal: (descriptor) => interpreter.host.interactive && isTerminal(task.channels[descriptor]),
     })
     if (typeof result !== 'string') return result ? 0 : 1
-    printError(work, task, `${name}: ${result}`)
+    printError(interpreter, task, `${name}: ${result}`)
     return 2
   }
 
@@ -195,42 +195,43 @@ const test = testAs('test')
 
 const bracketTest = testAs('[')
 
-const bracket: Builtin = (work, task, args) => {
-  if (args.at(-1) === ']') return bracketTest(work, task, args.slice(0, -1), {})
-  printError(work, task, "[: missing `]'")
+const bracket: Builtin = (interpreter, task, args) => {
+  if (args.at(-1) === ']') return bracketTest(interpreter, task, args.slice(0, -1), {})
+  printError(interpreter, task, "[: missing `]'")
   return 2
 }
 
-const echo: Builtin = (work, task, args) => {
+const echo: Builtin = (interpreter, task, args) => {
   const flags = args.findIndex((arg) => !/^-[neE]+$/.test(arg))
   const words = flags < 0 ? [] : args.slice(flags)
   const options = args.slice(0, flags < 0 ? args.length : flags).join('')
-  const interpretsEscapes = options.includes('e') || (work.host.echoesEscapes && !options.includes('E'))
+  const interpretsEscapes = options.includes('e') || (interpreter.host.echoesEscapes && !options.includes('E'))
   const { text, stops } = interpretsEscapes
-    ? decodeEscapes(words.join(' '), work.host.echoesEscapes ? 'argument' : 'echo')
+    ? decodeEscapes(words.join(' '), interpreter.host.echoesEscapes ? 'argument' : 'echo')
     : { text: words.join(' '), stops: false }
-  return print(work, task, options.includes('n') || stops ? text : `${text}\n`, 0)
+  return print(interpreter, task, options.includes('n') || stops ? text : `${text}\n`, 0)
 }
 
 /** 128 + SIGPIPE */
 const BROKEN_PIPE = 141
 
 /** A builtin that writes to a broken pipe ends its shell, which is what stops `while :; do echo y; done | head`. */
-function print(work: Interpreter, task: Task, text: string, code: number): number {
-  if (write(work, task, 1, text)) return code
-  endTask(work, task, BROKEN_PIPE)
+function print(interpreter: Interpreter, task: Task, text: string, code: number): number {
+  if (write(interpreter, task, 1, text)) return code
+  endTask(interpreter, task, BROKEN_PIPE)
   return BROKEN_PIPE
 }
 
-const printf: Builtin = withOptions('printf', 'v:', (work, task, [format, ...args], options) => {
-  if (format === undefined) return failWith(work, task, 'printf: usage: printf [-v var] format [arguments]', 2)
+const printf: Builtin = withOptions('printf', 'v:', (interpreter, task, [format, ...args], options) => {
+  if (format === undefined) return failWith(interpreter, task, 'printf: usage: printf [-v var] format [arguments]', 2)
   const name = options.get('v')
-  if (name !== undefined && !isIdentifier(name)) return failWith(work, task, invalidIdentifier('printf', name), 2)
-  work.budget -= args.length + (format.length >> 2)
+  if (name !== undefined && !isIdentifier(name))
+    return failWith(interpreter, task, invalidIdentifier('printf', name), 2)
+  interpreter.budget -= args.length + (format.length >> 2)
   const { text, problem } = sprintf(format, args)
-  const code = problem ? failWith(work, task, `printf: ${problem}`) : 0
-  if (name === undefined) return print(work, task, text, code)
-  setVariable(work, task, name, text)
+  const code = problem ? failWith(interpreter, task, `printf: ${problem}`) : 0
+  if (name === undefined) return print(interpreter, task, text, code)
+  setVariable(interpreter, task, name, text)
   return code
 })
 
@@ -246,64 +247,69 @@ function programPath({ host }: Interpreter, { scope }: Task, name: string): stri
 }
 
 /** The answer of `type -t`. */
-function kindOf(work: Interpreter, { scope }: Task, name: string): string | undefined {
+function kindOf(interpreter: Interpreter, { scope }: Task, name: string): string | undefined {
   if (own(scope.aliases, name) !== undefined) return 'alias'
   if (/^(if|then|else|elif|fi|case|esac|for|while|until|do|done|in|function|[{}!]|\[\[)$/.test(name)) return 'keyword'
   if (own(scope.functions, name)) return 'function'
-  if (own(BUILTINS, name) === childShell) return isMissingShell(work.host, name) ? undefined : 'file'
-  return own(BUILTINS, name) ? 'builtin' : work.host.command(name) && 'file'
+  if (own(BUILTINS, name) === childShell) return isMissingShell(interpreter.host, name) ? undefined : 'file'
+  return own(BUILTINS, name) ? 'builtin' : interpreter.host.command(name) && 'file'
 }
 
-function describeCommand(work: Interpreter, task: Task, name: string, kind: string): string {
+function describeCommand(interpreter: Interpreter, task: Task, name: string, kind: string): string {
   if (kind === 'alias') return `${name} is aliased to \`${task.scope.aliases![name]}'`
-  if (kind === 'file') return `${name} is ${programPath(work, task, name)}`
+  if (kind === 'file') return `${name} is ${programPath(interpreter, task, name)}`
   return `${name} is a ${kind === 'function' ? '' : 'shell '}${kind}`
 }
 
-const typeOf: Builtin = withOptions('type', 'apPt', (work, task, names, options) => {
+const typeOf: Builtin = withOptions('type', 'apPt', (interpreter, task, names, options) => {
   const wantsPath = options.has('p') || options.has('P')
   let code = 0
   for (const name of names) {
-    const kind = kindOf(work, task, name)
+    const kind = kindOf(interpreter, task, name)
     const answer = wantsPath
-      ? programPath(work, task, name)
+      ? programPath(interpreter, task, name)
       : options.has('t')
         ? kind
-        : kind && describeCommand(work, task, name, kind)
-    if (answer) write(work, task, 1, `${answer}\n`)
-    if (!kind) code = wantsPath || options.has('t') ? 1 : failWith(work, task, `type: ${name}: not found`)
+        : kind && describeCommand(interpreter, task, name, kind)
+    if (answer) write(interpreter, task, 1, `${answer}\n`)
+    if (!kind) code = wantsPath || options.has('t') ? 1 : failWith(interpreter, task, `type: ${name}: not found`)
   }
   return code
 })
 
-const command: Builtin = (work, task, [first, ...rest], assignments) => {
+const command: Builtin = (interpreter, task, [first, ...rest], assignments) => {
   if (first === undefined) return 0
-  if (first === '-V') return typeOf(work, task, rest, {})
+  if (first === '-V') return typeOf(interpreter, task, rest, {})
   if (first === '-p' || first === '--')
-    return void work.startCommand(work, task, ['command', ...rest], assignments, true)
-  if (first !== '-v') return void work.startCommand(work, task, [first, ...rest], assignments, true)
-  const found = rest.filter((name) => kindOf(work, task, name))
+    return void interpreter.startCommand(interpreter, task, ['command', ...rest], assignments, true)
+  if (first !== '-v') return void interpreter.startCommand(interpreter, task, [first, ...rest], assignments, true)
+  const found = rest.filter((name) => kindOf(interpreter, task, name))
   for (const name of found)
-    write(work, task, 1, `${kindOf(work, task, name) === 'file' ? programPath(work, task, name) : name}\n`)
+    write(
+      interpreter,
+      task,
+      1,
+      `${kindOf(interpreter, task, name) === 'file' ? programPath(interpreter, task, name) : name}\n`,
+    )
   return found.length > 0 ? 0 : 1
 }
 
 /** `-a` is accepted and changes nothing, because each program has one location. */
-const which: Builtin = (work, task, args) => {
+const which: Builtin = (interpreter, task, args) => {
   const unknown = args.find((arg) => arg.startsWith('-') && arg !== '-a')
   if (unknown) {
-    write(work, task, 2, `Illegal option ${unknown}\n`)
+    write(interpreter, task, 2, `Illegal option ${unknown}\n`)
     return 2
   }
-  const found = args.filter((arg) => arg !== '-a').map((name) => programPath(work, task, name))
-  write(work, task, 1, found.map((path) => (path === undefined ? '' : `${path}\n`)).join(''))
+  const found = args.filter((arg) => arg !== '-a').map((name) => programPath(interpreter, task, name))
+  write(interpreter, task, 1, found.map((path) => (path === undefined ? '' : `${path}\n`)).join(''))
   return found.includes(undefined) ? 1 : 0
 }
 
 /** `alias k=kubectl`. An alias is a function that passes on its arguments. */
-const alias: Builtin = (work, task, args) => {
+const alias: Builtin = (interpreter, task, args) => {
   const all = task.scope.aliases ?? {}
-  const show = (name: string): void => void write(work, task, 1, `alias ${name}='${all[name]}'\n`)
+  const show = (name: string): void => void write(interpreter, task, 1, `alias ${name}='${all[name]}'\n`)
   if (args.length === 0) for (const name of Object.keys(all).sort()) show(name)
   let code = 0
   for (const arg of args) {
@@ -311,38 +317,38 @@ const alias: Builtin = (work, task, args) => {
     const name = at < 0 ? arg : arg.slice(0, at)
     const text = arg.slice(at + 1)
     if (at < 0 && Object.hasOwn(all, name)) show(name)
-    else if (at < 0) code = failWith(work, task, `alias: ${name}: not found`)
-    else code = defineAlias(work, task, name, text) || code
+    else if (at < 0) code = failWith(interpreter, task, `alias: ${name}: not found`)
+    else code = defineAlias(interpreter, task, name, text) || code
   }
   return code
 }
 
-function defineAlias(work: Interpreter, task: Task, name: string, text: string): number {
+function defineAlias(interpreter: Interpreter, task: Task, name: string, text: string): number {
   const parsed = parseScript(`${text} "$@"`)
   if (!('script' in parsed))
-    return failWith(work, task, `alias: ${name}: kubefold models only aliases that are complete commands`)
-  work.budget -= 2 * Object.keys(task.scope.functions).length + (text.length >> 2)
+    return failWith(interpreter, task, `alias: ${name}: kubefold models only aliases that are complete commands`)
+  interpreter.budget -= 2 * Object.keys(task.scope.functions).length + (text.length >> 2)
   task.scope.aliases = { ...task.scope.aliases, [name]: text }
-  task.scope.functions = { ...task.scope.functions, [name]: { is: 'group', body: parsed.script, redirects: [] } }
+  task.scope.functions = { ...task.scope.functions, [name]: { kind: 'group', body: parsed.script, redirects: [] } }
   return 0
 }
 
-const unalias: Builtin = withOptions('unalias', 'a', (work, task, names, options) => {
+const unalias: Builtin = withOptions('unalias', 'a', (interpreter, task, names, options) => {
   let code = 0
   for (const name of options.has('a') ? Object.keys(task.scope.aliases ?? {}) : names) {
     const { [name]: _, ...aliases } = task.scope.aliases ?? {}
-    if (own(task.scope.aliases, name) === undefined) code = failWith(work, task, `unalias: ${name}: not found`)
+    if (own(task.scope.aliases, name) === undefined) code = failWith(interpreter, task, `unalias: ${name}: not found`)
     else removeFunction(task.scope, name)
     task.scope.aliases = aliases
   }
   return code
 })
 
-const letBuiltin: Builtin = (work, task, args) => {
+const letBuiltin: Builtin = (interpreter, task, args) => {
   let value: bigint | string = 0n
   for (const arg of args) {
-    value = tryEvaluate(arg, expansionFor(work, task, []))
-    if (typeof value === 'string') return failWith(work, task, `let: ${value}`)
+    value = tryEvaluate(arg, expansionFor(interpreter, task, []))
+    if (typeof value === 'string') return failWith(interpreter, task, `let: ${value}`)
   }
   return value === 0n ? 1 : 0
 }
@@ -350,33 +356,37 @@ const letBuiltin: Builtin = (work, task, args) => {
 /** The script of a nested shell that reads its commands from stdin. */
 const STDIN_SCRIPT = 'eval "$(cat)"'
 
-function scriptFor(work: Interpreter, task: Task, { from, rest: [first = ''] }: Invocation): string | FileFailure {
+function scriptFor(
+  interpreter: Interpreter,
+  task: Task,
+  { from, rest: [first = ''] }: Invocation,
+): string | FileFailure {
   if (from === 'word') return first
-  if (from === 'file') return work.host.files.read(absolutePath(task.scope.directory, first))
-  const isTyped = work.host.interactive && task.channels[0]?.to === 'terminal'
+  if (from === 'file') return interpreter.host.files.read(absolutePath(task.scope.directory, first))
+  const isTyped = interpreter.host.interactive && task.channels[0]?.to === 'terminal'
   return isTyped ? { failure: 'nested interactive shells are not supported: pass -c SCRIPT or a file' } : STDIN_SCRIPT
 }
 
 /** Starts a child shell: `sh -c`, `bash script`, `… | sh`. */
-const childShell: Builtin = (work, task, args, assignments) => {
+const childShell: Builtin = (interpreter, task, args, assignments) => {
   const invocation = parseInvocation(args)
   const { prelude, from, rest, unknown, notModelled } = invocation
-  if (notModelled) return failWith(work, task, `kubefold does not model the option ${notModelled}`, 2)
+  if (notModelled) return failWith(interpreter, task, `kubefold does not model the option ${notModelled}`, 2)
   if (unknown) {
-    printError(work, task, `-${unknown}: invalid option`)
+    printError(interpreter, task, `-${unknown}: invalid option`)
     return 2
   }
-  const text = scriptFor(work, task, invocation)
+  const text = scriptFor(interpreter, task, invocation)
   if (isFileFailure(text)) {
-    printError(work, task, from === 'file' ? `${rest[0]}: ${text.failure}` : text.failure)
+    printError(interpreter, task, from === 'file' ? `${rest[0]}: ${text.failure}` : text.failure)
     return from === 'file' ? 127 : 2
   }
-  work.budget -= text.length >> 2
+  interpreter.budget -= text.length >> 2
   const parsed = parseScript(prelude + text)
-  if (!('script' in parsed)) return runText(work, task, text)
+  if (!('script' in parsed)) return runText(interpreter, task, text)
   const [name = 'bash', ...positional] = from === 'word' ? rest.slice(1) : from === 'file' ? rest : ['bash', ...rest]
   const environment = { ...exportedVariables(task.scope), ...assignments }
-  startShell(work, task, parsed.script, { name, environment, directory: task.scope.directory, positional })
+  startShell(interpreter, task, parsed.script, { name, environment, directory: task.scope.directory, positional })
   return undefined
 }
 
@@ -405,17 +415,17 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   continue: leaveLoop(false),
   return: returnFrom,
   exit,
-  eval: (work, task, args) => runText(work, task, args.join(' ')),
+  eval: (interpreter, task, args) => runText(interpreter, task, args.join(' ')),
   /** Discards the remaining frames, so that nothing runs after the command. */
-  exec: (work, task, args, assignments) => {
+  exec: (interpreter, task, args, assignments) => {
     if (args.length === 0) return 0
     // A terminal outlives the command, so it keeps the frames that undo redirections.
     task.frames = task.frames.filter(
-      ({ is }) => work.host.interactive && task.id === MAIN_TASK && (is === 'restore' || is === 'call'),
+      ({ kind }) => interpreter.host.interactive && task.id === MAIN_TASK && (kind === 'restore' || kind === 'call'),
     )
     const { EXIT: _, ...traps } = task.scope.traps
     task.scope.traps = traps
-    work.startCommand(work, task, args, assignments, true)
+    interpreter.startCommand(interpreter, task, args, assignments, true)
     return undefined
   },
   read,
@@ -423,8 +433,8 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   '[': bracket,
   echo,
   printf,
-  pwd: (work, task) => {
-    write(work, task, 1, `${task.scope.directory}\n`)
+  pwd: (interpreter, task) => {
+    write(interpreter, task, 1, `${task.scope.directory}\n`)
     return 0
   },
   type: typeOf,
@@ -433,10 +443,10 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   unalias,
   umask,
   command,
-  builtin: (work, task, args, assignments) =>
+  builtin: (interpreter, task, args, assignments) =>
     own(BUILTINS, args[0] ?? ':')
-      ? command(work, task, args, assignments)
-      : failWith(work, task, `builtin: ${args[0]}: not a shell builtin`),
+      ? command(interpreter, task, args, assignments)
+      : failWith(interpreter, task, `builtin: ${args[0]}: not a shell builtin`),
   wait,
   jobs,
   kill,

@@ -72,7 +72,7 @@ export type CommandInput =
   /** Data on stdin; `end` marks EOF. Delivered only after the command has set `reads`. */
   | { readonly type: 'input'; readonly text: string; readonly end: boolean }
   /** `traps` names the shell traps of a child that was killed without running them. */
-  | { readonly type: 'woke'; readonly traps?: readonly string[] }
+  | { readonly type: 'timer'; readonly traps?: readonly string[] }
   /** A child command has exited. `output` is its stdout, if it was captured. */
   | { readonly type: 'ended'; readonly code: number; readonly output: string }
   /** Ctrl-C, termination or a closed output pipe. */

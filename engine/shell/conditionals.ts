@@ -106,31 +106,31 @@ function resolve(path: string, scope: TestScope): string {
 interface Cursor {
   readonly length: number
   /** The literal text of a word. Operators are never the result of an expansion. */
-  readonly written: (at: number) => string | undefined
+  readonly literalAt: (at: number) => string | undefined
   readonly text: (at: number) => string
   at: number
   depth: number
   readonly scope: TestScope
   readonly compare: (left: string, operator: string, right: number) => boolean | undefined
   /** Set while short-circuiting: operands are parsed but not evaluated. */
-  isOver?: boolean
+  isShortCircuited?: boolean
   /** The tests that were evaluated, for `set -x`. */
-  readonly asked: string[]
+  readonly evaluated: string[]
 }
 
 /** Parses the right operand, without evaluating it if the left one decided the result. */
 function shortCircuit(cursor: Cursor, isDecided: boolean, read: (cursor: Cursor) => boolean): boolean {
-  const { isOver = false } = cursor
-  cursor.isOver = isOver || isDecided
+  const { isShortCircuited = false } = cursor
+  cursor.isShortCircuited = isShortCircuited || isDecided
   const value = read(cursor)
-  cursor.isOver = isOver
+  cursor.isShortCircuited = isShortCircuited
   return value
 }
 
 /** Throws an error message if the expression is invalid. */
 function evaluateOr(cursor: Cursor): boolean {
   let value = evaluateAnd(cursor)
-  while (['-o', '||'].includes(cursor.written(cursor.at) ?? '')) {
+  while (['-o', '||'].includes(cursor.literalAt(cursor.at) ?? '')) {
     cursor.at++
     const right = shortCircuit(cursor, value, evaluateAnd)
     value = value || right
@@ -140,7 +140,7 @@ function evaluateOr(cursor: Cursor): boolean {
 
 function evaluateAnd(cursor: Cursor): boolean {
   let value = evaluateNot(cursor)
-  while (['-a', '&&'].includes(cursor.written(cursor.at) ?? '')) {
+  while (['-a', '&&'].includes(cursor.literalAt(cursor.at) ?? '')) {
     cursor.at++
     const right = shortCircuit(cursor, !value, evaluateNot)
     value = value && right
@@ -159,17 +159,17 @@ function nested(cursor: Cursor, read: (cursor: Cursor) => boolean): boolean {
 /** `!` and `(` are ordinary strings as the last word, and on the left of a comparison that ends the expression. */
 function evaluateNot(cursor: Cursor): boolean {
   const remaining = cursor.length - cursor.at
-  const isOperand = remaining === 1 || (remaining === 3 && isBinary(cursor.written(cursor.at + 1)))
-  const word = isOperand ? undefined : cursor.written(cursor.at)
+  const isOperand = remaining === 1 || (remaining === 3 && isBinary(cursor.literalAt(cursor.at + 1)))
+  const word = isOperand ? undefined : cursor.literalAt(cursor.at)
   if (word === '!') {
-    const before = cursor.asked.length
+    const before = cursor.evaluated.length
     const value = !nested(cursor, evaluateNot)
-    if (cursor.asked.length === before + 1) cursor.asked[before] = `! ${cursor.asked[before]}`
+    if (cursor.evaluated.length === before + 1) cursor.evaluated[before] = `! ${cursor.evaluated[before]}`
     return value
   }
   if (word !== '(') return evaluatePrimary(cursor)
   const value = nested(cursor, evaluateOr)
-  if (cursor.written(cursor.at++) !== ')') throw "`)' expected"
+  if (cursor.literalAt(cursor.at++) !== ')') throw "`)' expected"
   return value
 }
 
@@ -178,17 +178,17 @@ const isBinary = (operator: string | undefined): operator is string =>
 
 /** Consumes and evaluates one unary, binary or string test. */
 function evaluatePrimary(cursor: Cursor): boolean {
-  const { length, scope, asked } = cursor
+  const { length, scope, evaluated } = cursor
   const at = cursor.at
-  const [first = '', operator] = [cursor.written(at), cursor.written(at + 1)]
+  const [first = '', operator] = [cursor.literalAt(at), cursor.literalAt(at + 1)]
   const kind =
     isBinary(operator) && length > at + 2 ? 'binary' : Object.hasOwn(UNARY, first) && length > at + 1 ? 'unary' : 'text'
   if (kind === 'text' && UNMODELLED_TEST.test(first) && length === at + 2) notModelled(first)
   cursor.at += kind === 'binary' ? 3 : kind === 'unary' ? 2 : 1
-  if (cursor.isOver) return false
+  if (cursor.isShortCircuited) return false
   if (kind === 'binary') return evaluateBinary(cursor, at, operator!)
   const value = length > at ? cursor.text(kind === 'unary' ? at + 1 : at) : ''
-  asked.push(`${kind === 'unary' ? first : '-n'} ${value}`)
+  evaluated.push(`${kind === 'unary' ? first : '-n'} ${value}`)
   return kind === 'unary' ? UNARY[first]!(value, scope) : value !== ''
 }
 
@@ -196,7 +196,7 @@ function evaluateBinary(cursor: Cursor, at: number, operator: string): boolean {
   const left = cursor.text(at)
   const special = cursor.compare(left, operator, at + 2)
   const right = cursor.text(at + 2)
-  cursor.asked.push(`${left} ${operator} ${right}`)
+  cursor.evaluated.push(`${left} ${operator} ${right}`)
   if (special !== undefined) return special
   const numeric = NUMERIC[operator]
   if (numeric) return numeric(integerOf(left), integerOf(right))
@@ -214,16 +214,16 @@ function integerOf(text: string): bigint {
 export function testArguments(words: readonly string[], scope: TestScope): boolean | string {
   if (words.length === 0) return false
   const text = (at: number): string => words[at]!
-  const written = (at: number): string | undefined => words[at]
+  const literalAt = (at: number): string | undefined => words[at]
   const cursor: Cursor = {
     length: words.length,
-    written,
+    literalAt,
     text,
     at: 0,
     depth: 0,
     scope,
     compare: () => undefined,
-    asked: [],
+    evaluated: [],
   }
   try {
     const value = evaluateOr(cursor)
@@ -240,12 +240,12 @@ export function testArguments(words: readonly string[], scope: TestScope): boole
 export interface TestResult {
   /** 2 if a regular expression is invalid. */
   readonly code: 0 | 1 | 2
-  readonly asked: readonly string[]
+  readonly evaluated: readonly string[]
   readonly groups?: readonly string[]
 }
 
 const literalText = ([part, ...more]: Word = []): string | undefined =>
-  part?.is === 'text' && !part.quoted && more.length === 0 ? part.text : undefined
+  part?.kind === 'text' && !part.quoted && more.length === 0 ? part.text : undefined
 
 const isExtendedGlob = (pattern: string, quoted: readonly boolean[]): boolean =>
   [...pattern.matchAll(/[@?*+!]\(/g)].some(({ index }) => !quoted[index + 1])
@@ -300,7 +300,7 @@ export function evaluateConditional(
     onExpand?.(words[right]!)
     const { text: pattern, quoted } = expandPattern(words[right]!, expansion)
     texts.set(right, pattern)
-    if (operator !== '=~' && (written(right + 1) === '(' || isExtendedGlob(pattern, quoted)))
+    if (operator !== '=~' && (literalAt(right + 1) === '(' || isExtendedGlob(pattern, quoted)))
       throw 'kubefold does not model extended patterns such as @(a|b): use =~'
     if (operator !== '=~') return matchesPattern(left, pattern, quoted) !== (operator === '!=')
     const regex = compileRegex(regexSource(pattern, quoted), 'extended')
@@ -310,11 +310,20 @@ export function evaluateConditional(
     groups = match ? [match, ...match.groups].map((group) => group?.text ?? '') : []
     return match !== undefined
   }
-  const written = (at: number): string | undefined => literalText(words[at])
-  const cursor: Cursor = { length: words.length, written, text, at: 0, depth: 0, scope: expansion, compare, asked: [] }
+  const literalAt = (at: number): string | undefined => literalText(words[at])
+  const cursor: Cursor = {
+    length: words.length,
+    literalAt,
+    text,
+    at: 0,
+    depth: 0,
+    scope: expansion,
+    compare,
+    evaluated: [],
+  }
   try {
     const holds = words.length > 0 && evaluateOr(cursor)
-    return { code: holds ? 0 : failure, asked: cursor.asked, ...(groups && { groups }) }
+    return { code: holds ? 0 : failure, evaluated: cursor.evaluated, ...(groups && { groups }) }
   } catch (thrown) {
     throw typeof thrown === 'string' ? { expansion: thrown } : thrown
   }

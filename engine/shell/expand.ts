@@ -39,7 +39,7 @@ export interface ExpansionError {
   readonly expansion: string
 }
 
-type Parameter = Extract<WordPart, { is: 'parameter' }>
+type Parameter = Extract<WordPart, { kind: 'parameter' }>
 
 const isMissing = (value: string | undefined, { colon }: Operation): boolean =>
   value === undefined || (colon && value === '')
@@ -56,16 +56,16 @@ export const substitutionsIn = (words: readonly Word[], expansion?: Expansion): 
     : []
 
 const mayRunScripts = (part: WordPart): boolean =>
-  part.is === 'parameter'
+  part.kind === 'parameter'
     ? Boolean(part.index || part.operation)
-    : part.is === 'arithmetic'
+    : part.kind === 'arithmetic'
       ? part.text.some(mayRunScripts)
-      : part.is !== 'text'
+      : part.kind !== 'text'
 
 function substitutionsInPart(part: WordPart, expansion?: Expansion): readonly Script[] {
-  if (part.is === 'substitution') return [part.script]
-  if (part.is === 'arithmetic') return substitutionsIn([part.text], expansion)
-  if (part.is !== 'parameter') return []
+  if (part.kind === 'substitution') return [part.script]
+  if (part.kind === 'arithmetic') return substitutionsIn([part.text], expansion)
+  if (part.kind !== 'parameter') return []
   const { index, operation, isIndirect } = part
   const scripts = substitutionsIn([index ?? [], operation?.word ?? [], operation?.second ?? []], expansion)
   if (!expansion || index || isIndirect || !operation || !hasCondition(operation)) return scripts
@@ -119,9 +119,9 @@ export const expandText = (word: Word, expansion: Expansion): string =>
 /** Replaces a leading `~`. */
 function withHome(word: Word, expansion: Expansion): Word {
   const first = word[0]
-  if (first?.is !== 'text' || first.quoted || !/^~(\/|$)/.test(first.text)) return word
+  if (first?.kind !== 'text' || first.quoted || !/^~(\/|$)/.test(first.text)) return word
   return [
-    { is: 'text', text: expansion.get('HOME') ?? '~', quoted: true },
+    { kind: 'text', text: expansion.get('HOME') ?? '~', quoted: true },
     { ...first, text: first.text.slice(1) },
     ...word.slice(1),
   ]
@@ -301,7 +301,7 @@ function parameterPieces(part: Parameter, expansion: Expansion): readonly Piece[
 
 function piecesOf(part: WordPart, expansion: Expansion): readonly Piece[] {
   const { quoted } = part
-  switch (part.is) {
+  switch (part.kind) {
     case 'text':
       return [{ text: part.text, quoted, splits: false }]
     case 'substitution': {

@@ -8,9 +8,9 @@ import { nested, type Stack } from './limits.ts'
 import type { Operation, ParseResult, Script, Word, WordPart } from './syntax.ts'
 
 export type Token =
-  | { readonly is: 'word'; readonly word: Word; readonly raw: string; readonly at: number; readonly line: number }
+  | { readonly kind: 'word'; readonly word: Word; readonly raw: string; readonly at: number; readonly line: number }
   | {
-      readonly is: 'operator'
+      readonly kind: 'operator'
       readonly text: string
       readonly at: number
       readonly line: number
@@ -18,8 +18,8 @@ export type Token =
       /** The expression of `(( … ))`, which is a single token. */
       readonly arithmetic?: string
     }
-  | { readonly is: 'newline'; readonly at: number; readonly line: number }
-  | { readonly is: 'end'; readonly at: number; readonly line: number }
+  | { readonly kind: 'newline'; readonly at: number; readonly line: number }
+  | { readonly kind: 'end'; readonly at: number; readonly line: number }
 
 /** Thrown by the lexer and parser, and caught in `parseScript`. */
 export const INCOMPLETE = { incomplete: true } as const
@@ -89,8 +89,8 @@ function matchAt(pattern: RegExp, reader: Reader): string {
 /** Appends text, merging it with the previous part if the quoting is the same. */
 function addText(parts: WordPart[], text: string, quoted: boolean): void {
   const last = parts.at(-1)
-  if (last?.is === 'text' && last.quoted === quoted) parts[parts.length - 1] = { ...last, text: last.text + text }
-  else parts.push({ is: 'text', text, quoted })
+  if (last?.kind === 'text' && last.quoted === quoted) parts[parts.length - 1] = { ...last, text: last.text + text }
+  else parts.push({ kind: 'text', text, quoted })
 }
 
 function readSingleQuoted(reader: Reader, parts: WordPart[]): void {
@@ -114,7 +114,7 @@ function readDoubleQuoted(reader: Reader, parts: WordPart[]): void {
   const before = parts.length
   addText(parts, '', true)
   readUntil(reader, parts, '"', true)
-  if (parts.length > before + 1 && parts[before]?.is === 'text' && (parts[before] as { text: string }).text === '')
+  if (parts.length > before + 1 && parts[before]?.kind === 'text' && (parts[before] as { text: string }).text === '')
     parts.splice(before, 1)
   reader.at++
 }
@@ -188,14 +188,14 @@ function readDollar(reader: Reader, parts: WordPart[], quoted: boolean): void {
   if (peek(reader) === '"' && !quoted) return
   const name = matchAt(NAME, reader) || matchAt(/[0-9@*#?$!-]/y, reader)
   if (name === '') addText(parts, '$', quoted)
-  else parts.push({ is: 'parameter', name, quoted })
+  else parts.push({ kind: 'parameter', name, quoted })
   reader.at += name.length
 }
 
 function readBackQuoted(reader: Reader, parts: WordPart[], quoted: boolean): void {
   const end = skipQuoted(reader.text, reader.at)
   parts.push({
-    is: 'substitution',
+    kind: 'substitution',
     script: parseSubstitutionBody(
       reader.parseScript,
       reader.text.slice(reader.at + 1, end).replace(/\\([$`\\])/g, '$1'),
@@ -211,7 +211,7 @@ function readSubstitution(reader: Reader, parts: WordPart[], quoted: boolean): v
   // The patterns of `case` end with a parenthesis that closes nothing.
   while (hasOpenCase(reader.text.slice(reader.at + 2, end))) end = findClosingBracket(reader.text, end + 1, '(', ')')
   const script = parseSubstitutionBody(reader.parseScript, reader.text.slice(reader.at + 2, end))
-  parts.push({ is: 'substitution', script, quoted: quoted || isFile, ...(isFile && { isFile }) })
+  parts.push({ kind: 'substitution', script, quoted: quoted || isFile, ...(isFile && { isFile }) })
   reader.at = end + 1
 }
 
@@ -225,7 +225,11 @@ const isProcessSubstitution = (reader: Reader): boolean => startsWith(reader, '<
 function readArithmetic(reader: Reader, parts: WordPart[], quoted: boolean): void {
   const end = findClosingBracket(reader.text, reader.at + 3, '(', ')')
   if (reader.text.charAt(end + 1) !== ')') return readSubstitution(reader, parts, quoted)
-  parts.push({ is: 'arithmetic', text: quotedWord(reader.parseScript, reader.text.slice(reader.at + 3, end)), quoted })
+  parts.push({
+    kind: 'arithmetic',
+    text: quotedWord(reader.parseScript, reader.text.slice(reader.at + 3, end)),
+    quoted,
+  })
   reader.at = end + 2
 }
 
@@ -298,7 +302,7 @@ function readBraced(reader: Reader, parts: WordPart[], quoted: boolean): void {
   if (name === undefined || (rest !== '' && (!operation || mark === '#')))
     throw syntaxError(`\${${inside}}: bad substitution`)
   parts.push({
-    is: 'parameter',
+    kind: 'parameter',
     name,
     quoted,
     ...(operation && { operation }),
@@ -335,7 +339,7 @@ function readWord(reader: Reader): Token {
   const parts: WordPart[] = []
   while (reader.at < reader.text.length && (isProcessSubstitution(reader) || !ENDS_WORD.test(peek(reader))))
     readPart(reader, parts)
-  return { is: 'word', word: parts, raw: reader.text.slice(at, reader.at), at, line }
+  return { kind: 'word', word: parts, raw: reader.text.slice(at, reader.at), at, line }
 }
 
 function skipBlank(reader: Reader): void {
@@ -364,19 +368,19 @@ function readHereDocuments(reader: Reader, pending: PendingHereDocument[], token
       lines.push(`${line}\n`)
     }
     const text = lines.join('')
-    const word: Word = quoted ? [{ is: 'text', text, quoted: true }] : quotedWord(reader.parseScript, text)
-    tokens[token] = { ...(tokens[token] as Extract<Token, { is: 'word' }>), word }
+    const word: Word = quoted ? [{ kind: 'text', text, quoted: true }] : quotedWord(reader.parseScript, text)
+    tokens[token] = { ...(tokens[token] as Extract<Token, { kind: 'word' }>), word }
   }
 }
 
-const plainText = (word: Word): string => word.map((part) => (part.is === 'text' ? part.text : '')).join('')
+const plainText = (word: Word): string => word.map((part) => (part.kind === 'text' ? part.text : '')).join('')
 
 /** Reads `(( … ))`. Returns false if the parentheses are those of two subshells. */
 function readArithmeticCommand(reader: Reader, tokens: Token[]): boolean {
   const { text, at, line } = reader
   const end = findClosingBracket(text, at + 2, '(', ')')
   if (text.charAt(end + 1) !== ')') return false
-  tokens.push({ is: 'operator', text: text.slice(at, end + 2), arithmetic: text.slice(at + 2, end), at, line })
+  tokens.push({ kind: 'operator', text: text.slice(at, end + 2), arithmetic: text.slice(at + 2, end), at, line })
   reader.at = end + 2
   return true
 }
@@ -391,16 +395,17 @@ function readOperator(reader: Reader, tokens: Token[]): void {
   const text = OPERATORS.find((operator) => startsWith(reader, operator))!
   reader.at += text.length
   const redirect = text.startsWith('<') || text.startsWith('>')
-  const hasDescriptor = last?.is === 'word' && last.at + last.raw.length === at && /^\d+$/.test(last.raw)
+  const hasDescriptor = last?.kind === 'word' && last.at + last.raw.length === at && /^\d+$/.test(last.raw)
   if (redirect && hasDescriptor) tokens.pop()
   const descriptor = redirect && hasDescriptor ? { descriptor: Number(last.raw) } : {}
-  tokens.push({ is: 'operator', text, at, line, ...descriptor })
+  tokens.push({ kind: 'operator', text, at, line, ...descriptor })
 }
 
 function queueHereDocument(tokens: readonly Token[], pending: PendingHereDocument[]): void {
   const operator = tokens.at(-2)
   const last = tokens.at(-1)
-  if (last?.is !== 'word' || operator?.is !== 'operator' || (operator.text !== '<<' && operator.text !== '<<-')) return
+  if (last?.kind !== 'word' || operator?.kind !== 'operator' || (operator.text !== '<<' && operator.text !== '<<-'))
+    return
   const quoted = last.word.some((part) => part.quoted)
   pending.push({ token: tokens.length - 1, end: plainText(last.word), stripTabs: operator.text === '<<-', quoted })
 }
@@ -415,7 +420,7 @@ export function tokenize(parseScript: ScriptParser, text: string): readonly Toke
     const { at, line } = reader
     if (at >= text.length) break
     if (peek(reader) === '\n') {
-      tokens.push({ is: 'newline', at, line })
+      tokens.push({ kind: 'newline', at, line })
       reader.at++
       reader.line++
       readHereDocuments(reader, pending, tokens)
@@ -427,6 +432,6 @@ export function tokenize(parseScript: ScriptParser, text: string): readonly Toke
     }
   }
   if (pending.length > 0) throw INCOMPLETE
-  tokens.push({ is: 'end', at: text.length, line: reader.line })
+  tokens.push({ kind: 'end', at: text.length, line: reader.line })
   return tokens
 }

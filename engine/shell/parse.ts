@@ -25,23 +25,23 @@ interface Cursor {
 
 const peek = (cursor: Cursor, ahead = 0): Token => cursor.tokens[cursor.at + ahead] ?? cursor.tokens.at(-1)!
 
-const isArithmetic = (token: Token): boolean => token.is === 'operator' && token.arithmetic !== undefined
+const isArithmetic = (token: Token): boolean => token.kind === 'operator' && token.arithmetic !== undefined
 
-const endsClause = (token: Token): boolean => token.is === 'operator' && /^;[;&]/.test(token.text)
+const endsClause = (token: Token): boolean => token.kind === 'operator' && /^;[;&]/.test(token.text)
 
-const isOperator = (token: Token, text: string): boolean => token.is === 'operator' && token.text === text
+const isOperator = (token: Token, text: string): boolean => token.kind === 'operator' && token.text === text
 
 /** The text of a word without quotes or expansions. Only such a word can be reserved. */
 const plainWord = (token: Token): string | undefined =>
-  token.is === 'word' && token.word.every((part) => part.is === 'text' && !part.quoted) ? token.raw : undefined
+  token.kind === 'word' && token.word.every((part) => part.kind === 'text' && !part.quoted) ? token.raw : undefined
 
 function skipNewlines(cursor: Cursor): void {
-  while (peek(cursor).is === 'newline') cursor.at++
+  while (peek(cursor).kind === 'newline') cursor.at++
 }
 
 function unexpected(token: Token): never {
-  if (token.is === 'end') throw INCOMPLETE
-  const tokenText = token.is === 'newline' ? 'newline' : token.is === 'word' ? token.raw : token.text
+  if (token.kind === 'end') throw INCOMPLETE
+  const tokenText = token.kind === 'newline' ? 'newline' : token.kind === 'word' ? token.raw : token.text
   throw syntaxError(`syntax error near unexpected token \`${tokenText}'`)
 }
 
@@ -60,7 +60,7 @@ function expectOperator(cursor: Cursor, text: string): void {
 const CLOSERS = new Set(['then', 'else', 'elif', 'fi', 'do', 'done', 'esac', '}'])
 
 const endsList = (token: Token): boolean =>
-  token.is === 'end' || isOperator(token, ')') || endsClause(token) || CLOSERS.has(plainWord(token) ?? '')
+  token.kind === 'end' || isOperator(token, ')') || endsClause(token) || CLOSERS.has(plainWord(token) ?? '')
 
 function parseList(cursor: Cursor): Script {
   const items: Item[] = []
@@ -69,7 +69,7 @@ function parseList(cursor: Cursor): Script {
     if (endsList(peek(cursor))) return items
     items.push(parseItem(cursor))
     const token = peek(cursor)
-    if (token.is === 'newline' || isOperator(token, ';') || isOperator(token, '&')) cursor.at++
+    if (token.kind === 'newline' || isOperator(token, ';') || isOperator(token, '&')) cursor.at++
     else if (!endsList(token)) unexpected(token)
   }
 }
@@ -95,7 +95,7 @@ function parseItem(cursor: Cursor): Item {
   return { pipelines, background: isOperator(peek(cursor), '&'), text }
 }
 
-const STDERR_TO_STDOUT: Redirect = { descriptor: 2, kind: '>&', target: [{ is: 'text', text: '1', quoted: true }] }
+const STDERR_TO_STDOUT: Redirect = { descriptor: 2, kind: '>&', target: [{ kind: 'text', text: '1', quoted: true }] }
 
 function parsePipeline(cursor: Cursor): Pipeline {
   const negated = plainWord(peek(cursor)) === '!'
@@ -103,7 +103,7 @@ function parsePipeline(cursor: Cursor): Pipeline {
   const commands = [parseCommand(cursor)]
   while (isOperator(peek(cursor), '|') || isOperator(peek(cursor), '|&')) {
     if (isOperator(peek(cursor), '|&'))
-      commands.push({ is: 'group', body: [singleCommandItem(commands.pop()!)], redirects: [STDERR_TO_STDOUT] })
+      commands.push({ kind: 'group', body: [singleCommandItem(commands.pop()!)], redirects: [STDERR_TO_STDOUT] })
     cursor.at++
     skipNewlines(cursor)
     commands.push(parseCommand(cursor))
@@ -153,7 +153,7 @@ function parseFunction(cursor: Cursor): Node {
   const name = plainWord(peek(cursor))!
   cursor.at += 3
   skipNewlines(cursor)
-  return { is: 'function', name, body: parseCommand(cursor) }
+  return { kind: 'function', name, body: parseCommand(cursor) }
 }
 
 function parseFunctionKeyword(cursor: Cursor): Node {
@@ -161,7 +161,7 @@ function parseFunctionKeyword(cursor: Cursor): Node {
   cursor.at++
   if (isOperator(peek(cursor), '(')) cursor.at += 2
   skipNewlines(cursor)
-  return { is: 'function', name, body: parseCommand(cursor) }
+  return { kind: 'function', name, body: parseCommand(cursor) }
 }
 
 function parseIf(cursor: Cursor): Node {
@@ -182,7 +182,7 @@ function parseIf(cursor: Cursor): Node {
     otherwise = parseBody(cursor)
   }
   expectWord(cursor, 'fi')
-  return { is: 'if', branches, otherwise, redirects: parseRedirects(cursor) }
+  return { kind: 'if', branches, otherwise, redirects: parseRedirects(cursor) }
 }
 
 function parseDo(cursor: Cursor): Script {
@@ -195,7 +195,7 @@ function parseDo(cursor: Cursor): Script {
 function parseWhile(cursor: Cursor, until: boolean): Node {
   const condition = parseBody(cursor)
   const body = parseDo(cursor)
-  return { is: 'while', until, condition, body, redirects: parseRedirects(cursor) }
+  return { kind: 'while', until, condition, body, redirects: parseRedirects(cursor) }
 }
 
 const singleCommandItem = (node: Node, text = ''): Item => ({
@@ -205,7 +205,7 @@ const singleCommandItem = (node: Node, text = ''): Item => ({
 })
 
 const arithmeticItem = ({ parseScript }: Cursor, text: string): Item =>
-  singleCommandItem({ is: 'arithmetic', text: innerWord(parseScript, text, true), redirects: [] }, `((${text}))`)
+  singleCommandItem({ kind: 'arithmetic', text: innerWord(parseScript, text, true), redirects: [] }, `((${text}))`)
 
 /**
  * Rewrites `for ((i = 0; i < 3; i++))` as a `while` loop. The initializer and the step always succeed, so that they do
@@ -219,14 +219,14 @@ function parseArithmeticFor(cursor: Cursor): Node {
   if (isOperator(peek(cursor), ';')) cursor.at++
   const body = parseDo(cursor)
   const loop = singleCommandItem({
-    is: 'while',
+    kind: 'while',
     until: false,
     condition: [test],
-    again: [...alwaysSucceeding(step), test],
+    nextCondition: [...alwaysSucceeding(step), test],
     body,
     redirects: [],
   })
-  return { is: 'group', body: [...alwaysSucceeding(first), loop], redirects: parseRedirects(cursor) }
+  return { kind: 'group', body: [...alwaysSucceeding(first), loop], redirects: parseRedirects(cursor) }
 }
 
 function parseFor(cursor: Cursor): Node {
@@ -238,14 +238,14 @@ function parseFor(cursor: Cursor): Node {
   if (plainWord(peek(cursor)) === 'in') {
     cursor.at++
     words = []
-    for (let token = peek(cursor); token.is === 'word'; token = peek(cursor)) {
+    for (let token = peek(cursor); token.kind === 'word'; token = peek(cursor)) {
       words.push(token.word)
       cursor.at++
     }
   }
   if (isOperator(peek(cursor), ';')) cursor.at++
   const body = parseDo(cursor)
-  return { is: 'for', name, words, body, redirects: parseRedirects(cursor) }
+  return { kind: 'for', name, words, body, redirects: parseRedirects(cursor) }
 }
 
 function parseCase(cursor: Cursor): Node {
@@ -266,12 +266,12 @@ function parseCase(cursor: Cursor): Node {
     if (endsClause(peek(cursor))) cursor.at++
   }
   cursor.at++
-  return { is: 'case', subject, clauses, redirects: parseRedirects(cursor) }
+  return { kind: 'case', subject, clauses, redirects: parseRedirects(cursor) }
 }
 
 function consumeWord(cursor: Cursor): Word {
   const token = peek(cursor)
-  if (token.is !== 'word') return unexpected(token)
+  if (token.kind !== 'word') return unexpected(token)
   cursor.at++
   return token.word
 }
@@ -279,23 +279,23 @@ function consumeWord(cursor: Cursor): Word {
 function parseGroup(cursor: Cursor): Node {
   const body = parseBody(cursor)
   expectWord(cursor, '}')
-  return { is: 'group', body, redirects: parseRedirects(cursor) }
+  return { kind: 'group', body, redirects: parseRedirects(cursor) }
 }
 
 function parseSubshell(cursor: Cursor): Node {
   cursor.at++
   const body = parseBody(cursor)
   expectOperator(cursor, ')')
-  return { is: 'subshell', body, redirects: parseRedirects(cursor) }
+  return { kind: 'subshell', body, redirects: parseRedirects(cursor) }
 }
 
 const wordOf = (token: Token): Word => {
-  if (token.is === 'word') return token.word
-  return token.is === 'operator' ? [{ is: 'text', text: token.text, quoted: false }] : []
+  if (token.kind === 'word') return token.word
+  return token.kind === 'operator' ? [{ kind: 'text', text: token.text, quoted: false }] : []
 }
 
 const endOf = (token: Token): number =>
-  token.at + (token.is === 'word' ? token.raw : token.is === 'operator' ? token.text : '').length
+  token.at + (token.kind === 'word' ? token.raw : token.kind === 'operator' ? token.text : '').length
 
 /** After `=~`, adjacent tokens form one regular expression, including parentheses and the spaces inside them. */
 function parseRegExp(cursor: Cursor): Word {
@@ -303,10 +303,10 @@ function parseRegExp(cursor: Cursor): Word {
   for (let depth = 0; ; cursor.at++) {
     const [token, next] = [peek(cursor), peek(cursor, 1)]
     word.push(...wordOf(token))
-    if (token.is === 'operator') depth += token.text.split('(').length - token.text.split(')').length
+    if (token.kind === 'operator') depth += token.text.split('(').length - token.text.split(')').length
     const gap = next.at - endOf(token)
-    if (['newline', 'end'].includes(next.is) || (gap > 0 && (depth <= 0 || plainWord(next) === ']]'))) return word
-    if (gap > 0) word.push({ is: 'text', text: ' '.repeat(gap), quoted: false })
+    if (['newline', 'end'].includes(next.kind) || (gap > 0 && (depth <= 0 || plainWord(next) === ']]'))) return word
+    if (gap > 0) word.push({ kind: 'text', text: ' '.repeat(gap), quoted: false })
   }
 }
 
@@ -315,20 +315,20 @@ function parseTest(cursor: Cursor): Node {
   const words: Word[] = []
   while (plainWord(peek(cursor)) !== ']]') {
     const token = peek(cursor)
-    if (token.is === 'end') throw INCOMPLETE
+    if (token.kind === 'end') throw INCOMPLETE
     const isExpression = plainWord(cursor.tokens[cursor.at - 1]!) === '=~'
-    if (token.is !== 'newline') words.push(isExpression ? parseRegExp(cursor) : wordOf(token))
+    if (token.kind !== 'newline') words.push(isExpression ? parseRegExp(cursor) : wordOf(token))
     cursor.at++
   }
   cursor.at++
-  return { is: 'test', words, redirects: parseRedirects(cursor) }
+  return { kind: 'test', words, redirects: parseRedirects(cursor) }
 }
 
 const consumeArithmetic = (cursor: Cursor): string => (cursor.tokens[cursor.at++] as { arithmetic: string }).arithmetic
 
 function parseArithmeticCommand(cursor: Cursor): Node {
   const text = innerWord(cursor.parseScript, consumeArithmetic(cursor), true)
-  return { is: 'arithmetic', text, redirects: parseRedirects(cursor) }
+  return { kind: 'arithmetic', text, redirects: parseRedirects(cursor) }
 }
 
 function parseRedirects(cursor: Cursor): readonly Redirect[] {
@@ -351,7 +351,7 @@ const KINDS: Readonly<Record<string, Redirect['kind']>> = {
 
 function parseRedirect(cursor: Cursor): readonly Redirect[] {
   const token = peek(cursor)
-  if (token.is !== 'operator') return []
+  if (token.kind !== 'operator') return []
   if (token.text === '&>' || token.text === '&>>') {
     cursor.at++
     return [{ descriptor: 1, kind: token.text === '&>' ? '>' : '>>', target: consumeWord(cursor) }, STDERR_TO_STDOUT]
@@ -380,9 +380,9 @@ function elementAssignment({ parseScript }: Cursor, raw: string): Assignment | u
 }
 
 function assignmentOf(cursor: Cursor, token: Token): Assignment | undefined {
-  if (token.is !== 'word') return undefined
+  if (token.kind !== 'word') return undefined
   const [first, ...rest] = token.word
-  if (first?.is !== 'text' || first.quoted) return undefined
+  if (first?.kind !== 'text' || first.quoted) return undefined
   const match = ASSIGNMENT.exec(first.text)
   if (!match) return elementAssignment(cursor, token.raw)
   const left = first.text.slice(match[0].length)
@@ -393,7 +393,7 @@ function assignmentOf(cursor: Cursor, token: Token): Assignment | undefined {
 /** Parses an array literal that directly follows `name=`. */
 function parseElements(cursor: Cursor, token: Token): readonly Word[] | undefined {
   const next = cursor.tokens[cursor.at + 1]!
-  if (token.is !== 'word' || !isOperator(next, '(') || next.at !== token.at + token.raw.length) return undefined
+  if (token.kind !== 'word' || !isOperator(next, '(') || next.at !== token.at + token.raw.length) return undefined
   const list: Word[] = []
   cursor.at += 2
   for (skipNewlines(cursor); !isOperator(peek(cursor), ')'); skipNewlines(cursor)) list.push(consumeWord(cursor))
@@ -403,11 +403,11 @@ function parseElements(cursor: Cursor, token: Token): readonly Word[] | undefine
 /** Builtins whose arguments may be array assignments. */
 export const DECLARATION_BUILTINS = /^(?:declare|export|local|readonly|typeset)$/
 
-const isKeyed = ([part]: Word): boolean => part?.is === 'text' && part.text === '-A'
+const isKeyed = ([part]: Word): boolean => part?.kind === 'text' && part.text === '-A'
 
 const mayAssign = (words: readonly Word[]): boolean => {
   const [first] = words[0] ?? []
-  return words.length === 0 || (first?.is === 'text' && DECLARATION_BUILTINS.test(first.text))
+  return words.length === 0 || (first?.kind === 'text' && DECLARATION_BUILTINS.test(first.text))
 }
 
 function parseSimple(cursor: Cursor): Node {
@@ -419,10 +419,10 @@ function parseSimple(cursor: Cursor): Node {
     const token = peek(cursor)
     const assignment = mayAssign(words) ? assignmentOf(cursor, token) : undefined
     const list = assignment && parseElements(cursor, token)
-    if (assignment && list && words.length > 0) words.push([{ is: 'text', text: assignment.name, quoted: true }])
+    if (assignment && list && words.length > 0) words.push([{ kind: 'text', text: assignment.name, quoted: true }])
     if (assignment && list) assignments.push({ ...assignment, list, ...(words.some(isKeyed) && { keyed: true }) })
     else if (assignment && words.length === 0) assignments.push(assignment)
-    else if (token.is === 'word') words.push(token.word)
+    else if (token.kind === 'word') words.push(token.word)
     else {
       const found = parseRedirect(cursor)
       if (found.length === 0) break
@@ -432,7 +432,7 @@ function parseSimple(cursor: Cursor): Node {
     cursor.at++
   }
   if (assignments.length + words.length + redirects.length === 0) unexpected(peek(cursor))
-  return { is: 'simple', assignments, words, redirects, line }
+  return { kind: 'simple', assignments, words, redirects, line }
 }
 
 /** Parses a complete script. */
@@ -449,7 +449,7 @@ function parseWithin(parseScript: ScriptParser, budget: Budget, text: string): P
     spend(budget, text.length)
     const cursor: Cursor = { parseScript, text, tokens: tokenize(parseScript, text), at: 0 }
     const script = parseList(cursor)
-    if (peek(cursor).is !== 'end') unexpected(peek(cursor))
+    if (peek(cursor).kind !== 'end') unexpected(peek(cursor))
     return { script }
   } catch (thrown) {
     if (thrown === INCOMPLETE) return { incomplete: true }

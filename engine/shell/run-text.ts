@@ -5,15 +5,15 @@ import { printError } from './interpreter/pipes.ts'
 import { parseScript } from './parse.ts'
 import type { Task } from './state.ts'
 
-export function runText(work: Interpreter, task: Task, text: string): number | undefined {
+export function runText(interpreter: Interpreter, task: Task, text: string): number | undefined {
   // Parsing is not charged through the scope, because an EXIT trap starts outside any step.
-  work.budget -= text.length >> 2
+  interpreter.budget -= text.length >> 2
   const parsed = parseScript(text)
   if ('script' in parsed) {
-    task.frames.push({ is: 'script', script: parsed.script, item: 0, pipeline: 0 })
+    task.frames.push({ kind: 'script', script: parsed.script, item: 0, pipeline: 0 })
     if (parsed.script.length === 0) task.scope.lastCode = 0
     return undefined
   }
-  printError(work, task, 'error' in parsed ? parsed.error : 'syntax error: unexpected end of file')
+  printError(interpreter, task, 'error' in parsed ? parsed.error : 'syntax error: unexpected end of file')
   return 2
 }

@@ -37,7 +37,7 @@ import { SHELL_FRAMES, SHELL_MEMORY, SHELL_STEPS, SHELL_VARIABLES } from './limi
 import { type Frame, MAIN_TASK, type Shell, type Task } from './state.ts'
 
 /** The steps that a task takes before the next one gets its turn, so that a busy loop starves no other task. */
-const TURN = 2_000
+const TASK_QUANTUM = 2_000
 
 /** The simulated time that one time slice takes. */
 export const TIME_FOR_STEPS: Millis = 10
@@ -60,8 +60,8 @@ function createInterpreter(shell: Shell, host: ShellHost): Interpreter {
     pipes: new Map(Object.entries(shell.pipes).map(([id, text]) => [Number(id), text])),
     printed: [],
     nextId: shell.nextId,
-    typed: shell.typed,
-    typedEnd: shell.typedEnd,
+    terminalInput: shell.terminalInput,
+    isInputClosed: shell.isInputClosed,
     budget: sliceOf(shell),
     steps: 0,
     programSteps: 0,
@@ -74,9 +74,9 @@ function createInterpreter(shell: Shell, host: ShellHost): Interpreter {
 function snapshot(interpreter: Interpreter, load: Load): Shell {
   for (const { scope } of interpreter.tasks.values()) {
     delete scope.ownsVariables
-    delete scope.unpaid
+    delete scope.extraCost
   }
-  const { nextId, typed, typedEnd, name } = interpreter
+  const { nextId, terminalInput, isInputClosed, name } = interpreter
   const openPipes = [...interpreter.pipes].filter(
     ([id]) => isCapture(id) || hasReader(interpreter, id) || hasWriter(interpreter, id),
   )
@@ -84,15 +84,15 @@ function snapshot(interpreter: Interpreter, load: Load): Shell {
     tasks: Object.fromEntries(interpreter.tasks),
     pipes: Object.fromEntries(openPipes),
     nextId,
-    typed,
-    typedEnd,
+    terminalInput,
+    isInputClosed,
     name,
     ...load,
   }
 }
 
 function advanceTop(interpreter: Interpreter, task: Task, frame: Frame): boolean {
-  switch (frame.is) {
+  switch (frame.kind) {
     case 'script':
       return advanceScript(interpreter, task, frame)
     case 'pipeline':
@@ -123,7 +123,7 @@ function advanceTop(interpreter: Interpreter, task: Task, frame: Frame): boolean
 
 function advanceOrFail(interpreter: Interpreter, task: Task, frame: Frame): boolean {
   try {
-    if (frame.is === 'node') enforce(SHELL_FRAMES, task.frames.length)
+    if (frame.kind === 'node') enforce(SHELL_FRAMES, task.frames.length)
     return advanceTop(interpreter, task, frame)
   } catch (thrown) {
     interpreter.active.add(task.id)
@@ -135,13 +135,13 @@ function advanceOrFail(interpreter: Interpreter, task: Task, frame: Frame): bool
 /** Runs one task until it blocks. Returns whether it made progress. */
 function advanceTask(interpreter: Interpreter, task: Task): boolean {
   let progressed = false
-  const turnEnds = Math.max(0, interpreter.budget - TURN)
-  while (isRunning(task) && interpreter.budget > turnEnds && interpreter.tasks.has(task.id)) {
+  const quantumEnd = Math.max(0, interpreter.budget - TASK_QUANTUM)
+  while (isRunning(task) && interpreter.budget > quantumEnd && interpreter.tasks.has(task.id)) {
     const frame = topOf(task)
     if (!frame) break
     if (!advanceOrFail(interpreter, task, frame)) return progressed
-    interpreter.budget -= 1 + (task.scope.unpaid ?? 0)
-    task.scope.unpaid = 0
+    interpreter.budget -= 1 + (task.scope.extraCost ?? 0)
+    task.scope.extraCost = 0
     interpreter.steps++
     if (!progressed) interpreter.active.add(task.id)
     progressed = true
@@ -156,7 +156,7 @@ function advanceTask(interpreter: Interpreter, task: Task): boolean {
 }
 
 /** The tasks in the order of their turns. After a busy slice, a different task starts. */
-function inTurn({ tasks }: Interpreter, busySteps: number): readonly Task[] {
+function roundRobinOrder({ tasks }: Interpreter, busySteps: number): readonly Task[] {
   const all = [...tasks.values()]
   const first = Math.floor(busySteps / STEP_BUDGET) % all.length
   return first === 0 ? all : [...all.slice(first), ...all.slice(0, first)]
@@ -165,7 +165,7 @@ function inTurn({ tasks }: Interpreter, busySteps: number): readonly Task[] {
 function advanceAll(interpreter: Interpreter, busySteps: number): void {
   for (let progressed = true; progressed && interpreter.budget > 0; ) {
     progressed = false
-    for (const task of inTurn(interpreter, busySteps)) {
+    for (const task of roundRobinOrder(interpreter, busySteps)) {
       // An earlier task may have killed this one.
       const exists = interpreter.tasks.has(task.id) && isRunning(task)
       if (exists && advanceTask(interpreter, task)) progressed = true
@@ -201,7 +201,7 @@ function exceededLimit(busySteps: number, { length, count }: { length: number; c
 /** Stops a runaway after a time slice in which it spent `spent` steps. */
 function checkLimits(interpreter: Interpreter, before: number, spent: number): Load {
   const hasEnded = doneCode(interpreter) !== undefined && interpreter.tasks.size === 1
-  if (spent < TURN || hasEnded) return {}
+  if (spent < TASK_QUANTUM || hasEnded) return {}
   const busySteps = interpreter.budget <= 0 ? before + spent : 0
   const memory = measureMemory(interpreter)
   const limit = exceededLimit(busySteps, memory)
@@ -212,7 +212,7 @@ function checkLimits(interpreter: Interpreter, before: number, spent: number): L
 
 function interruptTask(interpreter: Interpreter, task: Task): number | undefined {
   const top = topOf(task)
-  if (top?.is !== 'program' || top.waits === 'start') return 130
+  if (top?.kind !== 'program' || top.waitsFor === 'start') return 130
   try {
     return interruptProgram(interpreter, task, top)
   } catch (thrown) {
@@ -223,22 +223,22 @@ function interruptTask(interpreter: Interpreter, task: Task): number | undefined
 
 /** Ctrl-C ends the foreground tasks, unless one of their programs handles it. */
 function interrupt(interpreter: Interpreter): void {
-  interpreter.typed = ''
+  interpreter.terminalInput = ''
   const group = groupOf(interpreter, MAIN_TASK).flatMap((id) => interpreter.tasks.get(id) ?? [])
   const codes = group.filter(isRunning).map((task) => interruptTask(interpreter, task))
   if (!codes.includes(undefined)) abandon(interpreter, group[0]!, codes[0]!)
 }
 
 function applyInput(interpreter: Interpreter, input: ShellInput): void {
-  if (input.type === 'typed') interpreter.typed += input.text
-  if (input.type === 'endOfInput') interpreter.typedEnd = true
+  if (input.type === 'typed') interpreter.terminalInput += input.text
+  if (input.type === 'endOfInput') interpreter.isInputClosed = true
   if (input.type === 'interrupt') interrupt(interpreter)
   if (input.type === 'trapped') pushTrap(interpreter.tasks.get(MAIN_TASK)!, input.script)
 }
 
 const waitsForTerminal = (task: Task): boolean => {
   const top = topOf(task)
-  const reads = top?.is === 'read' || (top?.is === 'program' && top.waits === 'input')
+  const reads = top?.kind === 'read' || (top?.kind === 'program' && top.waitsFor === 'input')
   return isRunning(task) && reads && isTerminal(task.channels[0])
 }
 
@@ -247,8 +247,8 @@ function wakeAtOf(interpreter: Interpreter): Millis | undefined {
   let earliest: Millis | undefined
   for (const task of interpreter.tasks.values()) {
     const top = topOf(task)
-    if (!isRunning(task) || (top?.is !== 'program' && top?.is !== 'read') || !top.wakeAt) continue
-    if (top.is === 'program' && isOutputFull(interpreter, task)) continue
+    if (!isRunning(task) || (top?.kind !== 'program' && top?.kind !== 'read') || !top.wakeAt) continue
+    if (top.kind === 'program' && isOutputFull(interpreter, task)) continue
     earliest = Math.min(earliest ?? top.wakeAt, top.wakeAt)
   }
   return earliest
@@ -260,7 +260,7 @@ function doneCode(interpreter: Interpreter): number | undefined {
   return main.frames.length === 0 ? main.scope.lastCode : undefined
 }
 
-function announceJobs(interpreter: Interpreter): void {
+function reportFinishedJobs(interpreter: Interpreter): void {
   if (!interpreter.host.interactive) return
   for (const [index, task] of jobsOf(interpreter).entries()) {
     if (isRunning(task)) continue
@@ -278,7 +278,7 @@ export function resume(shell: Shell, input: ShellInput, host: ShellHost): readon
   const before = input.type === 'interrupt' ? 0 : (shell.busySteps ?? 0)
   advanceAll(interpreter, before)
   const load = checkLimits(interpreter, before, sliceOf(shell) - interpreter.budget)
-  announceJobs(interpreter)
+  reportFinishedJobs(interpreter)
   const output: ShellOutput = {
     printed: interpreter.printed,
     wakeAt: wakeAtOf(interpreter),

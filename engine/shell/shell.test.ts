@@ -8,7 +8,7 @@ import '../parts/extras.ts'
 
 const sleep: Command<number> = {
   run: (_state, input, host) => {
-    if (input.type === 'woke') return [0, { exit: 0 }]
+    if (input.type === 'timer') return [0, { exit: 0 }]
     return [0, { wakeAt: host.now() + Number(host.argv[1]) * 1000 }]
   },
 }

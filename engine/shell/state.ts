@@ -66,10 +66,10 @@ export interface Scope {
   jobCodes?: Readonly<Record<number, number>>
   /** Where `getopts` is inside a group of options such as `-abc`. */
   optionCursor?: { readonly index: number; readonly offset: number }
-  /** Whether `variables` may be changed in place. Like `unpaid`, it exists only during `resume`. */
+  /** Whether `variables` may be changed in place. Like `extraCost`, it exists only during `resume`. */
   ownsVariables?: boolean
   /** Steps that the current step costs in addition. */
-  unpaid?: number
+  extraCost?: number
 }
 
 export type Channel =
@@ -85,27 +85,27 @@ export type Channels = Readonly<Record<number, Channel>>
  * A stack frame of a task. In a `node` frame, `outputs` and `child` track the substitutions that run before expansion.
  */
 export type Frame =
-  | { readonly is: 'script'; readonly script: Script; item: number; pipeline: number }
-  | { readonly is: 'pipeline'; readonly pipeline: Pipeline; children: readonly number[] | null }
-  | { readonly is: 'node'; readonly node: Node; outputs: readonly string[]; child: number | null }
-  | { readonly is: 'if'; readonly node: Extract<Node, { is: 'if' }>; branch: number; condition: boolean }
+  | { readonly kind: 'script'; readonly script: Script; item: number; pipeline: number }
+  | { readonly kind: 'pipeline'; readonly pipeline: Pipeline; children: readonly number[] | null }
+  | { readonly kind: 'node'; readonly node: Node; outputs: readonly string[]; child: number | null }
+  | { readonly kind: 'if'; readonly node: Extract<Node, { kind: 'if' }>; branch: number; condition: boolean }
   | {
-      readonly is: 'while'
-      readonly node: Extract<Node, { is: 'while' }>
+      readonly kind: 'while'
+      readonly node: Extract<Node, { kind: 'while' }>
       condition: boolean
       code: number
-      isAgain?: true
+      hasIterated?: true
     }
   | {
-      readonly is: 'for'
-      readonly node: Extract<Node, { is: 'for' }>
+      readonly kind: 'for'
+      readonly node: Extract<Node, { kind: 'for' }>
       readonly values: readonly string[]
       index: number
     }
-  | { readonly is: 'subshell'; readonly child: number }
-  | { readonly is: 'restore'; readonly channels: Channels }
+  | { readonly kind: 'subshell'; readonly child: number }
+  | { readonly kind: 'restore'; readonly channels: Channels }
   | {
-      readonly is: 'call'
+      readonly kind: 'call'
       readonly positional: readonly string[] | null
       locals: Readonly<Record<string, Variable | null>>
       /** The function or alias. */
@@ -115,11 +115,11 @@ export type Frame =
       /** The frame of `source`, which has no local variables. */
       readonly isSource?: true
     }
-  | { readonly is: 'wait'; readonly children: readonly number[]; readonly mode?: 'all' | 'any' }
+  | { readonly kind: 'wait'; readonly children: readonly number[]; readonly mode?: 'all' | 'any' }
   /** Restores `$?` after a trap. */
-  | { readonly is: 'status'; readonly code: number; readonly exits: boolean }
+  | { readonly kind: 'status'; readonly code: number; readonly exits: boolean }
   | {
-      readonly is: 'read'
+      readonly kind: 'read'
       readonly names: readonly string[]
       readonly raw: boolean
       readonly delimiter?: string
@@ -136,17 +136,17 @@ export type Frame =
       buffer?: string
     }
   | {
-      readonly is: 'program'
+      readonly kind: 'program'
       readonly name: string
       readonly argv: readonly string[]
       readonly environment: Readonly<Record<string, string>>
       state: unknown
-      waits: 'start' | 'input' | 'time' | 'child'
+      waitsFor: 'start' | 'input' | 'time' | 'child'
       wakeAt: Millis
       child: number | null
       capture: number | null
       /** The amount of input that the program has taken since its last output. */
-      held?: number
+      consumedInput?: number
       /** The program accepts input but can go on without it, like ssh while the remote command runs. */
       isWorking?: true
     }
@@ -170,8 +170,8 @@ export interface Shell {
   readonly pipes: Readonly<Record<number, string>>
   readonly nextId: number
   /** Unread terminal input. */
-  readonly typed: string
-  readonly typedEnd: boolean
+  readonly terminalInput: string
+  readonly isInputClosed: boolean
   /** The steps since all tasks were last blocked. */
   readonly busySteps?: number
   /** Extra steps for the next time slice, so that copying many variables stays a small part of it. */
@@ -212,13 +212,20 @@ export function newShell(start: ShellInit): Shell {
     2: { to: 'terminal', stream: 'stderr' },
   }
   const main: Task = { id: MAIN_TASK, scope: newScope(start), frames: [], channels, code: null }
-  return { tasks: { [MAIN_TASK]: main }, pipes: {}, nextId: 1, typed: '', typedEnd: false, name: start.name }
+  return {
+    tasks: { [MAIN_TASK]: main },
+    pipes: {},
+    nextId: 1,
+    terminalInput: '',
+    isInputClosed: false,
+    name: start.name,
+  }
 }
 
 /** Pushes a script onto the main task. Earlier frames resume after it. */
 export function withScript(shell: Shell, script: Script): Shell {
   const main = shell.tasks[MAIN_TASK]!
-  const frames: Frame[] = [...main.frames, { is: 'script', script, item: 0, pipeline: 0 }]
+  const frames: Frame[] = [...main.frames, { kind: 'script', script, item: 0, pipeline: 0 }]
   return { ...shell, tasks: { ...shell.tasks, [MAIN_TASK]: { ...main, frames } } }
 }
 
@@ -235,8 +242,8 @@ export const isIdle = (shell: Shell): boolean => shell.tasks[MAIN_TASK]!.frames.
 function isBlockedOnTerminal({ frames, channels, code }: Task): boolean {
   const top = frames.at(-1)
   if (code !== null || !top) return false
-  if (top.is === 'read') return channels[top.descriptor ?? 0]?.to === 'terminal'
-  return top.is === 'program' && top.waits === 'input' && !top.isWorking && channels[0]?.to === 'terminal'
+  if (top.kind === 'read') return channels[top.descriptor ?? 0]?.to === 'terminal'
+  return top.kind === 'program' && top.waitsFor === 'input' && !top.isWorking && channels[0]?.to === 'terminal'
 }
 
 /** Whether a command, which may be part of a pipeline or a substitution, waits for input from the terminal. */
@@ -244,7 +251,10 @@ export const readsInput = (shell: Shell): boolean => Object.values(shell.tasks).
 
 /** Takes the next line of type-ahead input from an idle shell. */
 export function takeTypeAhead(shell: Shell): { readonly line: string; readonly rest: Shell } | undefined {
-  const end = isIdle(shell) ? shell.typed.indexOf('\n') : -1
+  const end = isIdle(shell) ? shell.terminalInput.indexOf('\n') : -1
   if (end < 0) return undefined
-  return { line: shell.typed.slice(0, end), rest: { ...shell, typed: shell.typed.slice(end + 1) } }
+  return {
+    line: shell.terminalInput.slice(0, end),
+    rest: { ...shell, terminalInput: shell.terminalInput.slice(end + 1) },
+  }
 }

@@ -7,9 +7,9 @@
 
 /** A part of a word. Quoted parts are exempt from field splitting and globbing. */
 export type WordPart =
-  | { readonly is: 'text'; readonly text: string; readonly quoted: boolean }
+  | { readonly kind: 'text'; readonly text: string; readonly quoted: boolean }
   | {
-      readonly is: 'parameter'
+      readonly kind: 'parameter'
       readonly name: string
       readonly quoted: boolean
       readonly operation?: Operation
@@ -21,8 +21,8 @@ export type WordPart =
       readonly isIndirect?: true
     }
   /** `isFile` marks process substitution, `<(…)`, which expands to a file name. */
-  | { readonly is: 'substitution'; readonly script: Script; readonly quoted: boolean; readonly isFile?: true }
-  | { readonly is: 'arithmetic'; readonly text: Word; readonly quoted: boolean }
+  | { readonly kind: 'substitution'; readonly script: Script; readonly quoted: boolean; readonly isFile?: true }
+  | { readonly kind: 'arithmetic'; readonly text: Word; readonly quoted: boolean }
 
 /** `${name:-word}`, `${#name}`, `${name%pattern}`, `${name/pattern/word}`, `${name:offset:length}`. */
 export interface Operation {
@@ -84,30 +84,30 @@ export interface CaseClause {
 
 export type Node =
   | {
-      readonly is: 'simple'
+      readonly kind: 'simple'
       readonly assignments: readonly Assignment[]
       readonly words: readonly Word[]
       readonly redirects: readonly Redirect[]
       readonly line: number
     }
-  | { readonly is: 'group' | 'subshell'; readonly body: Script; readonly redirects: readonly Redirect[] }
+  | { readonly kind: 'group' | 'subshell'; readonly body: Script; readonly redirects: readonly Redirect[] }
   | {
-      readonly is: 'if'
+      readonly kind: 'if'
       readonly branches: readonly { readonly condition: Script; readonly body: Script }[]
       readonly otherwise: Script | null
       readonly redirects: readonly Redirect[]
     }
   | {
-      readonly is: 'while'
+      readonly kind: 'while'
       readonly until: boolean
       readonly condition: Script
       /** Replaces `condition` after the first iteration. `for ((i = 0; i < 3; i++))` runs its step here. */
-      readonly again?: Script
+      readonly nextCondition?: Script
       readonly body: Script
       readonly redirects: readonly Redirect[]
     }
   | {
-      readonly is: 'for'
+      readonly kind: 'for'
       readonly name: string
       /** Null: the positional parameters. */
       readonly words: readonly Word[] | null
@@ -115,14 +115,14 @@ export type Node =
       readonly redirects: readonly Redirect[]
     }
   | {
-      readonly is: 'case'
+      readonly kind: 'case'
       readonly subject: Word
       readonly clauses: readonly CaseClause[]
       readonly redirects: readonly Redirect[]
     }
-  | { readonly is: 'function'; readonly name: string; readonly body: Node }
-  | { readonly is: 'test'; readonly words: readonly Word[]; readonly redirects: readonly Redirect[] }
-  | { readonly is: 'arithmetic'; readonly text: Word; readonly redirects: readonly Redirect[] }
+  | { readonly kind: 'function'; readonly name: string; readonly body: Node }
+  | { readonly kind: 'test'; readonly words: readonly Word[]; readonly redirects: readonly Redirect[] }
+  | { readonly kind: 'arithmetic'; readonly text: Word; readonly redirects: readonly Redirect[] }
 
 export interface Pipeline {
   readonly negated: boolean

@@ -52,7 +52,7 @@ function expressions(depth: number): fc.Arbitrary<string> {
   const operand = expressions(depth - 1).map((text) => `dyn(${text})`)
   const body = fc.oneof(operand, fc.constantFrom('x', 'x == x', '{x: x}', '[x]'))
   const call = fc.tuple(fc.constantFrom(...OVERLOADS), operand, operand, operand, operand).map(([overload, ...all]) => {
-    const args = all.slice(0, overload.takes.length)
+    const args = all.slice(0, overload.parameterTypes.length)
     return overload.isMember ? `${args[0]}.${overload.name}(${args.slice(1)})` : `${overload.name}(${args})`
   })
   return fc.oneof(

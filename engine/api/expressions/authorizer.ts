@@ -39,27 +39,27 @@ const GROUP = 'kubernetes.authorization.GroupCheck'
 const RESOURCE = 'kubernetes.authorization.ResourceCheck'
 const DECISION = 'kubernetes.authorization.Decision'
 
-export const authorizerOf = (decide: Decide): TaggedValue => ({ type: AUTHORIZER, is: { attributes: {}, decide } })
+export const authorizerOf = (decide: Decide): TaggedValue => ({ type: AUTHORIZER, value: { attributes: {}, decide } })
 
 export const resourceCheckOf = (decide: Decide, attributes: CheckAttributes): TaggedValue => ({
   type: RESOURCE,
-  is: { attributes: attributes, decide },
+  value: { attributes: attributes, decide },
 })
 
 /** A builder method that sets one attribute. */
 const setter =
   <Name extends keyof CheckAttributes>(type: string, name: Name) =>
-  ({ is }: TaggedValue, value: CheckAttributes[Name]): TaggedValue => {
+  ({ value: is }: TaggedValue, value: CheckAttributes[Name]): TaggedValue => {
     const { attributes, decide } = is as PendingCheck
-    return { type, is: { attributes: { ...attributes, [name]: value }, decide } }
+    return { type, value: { attributes: { ...attributes, [name]: value }, decide } }
   }
 
-const check = ({ is }: TaggedValue, verb: string): TaggedValue => {
+const check = ({ value: is }: TaggedValue, verb: string): TaggedValue => {
   const { attributes, decide } = is as PendingCheck
-  return { type: DECISION, is: decide({ ...attributes, verb }) }
+  return { type: DECISION, value: decide({ ...attributes, verb }) }
 }
 
-const decisionOf = ({ is }: TaggedValue): Decision => is as Decision
+const decisionOf = ({ value: is }: TaggedValue): Decision => is as Decision
 
 export const AUTHORIZER_TABLE: FunctionTable = {
   [`${AUTHORIZER}.path(string): ${PATH}`]: setter(PATH, 'path'),

@@ -11,7 +11,7 @@ import { familyOf, hasLeadingZeros, isMapped } from '../validate/ip-families.ts'
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6
 
-const textOf = ({ is }: TaggedValue): string => is as string
+const textOf = ({ value: is }: TaggedValue): string => is as string
 
 const addressOf = (value: TaggedValue): Address => ipaddr.parse(textOf(value))
 
@@ -27,7 +27,7 @@ function ipErrorOf(text: string): string | undefined {
   return isMapped(text) ? `IPv4-mapped IPv6 address ${goQuote(text)} is not allowed` : undefined
 }
 
-const addressValue = (address: Address): TaggedValue => ({ type: 'net.IP', is: address.toString() })
+const addressValue = (address: Address): TaggedValue => ({ type: 'net.IP', value: address.toString() })
 
 function readAddress(text: string): Value {
   const error = ipErrorOf(text)
@@ -51,7 +51,7 @@ const ADDRESSES: FunctionTable = {
   'string(net.IP): string': textOf,
   'ip.isCanonical(string): bool': (text: string) => {
     const address = readAddress(text)
-    return typeof address === 'object' && address && 'is' in address ? address.is === text : address
+    return typeof address === 'object' && address && 'value' in address ? address.value === text : address
   },
   'net.IP.family(): int': (value: TaggedValue) => (addressOf(value).kind() === 'ipv4' ? 4n : 6n),
   'net.IP.isUnspecified(): bool': isIn('unspecified'),
@@ -65,7 +65,7 @@ function parseCidr(text: string): Value {
   const [address = '', bits = ''] = text.split('/')
   const isValid = ipErrorOf(address) === undefined && ipaddr.isValidCIDR(text) && !/^0\d/.test(bits)
   return isValid
-    ? { type: 'net.CIDR', is: text }
+    ? { type: 'net.CIDR', value: text }
     : errorValue(`network address parse error during conversion from string: ${goQuote(text)}`)
 }
 
@@ -79,7 +79,7 @@ const withParsedArgument =
   (read: (text: string) => Value, predicate: (range: TaggedValue, other: TaggedValue) => boolean) =>
   (range: TaggedValue, text: string): Value => {
     const other = read(text)
-    return typeof other === 'object' && other && 'is' in other
+    return typeof other === 'object' && other && 'value' in other
       ? predicate(range, other as TaggedValue)
       : errorValue('no such overload')
   }
@@ -95,11 +95,11 @@ const containsRange = (range: TaggedValue, other: TaggedValue): boolean => {
 function masked(value: TaggedValue): Value {
   const [address, bits] = rangeOf(value)
   const family = address.kind() === 'ipv4' ? ipaddr.IPv4 : ipaddr.IPv6
-  return { type: 'net.CIDR', is: `${family.networkAddressFromCIDR(textOf(value)).toString()}/${bits}` }
+  return { type: 'net.CIDR', value: `${family.networkAddressFromCIDR(textOf(value)).toString()}/${bits}` }
 }
 
 const CIDRS: FunctionTable = {
-  'isCIDR(string): bool': (text: string) => 'is' in (parseCidr(text) as object),
+  'isCIDR(string): bool': (text: string) => 'value' in (parseCidr(text) as object),
   'cidr(string): net.CIDR': parseCidr,
   'string(net.CIDR): string': textOf,
   'net.CIDR.containsIP(string): bool': withParsedArgument(readAddress, containsAddress),
@@ -121,7 +121,7 @@ const isUrl = (text: string): boolean =>
 
 const readUrl = (text: string): Value =>
   isUrl(text)
-    ? { type: 'kubernetes.URL', is: text }
+    ? { type: 'kubernetes.URL', value: text }
     : errorValue(`URL parse error during conversion from string: parse ${goQuote(text)}: invalid URI for request`)
 
 const part = (index: number) => (url: TaggedValue) => partsOf(textOf(url))[index] ?? ''

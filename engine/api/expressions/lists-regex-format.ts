@@ -41,7 +41,7 @@ function add(sum: Value, value: Value): Value {
   if (kind === 'double') return (sum as number) + (value as number)
   if (kind === 'int') return checkedInt((sum as bigint) + (value as bigint))
   if (kind !== 'uint' && kind !== 'duration') return NO_OVERLOAD
-  const amount = ((sum as TaggedValue).is as bigint) + ((value as TaggedValue).is as bigint)
+  const amount = ((sum as TaggedValue).value as bigint) + ((value as TaggedValue).value as bigint)
   return kind === 'uint' ? checkedUint(amount) : checkedDuration(amount)
 }
 
@@ -103,7 +103,7 @@ const NAMED_FORMATS: Readonly<Record<string, Format>> = {
   datetime: openApiFormat('datetime', 'invalid datetime'),
 }
 
-const formatValue = (name: string): TaggedValue => ({ type: 'kubernetes.NamedFormat', is: name })
+const formatValue = (name: string): TaggedValue => ({ type: 'kubernetes.NamedFormat', value: name })
 
 const FORMAT_FUNCTIONS: FunctionTable = {
   ...Object.fromEntries(
@@ -111,7 +111,10 @@ const FORMAT_FUNCTIONS: FunctionTable = {
   ),
   'format.named(string): optional_type(kubernetes.NamedFormat)': (name: string) =>
     optionalValue(Object.hasOwn(NAMED_FORMATS, name) ? formatValue(name) : undefined),
-  'kubernetes.NamedFormat.validate(string): optional_type(list(string))': ({ is }: TaggedValue, text: string) => {
+  'kubernetes.NamedFormat.validate(string): optional_type(list(string))': (
+    { value: is }: TaggedValue,
+    text: string,
+  ) => {
     const errors = NAMED_FORMATS[is as string]!(text)
     return optionalValue(errors.length > 0 ? errors : undefined)
   },

@@ -14,7 +14,7 @@ const NANO = 9
 /** Nano-units are the finest precision of a quantity. */
 const nanosOf = ({ amount, exponent }: Quantity): bigint => BigInt(amount) * 10n ** BigInt(exponent + NANO)
 
-const quantityValue = (nanos: bigint): TaggedValue => ({ type: 'kubernetes.Quantity', is: nanos })
+const quantityValue = (nanos: bigint): TaggedValue => ({ type: 'kubernetes.Quantity', value: nanos })
 
 const EXPONENT: Limit = { what: 'digits of a quantity in CEL', max: 1_000 }
 
@@ -27,7 +27,7 @@ export function quantityOfText(text: string): Value {
 const ONE = 10n ** BigInt(NANO)
 
 const sizeOf = (value: Value): bigint =>
-  typeof value === 'bigint' ? value * ONE : ((value as TaggedValue).is as bigint)
+  typeof value === 'bigint' ? value * ONE : ((value as TaggedValue).value as bigint)
 
 const sign = (value: bigint): bigint => (value > 0n ? 1n : value < 0n ? -1n : 0n)
 
@@ -76,11 +76,11 @@ const versionIn = (text: string, isNormalized = false): string => (isNormalized 
 
 export function versionOfText(text: string, isNormalized = false): Value {
   const version = versionIn(text, isNormalized)
-  if (SEMVER.test(version)) return { type: 'kubernetes.Semver', is: version.replace(/\+.*/, '') }
+  if (SEMVER.test(version)) return { type: 'kubernetes.Semver', value: version.replace(/\+.*/, '') }
   return errorValue(version === '' ? 'Version string empty' : 'No Major.Minor.Patch elements found')
 }
 
-const versionParts = ({ is }: TaggedValue): readonly string[] => SEMVER.exec(is as string)!.slice(1)
+const versionParts = ({ value: is }: TaggedValue): readonly string[] => SEMVER.exec(is as string)!.slice(1)
 
 const numberAt = (index: number) => (version: TaggedValue) => BigInt(versionParts(version)[index]!)
 

@@ -1,5 +1,5 @@
 /** Shows the old revision of a folder, a file or a chart archive at the path of the new one. */
-import { isFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
+import { catchTemplateOrLimitError, isTemplateError } from '../../lang/go-template/errors.ts'
 import type { SourceBase } from '../changes/base.ts'
 import { readArchive } from '../sources/chart-files.ts'
 import { type FileTree, isFile, isFolder, memoryFiles } from '../sources/file-tree.ts'
@@ -43,8 +43,8 @@ export const counterpartOf = (files: FileTree, { before, after }: Roots, path: s
 
 /** Shows an archive as the folder of its chart. */
 function unpacked(files: FileTree, archive: string): FileTree {
-  const chart = orFaultOrLimit(() => readArchive(files, archive))
-  if (isFault(chart)) return files.reject(`--base "${archive}" is not a chart archive: ${chart.fault}`)
+  const chart = catchTemplateOrLimitError(() => readArchive(files, archive))
+  if (isTemplateError(chart)) return files.reject(`--base "${archive}" is not a chart archive: ${chart.message}`)
   const root = files.realPath(archive)
   const contents = [...chart].map(([name, { text }]) => [root + clean(`/${name}`), text])
   const members = memoryFiles(Object.fromEntries(contents), files.realPath('.'))

@@ -1,6 +1,6 @@
 /** The Helm releases of a dump. They say under which name and in which namespace a chart is installed. */
 import { decodeRelease } from '../../helm/storage.ts'
-import { isFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
+import { catchTemplateOrLimitError, isTemplateError } from '../../lang/go-template/errors.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import type { ReleaseOwner } from '../delivery/delivery.ts'
@@ -21,8 +21,8 @@ export interface DumpedRelease extends ReleaseOwner {
 function storedRelease(secret: Manifest): DumpedRelease | undefined {
   const { object } = secret
   if (object.type !== 'helm.sh/release.v1' || labelOf(secret, 'status') !== 'deployed') return undefined
-  const release = orFaultOrLimit(() => decodeRelease(jsonAtPath(object, 'data', 'release')))
-  if (!release || isFault(release)) return undefined
+  const release = catchTemplateOrLimitError(() => decodeRelease(jsonAtPath(object, 'data', 'release')))
+  if (!release || isTemplateError(release)) return undefined
   const { manifests } = readManifests(String(release.manifest), secret.place.file)
   return {
     name: release.name,

@@ -55,7 +55,7 @@ function limitOf(container: Container, settings: ImageSettings): string | undefi
     [command, args].every((list) => isListOf(list, (item) => typeof item === 'string')) &&
     [env, volumeMounts].every((list) => isListOf(list, (item) => typeof item === 'object' && item !== null))
   const resolved = resolveImage(parseImage(image!) as ImageReference, settings, container)
-  return isWellFormed && resolved.is === 'modelled' ? modelLimitOf(container, resolved.image) : undefined
+  return isWellFormed && resolved.kind === 'modelled' ? modelLimitOf(container, resolved.image) : undefined
 }
 
 function messagesFor({ container }: ContainerInManifest, settings: ImageSettings): readonly string[] {

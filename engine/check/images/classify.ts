@@ -62,6 +62,6 @@ export function classifyImage(image: string, settings: ImageSettings, use?: Imag
   if (isInvalidReference(reference))
     return { is: 'unavailable', reason: reference.problem, fix: 'Write it as [REGISTRY/]NAME[:TAG][@DIGEST].' }
   const resolved = resolveImage(reference, settings, use)
-  if (resolved.is === 'unavailable') return unavailable(image, reference, resolved.cause, resolved.rule)
-  return resolved.is === 'described' ? { is: 'described', rule: resolved.rule } : { is: resolved.is }
+  if (resolved.kind === 'unavailable') return unavailable(image, reference, resolved.cause, resolved.rule)
+  return resolved.kind === 'described' ? { is: 'described', rule: resolved.rule } : { is: resolved.kind }
 }

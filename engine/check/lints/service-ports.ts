@@ -43,7 +43,7 @@ export const isObservable = (scene: IndexedScene, pod: Pod): boolean =>
   conditionOf(pod, 'Ready')?.status === 'True' && !hasGuessedPorts(scene, pod)
 
 function refusesConnections(world: World, { spec, status }: Pod, port: number): boolean {
-  const from = { of: 'machine', node: spec.nodeName ?? '' } as const
+  const from = { kind: 'machine', node: spec.nodeName ?? '' } as const
   return connect(machinesOf(world), from, status?.podIP ?? '', port).verdict.outcome === 'closed'
 }
 

@@ -40,12 +40,12 @@ function isAllowed(policies: readonly NetworkPolicy[], source: Pod, target: Pod)
 }
 
 function wrongVerdict(world: World, policies: readonly NetworkPolicy[], source: Pod, target: Pod): string | undefined {
-  const from = { of: 'pod', node: source.spec.nodeName!, uid: source.metadata.uid } as const
-  const { outcome, words } = connect(machinesOf(world), from, target.status!.podIP!, 80).verdict
+  const from = { kind: 'pod', node: source.spec.nodeName!, uid: source.metadata.uid } as const
+  const { outcome, explanation } = connect(machinesOf(world), from, target.status!.podIP!, 80).verdict
   const arrives = outcome === 'answered' || outcome === 'closed'
   if (arrives === isAllowed(policies, source, target)) return undefined
   const [client, server] = [source.metadata.name, target.metadata.name]
-  return arrives ? `${client} can connect to ${server}` : `${client} cannot connect to ${server}: ${words}`
+  return arrives ? `${client} can connect to ${server}` : `${client} cannot connect to ${server}: ${explanation}`
 }
 
 function wrongConnection({ metadata }: NetworkPolicy, world: World): string | undefined {

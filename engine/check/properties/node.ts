@@ -74,8 +74,10 @@ function unreachableFromNodes(world: World, service: Service): readonly Violatio
   return sortedValues(world.machines)
     .filter(({ name }) => !hasSorted(world.faults.down, name))
     .flatMap(({ name }) => {
-      const { verdict } = connect(machines, { of: 'machine', node: name }, service.spec.clusterIP!, port)
-      return verdict.outcome === 'answered' ? [] : [{ object, says: `${name} cannot connect to it: ${verdict.words}` }]
+      const { verdict } = connect(machines, { kind: 'machine', node: name }, service.spec.clusterIP!, port)
+      return verdict.outcome === 'answered'
+        ? []
+        : [{ object, says: `${name} cannot connect to it: ${verdict.explanation}` }]
     })
 }
 

@@ -2,7 +2,7 @@
 import type { Chart, Dependency } from '../../helm/chart/chart.ts'
 import { mergeMaps, valueAt } from '../../helm/chart/coalesce.ts'
 import { coalesceValues } from '../../helm/chart/dependencies.ts'
-import { type Fault, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { catchTemplateError, isTemplateError, type TemplateError } from '../../lang/go-template/errors.ts'
 import { isMap, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { isList, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -102,23 +102,24 @@ export interface PartialRelease {
  * Renders the chart twice, with and without stand-ins for the unknown values, and keeps the objects in which they leave no blank. A template that
  * fails for lack of a subchart is left out. Returns a fault that the subcharts would not have prevented.
  */
-export function renderPartially({ chart, enabled, values, isAbsent, render }: PartialRelease): Loaded | Fault {
+export function renderPartially({ chart, enabled, values, isAbsent, render }: PartialRelease): Loaded | TemplateError {
   const unknown = withUnknowns(enabled, values, isAbsent)
   let [current, skipsSchema, lacksTemplates] = [chart, false, false]
   for (let round = 0; round < MAX_FAILING_TEMPLATES; round++) {
-    const plain = orFault(() => render(current, values, skipsSchema))
-    const other = unknown === values ? plain : orFault(() => render(current, unknown, true))
-    if (!isFault(plain) && !isFault(other)) return withoutBlanks(plain, other)
-    const fault = isFault(plain) ? plain : (other as Fault)
-    if (fault.fault.startsWith("values don't meet")) {
-      if (!/missing propert/.test(fault.fault)) return fault
+    const plain = catchTemplateError(() => render(current, values, skipsSchema))
+    const other = unknown === values ? plain : catchTemplateError(() => render(current, unknown, true))
+    if (!isTemplateError(plain) && !isTemplateError(other)) return withoutBlanks(plain, other)
+    const fault = isTemplateError(plain) ? plain : (other as TemplateError)
+    if (fault.message.startsWith("values don't meet")) {
+      if (!/missing propert/.test(fault.message)) return fault
       skipsSchema = true
       continue
     }
-    lacksTemplates ||= /no template "|template "[^"]*" not defined|\.Subcharts/.test(fault.fault)
-    if (!lacksTemplates && isFault(plain) && isFault(other) && plain.fault === other.fault) return plain
-    const reported = /[\w.-]+\/(?:charts\/[^/\s]+\/)*templates\/[^\s:)"]+/.exec(fault.fault)?.[0]
-    if (reported === undefined || fault.fault.startsWith('parse error')) return fault
+    lacksTemplates ||= /no template "|template "[^"]*" not defined|\.Subcharts/.test(fault.message)
+    if (!lacksTemplates && isTemplateError(plain) && isTemplateError(other) && plain.message === other.message)
+      return plain
+    const reported = /[\w.-]+\/(?:charts\/[^/\s]+\/)*templates\/[^\s:)"]+/.exec(fault.message)?.[0]
+    if (reported === undefined || fault.message.startsWith('parse error')) return fault
     current = withoutTemplate(current, reported)
   }
   return failed([])

@@ -4,7 +4,12 @@ import { type Chart, crdFilesOf, isLibrary, readValues } from '../../helm/chart/
 import { deepCopy, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
 import { processDependencies } from '../../helm/chart/dependencies.ts'
 import { renderRelease } from '../../helm/render-release.ts'
-import { isFault, isRefusal, orFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
+import {
+  catchTemplateError,
+  catchTemplateOrLimitError,
+  isInputRejection,
+  isTemplateError,
+} from '../../lang/go-template/errors.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import { toJson } from '../../lang/go-template/values.ts'
 import { lazy } from '../../std/cache.ts'
@@ -83,10 +88,10 @@ function readLayers(files: FileTree, { values, layers = [] }: Release): readonly
 function mergedValues(files: FileTree, layers: readonly ValuesLayer[], set: readonly SetFlag[]): ValueMap {
   let table = deepCopy(layers.map((layer) => layer.values).reduce<ValueMap>(mergeMaps, {})) as Table
   for (const flag of set) {
-    const problem = orFaultOrLimit(() => {
+    const problem = catchTemplateOrLimitError(() => {
       table = applySetFlag(table, flag)
     })
-    if (isFault(problem)) files.reject(setFlagError(flag, problem.fault))
+    if (isTemplateError(problem)) files.reject(setFlagError(flag, problem.message))
   }
   return table
 }
@@ -191,14 +196,14 @@ function renderWithDependencies(
   const result =
     missing.length > 0
       ? renderPartially({ chart, enabled, values, isAbsent, render: renderWith })
-      : orFault(() => renderWith(chart, values))
-  if (!isFault(result)) return { ...result, findings: [...missing, ...result.findings] }
-  if (isRefusal(result)) rendering.refusal = result.fault
+      : catchTemplateError(() => renderWith(chart, values))
+  if (!isTemplateError(result)) return { ...result, findings: [...missing, ...result.findings] }
+  if (isInputRejection(result)) rendering.refusal = result.message
   // A disabled dependency still provides named templates and default values, so its absence may be the cause.
   // A search has already rendered the chart without the disabled ones.
   const mayExplain =
-    (rendering.search ? missing.length : absent.size) > 0 && /no template|nil pointer/.test(result.fault)
-  const fault = (): Finding => faultFinding(source, chart, hasValuesIn(release), result.fault)
+    (rendering.search ? missing.length : absent.size) > 0 && /no template|nil pointer/.test(result.message)
+  const fault = (): Finding => faultFinding(source, chart, hasValuesIn(release), result.message)
   return failed(mayExplain ? findingsFor(absent.values()) : [...missing, fault()])
 }
 
@@ -220,8 +225,8 @@ function renderFirst(
   )
   const isOwn = ({ raw }: Chart): boolean => heads.some(([, { text }]) => text === raw['Chart.yaml'])
   const orFinding = (renderOnce: () => Loaded): Loaded => {
-    const loaded = orFaultOrLimit(renderOnce)
-    return isFault(loaded) ? failed([faultFinding(source, chart, true, loaded.fault)]) : loaded
+    const loaded = catchTemplateOrLimitError(renderOnce)
+    return isTemplateError(loaded) ? failed([faultFinding(source, chart, true, loaded.message)]) : loaded
   }
   const renderAgain = (revision: Revision): Loaded => {
     const next = revision.isNextVersion ? { ...parsed, chart: withNextVersion(chart, isOwn) } : parsed
@@ -287,7 +292,7 @@ function readAndRender(files: FileTree, path: string, head: string, release: Rel
     kubeVersion: release.kubeVersion,
   }
   let chart: Chart | undefined
-  const loaded = orFaultOrLimit(() => {
+  const loaded = catchTemplateOrLimitError(() => {
     const read = cachedChart(files, path)
     source = { ...source, files: read.files }
     const layers = readLayers(files, release)
@@ -311,7 +316,7 @@ function readAndRender(files: FileTree, path: string, head: string, release: Rel
     ([name, file]) => file.source && /(^|\/)(templates|crds)\/|^(Chart|values)\.yaml$/.test(name),
   ).length
   return {
-    ...(isFault(loaded) ? failed([faultFinding(source, chart, hasValuesIn(release), loaded.fault)]) : loaded),
+    ...(isTemplateError(loaded) ? failed([faultFinding(source, chart, hasValuesIn(release), loaded.message)]) : loaded),
     fileCount,
   }
 }

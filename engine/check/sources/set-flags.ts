@@ -6,7 +6,7 @@
 import { isTable, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
 import { parseInto, typedValue } from '../../helm/chart/strvals.ts'
 import { fromJson } from '../../helm/functions/formats.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 
 export interface NamedSetFlag {
   readonly name: 'set' | 'set-json' | 'set-string'

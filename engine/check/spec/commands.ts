@@ -112,7 +112,7 @@ export const unfinishedCommand = (step: CommandStep, output: readonly string[], 
 /** The command line of a `kubectl drain` that is still running, in the foreground or the background. */
 export function runningDrain(world: World): string | undefined {
   const frames = Object.values(terminalOf(world, TERMINAL).shell.tasks).flatMap((task) => task.frames)
-  const programs = frames.flatMap((frame) => (frame.is === 'program' ? [frame.argv] : []))
+  const programs = frames.flatMap((frame) => (frame.kind === 'program' ? [frame.argv] : []))
   return programs.find((argv) => /^(kubectl|k)$/.test(argv[0]!) && argv.includes('drain'))?.join(' ')
 }
 

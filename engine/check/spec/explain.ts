@@ -76,7 +76,7 @@ function explainCall(call: Call, scope: Scope, actual: boolean): Problem | undef
   if (call.name === (actual ? '_||_' : '_&&_'))
     return explainNode(evaluate(left!, scope) === actual ? left! : right!, scope, actual)
   if (!COMPARISONS.includes(call.name)) return explainFunction(call, scope, actual)
-  const sides = call.args.filter((side) => side.is !== 'literal')
+  const sides = call.args.filter((side) => side.kind !== 'literal')
   const values = sides.map((side) => `${sourceOf(side)} is ${valueText(evaluate(side, scope))}`)
   return sides.length > 0 ? { message: values.join(' and ') } : undefined
 }
@@ -100,9 +100,9 @@ function explainWalk(
 
 function explainNode(node: Node, scope: Scope, actual: boolean): Problem {
   const fallback = { message: `${sourceOf(node)} is ${actual}` }
-  if (node.is === 'call') return explainCall(node, scope, actual) ?? fallback
-  if (node.is === 'walk') return explainWalk(node, scope, actual) ?? fallback
-  return (node.is === 'name' && node.name === 'ready' && explainReady(scope.snapshot)) || fallback
+  if (node.kind === 'call') return explainCall(node, scope, actual) ?? fallback
+  if (node.kind === 'walk') return explainWalk(node, scope, actual) ?? fallback
+  return (node.kind === 'name' && node.name === 'ready' && explainReady(scope.snapshot)) || fallback
 }
 
 const OPTIONAL_FIELD = 'Kubernetes omits empty fields. Test the field with has(), or write `x.?field.orValue(0)`.'

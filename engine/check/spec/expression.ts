@@ -72,7 +72,7 @@ const AUTHORIZATION_INPUTS = [ROLES, ROLE_BINDINGS, CLUSTER_ROLES, CLUSTER_ROLE_
 
 /** The parts of the store that the value of an expression depends on. */
 function inputsOf(root: Node, kinds: readonly ServedKind[]): (snapshot: Snapshot) => readonly unknown[] {
-  const names = allNodes(root).flatMap((node) => ('name' in node && node.is !== 'field' ? [node.name] : []))
+  const names = allNodes(root).flatMap((node) => ('name' in node && node.kind !== 'field' ? [node.name] : []))
   const uses = (...wanted: readonly string[]) => names.some((name) => wanted.includes(name))
   if (uses('runningPods')) return ({ world }) => [world.server.store, world.machines, world.faults]
   if (uses('events', 'objects')) return ({ world }) => [world.server.store]
@@ -110,7 +110,7 @@ const unreadyObjects = ({ world, applied }: Snapshot): readonly KubeObject[] =>
 
 export function compileCondition(text: string, type: 'bool' | 'int' = 'bool'): Condition | Problem {
   const root = parse(text)
-  const names = 'is' in root ? [...new Set(freeNames(root))] : []
+  const names = 'kind' in root ? [...new Set(freeNames(root))] : []
   const [kinds, readsReady] = [names.flatMap((name) => kindNamed(name) ?? []), names.includes('ready')]
   const library = createLibrary({ kinds, readsReady, readsStatus: /\.\??status\b/.test(text) })
   const variables = { ready: BOOL, ...Object.fromEntries(kinds.map((kind) => [kind.plural, listOf(jsonType(kind))])) }
@@ -121,7 +121,7 @@ export function compileCondition(text: string, type: 'bool' | 'int' = 'bool'): C
   if (typeText(program.type) !== type)
     return { message: `must be true or false, but has the type ${typeText(program.type)}`, fix: 'Add a comparison.' }
   for (const node of allNodes(root as Node)) {
-    const access = node.is === 'call' && constantAccess(node, library)
+    const access = node.kind === 'call' && constantAccess(node, library)
     if (access && 'message' in access) return { ...access, message: `can(): ${access.message}` }
   }
   const references = referencesIn(root as Node, library)

@@ -130,7 +130,7 @@ type Evaluate = (node: Node, snapshot: Snapshot, names?: Readonly<Record<string,
 /** What a call of `can` asks. Valid arguments stand in for those that are not constants. */
 export function constantAccess({ name, args }: Call, { functions }: Library): Access | Problem | undefined {
   if (name !== 'can') return undefined
-  const isConstant = (node: Node): boolean => allNodes(node).every(({ is }) => is === 'literal' || is === 'map')
+  const isConstant = (node: Node): boolean => allNodes(node).every(({ kind: is }) => is === 'literal' || is === 'map')
   const standIns = ['group:system:authenticated', 'get', '*']
   return accessOf(
     args.map((node, index) => (isConstant(node) ? answer(node, { names: {}, functions }) : standIns[index])),
@@ -159,7 +159,7 @@ const toItems = (range: Node, evaluate: Evaluate): Reference => ({
 })
 
 const operandsOf = (node: Node, operator: string): readonly Node[] =>
-  node.is === 'call' && node.name === operator ? node.args.flatMap((one) => operandsOf(one, operator)) : [node]
+  node.kind === 'call' && node.name === operator ? node.args.flatMap((one) => operandsOf(one, operator)) : [node]
 
 /** The comparisons that pick items by name, namespace or label, as in `d.metadata.name == 'web' && …`. */
 function guardsOf({ name, names, steps: [body] }: Comprehension): readonly Call[] {
@@ -170,7 +170,7 @@ function guardsOf({ name, names, steps: [body] }: Comprehension): readonly Call[
     source.startsWith(`${names[0]}.`) && /^\w+\.metadata\.(name$|namespace$|labels\b)/.test(source)
   return terms.filter(
     (term): term is Call =>
-      term.is === 'call' &&
+      term.kind === 'call' &&
       term.name === comparison &&
       isIdentity(sourceOf(term.args[0]!)) &&
       stringLiteral(term.args[1]) !== undefined,
@@ -193,7 +193,7 @@ function toGuard({ range, names }: Comprehension, { args: [field, literal] }: Ca
 }
 
 function walkReferences(walk: Comprehension, evaluate: Evaluate): readonly Reference[] {
-  const needsItems = walk.name === 'all' || (walk.name === 'exists' && walk.range.is === 'name')
+  const needsItems = walk.name === 'all' || (walk.name === 'exists' && walk.range.kind === 'name')
   const guards = walk.names.length === 1 ? guardsOf(walk) : []
   return [...(needsItems ? [toItems(walk.range, evaluate)] : []), ...guards.map((one) => toGuard(walk, one, evaluate))]
 }
@@ -210,13 +210,13 @@ const TO_MANIFESTS: Reference = {
 export function referencesIn(root: Node, library: Library): readonly Reference[] {
   const evaluate: Evaluate = (node, snapshot, names) =>
     answer(node, { names: names ?? library.enter(newContext(snapshot)), functions: library.functions })
-  const variables = allNodes(root).flatMap((node) => (node.is === 'walk' ? node.names : []))
+  const variables = allNodes(root).flatMap((node) => (node.kind === 'walk' ? node.names : []))
   const isClosed = (node: Node) => !freeNames(node).some((name) => variables.includes(name))
   return allNodes(root).flatMap((node) => {
-    if (node.is === 'name') return node.name === 'ready' ? [TO_MANIFESTS] : []
-    const access = node.is === 'call' && constantAccess(node, library)
+    if (node.kind === 'name') return node.name === 'ready' ? [TO_MANIFESTS] : []
+    const access = node.kind === 'call' && constantAccess(node, library)
     if (access && !('message' in access)) return accessReferences(access)
-    if (node.is === 'call') return isClosed(node) ? callReferences(node, evaluate) : []
-    return node.is === 'walk' && isClosed(node.range) ? walkReferences(node, evaluate) : []
+    if (node.kind === 'call') return isClosed(node) ? callReferences(node, evaluate) : []
+    return node.kind === 'walk' && isClosed(node.range) ? walkReferences(node, evaluate) : []
   })
 }

@@ -1,6 +1,6 @@
 /** Reads the files that the steps of a Check use, so that they can be copied into the simulated terminal. */
 import { HOME_FILES } from '../../cluster/presets/presets.ts'
-import { isFault, orFaultOrLimit } from '../../lang/go-template/fault.ts'
+import { catchTemplateOrLimitError, isTemplateError } from '../../lang/go-template/errors.ts'
 import { textOfUtf8 } from '../../std/base64.ts'
 import { isGzip } from '../../std/gzip.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
@@ -42,8 +42,8 @@ function copyFile(copy: Copy, path: string, size: number): void {
 
 /** The chart with its dependencies unpacked in `charts/`. False if it is damaged, which Helm then reports in the step. */
 function copyBuiltChart(copy: Copy, path: string): boolean {
-  const chart = orFaultOrLimit(() => readChart(copy.tree, sourceOf(copy, path)))
-  if (isFault(chart)) return false
+  const chart = catchTemplateOrLimitError(() => readChart(copy.tree, sourceOf(copy, path)))
+  if (isTemplateError(chart)) return false
   for (const [name, { text }] of chart) if (!name.startsWith('.kube/')) copy.files.set(join(path, name), text)
   return true
 }

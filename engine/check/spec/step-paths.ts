@@ -31,7 +31,7 @@ const optional = (path: string): Argument => ({ path, use: 'any', isRequired: fa
 /** Stands for a part of a word whose value is known only when the step runs. */
 const UNKNOWN = '*'
 
-const textOf = (word: Word): string => word.map((part) => (part.is === 'text' ? part.text : UNKNOWN)).join('')
+const textOf = (word: Word): string => word.map((part) => (part.kind === 'text' ? part.text : UNKNOWN)).join('')
 
 /** The values of flags that are written as `-f x`, `-fx`, `-f=x`, `--values x` or `--values=x`. */
 const flagValues = (args: readonly string[], ...names: readonly string[]): readonly string[] =>
@@ -125,8 +125,8 @@ const targetsOf = (redirects: readonly Redirect[], kinds: RegExp): readonly stri
 
 function argumentsIn(node: Node, argv: readonly string[]): readonly Argument[] {
   const inputs = 'redirects' in node ? targetsOf(node.redirects, /^<$/) : []
-  const assigned = node.is === 'simple' ? node.assignments.map(({ value }) => textOf(value)) : []
-  const looped = node.is === 'for' ? (node.words ?? []).map(textOf) : []
+  const assigned = node.kind === 'simple' ? node.assignments.map(({ value }) => textOf(value)) : []
+  const looped = node.kind === 'for' ? (node.words ?? []).map(textOf) : []
   return [...argumentsOf(argv), ...required(inputs), ...[...assigned, ...looped].map(optional)]
 }
 
@@ -142,7 +142,7 @@ function withKnownPath(argument: Argument): Argument | undefined {
 }
 
 function pathsOfNode(node: Node, mustSucceed: boolean, shell: ShellState): readonly Argument[] {
-  const argv = node.is === 'simple' ? node.words.map(textOf) : []
+  const argv = node.kind === 'simple' ? node.words.map(textOf) : []
   const folders = [...shell.folders]
   const found = argumentsIn(node, argv)
     .flatMap((argument) => withKnownPath(argument) ?? [])

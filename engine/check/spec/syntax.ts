@@ -8,20 +8,20 @@ export const allNodes = (node: Node): readonly Node[] => [...childrenOf(node).fl
 
 /** The variables that the expression reads and does not bind itself. */
 export function freeNames(node: Node): readonly string[] {
-  if (node.is === 'name') return [node.name]
-  if (node.is !== 'walk') return childrenOf(node).flatMap(freeNames)
+  if (node.kind === 'name') return [node.name]
+  if (node.kind !== 'walk') return childrenOf(node).flatMap(freeNames)
   return [...freeNames(node.range), ...node.steps.flatMap(freeNames).filter((name) => !node.names.includes(name))]
 }
 
 export const stringLiteral = (node: Node | undefined): string | undefined =>
-  node?.is === 'literal' && typeof node.value === 'string' ? node.value : undefined
+  node?.kind === 'literal' && typeof node.value === 'string' ? node.value : undefined
 
 const binaryOperator = (name: string): string | undefined => (name === '@in' ? 'in' : /^_([^_[]+)_$/.exec(name)?.[1])
 
 const operand = (node: Node): string =>
-  node.is === 'call' && binaryOperator(node.name) ? `(${sourceOf(node)})` : sourceOf(node)
+  node.kind === 'call' && binaryOperator(node.name) ? `(${sourceOf(node)})` : sourceOf(node)
 
-function callSource({ name, target, args }: Extract<Node, { is: 'call' }>): string {
+function callSource({ name, target, args }: Extract<Node, { kind: 'call' }>): string {
   const [first, second, third] = args.map(operand)
   if (binaryOperator(name)) return `${first} ${binaryOperator(name)} ${second}`
   if (name === '_[_]') return `${first}[${second}]`
@@ -32,7 +32,7 @@ function callSource({ name, target, args }: Extract<Node, { is: 'call' }>): stri
 
 /** The text of an expression for messages. The bodies of macros and of literal maps are abbreviated. */
 export function sourceOf(node: Node): string {
-  switch (node.is) {
+  switch (node.kind) {
     case 'literal':
       return typeof node.value === 'string' ? `'${node.value}'` : String(jsonOfValue(node.value))
     case 'name':

@@ -132,7 +132,7 @@ function nodeClients(world: World, host: string): readonly Client[] {
   const addresses = addressesOf(world, 'default', host)
   return sortedKeys(world.machines)
     .filter((node) => isUp(world, node))
-    .map((node) => ({ name: node, place: { of: 'machine', node }, addresses }))
+    .map((node) => ({ name: node, place: { kind: 'machine', node }, addresses }))
 }
 
 function hasNetwork(world: World, { metadata, spec, status }: Pod): boolean {
@@ -157,9 +157,9 @@ const podClients = (world: World, isClient: (pod: Pod) => boolean, host: string)
     .filter((pod) => isClient(pod) && hasNetwork(world, pod))
     .map((pod) => podClient(world, pod, host))
 
-function failureOf(client: string, dialled: string, { error = '', hops, turn, verdict }: Connection): Failure {
+function failureOf(client: string, dialled: string, { error = '', hops, replyStart, verdict }: Connection): Failure {
   const packets = hops
-    .slice(0, turn)
+    .slice(0, replyStart)
     .flatMap((hop) => (hop.hop === 'interface' ? [innerPacket(hop) ?? hop.packet] : []))
   const translated = /--to-destination ([\d.]+)/.exec(
     hops.flatMap((hop) => (hop.hop === 'rules' ? hop.rules : [])).join(),
@@ -173,12 +173,12 @@ function send(machines: NetworkTopology, clients: readonly Client[], port: numbe
   let firstSuccess: Success | undefined
   const failures: Failure[] = []
   const denials: Packet[] = []
-  const judge: NetworkTopology['judge'] = (node, hook, packet) => {
-    const decision = machines.judge!(node, hook, packet)
+  const judge: NetworkTopology['checkPolicies'] = (node, hook, packet) => {
+    const decision = machines.checkPolicies!(node, hook, packet)
     if (decision?.allowed === false) denials.push(packet)
     return decision
   }
-  const watched = machines.judge ? { ...machines, judge } : machines
+  const watched = machines.checkPolicies ? { ...machines, checkPolicies: judge } : machines
   for (const { name, place, addresses, lookupError, pod } of clients) {
     if (lookupError || addresses.length === 0)
       failures.push({ client: name, pod, error: lookupError ?? 'the name has no address' })
@@ -257,7 +257,7 @@ function measure(world: World, clients: readonly Client[], port: number): Measur
 
 function haveSameListeners(before: World, world: World, listeners: readonly Listener[]): boolean {
   const podsAt = ({ machines }: World, place: NetworkLocation) =>
-    place.of !== 'outside' && getSorted(machines, place.node)?.pods
+    place.kind !== 'outside' && getSorted(machines, place.node)?.pods
   const suspects = listeners.filter(({ question: [place] }) => podsAt(before, place) !== podsAt(world, place))
   const machines = suspects.length > 0 ? machinesOf(world) : undefined
   return suspects.every(({ question, listens }) => machines!.listens(...question) === listens)

@@ -11,12 +11,12 @@ const helmModule = part<typeof import('../../helm/helm.ts')>('helm')
 /** This kubectl can run helm, for kustomizations that use charts. */
 const KUBECTL: Program = {
   start: (argv, client) => kubectl(argv, { ...client, helm: (args) => helmModule().helm(args, client) }),
-  follow: resumeKubectl,
+  resume: resumeKubectl,
 }
 
 const HELM: Program = {
   start: (argv, client) => helmModule().helm(argv, client),
-  follow: (running, client) => helmModule().resumeHelm(running, client),
+  resume: (running, client) => helmModule().resumeHelm(running, client),
 }
 
 export const kubectlCommand = (send: Send, user?: LastStart): Command =>

@@ -29,7 +29,7 @@ interface OpenPorts {
 }
 
 const openedBy = (frame: Frame): OpenPorts =>
-  (frame.is === 'program' &&
+  (frame.kind === 'program' &&
     (frame.state as { readonly running?: { readonly progress: OpenPorts } })?.running?.progress) ||
   {}
 

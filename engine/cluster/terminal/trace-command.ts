@@ -51,18 +51,18 @@ export function traceFrom(world: World, [, pod = '', target = '']: readonly stri
   const from = { machine: found.spec.nodeName, pod: found.metadata.uid }
   const address = resolveHost(world, from, host)
   if ('error' in address) return { err: `trace: Pod ${key} cannot resolve host "${host}"\n`, code: 1 }
-  const { hops, turn, verdict } = trace(machinesOf(world), {
-    from: { of: 'pod', node: from.machine, uid: from.pod },
+  const { hops, replyStart, verdict } = trace(machinesOf(world), {
+    from: { kind: 'pod', node: from.machine, uid: from.pod },
     protocol: 'tcp',
     address: address.address,
     port: Number(port),
     attempt: world.factCount,
   })
-  const reply = hops.slice(turn).flatMap(hopLines)
-  const lines = [...hops.slice(0, turn).flatMap(hopLines), ...(reply.length > 0 ? ['reply:', ...reply] : [])]
+  const reply = hops.slice(replyStart).flatMap(hopLines)
+  const lines = [...hops.slice(0, replyStart).flatMap(hopLines), ...(reply.length > 0 ? ['reply:', ...reply] : [])]
   const isConnected = verdict.outcome === 'answered'
   return {
-    out: `${lines.join('\n')}\n${isConnected ? 'connected' : verdict.outcome}: ${verdict.words}\n`,
+    out: `${lines.join('\n')}\n${isConnected ? 'connected' : verdict.outcome}: ${verdict.explanation}\n`,
     code: isConnected ? 0 : 1,
   }
 }

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { isFault, orFault } from '../../lang/go-template/fault.ts'
+import { catchTemplateError, isTemplateError } from '../../lang/go-template/errors.ts'
 import { chartFiles, packChart } from '../archive.ts'
 import { manifestText } from '../manifests.ts'
 import { capabilitiesWith, renderRelease } from '../render-release.ts'
@@ -15,8 +15,8 @@ const OPTIONS = {
 }
 
 function template(files: Files): string {
-  const output = orFault(() => manifestText(renderRelease(loadChart(files), OPTIONS).manifests))
-  return (isFault(output) ? `Error: ${output.fault}` : output).trim()
+  const output = catchTemplateError(() => manifestText(renderRelease(loadChart(files), OPTIONS).manifests))
+  return (isTemplateError(output) ? `Error: ${output.message}` : output).trim()
 }
 
 const RECORDED = JSON.parse(readFileSync(join(import.meta.dirname, '../testdata/small-charts.json'), 'utf8')) as Record<

@@ -4,7 +4,7 @@
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/loader
  */
 
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { isMap, typed, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { type Budget, enforce, newBudget, spend } from '../../std/budget.ts'
 import { goQuote } from '../../std/go-text.ts'
@@ -177,7 +177,7 @@ function loadSubcharts(files: Files, name: string, budget: LoadBudget, depth: nu
 
 const RESERVED_PATHS = /^(Chart\.(yaml|lock)|values\.yaml|values\.schema\.json)$|^(templates|charts)\//
 
-/** Loads a chart from its files. Throws a fault if it is invalid. */
+/** Loads a chart from its files. Throws a `TemplateError` if it is invalid. */
 export const loadChart = (files: Files): Chart =>
   loadChartAt(files, { subcharts: newBudget(SUBCHARTS), values: newBudget(CHART_VALUES) }, 0)
 

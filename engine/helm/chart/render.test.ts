@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { isFault, orFault } from '../../lang/go-template/fault.ts'
+import { catchTemplateError, isTemplateError } from '../../lang/go-template/errors.ts'
 import { KNOWN_VERSIONS } from '../known-versions.ts'
 import { capabilitiesWith } from '../render-release.ts'
 import { loadChart } from './chart.ts'
@@ -43,8 +43,8 @@ const ENVIRONMENT = {
 
 function renderTemplate(template: string): string {
   const chart = loadChart({ ...FILES, 'templates/x.yaml': template })
-  const files = orFault(() => render(chart, coalesceValues(chart, {}), RELEASE, ENVIRONMENT))
-  return isFault(files) ? `Error: ${files.fault}` : files['t/templates/x.yaml']!.trim()
+  const files = catchTemplateError(() => render(chart, coalesceValues(chart, {}), RELEASE, ENVIRONMENT))
+  return isTemplateError(files) ? `Error: ${files.message}` : files['t/templates/x.yaml']!.trim()
 }
 
 /** Skips the features that file headers list as left out, such as unsigned numbers, bytes and `htpasswd` hashes. */

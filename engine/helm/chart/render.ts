@@ -9,6 +9,13 @@
 import { BUILT_IN } from '../../lang/go-template/built-in.ts'
 import { type Functions, functions, withCosts } from '../../lang/go-template/call.ts'
 import {
+  catchTemplateError,
+  fail,
+  isTemplateError,
+  rejectInput,
+  type TemplateError,
+} from '../../lang/go-template/errors.ts'
+import {
   addDefinitions,
   type BranchObserver,
   execute,
@@ -17,7 +24,6 @@ import {
   parseFor,
   type TemplateSet,
 } from '../../lang/go-template/execute.ts'
-import { type Fault, fail, isFault, orFault, refuse } from '../../lang/go-template/fault.ts'
 import { type Cost, newMeter, SCANS_TEXT, TEMPLATE_DEPTH } from '../../lang/go-template/meter.ts'
 import type { Definition } from '../../lang/go-template/parser.ts'
 import { int, isMap, METHODS, TYPE, type Value, type ValueMap } from '../../lang/go-template/values.ts'
@@ -71,7 +77,7 @@ const WARN_START = 'HELM_ERR_START'
 const WARN_END = 'HELM_ERR_END'
 
 /** Marks an error from `fail` or `required`, so that it is reported without Go's template details. */
-const failWithWarning = (message: string): never => refuse(`${WARN_START}${message}${WARN_END}`)
+const failWithWarning = (message: string): never => rejectInput(`${WARN_START}${message}${WARN_END}`)
 
 const ROOT = 'gotpl'
 
@@ -115,18 +121,20 @@ function createTemplateSet(others: Functions, onBranch: BranchObserver | undefin
     checkDepth(name)
     return execute(set, name, data)
   }
-  const parse = memoizeByString((text) => orFault(() => parseFor(set, ROOT, text)))
+  const parse = memoizeByString((text) => catchTemplateError(() => parseFor(set, ROOT, text)))
   const parsedTexts = new Set<string>()
   /** Renders a string as a template. It sees the chart's named templates; those that it defines end with it. */
   const tpl = (text: string, data: Value): string => {
     checkDepth(ROOT)
     if (parsedTexts.size < parsedTexts.add(text).size) spend(meter.steps, PARSE_STEPS + actionLength(text))
     const parsed = parse(text)
-    if (isFault(parsed)) return fail(`cannot parse template ${goQuote(text)}: ${parsed.fault}`, parsed)
+    if (isTemplateError(parsed)) return fail(`cannot parse template ${goQuote(text)}: ${parsed.message}`, parsed)
     spend(meter.steps, 4 * parsed.length)
-    const printed = orFault(() => withDefinitions(set, parsed, () => executeDefinition(set, parsed[0]!, data)))
-    if (!isFault(printed)) return printed.replaceAll('<no value>', '')
-    return fail(`error during tpl function execution for ${goQuote(text)}: ${printed.fault}`, printed)
+    const printed = catchTemplateError(() =>
+      withDefinitions(set, parsed, () => executeDefinition(set, parsed[0]!, data)),
+    )
+    if (!isTemplateError(printed)) return printed.replaceAll('<no value>', '')
+    return fail(`error during tpl function execution for ${goQuote(text)}: ${printed.message}`, printed)
   }
   const own = functions({ 'include(string, any) string': include, 'tpl(string, any) string': tpl })
   const all = withHelmCosts({ ...others, ...comparingFunctions(meter.steps), ...own })
@@ -257,9 +265,9 @@ const depthOf = (path: string): number => path.split('/').length
 export const inParsingOrder = (paths: Iterable<string>): readonly string[] =>
   [...paths].sort((a, b) => depthOf(b) - depthOf(a) || (a < b ? 1 : -1))
 
-function formatParseError(path: string, { fault }: Fault): string {
-  const words = fault.split(': ')
-  return words.length === 1 ? `parse error in (${path}): ${fault}` : `parse error at (${words[1]}): ${words.at(-1)}`
+function formatParseError(path: string, { message: errorText }: TemplateError): string {
+  const words = errorText.split(': ')
+  return words.length === 1 ? `parse error in (${path}): ${errorText}` : `parse error at (${words[1]}): ${words.at(-1)}`
 }
 
 const EXECUTING = /^template: (.*?): executing ("[^"]*") at <(.*?)>: ([\s\S]*)$/
@@ -267,24 +275,24 @@ const EXECUTING = /^template: (.*?): executing ("[^"]*") at <(.*?)>: ([\s\S]*)$/
 const stripNestedError = (message: string): string => message.replace(/ template:[\s\S]*$/, '')
 
 /** Formats one frame of a template error. Undefined if the error did not come from a template. */
-function formatErrorFrame({ fault }: Fault): string | undefined {
-  if (fault.startsWith('template: no template ')) return `${fault}\n`
-  const [, location, name, words, message] = EXECUTING.exec(fault) ?? []
+function formatErrorFrame({ message: errorText }: TemplateError): string | undefined {
+  if (errorText.startsWith('template: no template ')) return `${errorText}\n`
+  const [, location, name, words, message] = EXECUTING.exec(errorText) ?? []
   if (location !== undefined)
     return `${location}\n  executing ${name} at <${words}>:\n    ${stripNestedError(message!)}\n`
-  const [, where, what] = /^template: ([\s\S]*): ([\s\S]*?)$/.exec(fault) ?? []
+  const [, where, what] = /^template: ([\s\S]*): ([\s\S]*?)$/.exec(errorText) ?? []
   return where === undefined ? undefined : `${where}\n  ${stripNestedError(what!)}\n`
 }
 
 /** Formats an execution error as a trace from the outermost template to the failing one. */
-function formatExecError(fault: Fault): string {
-  const [, location, rest] = /^[^:]*: (.*?): ([\s\S]*)$/.exec(fault.fault) ?? []
+function formatExecError(error: TemplateError): string {
+  const [, location, rest] = /^[^:]*: (.*?): ([\s\S]*)$/.exec(error.message) ?? []
   const own = new RegExp(`${WARN_START}([\\s\\S]*)${WARN_END}`).exec(rest ?? '')
   if (own) return `execution error at (${location}): ${own[1]}`
   const steps: string[] = []
-  for (let current: Fault | undefined = fault; current; current = current.cause) {
+  for (let current: TemplateError | undefined = error; current; current = current.cause) {
     const step = formatErrorFrame(current)
-    if (step === undefined) return fault.fault
+    if (step === undefined) return error.message
     if (steps.at(-1) !== step) steps.push(step)
   }
   return steps.join('').trim()
@@ -318,8 +326,8 @@ export function render(chart: Chart, values: ValueMap, release: ReleaseOptions, 
   const counter: DrawCounter = { draws: 0 }
   const set = emptySet(environment, counter)
   const parsed = paths.map((path) => {
-    const definitions = orFault(() => parseOnce(set, path, templates.get(path)!))
-    return isFault(definitions) ? fail(formatParseError(path, definitions)) : definitions
+    const definitions = catchTemplateError(() => parseOnce(set, path, templates.get(path)!))
+    return isTemplateError(definitions) ? fail(formatParseError(path, definitions)) : definitions
   })
   for (const definitions of parsed) addDefinitions(set, definitions)
   return executeTemplates(templateRunner(environment.outputs, set, parsed, counter), paths, templates)
@@ -334,8 +342,8 @@ function executeTemplates(
   for (const path of paths.filter((one) => !isPartial(one))) {
     const { scope, folder } = templates.get(path)!
     scope.Template = { Name: path, BasePath: folder }
-    const text = orFault(() => run(path, scope))
-    if (isFault(text)) return fail(formatExecError(text), text)
+    const text = catchTemplateError(() => run(path, scope))
+    if (isTemplateError(text)) return fail(formatExecError(text), text)
     rendered[path] = text
   }
   return rendered

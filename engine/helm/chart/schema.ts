@@ -6,7 +6,7 @@
  * value.
  */
 
-import { fail, isFault, recovering } from '../../lang/go-template/fault.ts'
+import { fail, isTemplateError, recovering } from '../../lang/go-template/errors.ts'
 import { isList, isMap, toJson, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { type Budget, enforce, type Limit, NESTING_DEPTH, newBudget, spend } from '../../std/budget.ts'
 import { weakCache } from '../../std/cache.ts'
@@ -233,7 +233,7 @@ function validate(values: ValueMap, { schema, metadata, raw }: Chart): readonly 
   const root = known?.text === schema ? known.root : (JSON.parse(schema) as Schema)
   parsedSchemas.set(raw, { text: schema, root })
   const errors = recovering(() => check(values, root, { place: '', root, checks: newBudget(SCHEMA_CHECKS), depth: 0 }))
-  return isFault(errors) ? invalid(errors.fault) : errors
+  return isTemplateError(errors) ? invalid(errors.message) : errors
 }
 
 const formatError = ({ place, message, inner = [] }: SchemaError, indent = ''): string =>

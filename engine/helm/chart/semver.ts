@@ -60,7 +60,7 @@ interface Comparison {
   readonly operator: string
   readonly version: Version
   /** How many of major, minor and patch are specified. */
-  readonly said: number
+  readonly specifiedParts: number
 }
 
 /** Alternatives, each a group of comparisons that must all hold. */
@@ -77,9 +77,9 @@ function parseComparison(text: string): Comparison {
   const [, operator = '', , ...numbers] = ONE.exec(text)!
   const prerelease = numbers[3] ?? ''
   const wild = numbers.slice(0, 3).findIndex((number) => number === undefined || /[xX*]/.test(number))
-  const said = wild < 0 ? 3 : wild
-  const [major = 0, minor = 0, patch = 0] = numbers.slice(0, said).map(Number)
-  return { operator, said, version: { major, minor, patch, prerelease, metadata: '', original: text } }
+  const specifiedParts = wild < 0 ? 3 : wild
+  const [major = 0, minor = 0, patch = 0] = numbers.slice(0, specifiedParts).map(Number)
+  return { operator, specifiedParts, version: { major, minor, patch, prerelease, metadata: '', original: text } }
 }
 
 /** Returns undefined if the constraint is invalid. */
@@ -99,26 +99,26 @@ const increment = (version: Version, index: number): Version => ({
 })
 
 /** The index of the component that a caret holds fixed: the first non-zero one. */
-function caretIndex({ version: { major, minor }, said }: Comparison): number {
-  if (major > 0 || said < 2) return 0
-  return minor > 0 || said < 3 ? 1 : 2
+function caretIndex({ version: { major, minor }, specifiedParts }: Comparison): number {
+  if (major > 0 || specifiedParts < 2) return 0
+  return minor > 0 || specifiedParts < 3 ? 1 : 2
 }
 
 const within = (version: Version, from: Version, to: Version): boolean =>
   compareVersions(version, from) >= 0 && compareVersions({ ...version, prerelease: '' }, to) < 0
 
 function satisfiesComparison(comparison: Comparison, version: Version): boolean {
-  const { operator, version: bound, said } = comparison
+  const { operator, version: bound, specifiedParts } = comparison
   const order = compareVersions(version, bound)
-  const isInside = said === 0 || within(version, bound, increment(bound, said - 1))
+  const isInside = specifiedParts === 0 || within(version, bound, increment(bound, specifiedParts - 1))
   switch (operator) {
     case '':
     case '=':
-      return said < 3 ? isInside : order === 0
+      return specifiedParts < 3 ? isInside : order === 0
     case '!=':
-      return said < 3 ? !isInside : order !== 0
+      return specifiedParts < 3 ? !isInside : order !== 0
     case '>':
-      return said < 3 ? order > 0 && !isInside : order > 0
+      return specifiedParts < 3 ? order > 0 && !isInside : order > 0
     case '<':
       return order < 0
     case '>=':
@@ -126,12 +126,12 @@ function satisfiesComparison(comparison: Comparison, version: Version): boolean 
       return order >= 0
     case '<=':
     case '=<':
-      return order <= 0 || (said < 3 && isInside)
+      return order <= 0 || (specifiedParts < 3 && isInside)
     case '^':
-      return said === 0 || within(version, bound, increment(bound, caretIndex(comparison)))
+      return specifiedParts === 0 || within(version, bound, increment(bound, caretIndex(comparison)))
     default:
-      if (said === 3 && bound.major + bound.minor + bound.patch === 0) return order >= 0
-      return said === 0 || within(version, bound, increment(bound, Math.min(1, said - 1)))
+      if (specifiedParts === 3 && bound.major + bound.minor + bound.patch === 0) return order >= 0
+      return specifiedParts === 0 || within(version, bound, increment(bound, Math.min(1, specifiedParts - 1)))
   }
 }
 

@@ -4,7 +4,7 @@
  * Upstream: helm.sh/helm/v4/pkg/strvals
  */
 
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { isList, type Value } from '../../lang/go-template/values.ts'
 import { type Budget, enforce, type Limit, NESTING_DEPTH, newBudget, spend } from '../../std/budget.ts'
 import { goQuote } from '../../std/go-text.ts'
@@ -17,8 +17,8 @@ import { isTable, type Table } from './coalesce.ts'
 export type ValueParser = (text: string) => Value
 
 interface Scanner {
-  readonly letters: readonly string[]
-  readonly meaning: ValueParser | 'json'
+  readonly chars: readonly string[]
+  readonly valueParser: ValueParser | 'json'
   readonly elements: Budget
   at: number
 }
@@ -37,11 +37,11 @@ interface Token {
 /** Reads up to one of the delimiters and consumes it. A backslash escapes the next character. */
 function readUntil(scanner: Scanner, stops: string): Token {
   let text = ''
-  while (scanner.at < scanner.letters.length) {
-    const char = scanner.letters[scanner.at++]!
+  while (scanner.at < scanner.chars.length) {
+    const char = scanner.chars[scanner.at++]!
     if (stops.includes(char)) return { text, stop: char }
     if (char !== '\\') text += char
-    else if (scanner.at < scanner.letters.length) text += scanner.letters[scanner.at++]!
+    else if (scanner.at < scanner.chars.length) text += scanner.chars[scanner.at++]!
   }
   return { text, stop: undefined }
 }
@@ -129,24 +129,24 @@ function readItem(
 }
 
 function readValue(scanner: Scanner): Value {
-  const { meaning, letters } = scanner
-  if (meaning === 'json') return readJsonValue(scanner)
-  if (letters[scanner.at] !== '{') return meaning(readUntil(scanner, ',').text)
+  const { valueParser, chars } = scanner
+  if (valueParser === 'json') return readJsonValue(scanner)
+  if (chars[scanner.at] !== '{') return valueParser(readUntil(scanner, ',').text)
   scanner.at++
   const items: Value[] = []
   for (;;) {
     const { text, stop } = readUntil(scanner, ',}')
     if (stop === undefined) return fail("list must terminate with '}'")
-    items.push(meaning(text))
+    items.push(valueParser(text))
     if (stop === ',') continue
-    if (letters[scanner.at] === ',') scanner.at++
+    if (chars[scanner.at] === ',') scanner.at++
     return items
   }
 }
 
 /** Reads the longest valid JSON value that ends at a comma or at the end of the input. */
 function readJsonValue(scanner: Scanner): Value {
-  const rest = scanner.letters.slice(scanner.at).join('')
+  const rest = scanner.chars.slice(scanner.at).join('')
   const empty = /^\s*(,|$)/.exec(rest)?.[0]
   if (empty !== undefined) {
     scanner.at += [...empty].length
@@ -170,9 +170,9 @@ function tryParseJson(text: string): JsonValue | undefined {
 }
 
 /** Parses a --set argument into a table. */
-export function parseInto(table: Table, line: string, meaning: Scanner['meaning']): void {
-  const scanner: Scanner = { letters: [...line], meaning, elements: newBudget(SET_ELEMENTS), at: 0 }
-  while (scanner.at < scanner.letters.length) readKey(scanner, table)
+export function parseInto(table: Table, line: string, valueParser: Scanner['valueParser']): void {
+  const scanner: Scanner = { chars: [...line], valueParser, elements: newBudget(SET_ELEMENTS), at: 0 }
+  while (scanner.at < scanner.chars.length) readKey(scanner, table)
 }
 
 /** `--set-literal`: everything after the first `=` is the value. */

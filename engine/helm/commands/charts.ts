@@ -7,7 +7,7 @@
 
 import { absolutePath } from '../../kubectl/paths.ts'
 import { writeStdout } from '../../kubectl/session.ts'
-import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { catchTemplateError, fail, isTemplateError } from '../../lang/go-template/errors.ts'
 import { matchesPathPattern } from '../../shell/pattern.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { formatYaml } from '../../std/yaml.ts'
@@ -41,7 +41,7 @@ const HINT = '\n\nUse --debug flag to render out invalid YAML'
 function renderForTemplate(ctx: HelmContext, name: string, chart: Chart): Rendered {
   const usesCluster = ctx.flags.text('dry-run') === 'server'
   const values = mergeUserValues(ctx)
-  const result = orFault(() =>
+  const result = catchTemplateError(() =>
     renderRelease(chart, {
       release: { name, namespace: namespaceOf(ctx), revision: 1, isUpgrade: ctx.flags.on('is-upgrade') },
       values,
@@ -50,9 +50,9 @@ function renderForTemplate(ctx: HelmContext, name: string, chart: Chart): Render
       ...(ctx.flags.on('debug') && { onInvalidYaml: (text: string) => writeStdout(ctx.session, text) }),
     }),
   )
-  if (!isFault(result)) return result
-  const isValuesError = result.fault.startsWith("values don't meet") || result.fault.startsWith('failed ')
-  return fail(isValuesError || ctx.flags.on('debug') ? result.fault : result.fault + HINT)
+  if (!isTemplateError(result)) return result
+  const isValuesError = result.message.startsWith("values don't meet") || result.message.startsWith('failed ')
+  return fail(isValuesError || ctx.flags.on('debug') ? result.message : result.message + HINT)
 }
 
 /** Keeps only the manifests from the templates that --show-only names. */
@@ -91,17 +91,17 @@ function lintTemplates(ctx: HelmContext, chart: Chart): readonly LintMessage[] {
     const extension = /\.[^./]*$/.exec(path)?.[0] ?? ''
     return ['ERROR', path, `file extension '${extension}' not valid. Valid extensions are .yaml, .yml, .tpl, or .txt`]
   })
-  const result = orFault(() =>
+  const result = catchTemplateError(() =>
     renderRelease(chart, {
       release: { name: 'test-release', namespace: namespaceOf(ctx), revision: 0, isUpgrade: false },
       values: mergeUserValues(ctx),
       environment: { ...renderEnvironmentOf(ctx, false), isLint: true },
     }),
   )
-  if (!isFault(result)) return findings
-  const [, path, message] = /^YAML parse error on [^/]+\/(\S+): ([\s\S]*)$/.exec(result.fault) ?? []
+  if (!isTemplateError(result)) return findings
+  const [, path, message] = /^YAML parse error on [^/]+\/(\S+): ([\s\S]*)$/.exec(result.message) ?? []
   return path === undefined
-    ? [...findings, ['ERROR', 'templates/', result.fault]]
+    ? [...findings, ['ERROR', 'templates/', result.message]]
     : [...findings, ['ERROR', path, `unable to parse YAML: ${message}`]]
 }
 
@@ -130,8 +130,8 @@ function lintPath(ctx: HelmContext, path: string): readonly LintMessage[] | stri
   if (packed) return lintChart(ctx, packed)
   if (folder === undefined || client.files.read(`${folder}/Chart.yaml`) === undefined)
     return `unable to check Chart.yaml file in chart: stat ${path.replace(/\/$/, '')}/Chart.yaml: no such file or directory`
-  const chart = orFault(() => loadChartDirectory(ctx, folder))
-  return isFault(chart) ? [['ERROR', 'templates/', chart.fault]] : lintChart(ctx, chart)
+  const chart = catchTemplateError(() => loadChartDirectory(ctx, folder))
+  return isTemplateError(chart) ? [['ERROR', 'templates/', chart.message]] : lintChart(ctx, chart)
 }
 
 function lint(ctx: HelmContext): void {
@@ -168,7 +168,7 @@ const showCommand = (name: string, short: string, textOf: (chart: Chart) => stri
   name,
   usage: '[CHART]',
   short,
-  takes: [1, 1],
+  argCount: [1, 1],
   flags: CHART_FLAGS,
   run: (ctx) => writeStdout(ctx.session, textOf(locateChart(ctx, ctx.args[0]!))),
 })
@@ -200,9 +200,9 @@ function addRepository(ctx: HelmContext): void {
     if (existing.url !== url) fail(`repository name (${name}) already exists, please specify a different name`)
     return writeStdout(ctx.session, `${goQuote(name)} already exists with the same configuration, skipping\n`)
   }
-  const found = orFault(() => fetchIndex(url))
-  if (isFault(found))
-    fail(`looks like ${goQuote(url)} is not a valid chart repository or cannot be reached: ${found.fault}`)
+  const found = catchTemplateError(() => fetchIndex(url))
+  if (isTemplateError(found))
+    fail(`looks like ${goQuote(url)} is not a valid chart repository or cannot be reached: ${found.message}`)
   saveRepositories(ctx, [...repositories.filter((entry) => entry.name !== name), { name, url }])
   writeStdout(ctx.session, `${goQuote(name)} has been added to your repositories\n`)
 }
@@ -249,7 +249,7 @@ const REPO: readonly HelmCommand[] = [
     name: 'add',
     usage: '[NAME] [URL]',
     short: 'add a chart repository',
-    takes: [2, 2],
+    argCount: [2, 2],
     flags: { 'force-update': { kind: 'bool', help: 'replace an existing repository with the same name' } },
     run: addRepository,
   },
@@ -258,7 +258,7 @@ const REPO: readonly HelmCommand[] = [
     aliases: ['ls'],
     usage: '',
     short: 'list chart repositories',
-    takes: [0, 0],
+    argCount: [0, 0],
     flags: OUTPUT_FLAG,
     run: listRepositories,
   },
@@ -267,7 +267,7 @@ const REPO: readonly HelmCommand[] = [
     aliases: ['rm'],
     usage: '[REPO1 [REPO2 ...]]',
     short: 'remove one or more chart repositories',
-    takes: [1, 99],
+    argCount: [1, 99],
     flags: {},
     run: removeRepositories,
   },
@@ -276,7 +276,7 @@ const REPO: readonly HelmCommand[] = [
     aliases: ['up'],
     usage: '[REPO1 [REPO2 ...]]',
     short: 'update information of available charts locally from chart repositories',
-    takes: [0, 99],
+    argCount: [0, 99],
     flags: {},
     run: updateRepositories,
   },
@@ -340,7 +340,7 @@ const commandGroup = (
   aliases,
   usage: '',
   short,
-  takes: [0, 0],
+  argCount: [0, 0],
   flags: {},
   commands,
 })
@@ -350,7 +350,7 @@ export const CHART_COMMANDS: readonly HelmCommand[] = [
     name: 'template',
     usage: '[NAME] [CHART]',
     short: 'locally render templates',
-    takes: [1, 99],
+    argCount: [1, 99],
     flags: {
       ...VALUE_FLAGS,
       ...CHART_FLAGS,
@@ -381,7 +381,7 @@ export const CHART_COMMANDS: readonly HelmCommand[] = [
     name: 'lint',
     usage: 'PATH',
     short: 'examine a chart for possible issues',
-    takes: [0, 99],
+    argCount: [0, 99],
     flags: {
       ...VALUE_FLAGS,
       quiet: { kind: 'bool', help: 'only warnings and errors' },
@@ -409,7 +409,7 @@ export const CHART_COMMANDS: readonly HelmCommand[] = [
     name: 'create',
     usage: 'NAME',
     short: 'create a new chart with the given name',
-    takes: [1, 1],
+    argCount: [1, 1],
     flags: {},
     run: create,
   },
@@ -421,7 +421,7 @@ export const CHART_COMMANDS: readonly HelmCommand[] = [
       name: 'repo',
       usage: '[keyword]',
       short: 'search repositories for a keyword in charts',
-      takes: [0, 99],
+      argCount: [0, 99],
       flags: {
         ...OUTPUT_FLAG,
         devel: { kind: 'bool', help: 'include prerelease versions' },

@@ -5,7 +5,7 @@
  */
 import { joinPath } from '../../kubectl/paths.ts'
 import { writeStdout } from '../../kubectl/session.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { sha256 } from '../../std/digests.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf } from '../../std/go-value.ts'
@@ -184,7 +184,7 @@ export const DEPENDENCY_COMMANDS: readonly HelmCommand[] = [
     name: 'build',
     usage: 'CHART',
     short: 'rebuild the charts/ directory based on the Chart.lock file',
-    takes: [0, 1],
+    argCount: [0, 1],
     flags: SKIP_REFRESH_FLAG,
     run: build,
   },
@@ -193,7 +193,7 @@ export const DEPENDENCY_COMMANDS: readonly HelmCommand[] = [
     aliases: ['ls'],
     usage: 'CHART',
     short: 'list the dependencies for the given chart',
-    takes: [0, 1],
+    argCount: [0, 1],
     flags: {},
     run: listDependencies,
   },
@@ -202,7 +202,7 @@ export const DEPENDENCY_COMMANDS: readonly HelmCommand[] = [
     aliases: ['up'],
     usage: 'CHART',
     short: 'update charts/ based on the contents of Chart.yaml',
-    takes: [0, 1],
+    argCount: [0, 1],
     flags: SKIP_REFRESH_FLAG,
     run: (ctx) => updateDependencies(ctx, requireChartFolder(ctx)),
   },

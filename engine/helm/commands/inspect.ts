@@ -7,7 +7,7 @@
 import { isKubectlError } from '../../kubectl/errors.ts'
 import { type Columns, tableColumns } from '../../kubectl/printers/server-table.ts'
 import { ACCEPT_TABLE, requestObject, writeStdout } from '../../kubectl/session.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { toJson, type ValueMap } from '../../lang/go-template/values.ts'
 import { compileRe2 } from '../../lang/regexp/lazy-re2.ts'
 import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
@@ -192,7 +192,10 @@ function getAll(ctx: HelmContext): void {
   const release = requestedRelease(ctx)
   const supplied = `USER-SUPPLIED VALUES:\n${formatYaml(release.config ?? null)}\n`
   const computed = `COMPUTED VALUES:\n${formatYaml(computedValues(release))}\n`
-  writeStdout(ctx.session, releaseText(release, { withChart: true, more: supplied + computed, withManifest: true }))
+  writeStdout(
+    ctx.session,
+    releaseText(release, { withChart: true, extraText: supplied + computed, withManifest: true }),
+  )
 }
 
 function getMetadata(ctx: HelmContext): void {
@@ -239,7 +242,7 @@ const getSubcommand = (
   name,
   usage: 'RELEASE_NAME',
   short,
-  takes: [1, 1],
+  argCount: [1, 1],
   flags: { ...REVISION, ...extraFlags },
   run,
 })
@@ -280,7 +283,7 @@ export const INSPECT_COMMANDS: readonly HelmCommand[] = [
     aliases: ['ls'],
     usage: '',
     short: 'list releases',
-    takes: [0, 0],
+    argCount: [0, 0],
     flags: {
       ...OUTPUT_FLAG,
       ...Object.fromEntries(STATES.map((name) => [name, statusFlag(name)])),
@@ -301,7 +304,7 @@ export const INSPECT_COMMANDS: readonly HelmCommand[] = [
     name: 'status',
     usage: 'RELEASE_NAME',
     short: 'display the status of the named release',
-    takes: [1, 1],
+    argCount: [1, 1],
     flags: { ...OUTPUT_FLAG, ...REVISION },
     run: status,
   },
@@ -310,7 +313,7 @@ export const INSPECT_COMMANDS: readonly HelmCommand[] = [
     aliases: ['hist'],
     usage: 'RELEASE_NAME',
     short: 'fetch release history',
-    takes: [1, 1],
+    argCount: [1, 1],
     flags: { ...OUTPUT_FLAG, max: { kind: 'int', default: '256', help: 'the maximum number of revisions' } },
     run: history,
   },
@@ -318,7 +321,7 @@ export const INSPECT_COMMANDS: readonly HelmCommand[] = [
     name: 'get',
     usage: '',
     short: 'download extended information of a named release',
-    takes: [0, 0],
+    argCount: [0, 0],
     flags: {},
     commands: GET,
   },

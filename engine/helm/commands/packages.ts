@@ -6,7 +6,7 @@
  */
 import { absolutePath, joinPath } from '../../kubectl/paths.ts'
 import { writeStdout } from '../../kubectl/session.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { packageName, packChart } from '../archive.ts'
 import type { Chart } from '../chart/chart.ts'
 import { missingDependencies } from '../chart/dependencies.ts'
@@ -84,7 +84,7 @@ export const PACKAGE_COMMANDS: readonly HelmCommand[] = [
     name: 'package',
     usage: '[CHART_PATH] [...]',
     short: 'package a chart directory into a chart archive',
-    takes: [0, 99],
+    argCount: [0, 99],
     flags: {
       ...DESTINATION,
       'app-version': { kind: 'string', help: 'override the appVersion of the chart' },
@@ -99,7 +99,7 @@ export const PACKAGE_COMMANDS: readonly HelmCommand[] = [
     aliases: ['fetch'],
     usage: '[chart URL | repo/chartname] [...]',
     short: 'download a chart from a repository and (optionally) unpack it in local directory',
-    takes: [1, 99],
+    argCount: [1, 99],
     flags: {
       ...CHART_FLAGS,
       ...DESTINATION,

@@ -6,7 +6,7 @@
 import type { Progress } from '../../kubectl/command.ts'
 import type { Flags } from '../../kubectl/flags.ts'
 import { writeStdout } from '../../kubectl/session.ts'
-import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { catchTemplateError, fail, isTemplateError } from '../../lang/go-template/errors.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
@@ -98,10 +98,10 @@ const ERROR_LOGGED = 'release name check failed'
 
 /** Runs a release name check, and logs its error before failing. */
 function runNameCheck(ctx: HelmContext, check: () => void): void {
-  const problem = orFault(check)
-  if (!isFault(problem)) return
-  log(ctx, 'ERROR', ERROR_LOGGED, { error: problem.fault })
-  fail(`${ERROR_LOGGED}: ${problem.fault}`)
+  const problem = catchTemplateError(check)
+  if (!isTemplateError(problem)) return
+  log(ctx, 'ERROR', ERROR_LOGGED, { error: problem.message })
+  fail(`${ERROR_LOGGED}: ${problem.message}`)
 }
 
 /** Validates only the name's syntax, for a release that is not stored. */
@@ -196,9 +196,9 @@ function createNamespace(ctx: HelmContext, name: string): void {
 }
 
 /** Restarts the command until the CRDs are Established. Nothing else has been changed at that point. */
-const RETRY_LATER: HelmContinuation = { waits: { again: true }, lookAgainAfter: 500 }
+const RETRY_LATER: HelmContinuation = { progress: { again: true }, resumeAfter: 500 }
 
-function install(ctx: HelmContext, failure: string): HelmContinuation | undefined {
+function install(ctx: HelmContext, errorPrefix: string): HelmContinuation | undefined {
   const [name, reference] = nameAndChart(ctx)
   const dryRun = dryRunOf(ctx)
   const namespace = namespaceOf(ctx)
@@ -221,7 +221,14 @@ function install(ctx: HelmContext, failure: string): HelmContinuation | undefine
   createRelease(ctx, release)
   return runAction(
     ctx,
-    startAction(ctx, { deed: 'install', name, namespace, revision: release.version, before: 0, failure }),
+    startAction(ctx, {
+      actionType: 'install',
+      name,
+      namespace,
+      revision: release.version,
+      previousRevision: 0,
+      errorPrefix,
+    }),
   )
 }
 
@@ -298,12 +305,12 @@ function upgrade(ctx: HelmContext): HelmContinuation | undefined {
     pruneHistory(ctx, history)
     createRelease(ctx, release)
     return startAction(ctx, {
-      deed: 'upgrade',
+      actionType: 'upgrade',
       name,
       namespace,
       revision,
-      before: deployed.version,
-      failure: UPGRADE_FAILED,
+      previousRevision: deployed.version,
+      errorPrefix: UPGRADE_FAILED,
     })
   })
   return action && runAction(ctx, action)
@@ -319,7 +326,14 @@ function startRollback(ctx: HelmContext, namespace: string, name: string, reques
   const info = { ...old.info, first_deployed, last_deployed: currentTimestamp(ctx) }
   pruneHistory(ctx, history)
   createRelease(ctx, withStatus({ ...old, info, version: revision }, 'pending-rollback', `Rollback to ${target}`))
-  return startAction(ctx, { deed: 'rollback', name, namespace, revision, before: last.version, failure: '' })
+  return startAction(ctx, {
+    actionType: 'rollback',
+    name,
+    namespace,
+    revision,
+    previousRevision: last.version,
+    errorPrefix: '',
+  })
 }
 
 function rollback(ctx: HelmContext): HelmContinuation | undefined {
@@ -349,7 +363,14 @@ function startUninstall(ctx: HelmContext, namespace: string, name: string): Acti
     ctx,
     withStatus({ ...last, info: { ...last.info, deleted: currentTimestamp(ctx) } }, 'uninstalling', description),
   )
-  return startAction(ctx, { deed: 'uninstall', name, namespace, revision: last.version, before: 0, failure: '' })
+  return startAction(ctx, {
+    actionType: 'uninstall',
+    name,
+    namespace,
+    revision: last.version,
+    previousRevision: 0,
+    errorPrefix: '',
+  })
 }
 
 /** Uninstalls the releases in order. On resume, the current action's name determines which remain. */
@@ -365,29 +386,29 @@ function uninstall(ctx: HelmContext, names: readonly string[] = ctx.args): HelmC
 }
 
 /** --rollback-on-failure: rolls back a failed upgrade, or uninstalls a failed install. */
-const rollbackOnFailure: FailureHandler = (ctx, { deed, name, namespace, revision }, fault) => {
+const rollbackOnFailure: FailureHandler = (ctx, { actionType, name, namespace, revision }, cause) => {
   const because = (outcome: string): string =>
-    `release ${name} failed, and has been ${outcome} due to rollback-on-failure being set: ${fault}`
-  if (deed === 'install')
+    `release ${name} failed, and has been ${outcome} due to rollback-on-failure being set: ${cause}`
+  if (actionType === 'install')
     return startAction(ctx, {
-      deed: 'uninstall',
+      actionType: 'uninstall',
       name,
       namespace,
       revision,
-      before: 0,
-      failure: 'INSTALLATION FAILED: ',
-      because: because('uninstalled'),
+      previousRevision: 0,
+      errorPrefix: 'INSTALLATION FAILED: ',
+      rollbackCause: because('uninstalled'),
     })
-  if (deed !== 'upgrade') return undefined
+  if (actionType !== 'upgrade') return undefined
   const lastGood = historyOf(ctx, namespace, name).findLast(({ info }) => /^(superseded|deployed)$/.test(info.status))
   if (!lastGood) return undefined
   const action = startRollback(ctx, namespace, name, lastGood.version)
-  return { ...action, failure: UPGRADE_FAILED, because: because('rolled back') }
+  return { ...action, errorPrefix: UPGRADE_FAILED, rollbackCause: because('rolled back') }
 }
 
 function reportSuccess(
   ctx: HelmContext,
-  { deed: action, name, namespace, revision }: ActionState,
+  { actionType: action, name, namespace, revision }: ActionState,
 ): HelmContinuation | undefined {
   if (action === 'rollback') return void writeStdout(ctx.session, SUCCESS)
   if (action === 'uninstall') {
@@ -411,7 +432,10 @@ function test(ctx: HelmContext): HelmContinuation | undefined {
   const [name = ''] = ctx.args
   const namespace = namespaceOf(ctx)
   const { version } = getRelease(ctx, namespace, name)
-  return runAction(ctx, startAction(ctx, { deed: 'test', name, namespace, revision: version, before: 0, failure: '' }))
+  return runAction(
+    ctx,
+    startAction(ctx, { actionType: 'test', name, namespace, revision: version, previousRevision: 0, errorPrefix: '' }),
+  )
 }
 
 const INSTALLATION_FAILED = 'INSTALLATION FAILED: '
@@ -438,16 +462,16 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
     name: 'install',
     usage: '[NAME] [CHART]',
     short: 'install a chart',
-    takes: [1, Number.POSITIVE_INFINITY],
+    argCount: [1, Number.POSITIVE_INFINITY],
     flags: INSTALL_FLAGS,
     run: runInstall,
-    follow: (ctx, progress) => withErrorPrefix(INSTALLATION_FAILED, () => follow(runInstall)(ctx, progress)),
+    resume: (ctx, progress) => withErrorPrefix(INSTALLATION_FAILED, () => follow(runInstall)(ctx, progress)),
   },
   {
     name: 'upgrade',
     usage: '[RELEASE] [CHART]',
     short: 'upgrade a release',
-    takes: [2, 2],
+    argCount: [2, 2],
     flags: {
       ...INSTALL_FLAGS,
       ...HISTORY_FLAG,
@@ -460,23 +484,23 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
       'reuse-values': { kind: 'bool', help: 'reuse the values of the last release and merge in the overrides' },
     },
     run: upgrade,
-    follow: follow(upgrade),
+    resume: follow(upgrade),
   },
   {
     name: 'rollback',
     usage: '<RELEASE> [REVISION]',
     short: 'roll back a release to a previous revision',
-    takes: [1, Number.POSITIVE_INFINITY],
+    argCount: [1, Number.POSITIVE_INFINITY],
     flags: { ...CHANGE_FLAGS, ...HISTORY_FLAG },
     run: rollback,
-    follow: follow(),
+    resume: follow(),
   },
   {
     name: 'uninstall',
     aliases: ['del', 'delete', 'un'],
     usage: 'RELEASE_NAME [...]',
     short: 'uninstall a release',
-    takes: [1, Number.POSITIVE_INFINITY],
+    argCount: [1, Number.POSITIVE_INFINITY],
     flags: {
       ...WAIT_FLAGS,
       cascade: { kind: 'string', default: 'background', help: 'background, foreground or orphan' },
@@ -486,19 +510,19 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
       'no-hooks': { kind: 'bool', help: 'run no hooks' },
     },
     run: uninstall,
-    follow: follow(),
+    resume: follow(),
   },
   {
     name: 'test',
     usage: '[RELEASE]',
     short: 'run tests for a release',
-    takes: [1, 1],
+    argCount: [1, 1],
     flags: {
       ...WAIT_FLAGS,
       ...OUTPUT_FLAG,
       logs: { kind: 'bool', help: 'print the logs of the test Pods', notModelled: 'kubectl logs POD prints them' },
     },
     run: test,
-    follow: follow(),
+    resume: follow(),
   },
 ]

@@ -5,7 +5,7 @@
  */
 
 import { type Functions, functions, withCosts } from '../../lang/go-template/call.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { type Cost, SCANS_TEXT } from '../../lang/go-template/meter.ts'
 import { isMap, METHODS, TYPE, toJson, type ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'

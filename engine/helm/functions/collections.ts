@@ -6,7 +6,7 @@
  */
 
 import { type Functions, functions, NIL_MAP } from '../../lang/go-template/call.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { PER_COPIED_CHAR, VALUE_DEPTH } from '../../lang/go-template/meter.ts'
 import {
   exactInteger,
@@ -223,7 +223,7 @@ const OTHER_FUNCTIONS = functions({
   'coalesce(...any) any': (...values: readonly Value[]) => values.find(isTrue) ?? null,
   'all(...any) bool': (...values: readonly Value[]) => values.every(isTrue),
   'any(...any) bool': (...values: readonly Value[]) => values.some(isTrue),
-  'ternary(any, any, bool) any': (yes: Value, no: Value, is: boolean) => (is ? yes : no),
+  'ternary(any, any, bool) any': (yes: Value, no: Value, condition: boolean) => (condition ? yes : no),
   'typeOf(any) string': goTypeOf,
   'typeIs(string, any) bool': isType,
   'typeIsLike(string, any) bool': (expected: string, value: Value) =>

@@ -6,7 +6,7 @@
  */
 
 import { type Functions, functions } from '../../lang/go-template/call.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { isInteger, isMap, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { compileRegex } from '../../lang/regexp/regex.ts'
 import { formatDuration, parseDuration } from '../../std/duration.ts'

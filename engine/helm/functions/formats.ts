@@ -6,7 +6,7 @@
  */
 
 import { type Functions, functions } from '../../lang/go-template/call.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import {
   goTypeOf,
   isList,

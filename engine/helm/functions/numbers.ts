@@ -5,7 +5,7 @@
  */
 
 import { functions } from '../../lang/go-template/call.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { checkListLength } from '../../lang/go-template/meter.ts'
 import { hexFloat } from '../../lang/go-template/number-literal.ts'
 import { exactInteger, int, isInteger, printed, type Value } from '../../lang/go-template/values.ts'

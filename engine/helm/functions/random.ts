@@ -8,7 +8,7 @@
  */
 
 import { type Functions, functions } from '../../lang/go-template/call.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { isMap, TYPE, type Value } from '../../lang/go-template/values.ts'
 import { encodeBase64, textOfUtf8 } from '../../std/base64.ts'
 import { byteLength } from '../../std/byte-length.ts'
@@ -27,16 +27,17 @@ const KEY_BYTES = 32
 
 interface Rng {
   /** Returns a new random integer in [0, sides). */
-  readonly roll: (sides: number) => number
+  readonly randomInt: (sides: number) => number
   readonly now: Millis
 }
 
 const randomString =
-  ({ roll }: Rng, alphabet: string) =>
+  ({ randomInt }: Rng, alphabet: string) =>
   (count: number): string =>
-    Array.from({ length: count }, () => alphabet[roll(alphabet.length)]).join('')
+    Array.from({ length: count }, () => alphabet[randomInt(alphabet.length)]).join('')
 
-const randomBytes = ({ roll }: Rng, count: number): readonly number[] => Array.from({ length: count }, () => roll(256))
+const randomBytes = ({ randomInt }: Rng, count: number): readonly number[] =>
+  Array.from({ length: count }, () => randomInt(256))
 
 function uuid(rng: Rng): string {
   const bytes = [...randomBytes(rng, 16)]
@@ -46,10 +47,10 @@ function uuid(rng: Rng): string {
   return text.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
 }
 
-function shuffle({ roll }: Rng, text: string): string {
+function shuffle({ randomInt }: Rng, text: string): string {
   const chars = [...text]
   for (let at = chars.length - 1; at > 0; at--) {
-    const other = roll(at + 1)
+    const other = randomInt(at + 1)
     ;[chars[at], chars[other]] = [chars[other]!, chars[at]!]
   }
   return chars.join('')
@@ -102,7 +103,7 @@ export interface DrawCounter {
 }
 
 export function randomFunctions(draw: Draw, now: Millis, counter: DrawCounter): Functions {
-  const rng: Rng = { now, roll: (sides) => Math.floor(draw('chart', now, counter.draws++) * sides) }
+  const rng: Rng = { now, randomInt: (sides) => Math.floor(draw('chart', now, counter.draws++) * sides) }
   const signed = (name: string, addresses: Value, names: Value, days: Value, authority: Value): Value =>
     generateCertificate(rng, {
       commonName: name,
@@ -118,7 +119,7 @@ export function randomFunctions(draw: Draw, now: Millis, counter: DrawCounter): 
     'randNumeric(int) string': randomString(rng, DIGITS),
     'randAscii(int) string': randomString(rng, ASCII),
     'randInt(int, int) int': (from: number, to: number) =>
-      to > from ? from + rng.roll(to - from) : fail('invalid argument to Intn'),
+      to > from ? from + rng.randomInt(to - from) : fail('invalid argument to Intn'),
     'randBytes(int) string': (count: number) => encodeBase64(randomBytes(rng, count)),
     'shuffle(string) string': (text: string) => shuffle(rng, text),
     'uuidv4() string': () => uuid(rng),

@@ -6,17 +6,17 @@
 
 import { RE2JS } from 're2js'
 import { functions } from '../../lang/go-template/call.ts'
-import { type Fault, fail, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { catchTemplateError, fail, isTemplateError, type TemplateError } from '../../lang/go-template/errors.ts'
 import { checkTextLength } from '../../lang/go-template/meter.ts'
 import { nilIfEmpty, type Value } from '../../lang/go-template/values.ts'
 import { compileRegex, matchesOf } from '../../lang/regexp/regex.ts'
 import { memoizeByString } from '../../std/cache.ts'
 
-const compile = memoizeByString((source): RE2JS | Fault => {
+const compile = memoizeByString((source): RE2JS | TemplateError => {
   try {
     return RE2JS.compile(source)
   } catch (error) {
-    return orFault(() => fail((error as Error).message))
+    return catchTemplateError(() => fail((error as Error).message))
   }
 })
 
@@ -30,7 +30,7 @@ interface Match {
 /** The size of the compiled pattern, by which the time per character grows. */
 export function patternSize(source: string): number {
   const pattern = compile(source)
-  return isFault(pattern) ? source.length : pattern.programSize()
+  return isTemplateError(pattern) ? source.length : pattern.programSize()
 }
 
 /** With a repetition in a branch, as in `a*b|a`, RE2 may read all the remaining text for each match. */
@@ -39,7 +39,7 @@ const mayRescan = (source: string): boolean => /[*+]|,\}/.test(source) && /\||\)
 const MAX_UNCOUNTED_RESCAN = 2_000_000
 
 /** Throws a `LimitError` if finding all matches takes too long. RE2 cannot count its steps, so the backtracking matcher does. */
-function rehearse(source: string, text: string): void {
+function enforceStepLimit(source: string, text: string): void {
   const regex = compileRegex(source, 'perl')
   if (!('problem' in regex)) Array.from(matchesOf(regex, text))
 }
@@ -48,9 +48,9 @@ function rehearse(source: string, text: string): void {
 function findAll(pattern: RE2JS, text: string, limit: number): readonly Match[] {
   const matcher = pattern.matcher(text)
   const matches: Match[] = []
-  const rehearsesAfter = mayRescan(pattern.pattern()) ? Math.ceil(MAX_UNCOUNTED_RESCAN / text.length) : -1
+  const checkLimitAt = mayRescan(pattern.pattern()) ? Math.ceil(MAX_UNCOUNTED_RESCAN / text.length) : -1
   for (let count = 0; matches.length !== limit && matcher.find(); count++) {
-    if (count === rehearsesAfter) rehearse(pattern.pattern(), text)
+    if (count === checkLimitAt) enforceStepLimit(pattern.pattern(), text)
     const [start, end] = [matcher.start(), matcher.end()]
     if (start === end && start === matches.at(-1)?.end) continue
     const groups = Array.from({ length: pattern.groupCount() + 1 }, (_item, index) => matcher.group(index) ?? '')
@@ -106,7 +106,7 @@ const hasMatch = (pattern: RE2JS, text: string): boolean => pattern.matcher(text
 /** Whether `text` contains a match, or undefined if the pattern is invalid. */
 export function matchesPattern(source: string, text: string): boolean | undefined {
   const pattern = compile(source)
-  return isFault(pattern) ? undefined : hasMatch(pattern, text)
+  return isTemplateError(pattern) ? undefined : hasMatch(pattern, text)
 }
 
 /** Compiles the first argument of `run`. */
@@ -115,7 +115,7 @@ const compiling =
   <Args extends readonly unknown[]>(run: (pattern: RE2JS, ...args: Args) => unknown) =>
   (source: string, ...args: Args): unknown => {
     const pattern = compile(source)
-    return isFault(pattern) ? onError(source, pattern.fault) : run(pattern, ...args)
+    return isTemplateError(pattern) ? onError(source, pattern.message) : run(pattern, ...args)
   }
 
 const orError = compiling((_source, message) => fail(message))

@@ -6,7 +6,7 @@
  */
 
 import { functions } from '../../lang/go-template/call.ts'
-import { fail } from '../../lang/go-template/fault.ts'
+import { fail } from '../../lang/go-template/errors.ts'
 import { checkListLength, checkTextLength, TEMPLATE_STEPS } from '../../lang/go-template/meter.ts'
 import { isList, printed, typed, type Value } from '../../lang/go-template/values.ts'
 import { encodeBase64, textOfUtf8, utf8Bytes } from '../../std/base64.ts'

@@ -3,7 +3,7 @@
  *
  * Upstream: github.com/BurntSushi/toml/encode.go
  */
-import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { catchTemplateError, fail, isTemplateError } from '../../lang/go-template/errors.ts'
 import { isList, isMap, printed, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { sortedKeysOf } from '../../std/json-value.ts'
 
@@ -46,6 +46,6 @@ export const mustToToml = (value: Value): string =>
 
 /** An error becomes the result, as in Helm. */
 export function toToml(value: Value): string {
-  const text = orFault(() => mustToToml(value))
-  return isFault(text) ? text.fault : text
+  const text = catchTemplateError(() => mustToToml(value))
+  return isTemplateError(text) ? text.message : text
 }

@@ -8,7 +8,7 @@ import { optionError } from '../../shell/options/not-modelled.ts'
 import { getEnv, type ProgramHost } from '../program.ts'
 
 export interface CommandLine {
-  readonly words: readonly string[]
+  readonly args: readonly string[]
   readonly values: Readonly<Record<string, string>>
   readonly switches: ReadonlySet<string>
 }
@@ -26,13 +26,13 @@ const BOOLEAN_FLAGS: ReadonlySet<string> = new Set(
 
 /** Returns the parsed command line, or the error for the first unknown flag. */
 export function parseCommandLine(tool: string, { argv }: ProgramHost): CommandLine | string {
-  const [words, values, switches]: [string[], Record<string, string>, Set<string>] = [[], {}, new Set()]
+  const [args, values, switches]: [string[], Record<string, string>, Set<string>] = [[], {}, new Set()]
   for (let at = 1; at < argv.length; at++) {
     const arg = argv[at]!.replace(/^-h$/, '--help').replace(/^-w$/, '--write-out').replace(/^-w=?/, '--write-out=')
-    if (arg === '--') return { words: [...words, ...argv.slice(at + 1)], values, switches }
+    if (arg === '--') return { args: [...args, ...argv.slice(at + 1)], values, switches }
     if (/^-[^-]/.test(arg)) return optionError(tool, arg.slice(0, 2), `unknown shorthand flag: '${arg[1]}' in ${arg}`)
     if (!arg.startsWith('--')) {
-      words.push(arg)
+      args.push(arg)
       continue
     }
     const [name = '', value] = arg.slice(2).split(/=(.*)/s)
@@ -40,7 +40,7 @@ export function parseCommandLine(tool: string, { argv }: ProgramHost): CommandLi
     else if (BOOLEAN_FLAGS.has(name)) value === 'false' || switches.add(name)
     else return optionError(tool, arg, `unknown flag: --${name}`)
   }
-  return { words, values, switches }
+  return { args, values, switches }
 }
 
 /** The value of a flag or of its environment variable, such as `ETCDCTL_CACERT`. */

@@ -136,7 +136,7 @@ function statusRow(endpoint: string, response: Body): readonly string[] {
   const unused = Math.round((1 - Number(response.dbSizeInUse) / Number(response.dbSize)) * 100)
   const errors = (response.errors as readonly string[] | undefined) ?? []
   const raft = [response.raftTerm, response.raftIndex, response.raftAppliedIndex].map(String)
-  const is = [response.leader === id, response.isLearner === true].map(String)
+  const roles = [response.leader === id, response.isLearner === true].map(String)
   const versions = [String(response.version), String(response.storageVersion)]
   return [
     endpoint,
@@ -146,7 +146,7 @@ function statusRow(endpoint: string, response: Body): readonly string[] {
     used!,
     `${unused}%`,
     quota!,
-    ...is,
+    ...roles,
     ...raft,
     errors.join(', '),
     '',
@@ -168,7 +168,11 @@ function callEachEndpoint(
   const healthy = responses.flatMap(([endpoint, response]) =>
     isFailure(response) ? [] : [{ endpoint, answer: response }],
   )
-  return { well: healthy, rows: healthy.map(({ endpoint, answer: response }) => row(endpoint, response)), failures }
+  return {
+    isHealthy: healthy,
+    rows: healthy.map(({ endpoint, answer: response }) => row(endpoint, response)),
+    failures,
+  }
 }
 
 /** Builds a subcommand that prints one row per endpoint. `name` is the response's key in JSON output. */
@@ -182,7 +186,7 @@ const endpointCommand =
   (line, host) => {
     const found = callEachEndpoint(line, host, call, row)
     if (isFailure(found)) return failureResult(found)
-    const { well: healthy, rows, failures } = found
+    const { isHealthy: healthy, rows, failures } = found
     const isJson = line.values['write-out'] === 'json'
     const objects = healthy.map(({ endpoint, answer: response }) =>
       formatJson({ Endpoint: endpoint, [name]: response }).trim(),
@@ -210,23 +214,23 @@ const health: Subcommand = (line, host) => {
   const found = targets.map((endpoint) => ({ endpoint, answer: callEndpoint(line, host, endpoint, HEALTH) }))
   const rows = found.map(({ endpoint, answer: response }) =>
     isFailure(response)
-      ? { endpoint, well: false, took: '5.001037s', error: response.failure, log: response.log ?? '' }
-      : { endpoint, well: true, took: took(host, endpoint), error: '', log: '' },
+      ? { endpoint, isHealthy: false, took: '5.001037s', error: response.failure, log: response.log ?? '' }
+      : { endpoint, isHealthy: true, took: took(host, endpoint), error: '', log: '' },
   )
-  const allHealthy = rows.every(({ well: healthy }) => healthy)
+  const allHealthy = rows.every(({ isHealthy: healthy }) => healthy)
   const table = () =>
     formatTable(
       ['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'],
-      rows.map((row) => [row.endpoint, String(row.well), row.took, row.error]),
+      rows.map((row) => [row.endpoint, String(row.isHealthy), row.took, row.error]),
     )
   const formatHealth = (row: (typeof rows)[number]) =>
-    row.well
+    row.isHealthy
       ? `${row.endpoint} is healthy: successfully committed proposal: took = ${row.took}\n`
       : `${row.endpoint} is unhealthy: failed to commit proposal: ${row.error}\n`
   const isTable = line.values['write-out'] === 'table'
   const statusText = (healthy: boolean) =>
     rows
-      .filter((row) => row.well === healthy)
+      .filter((row) => row.isHealthy === healthy)
       .map(formatHealth)
       .join('')
   return {
@@ -444,7 +448,7 @@ const USAGE = `NAME:\n  etcdctl - A simple command line client for etcd3.\n\nUSA
 function run(host: ProgramHost): CliResult {
   const line = parseCommandLine('etcdctl', host)
   if (typeof line === 'string') return { err: `Error: ${line}\n`, exit: 1 }
-  const [first, second] = line.words
+  const [first, second] = line.args
   if (first === undefined || first === 'help' || line.switches.has('help'))
     return {
       out: `${USAGE}${Object.keys(COMMANDS)
@@ -452,7 +456,7 @@ function run(host: ProgramHost): CliResult {
         .join('')}`,
     }
   const name = [`${first} ${second}`, first].find((candidate) => Object.hasOwn(COMMANDS, candidate))
-  if (name) return COMMANDS[name]!(line, host, line.words.slice(name.split(' ').length))
+  if (name) return COMMANDS[name]!(line, host, line.args.slice(name.split(' ').length))
   const unknown = `unknown command "${first}" for "etcdctl"\nRun 'etcdctl --help' for usage.`
   const isGroup = Object.keys(COMMANDS).some((other) => other.startsWith(`${first} `))
   const error = isGroup ? groupError(`etcdctl ${first}`, second) : subcommandError('etcdctl', first, unknown)
@@ -466,7 +470,7 @@ export const cliProgram = (execute: (host: ProgramHost) => CliResult): Program<C
     if (input.type === 'start' && after > 0)
       return [{ ...(out && { out }), ...(err && { err }), exit }, { wakeAt: host.now() + after }]
     if (input.type === 'signal') return [{}, { exit: 130 }]
-    if (waiting && input.type !== 'woke') return [waiting, {}]
+    if (waiting && input.type !== 'timer') return [waiting, {}]
     return [{}, { ...(out && { stdout: out }), ...(err && { stderr: err }), exit }]
   },
 })

@@ -66,7 +66,7 @@ Available Commands:
 function run(host: ProgramHost): CliResult {
   const line = parseCommandLine('etcdutl', host)
   if (typeof line === 'string') return errorResult(line)
-  const [name, second, ...rest] = line.words
+  const [name, second, ...rest] = line.args
   if (name === 'version') return versionOf('etcdutl')
   if (name === 'snapshot' && second === 'status') return status(line, host, rest)
   if (name === 'snapshot' && second === 'restore') return restore(line, host, rest)

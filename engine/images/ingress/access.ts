@@ -16,7 +16,7 @@ import { matchesHash } from './password.ts'
 /** A response that the controller generates itself. Each controller has its own error pages. */
 export interface Rejection {
   readonly code: number
-  readonly why: string
+  readonly explanation: string
   readonly headers?: HttpResponse['headers']
 }
 
@@ -24,7 +24,7 @@ export function checkBodySize(settings: Settings, { body }: HttpRequest): Reject
   const size = settings('proxy-body-size') ?? '0'
   const limit = Number.parseInt(size, 10) * 1024 ** ('kmg'.indexOf(size.at(-1)!.toLowerCase()) + 1)
   if (limit === 0 || utf8Bytes(body).length <= limit) return undefined
-  return { code: 413, why: `the request body is larger than proxy-body-size (${size})` }
+  return { code: 413, explanation: `the request body is larger than proxy-body-size (${size})` }
 }
 
 function isInRanges(ranges: string, client: string): boolean {
@@ -37,10 +37,10 @@ function isInRanges(ranges: string, client: string): boolean {
 export function checkSource(settings: Settings, request: HttpRequest): Rejection | undefined {
   const client = withoutPort(request.remote)
   const denied = settings('denylist-source-range')
-  if (denied && isInRanges(denied, client)) return { code: 403, why: `${client} is in the denied source range` }
+  if (denied && isInRanges(denied, client)) return { code: 403, explanation: `${client} is in the denied source range` }
   const allowed = settings('allowlist-source-range') ?? settings('whitelist-source-range')
   if (!allowed || isInRanges(allowed, client)) return undefined
-  return { code: 403, why: `${client} is not in the allowed source range` }
+  return { code: 403, explanation: `${client} is not in the allowed source range` }
 }
 
 export function checkPassword(
@@ -51,11 +51,11 @@ export function checkPassword(
 ): Rejection | undefined {
   if (settings('auth-type') !== 'basic') return undefined
   const credentials = credentialsOf(view, ingress)
-  if (typeof credentials === 'string') return { code: 503, why: credentials }
+  if (typeof credentials === 'string') return { code: 503, explanation: credentials }
   const [, encoded = ''] = /^Basic +([A-Za-z\d+/]+=*)$/i.exec(headerOf(request, 'authorization')) ?? []
   const [user = '', ...password] = textOfBase64(encoded).split(':')
   const hash = credentials.get(user)
   if (hash !== undefined && matchesHash(password.join(':'), hash)) return undefined
   const headers = [['WWW-Authenticate', `Basic realm="${settings('auth-realm') ?? ''}"`]] as const
-  return { code: 401, why: 'a valid user name and password are required', headers }
+  return { code: 401, explanation: 'a valid user name and password are required', headers }
 }

@@ -27,7 +27,7 @@ export interface DataPlane {
   /** The namespace and name of its ConfigMap. */
   readonly configMap: (host: ProgramHost) => string
   readonly defaults: ConfigData
-  readonly errorPage: (code: number, why: string) => HttpResponse
+  readonly errorPage: (code: number, explanation: string) => HttpResponse
 }
 
 /** Paths are regular expressions if `use-regex` or `rewrite-target` is set. */
@@ -109,13 +109,13 @@ function routeRequest(exchange: Exchange): HttpResponse | Rejection {
   if (toAppRoot) return toAppRoot
   // One Ingress with regular expressions turns all paths of its host into regular expressions.
   const route = routeFor(main, name, path, ofHost.some(usesRegex) ? matchesRegex : matchesPath)
-  if (!route) return { code: 404, why: `no Ingress rule matches ${name}${path}` }
+  if (!route) return { code: 404, explanation: `no Ingress rule matches ${name}${path}` }
   const settings = settingsOf(route.ingress, ...configs)
   const early =
     checkBodySize(settings, request) ?? fixedRedirect(settings, request) ?? httpsRedirect(settings, ofHost, request)
   if (early) return early
   const backend = backendOf(view, route)
-  if (typeof backend === 'string') return { code: 503, why: backend }
+  if (typeof backend === 'string') return { code: 503, explanation: backend }
   return (
     checkSource(settings, request) ??
     checkPassword(view, route.ingress, settings, request) ??
@@ -130,9 +130,9 @@ function routeRequest(exchange: Exchange): HttpResponse | Rejection {
 }
 
 function render({ errorPage }: DataPlane, result: HttpResponse | Rejection): HttpResponse {
-  if (!('why' in result)) return result
-  const { why, headers = [], ...rest } = result
-  const page = errorPage(result.code, why)
+  if (!('explanation' in result)) return result
+  const { explanation, headers = [], ...rest } = result
+  const page = errorPage(result.code, explanation)
   return { ...page, ...rest, headers: [...(page.headers ?? []), ...headers] }
 }
 

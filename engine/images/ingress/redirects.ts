@@ -13,7 +13,7 @@ export const hostOf = (request: HttpRequest): string => withoutPort(headerOf(req
 
 const redirect = (code: number | string, location: string): Rejection => ({
   code: Number(code),
-  why: `redirected to ${location}`,
+  explanation: `redirected to ${location}`,
   headers: [['Location', location]],
 })
 

@@ -13,7 +13,7 @@ import { patternProblem } from './location-pattern.ts'
 export interface Directive {
   readonly name: string
   readonly args: readonly string[]
-  readonly inside: readonly Directive[]
+  readonly children: readonly Directive[]
   /** `/etc/nginx/nginx.conf:12` */
   readonly at: string
 }
@@ -143,9 +143,9 @@ function parseDirective(parser: Parser, name: Token, block: string): Directive {
   for (;;) {
     const token = parser.words[parser.next++]
     if (!token) return fail('unexpected end of file, expecting ";" or "}"', `${parser.file}:${lastLine(parser)}`)
-    if (!token.isQuoted && token.text === ';') return { name: name.text, args, inside: [], at: name.at }
+    if (!token.isQuoted && token.text === ';') return { name: name.text, args, children: [], at: name.at }
     if (!token.isQuoted && token.text === '{')
-      return { name: name.text, args, inside: parseBlock(parser, name.text, false), at: name.at }
+      return { name: name.text, args, children: parseBlock(parser, name.text, false), at: name.at }
     if (!token.isQuoted && token.text === '}') fail('unexpected "}"', token.at)
     args.push(token.text)
   }
@@ -200,6 +200,6 @@ export function readConfiguration(files: FileTree): readonly Directive[] {
   const main = readFile(withDefaultFiles(files), MAIN_FILE, 'main', '')
   if (!main.some(({ name }) => name === 'events')) throw { emergency: 'no "events" section in configuration' }
   return main.flatMap((directive) =>
-    /^(?:user|pid)$/.test(directive.name) ? [directive] : directive.name === 'http' ? directive.inside : [],
+    /^(?:user|pid)$/.test(directive.name) ? [directive] : directive.name === 'http' ? directive.children : [],
   )
 }

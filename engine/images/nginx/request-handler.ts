@@ -53,8 +53,8 @@ const directivesNamed = (directives: readonly Directive[], name: string): readon
 
 const portOf = (listen: string): number => Number(/(?:^|:)(\d+)$/.exec(listen)?.[1] ?? 80)
 
-const portsOf = ({ inside }: Directive): readonly number[] => {
-  const listens = directivesNamed(inside, 'listen').map(({ args }) => portOf(args[0]!))
+const portsOf = ({ children }: Directive): readonly number[] => {
+  const listens = directivesNamed(children, 'listen').map(({ args }) => portOf(args[0]!))
   return listens.length > 0 ? listens : [80]
 }
 
@@ -62,15 +62,15 @@ export const portsIn = (http: readonly Directive[]): readonly number[] => [
   ...new Set(directivesNamed(http, 'server').flatMap(portsOf)),
 ]
 
-function matchesServerName({ inside }: Directive, name: string): boolean {
-  const names = directivesNamed(inside, 'server_name').flatMap(({ args }) => args)
+function matchesServerName({ children }: Directive, name: string): boolean {
+  const names = directivesNamed(children, 'server_name').flatMap(({ args }) => args)
   return names.some((item) => item === name || (item.startsWith('*.') && name.endsWith(item.slice(1))))
 }
 
 function serverFor(http: readonly Directive[], port: number, name: string): Directive | undefined {
   const listening = directivesNamed(http, 'server').filter((server) => portsOf(server).includes(port))
-  const isDefault = ({ inside }: Directive) =>
-    directivesNamed(inside, 'listen').some(({ args }) => portOf(args[0]!) === port && args.includes('default_server'))
+  const isDefault = ({ children }: Directive) =>
+    directivesNamed(children, 'listen').some(({ args }) => portOf(args[0]!) === port && args.includes('default_server'))
   return listening.find((server) => matchesServerName(server, name)) ?? listening.find(isDefault) ?? listening[0]
 }
 
@@ -136,7 +136,7 @@ function handleReturn(ctx: RequestContext, { args }: Directive): HttpResponse {
 /** Picks a server of the named `upstream` group, or returns the address unchanged. */
 function pickUpstream({ http, host, request }: RequestContext, authority: string): string {
   const group = directivesNamed(http, 'upstream').find(({ args }) => args[0] === authority)
-  const servers = group ? directivesNamed(group.inside, 'server').filter(({ args }) => !args.includes('down')) : []
+  const servers = group ? directivesNamed(group.children, 'server').filter(({ args }) => !args.includes('down')) : []
   return servers[Math.floor(host.draw('upstream', request.remote, host.now()) * servers.length)]?.args[0] ?? authority
 }
 
@@ -201,7 +201,7 @@ function serveDirectory(ctx: RequestContext, filePath: string): HttpResponse {
 
 /** Maps a URI to a file path through `alias` or `root`. */
 function mapUriToPath(ctx: RequestContext, path: string, location: Directive | undefined): string {
-  const alias = location && directivesNamed(location.inside, 'alias')[0]
+  const alias = location && directivesNamed(location.children, 'alias')[0]
   if (alias) return alias.args[0]! + path.slice(location.args.at(-1)!.length)
   return `${settingOf(ctx, 'root')?.args[0] ?? '/etc/nginx/html'}${path}`
 }
@@ -226,7 +226,7 @@ function handleLocation(
   server: readonly Directive[],
   location: Directive | undefined,
 ): HttpResponse {
-  const own = location?.inside ?? []
+  const own = location?.children ?? []
   const [answer] = [...directivesNamed(server, 'return'), ...directivesNamed(own, 'return')]
   if (answer) return handleReturn(ctx, answer)
   const [target] = directivesNamed(own, 'proxy_pass')
@@ -238,9 +238,9 @@ function routeRequest(http: readonly Directive[], request: HttpRequest, host: Pr
   const server = serverFor(http, Number(request.local.split(':').at(-1)), withoutPort(headerOf(request, 'host')))
   if (!server) return errorPage(404)
   const path = pathOf(request)
-  const location = locationFor(server.inside, path)
-  const ctx: RequestContext = { request, host, http, path, scopes: [location?.inside ?? [], server.inside, http] }
-  const response = handleLocation(ctx, server.inside, location)
+  const location = locationFor(server.children, path)
+  const ctx: RequestContext = { request, host, http, path, scopes: [location?.children ?? [], server.children, http] }
+  const response = handleLocation(ctx, server.children, location)
   const addHeaders =
     ctx.scopes.map((scope) => directivesNamed(scope, 'add_header')).find((found) => found.length > 0) ?? []
   const headers = addHeaders.map(({ args: [name = '', value = ''] }) => [name, expandVariables(value, ctx)] as const)

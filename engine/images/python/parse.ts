@@ -9,28 +9,28 @@ import { hasOwn, own, setOwn } from '../../std/own.ts'
 import { toFloat, type WholeFloat } from './float.ts'
 
 export type Expression =
-  | { readonly is: 'value'; readonly value: string | number | WholeFloat | boolean | null }
-  | { readonly is: 'name'; readonly name: string }
-  | { readonly is: 'list'; readonly items: readonly Expression[] }
-  | { readonly is: 'attribute'; readonly of: Expression; readonly name: string }
-  | { readonly is: 'index'; readonly of: Expression; readonly at: Expression }
+  | { readonly kind: 'value'; readonly value: string | number | WholeFloat | boolean | null }
+  | { readonly kind: 'name'; readonly name: string }
+  | { readonly kind: 'list'; readonly items: readonly Expression[] }
+  | { readonly kind: 'attribute'; readonly of: Expression; readonly name: string }
+  | { readonly kind: 'index'; readonly of: Expression; readonly at: Expression }
   | {
-      readonly is: 'call'
+      readonly kind: 'call'
       readonly of: Expression
       readonly words: readonly Expression[]
       readonly named: Readonly<Record<string, Expression>>
     }
-  | { readonly is: 'operation'; readonly operator: string; readonly left: Expression; readonly right: Expression }
+  | { readonly kind: 'operation'; readonly operator: string; readonly left: Expression; readonly right: Expression }
   /** The pieces of an f-string. */
-  | { readonly is: 'text'; readonly parts: readonly Expression[] }
+  | { readonly kind: 'text'; readonly parts: readonly Expression[] }
 
 export type Statement =
-  | { readonly is: 'do'; readonly what: Expression }
-  | { readonly is: 'set'; readonly name: string; readonly value: Expression }
-  | { readonly is: 'if'; readonly test: Expression; readonly body: Block; readonly otherwise: Block }
-  | { readonly is: 'while'; readonly test: Expression; readonly body: Block }
-  | { readonly is: 'for'; readonly name: string; readonly over: Expression; readonly body: Block }
-  | { readonly is: 'break' | 'continue' | 'pass' }
+  | { readonly kind: 'do'; readonly expression: Expression }
+  | { readonly kind: 'set'; readonly name: string; readonly value: Expression }
+  | { readonly kind: 'if'; readonly test: Expression; readonly body: Block; readonly otherwise: Block }
+  | { readonly kind: 'while'; readonly test: Expression; readonly body: Block }
+  | { readonly kind: 'for'; readonly name: string; readonly iterable: Expression; readonly body: Block }
+  | { readonly kind: 'break' | 'continue' | 'pass' }
 
 export type Block = readonly Statement[]
 
@@ -118,12 +118,12 @@ function parseBinary(cursor: Cursor, level = 0): Expression {
   for (;;) {
     const operator = operators.find((candidate) => acceptOperator(cursor, candidate))
     if (operator === undefined) return left
-    left = { is: 'operation', operator, left, right: parseBinary(cursor, level + 1) }
+    left = { kind: 'operation', operator, left, right: parseBinary(cursor, level + 1) }
   }
 }
 
-const ZERO: Expression = { is: 'value', value: 0 }
-const TRUE: Expression = { is: 'value', value: true }
+const ZERO: Expression = { kind: 'value', value: 0 }
+const TRUE: Expression = { kind: 'value', value: true }
 
 function parseUnary(cursor: Cursor): Expression {
   const { depth } = cursor
@@ -134,35 +134,35 @@ function parseUnary(cursor: Cursor): Expression {
 }
 
 function parseOperand(cursor: Cursor): Expression {
-  if (accept(cursor, '-')) return { is: 'operation', operator: '-', left: ZERO, right: parseUnary(cursor) }
-  if (accept(cursor, 'not')) return { is: 'operation', operator: 'not', left: TRUE, right: parseBinary(cursor, 2) }
+  if (accept(cursor, '-')) return { kind: 'operation', operator: '-', left: ZERO, right: parseUnary(cursor) }
+  if (accept(cursor, 'not')) return { kind: 'operation', operator: 'not', left: TRUE, right: parseBinary(cursor, 2) }
   return parsePostfix(cursor, parseAtom(cursor))
 }
 
 function parseAtom(cursor: Cursor): Expression {
   const { kind, text } = peek(cursor)
-  if (accept(cursor, '[')) return { is: 'list', items: parseList(cursor, ']').words }
+  if (accept(cursor, '[')) return { kind: 'list', items: parseList(cursor, ']').words }
   if (accept(cursor, '(')) {
     const inside = parseBinary(cursor)
     expect(cursor, ')')
     return inside
   }
   cursor.at++
-  if (kind === 'text') return { is: 'value', value: text }
+  if (kind === 'text') return { kind: 'value', value: text }
   if (kind === 'template') return parseFString(text)
-  if (kind === 'number') return { is: 'value', value: text.includes('.') ? toFloat(Number(text)) : Number(text) }
+  if (kind === 'number') return { kind: 'value', value: text.includes('.') ? toFloat(Number(text)) : Number(text) }
   if (kind === 'word')
-    return hasOwn(CONSTANTS, text) ? { is: 'value', value: CONSTANTS[text]! } : { is: 'name', name: text }
+    return hasOwn(CONSTANTS, text) ? { kind: 'value', value: CONSTANTS[text]! } : { kind: 'name', name: text }
   throw { line: cursor.line } satisfies UnsupportedSyntax
 }
 
 const CONSTANTS: Readonly<Record<string, boolean | null>> = { True: true, False: false, None: null }
 
 const parseFString = (text: string): Expression => ({
-  is: 'text',
+  kind: 'text',
   parts: text
     .split(/(\{[^}]*\})/)
-    .map((part) => (part.startsWith('{') ? parseExpression(part.slice(1, -1)) : { is: 'value', value: part })),
+    .map((part) => (part.startsWith('{') ? parseExpression(part.slice(1, -1)) : { kind: 'value', value: part })),
 })
 
 function parseList(cursor: Cursor, end: string) {
@@ -182,12 +182,13 @@ function parseList(cursor: Cursor, end: string) {
 /** Calls, indexes and attributes. */
 function parsePostfix(cursor: Cursor, of: Expression): Expression {
   if (/^[(.[]$/.test(peek(cursor).text)) enforce(NESTING_DEPTH, ++cursor.depth)
-  if (accept(cursor, '(')) return parsePostfix(cursor, { is: 'call', of, ...parseList(cursor, ')') })
-  if (accept(cursor, '.')) return parsePostfix(cursor, { is: 'attribute', of, name: cursor.tokens[cursor.at++]!.text })
+  if (accept(cursor, '(')) return parsePostfix(cursor, { kind: 'call', of, ...parseList(cursor, ')') })
+  if (accept(cursor, '.'))
+    return parsePostfix(cursor, { kind: 'attribute', of, name: cursor.tokens[cursor.at++]!.text })
   if (!accept(cursor, '[')) return of
   const at = parseBinary(cursor)
   expect(cursor, ']')
-  return parsePostfix(cursor, { is: 'index', of, at })
+  return parsePostfix(cursor, { kind: 'index', of, at })
 }
 
 export function parseExpression(line: string): Expression {
@@ -217,19 +218,19 @@ function logicalLines(program: string): readonly Line[] {
 }
 
 const SIMPLE: Readonly<Record<string, Statement>> = {
-  break: { is: 'break' },
-  continue: { is: 'continue' },
-  pass: { is: 'pass' },
+  break: { kind: 'break' },
+  continue: { kind: 'continue' },
+  pass: { kind: 'pass' },
 }
 
 function parseSimpleStatement(text: string): Statement {
-  if (/^(?:import|from)\s/.test(text)) return { is: 'pass' }
+  if (/^(?:import|from)\s/.test(text)) return { kind: 'pass' }
   if (own(SIMPLE, text)) return SIMPLE[text]!
   const [, name, operator = '', value = ''] = /^([A-Za-z_]\w*)\s*([-+*/]?)=(?!=)\s*(.*)$/s.exec(text) ?? []
-  if (name === undefined) return { is: 'do', what: parseExpression(text) }
+  if (name === undefined) return { kind: 'do', expression: parseExpression(text) }
   const right = parseExpression(value)
-  const left: Expression = { is: 'name', name }
-  return { is: 'set', name, value: operator ? { is: 'operation', operator, left, right } : right }
+  const left: Expression = { kind: 'name', name }
+  return { kind: 'set', name, value: operator ? { kind: 'operation', operator, left, right } : right }
 }
 
 const parseSimpleStatements = (text: string): Block =>
@@ -273,16 +274,16 @@ function parseLine(reader: Reader): Block {
   if (word === 'with') {
     const [, opened, name] = /^(.*)\sas\s+(\w+)\s*$/s.exec(head) ?? []
     if (name === undefined) throw { line: line.text } satisfies UnsupportedSyntax
-    return [{ is: 'set', name, value: parseExpression(opened!.trim()) }, ...parseBody(reader, line, rest)]
+    return [{ kind: 'set', name, value: parseExpression(opened!.trim()) }, ...parseBody(reader, line, rest)]
   }
   if (word === 'for') {
     const [, name = '', over = ''] = /^\s*(\w+)\s+in\s+(.*)$/s.exec(head) ?? []
-    return [{ is: 'for', name, over: parseExpression(over), body: parseBody(reader, line, rest) }]
+    return [{ kind: 'for', name, iterable: parseExpression(over), body: parseBody(reader, line, rest) }]
   }
   const test = parseExpression(head)
   const body = parseBody(reader, line, rest)
-  if (word === 'while') return [{ is: 'while', test, body }]
-  return [{ is: 'if', test, body, otherwise: parseElse(reader, line.indent) }]
+  if (word === 'while') return [{ kind: 'while', test, body }]
+  return [{ kind: 'if', test, body, otherwise: parseElse(reader, line.indent) }]
 }
 
 function parseBlock(reader: Reader, minIndent: number): Block {

@@ -78,7 +78,7 @@ function resume(host: ProgramHost, from: Sleeping | number): readonly [Sleeping 
 export const python: Program<Sleeping | number> = {
   run: (state = 0, input, host) => {
     if (input.type === 'signal') return [state, defaultSignalAction(input.signal, host)]
-    if (input.type !== 'start' && input.type !== 'woke') return [state, {}]
+    if (input.type !== 'start' && input.type !== 'timer') return [state, {}]
     if (/^(?:--version|-V)$/.test(host.argv[1] ?? '')) return [0, { stdout: VERSION, exit: 0 }]
     return resume(host, input.type === 'start' ? 0 : typeof state === 'number' ? state + 1 : state)
   },

@@ -224,22 +224,22 @@ const METHODS: Readonly<Record<string, (text: string, args: readonly Value[]) =>
 
 /** The dotted name of an attribute chain, such as `os.environ.get`. */
 function dottedName(expression: Expression): string {
-  if (expression.is === 'name') return expression.name
-  return expression.is === 'attribute' ? `${dottedName(expression.of)}.${expression.name}` : ''
+  if (expression.kind === 'name') return expression.name
+  return expression.kind === 'attribute' ? `${dottedName(expression.of)}.${expression.name}` : ''
 }
 
-function call(run: Interpreter, { of, words: args, named }: Extract<Expression, { is: 'call' }>): Value {
+function call(run: Interpreter, { of, words: args, named }: Extract<Expression, { kind: 'call' }>): Value {
   const values = args.map((arg) => evaluate(run, arg))
   const builtin = own(FUNCTIONS, dottedName(of))
   const keywords = Object.fromEntries(Object.entries(named).map(([name, element]) => [name, evaluate(run, element)]))
   const result = builtin ? builtin(run, values, keywords) : callFileFunction(run, dottedName(of), values, keywords)
   if (result !== undefined) return result
-  if (of.is === 'attribute' && FILE_METHODS.includes(of.name) && of.of.is !== 'attribute') {
+  if (of.kind === 'attribute' && FILE_METHODS.includes(of.name) && of.of.kind !== 'attribute') {
     const file = evaluate(run, of.of)
     if (isOpenFile(file)) return callFileMethod(run, file, of.name, values)
   }
-  const method = of.is === 'attribute' ? own(METHODS, of.name) : undefined
-  if (of.is !== 'attribute' || !method) return fail(`NameError: kubefold does not support '${dottedName(of)}'`)
+  const method = of.kind === 'attribute' ? own(METHODS, of.name) : undefined
+  if (of.kind !== 'attribute' || !method) return fail(`NameError: kubefold does not support '${dottedName(of)}'`)
   return method(String(evaluate(run, of.of)), values)
 }
 
@@ -260,7 +260,7 @@ function percentFormat(format: string, value: Value): string {
   })
 }
 
-function operation(run: Interpreter, { operator, left, right }: Extract<Expression, { is: 'operation' }>): Value {
+function operation(run: Interpreter, { operator, left, right }: Extract<Expression, { kind: 'operation' }>): Value {
   const first = evaluate(run, left)
   if (operator === 'and') return isTruthy(first) ? evaluate(run, right) : first
   if (operator === 'or') return isTruthy(first) ? first : evaluate(run, right)
@@ -285,7 +285,7 @@ function evaluate(run: Interpreter, expression: Expression): Value {
 }
 
 function evaluateNode(run: Interpreter, expression: Expression): Value {
-  switch (expression.is) {
+  switch (expression.kind) {
     case 'value':
       return expression.value
     case 'name':
@@ -308,7 +308,8 @@ function evaluateNode(run: Interpreter, expression: Expression): Value {
 }
 
 function sequenceOf(run: Interpreter, over: Expression): Sequence {
-  if (over.is === 'call' && dottedName(over.of) === 'range') return rangeOf(over.words.map((arg) => evaluate(run, arg)))
+  if (over.kind === 'call' && dottedName(over.of) === 'range')
+    return rangeOf(over.words.map((arg) => evaluate(run, arg)))
   const value = evaluate(run, over)
   return { items: [...((isOpenFile(value) ? callFileMethod(run, value, 'readlines', []) : value) as Iterable<Value>)] }
 }
@@ -319,14 +320,14 @@ function passing(run: Interpreter, jump: Jump, position: Position): Jump {
   return jump
 }
 
-function executeLoop(run: Interpreter, loop: Extract<Statement, { is: 'while' | 'for' }>): Jump {
+function executeLoop(run: Interpreter, loop: Extract<Statement, { kind: 'while' | 'for' }>): Jump {
   const resumed = run.path.pop()
-  const sequence = loop.is === 'for' ? (resumed?.sequence ?? sequenceOf(run, loop.over)) : { items: [] }
+  const sequence = loop.kind === 'for' ? (resumed?.sequence ?? sequenceOf(run, loop.iterable)) : { items: [] }
   for (let index = resumed?.index ?? 0; ; index++) {
     spend(run.budget)
     if (index !== resumed?.index) {
-      if (loop.is === 'for' ? index >= lengthOf(sequence) : !isTruthy(evaluate(run, loop.test))) return undefined
-      if (loop.is === 'for') run.names.set(loop.name, itemOf(sequence, index))
+      if (loop.kind === 'for' ? index >= lengthOf(sequence) : !isTruthy(evaluate(run, loop.test))) return undefined
+      if (loop.kind === 'for') run.names.set(loop.name, itemOf(sequence, index))
     }
     const jump = executeBlock(run, loop.body)
     if (jump === 'break') return undefined
@@ -336,14 +337,14 @@ function executeLoop(run: Interpreter, loop: Extract<Statement, { is: 'while' | 
 
 function executeStatement(run: Interpreter, statement: Statement): Jump {
   spend(run.budget)
-  if (statement.is === 'while' || statement.is === 'for') return executeLoop(run, statement)
-  if (statement.is === 'if') {
+  if (statement.kind === 'while' || statement.kind === 'for') return executeLoop(run, statement)
+  if (statement.kind === 'if') {
     const index = run.path.pop()?.index ?? Number(isTruthy(evaluate(run, statement.test)))
     return passing(run, executeBlock(run, index ? statement.body : statement.otherwise), { index })
   }
-  if (statement.is === 'do') evaluate(run, statement.what)
-  if (statement.is === 'set') run.names.set(statement.name, evaluate(run, statement.value))
-  return statement.is === 'break' || statement.is === 'continue' ? statement.is : undefined
+  if (statement.kind === 'do') evaluate(run, statement.expression)
+  if (statement.kind === 'set') run.names.set(statement.name, evaluate(run, statement.value))
+  return statement.kind === 'break' || statement.kind === 'continue' ? statement.kind : undefined
 }
 
 function executeBlock(run: Interpreter, body: Block): Jump {

@@ -13,7 +13,7 @@ const WITH_VALUE = ['-h', '-p', '-a', '-n', '--user', '--pass']
 interface Invocation {
   readonly server: string
   readonly port: number
-  readonly words: readonly string[]
+  readonly args: readonly string[]
 }
 
 function parseArgs({ argv }: ProgramHost): Invocation {
@@ -23,7 +23,7 @@ function parseArgs({ argv }: ProgramHost): Invocation {
     if (rest[0] === '-p') port = Number(rest[1])
     rest = rest.slice(WITH_VALUE.includes(rest[0]) ? 2 : 1)
   }
-  return { server, port, words: rest }
+  return { server, port, args: rest }
 }
 
 function sendCommand({ server, port }: Invocation, line: string, host: ProgramHost): ProgramOutput {
@@ -42,8 +42,8 @@ const joinQuoted = (words: readonly string[]): string =>
 export const redisCli = replProgram<Invocation>({
   begin: (host) => {
     const call = parseArgs(host)
-    if (call.words.length === 0) return { state: call }
-    const output = sendCommand(call, joinQuoted(call.words), host)
+    if (call.args.length === 0) return { state: call }
+    const output = sendCommand(call, joinQuoted(call.args), host)
     return { ...output, exit: output.stderr ? 1 : 0 }
   },
   prompt: ({ server, port }) => `${server}:${port}> `,

@@ -22,10 +22,10 @@ export interface RedisState {
 }
 
 export type Reply =
-  | { readonly is: 'status' | 'text' | 'error'; readonly text: string }
-  | { readonly is: 'number'; readonly number: number | bigint }
-  | { readonly is: 'list'; readonly items: readonly string[] }
-  | { readonly is: 'nothing' }
+  | { readonly kind: 'status' | 'text' | 'error'; readonly text: string }
+  | { readonly kind: 'number'; readonly number: number | bigint }
+  | { readonly kind: 'list'; readonly items: readonly string[] }
+  | { readonly kind: 'nothing' }
 
 type CommandResult = readonly [RedisState, Reply]
 
@@ -36,11 +36,11 @@ interface Command {
   readonly run: (state: RedisState, args: readonly string[], now: Millis) => CommandResult
 }
 
-const OK: Reply = { is: 'status', text: 'OK' }
-const NIL: Reply = { is: 'nothing' }
-const text = (message: string): Reply => ({ is: 'text', text: message })
-const number = (count: number | bigint): Reply => ({ is: 'number', number: count })
-const error = (message: string): Reply => ({ is: 'error', text: message })
+const OK: Reply = { kind: 'status', text: 'OK' }
+const NIL: Reply = { kind: 'nothing' }
+const text = (message: string): Reply => ({ kind: 'text', text: message })
+const number = (count: number | bigint): Reply => ({ kind: 'number', number: count })
+const error = (message: string): Reply => ({ kind: 'error', text: message })
 
 const WRONG_TYPE = error('WRONGTYPE Operation against a key holding the wrong kind of value')
 
@@ -136,7 +136,7 @@ function timeToLive(state: RedisState, [key = '']: readonly string[], now: Milli
 const SET_OPTIONS = /^((NX|XX|GET|KEEPTTL|(EX|PX)(AT)? \d+)( |$))*$/
 
 function configure(state: RedisState, [subcommand = '', name = '', value]: readonly string[]): CommandResult {
-  if (/^get$/i.test(subcommand)) return [state, { is: 'list', items: matchSettings(state.settings, name) }]
+  if (/^get$/i.test(subcommand)) return [state, { kind: 'list', items: matchSettings(state.settings, name) }]
   const unknown = `unknown subcommand '${subcommand}'. Try CONFIG HELP.`
   if (!/^set$/i.test(subcommand))
     return [state, error(`ERR ${subcommandError('redis config', subcommand.toLowerCase(), unknown)}`)]
@@ -164,7 +164,7 @@ const blockingPopCommand = (at: 0 | -1): Command => ({
   run: (state, args, now) => {
     const key = args.slice(0, -1).find((name) => isList(own(state.values, name))) ?? ''
     const [after, reply] = popCommand(at).run(state, [key], now)
-    return [after, reply.is === 'text' ? { is: 'list', items: [key, reply.text] } : reply]
+    return [after, reply.kind === 'text' ? { kind: 'list', items: [key, reply.text] } : reply]
   },
 })
 
@@ -219,7 +219,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     maxArguments: 1,
     run: (state, [pattern = '']) => [
       state,
-      { is: 'list', items: Object.keys(state.values).filter((key) => matchesPattern(key, pattern)) },
+      { kind: 'list', items: Object.keys(state.values).filter((key) => matchesPattern(key, pattern)) },
     ],
   },
   LLEN: { minArguments: 1, maxArguments: 1, run: listCommand((items) => [items, number(items.length)]) },
@@ -230,13 +230,13 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     maxArguments: 3,
     run: listCommand((items, [from, last]) => [
       items,
-      { is: 'list', items: items.slice(Number(from), sliceEnd(Number(last))) },
+      { kind: 'list', items: items.slice(Number(from), sliceEnd(Number(last))) },
     ]),
   },
   PING: {
     minArguments: 0,
     maxArguments: 1,
-    run: (state, [message]) => [state, message ? text(message) : { is: 'status', text: 'PONG' }],
+    run: (state, [message]) => [state, message ? text(message) : { kind: 'status', text: 'PONG' }],
   },
   RPOP: popCommand(-1),
   RPUSH: { minArguments: 2, run: listCommand((items, more) => pushed([...items, ...more])) },
@@ -267,8 +267,8 @@ export function executeWords(state: RedisState, [name = '', ...args]: readonly s
 
 /** The raw reply format, used when stdout is not a TTY. */
 export function formatRawReply(reply: Reply): string {
-  if (reply.is === 'nothing') return ''
-  if (reply.is === 'number') return String(reply.number)
+  if (reply.kind === 'nothing') return ''
+  if (reply.kind === 'number') return String(reply.number)
   return 'items' in reply ? reply.items.join('\n') : reply.text
 }
 
@@ -282,9 +282,9 @@ const TTY_FORMATTERS = {
 
 /** The reply format on a TTY, with type annotations and quotes. */
 export function formatTtyReply(reply: Reply): string {
-  if (reply.is === 'nothing') return '(nil)'
-  if (reply.is === 'number') return `(integer) ${reply.number}`
-  if ('text' in reply) return TTY_FORMATTERS[reply.is](reply.text)
+  if (reply.kind === 'nothing') return '(nil)'
+  if (reply.kind === 'number') return `(integer) ${reply.number}`
+  if ('text' in reply) return TTY_FORMATTERS[reply.kind](reply.text)
   if (reply.items.length === 0) return '(empty array)'
   const width = String(reply.items.length).length
   return reply.items.map((item, at) => `${String(at + 1).padStart(width)}) ${inQuotes(item)}`).join('\n')

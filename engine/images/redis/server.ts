@@ -68,8 +68,8 @@ function save(state: RedisState, host: ProgramHost, isBackground: boolean): read
   const stdout = failed
     ? `1:M # Failed opening the temp RDB file temp-1.rdb (in server root dir ${directory}) for saving: ${reasonOf(failed)}\n`
     : '1:M * DB saved on disk\n'
-  if (isBackground) return [{ is: 'status', text: 'Background saving started' }, { stdout }]
-  return [failed ? { is: 'error', text: 'ERR' } : { is: 'status', text: 'OK' }, { stdout }]
+  if (isBackground) return [{ kind: 'status', text: 'Background saving started' }, { stdout }]
+  return [failed ? { kind: 'error', text: 'ERR' } : { kind: 'status', text: 'OK' }, { stdout }]
 }
 
 function start(host: ProgramHost): Step {
@@ -91,17 +91,17 @@ function start(host: ProgramHost): Step {
 }
 
 const encodeReply = (reply: Reply): string =>
-  JSON.stringify(reply.is === 'number' ? { ...reply, number: String(reply.number) } : reply)
+  JSON.stringify(reply.kind === 'number' ? { ...reply, number: String(reply.number) } : reply)
 
 /** The body of `POST /command`. */
 export const encodeCommand = (words: readonly string[]): string => words.map(base64OfText).join(' ')
 
 /** Reads the response to `POST /command`. */
 export function decodeReply({ code, body }: HttpResponse): Reply {
-  if (code !== 200) return { is: 'error', text: body.trim() }
+  if (code !== 200) return { kind: 'error', text: body.trim() }
   const reply = tryObject<Reply>(body, 'is')
-  if (!reply) return { is: 'error', text: 'Protocol error: the server is not a Redis server' }
-  return reply.is === 'number' ? { ...reply, number: BigInt(reply.number) } : reply
+  if (!reply) return { kind: 'error', text: 'Protocol error: the server is not a Redis server' }
+  return reply.kind === 'number' ? { ...reply, number: BigInt(reply.number) } : reply
 }
 
 /**

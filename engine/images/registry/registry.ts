@@ -82,7 +82,7 @@ export function fetchConfigured(
 ): PullResult | undefined {
   if (!imageSettings) return undefined
   const resolved = extended().resolveImage(reference, imageSettings, use)
-  if (resolved.is === 'unavailable') return resolved.cause === 'rule' ? extended().notFound(reference) : undefined
+  if (resolved.kind === 'unavailable') return resolved.cause === 'rule' ? extended().notFound(reference) : undefined
   const isMirrored = mirror.some(({ repository }) => repository === reference.repository)
-  return isMirrored && resolved.is !== 'described' ? undefined : { image: resolved.image }
+  return isMirrored && resolved.kind !== 'described' ? undefined : { image: resolved.image }
 }

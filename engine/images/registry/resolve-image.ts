@@ -12,9 +12,9 @@ import { publicImages } from './public-images.ts'
 export type Unavailability = 'rule' | 'unknown-tag' | 'unknown-name' | 'not-modelled'
 
 export type ResolvedImage =
-  | { readonly is: 'modelled' | 'stand-in'; readonly image: RegistryImage }
-  | { readonly is: 'described'; readonly image: RegistryImage; readonly rule: ImageRule }
-  | { readonly is: 'unavailable'; readonly cause: Unavailability; readonly rule?: ImageRule }
+  | { readonly kind: 'modelled' | 'stand-in'; readonly image: RegistryImage }
+  | { readonly kind: 'described'; readonly image: RegistryImage; readonly rule: ImageRule }
+  | { readonly kind: 'unavailable'; readonly cause: Unavailability; readonly rule?: ImageRule }
 
 /** The shell and the tools are for `kubectl exec`. */
 const STAND_IN: Omit<ImageDefinition, 'tags'> = {
@@ -61,7 +61,7 @@ function isPlaceholder({ repository, executables, otherwise }: RegistryImage): b
 const COMPLETE = /^docker\.io\/kubefold\/|\/(?:hello-app|kubernetes-bootcamp)$/
 
 const classified = (image: RegistryImage): ResolvedImage => ({
-  is: isPlaceholder(image) ? 'stand-in' : 'modelled',
+  kind: isPlaceholder(image) ? 'stand-in' : 'modelled',
   image,
 })
 
@@ -72,10 +72,10 @@ const withStandIns = memoize((reference: ImageReference): ResolvedImage => {
   const name = bareNameOf(reference)
   if (name === undefined)
     return digest === undefined && COMPLETE.test(repository) && publicImages(reference)
-      ? { is: 'unavailable', cause: 'unknown-tag' }
-      : { is: 'stand-in', image: standInImage(reference) }
-  if (!OFFICIAL_NAMES.includes(name)) return { is: 'unavailable', cause: 'unknown-name' }
-  if (digest === undefined && !isPlausibleTag(name, tag!)) return { is: 'unavailable', cause: 'unknown-tag' }
+      ? { kind: 'unavailable', cause: 'unknown-tag' }
+      : { kind: 'stand-in', image: standInImage(reference) }
+  if (!OFFICIAL_NAMES.includes(name)) return { kind: 'unavailable', cause: 'unknown-name' }
+  if (digest === undefined && !isPlausibleTag(name, tag!)) return { kind: 'unavailable', cause: 'unknown-tag' }
   return classified(closestModel(reference) ?? standInImage(reference))
 })
 
@@ -89,16 +89,16 @@ export interface ImageUse {
 /** With `imagePullPolicy: Never` the image is taken to be on the node already, whatever its name. */
 export function resolveImage(reference: ImageReference, settings: ImageSettings, use: ImageUse = {}): ResolvedImage {
   const rule = ruleFor(settings, reference, use.name)
-  if (rule?.pull === 'fails') return { is: 'unavailable', cause: 'rule', rule }
+  if (rule?.pull === 'fails') return { kind: 'unavailable', cause: 'rule', rule }
   const resolved = withStandIns(reference)
-  if (rule) return { is: 'described', rule, image: 'image' in resolved ? resolved.image : fallbackImage(reference) }
+  if (rule) return { kind: 'described', rule, image: 'image' in resolved ? resolved.image : fallbackImage(reference) }
   if (settings.unknownImages === 'fail') {
     const image = catalogued(reference)
-    if (image) return { is: 'modelled', image }
-    return resolved.is === 'unavailable' ? resolved : { is: 'unavailable', cause: 'not-modelled' }
+    if (image) return { kind: 'modelled', image }
+    return resolved.kind === 'unavailable' ? resolved : { kind: 'unavailable', cause: 'not-modelled' }
   }
   const isLocal =
-    resolved.is === 'unavailable' &&
+    resolved.kind === 'unavailable' &&
     (use.imagePullPolicy === 'Never' || (settings.allowsBareNames && resolved.cause === 'unknown-name'))
-  return isLocal ? { is: 'stand-in', image: fallbackImage(reference) } : resolved
+  return isLocal ? { kind: 'stand-in', image: fallbackImage(reference) } : resolved
 }

@@ -14,12 +14,12 @@ export interface Table {
 export type Databases = Readonly<Record<string, Readonly<Record<string, Table>>>>
 
 export type SqlError =
-  | { readonly what: 'no database' }
+  | { readonly kind: 'no database' }
   | {
-      readonly what: 'unknown database' | 'database exists' | 'unknown table' | 'table exists' | 'unknown column'
+      readonly kind: 'unknown database' | 'database exists' | 'unknown table' | 'table exists' | 'unknown column'
       readonly name: string
     }
-  | { readonly what: 'wrong count' | 'not understood' | 'read only' }
+  | { readonly kind: 'wrong count' | 'not understood' | 'read only' }
 
 export type Result =
   | { readonly columns: readonly string[]; readonly rows: readonly (readonly Value[])[] }
@@ -82,12 +82,12 @@ function executeSelect(table: Table, { columns, where, orderBy, limit }: Stateme
 /** Executes a statement on an existing table. */
 function executeOnTable(table: Table, statement: Statement): readonly [Table, Result] {
   const missing = unknownColumn(table, statement)
-  if (missing !== undefined) return [table, { problem: { what: 'unknown column', name: missing } }]
+  if (missing !== undefined) return [table, { problem: { kind: 'unknown column', name: missing } }]
   if (statement.type === 'select') return [table, executeSelect(table, statement)]
   if (statement.type === 'insert') {
     const columns = statement.columns.length > 0 ? statement.columns : table.columns
     if (statement.rows.some(({ length }) => length !== columns.length))
-      return [table, { problem: { what: 'wrong count' } }]
+      return [table, { problem: { kind: 'wrong count' } }]
     const rows = statement.rows.map((row) => table.columns.map((name) => row[columns.indexOf(name)] ?? null))
     return [
       { ...table, rows: [...table.rows, ...rows] },
@@ -118,7 +118,7 @@ function executeDatabaseStatement(
   const exists = Object.hasOwn(databases, name)
   const isConflict = exists === (type === 'create database')
   if (isConflict && isLenient) return [databases, { done: type, count: 0 }]
-  if (isConflict) return [databases, { problem: { what: exists ? 'database exists' : 'unknown database', name } }]
+  if (isConflict) return [databases, { problem: { kind: exists ? 'database exists' : 'unknown database', name } }]
   const { [name]: _gone, ...others } = databases
   return [type === 'create database' ? { ...databases, [name]: {} } : others, { done: type, count: Number(!exists) }]
 }
@@ -133,13 +133,13 @@ function executeTableStatement(
   const table = Object.hasOwn(tables, name) ? tables[name] : undefined
   const withTables = (next: Databases[string]): Databases => ({ ...databases, [currentDatabase]: next })
   if (type === 'create table') {
-    if (table && !statement.isLenient) return [databases, { problem: { what: 'table exists', name } }]
+    if (table && !statement.isLenient) return [databases, { problem: { kind: 'table exists', name } }]
     const created = table ? tables : { ...tables, [name]: { columns: statement.columns, rows: [] } }
     return [withTables(created), { done: type, count: 0 }]
   }
   if (!table) {
     const isIgnored = type === 'drop table' && statement.isLenient
-    return [databases, isIgnored ? { done: type, count: 0 } : { problem: { what: 'unknown table', name } }]
+    return [databases, isIgnored ? { done: type, count: 0 } : { problem: { kind: 'unknown table', name } }]
   }
   if (type === 'drop table') {
     const { [name]: _gone, ...others } = tables
@@ -160,7 +160,7 @@ export function executeStatement(
   currentDatabase: string,
   statement: Statement | undefined,
 ): Execution {
-  if (!statement) return [databases, { problem: { what: 'not understood' } }]
+  if (!statement) return [databases, { problem: { kind: 'not understood' } }]
   if (statement.type === 'show databases') return [databases, nameList('Database', Object.keys(databases))]
   if (statement.type === 'create database' || statement.type === 'drop database')
     return executeDatabaseStatement(databases, statement)
@@ -168,10 +168,10 @@ export function executeStatement(
   if (statement.type === 'use')
     return Object.hasOwn(databases, statement.name)
       ? [databases, { uses: statement.name }]
-      : [databases, { problem: { what: 'unknown database', name: statement.name } }]
+      : [databases, { problem: { kind: 'unknown database', name: statement.name } }]
   const [name = '', other] = 'name' in statement ? statement.name.split('.').reverse() : []
   const target = other ?? currentDatabase
-  if (!Object.hasOwn(databases, target)) return [databases, { problem: { what: 'no database' } }]
+  if (!Object.hasOwn(databases, target)) return [databases, { problem: { kind: 'no database' } }]
   return statement.type === 'show tables'
     ? [databases, nameList(`Tables_in_${currentDatabase}`, Object.keys(databases[currentDatabase]!))]
     : executeTableStatement(databases, target, { ...statement, name })

@@ -36,7 +36,7 @@ function connectionOf(host: ProgramHost): Connection & { readonly execute?: stri
   }
 }
 
-const ERROR_MESSAGES: Readonly<Record<SqlError['what'], (name: string, database: string) => string>> = {
+const ERROR_MESSAGES: Readonly<Record<SqlError['kind'], (name: string, database: string) => string>> = {
   'no database': () => '1046 (3D000)|No database selected',
   'unknown database': (name) => `1049 (42000)|Unknown database '${name}'`,
   'database exists': (name) => `1007 (HY000)|Can't create database '${name}'; database exists`,
@@ -97,7 +97,7 @@ function formatResponse(response: QueryResponse, caller: Connection, mode: Outpu
   if ('denied' in response) return { stderr: accessDenied(caller), exit: 1 }
   if ('problem' in response) {
     const name = 'name' in response.problem ? response.problem.name : ''
-    const [code, message] = ERROR_MESSAGES[response.problem.what](name, caller.database).split('|')
+    const [code, message] = ERROR_MESSAGES[response.problem.kind](name, caller.database).split('|')
     return { stderr: `ERROR ${code}${mode === 'plain' ? ' at line 1' : ''}: ${message}\n` }
   }
   if ('columns' in response) {

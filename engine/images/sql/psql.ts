@@ -34,7 +34,7 @@ function connectionOf(host: ProgramHost): Connection & { readonly command?: stri
   }
 }
 
-const ERROR_MESSAGES: Readonly<Record<SqlError['what'], (name: string) => string>> = {
+const ERROR_MESSAGES: Readonly<Record<SqlError['kind'], (name: string) => string>> = {
   'no database': () => 'no database is open',
   'unknown database': (name) => `database "${name}" does not exist`,
   'database exists': (name) => `database "${name}" already exists`,
@@ -93,9 +93,9 @@ function formatResponse(response: QueryResponse, caller: Connection): ProgramOut
     return connectionError(caller, `FATAL:  ${reason}`)
   }
   if ('problem' in response) {
-    const { what } = response.problem
-    if (what === 'no database') return connectionError(caller, `FATAL:  database "${database}" does not exist`)
-    return { stderr: `ERROR:  ${ERROR_MESSAGES[what]('name' in response.problem ? response.problem.name : '')}\n` }
+    const { kind } = response.problem
+    if (kind === 'no database') return connectionError(caller, `FATAL:  database "${database}" does not exist`)
+    return { stderr: `ERROR:  ${ERROR_MESSAGES[kind]('name' in response.problem ? response.problem.name : '')}\n` }
   }
   if ('columns' in response) return { stdout: formatTable(response) }
   if ('uses' in response) return { stdout: `You are now connected to database "${response.uses}" as user "${user}".\n` }

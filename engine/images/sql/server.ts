@@ -84,7 +84,7 @@ function start(product: Product, host: ProgramHost): readonly [ServerState | nul
   return state ? [state, { listens: [port], stdout: `${ready}\n` }] : [null, { stderr: errorPrefix, exit: 1 }]
 }
 
-const READ_ONLY: Result = { problem: { what: 'read only' } }
+const READ_ONLY: Result = { problem: { kind: 'read only' } }
 
 /** Executes a statement and returns the new state. */
 function executeSql(

@@ -73,7 +73,7 @@ function accept(parser: Parser, keywords: string): boolean {
   const expected = keywords.split(' ')
   const follows = expected.every((word, i) => {
     const token = parser.tokens[parser.at + i]
-    return (token?.is === 'word' || token?.is === 'sign') && token.text.toLowerCase() === word
+    return (token?.kind === 'word' || token?.kind === 'sign') && token.text.toLowerCase() === word
   })
   if (follows) parser.at += expected.length
   return follows
@@ -85,7 +85,7 @@ function expect(parser: Parser, keywords: string): void {
 
 function parseName(parser: Parser): string {
   const token = next(parser)
-  if (token.is !== 'word' && token.is !== 'name') throw SYNTAX_ERROR
+  if (token.kind !== 'word' && token.kind !== 'name') throw SYNTAX_ERROR
   return token.text
 }
 
@@ -98,8 +98,8 @@ function parseTableName(parser: Parser): string {
 function parseValue(parser: Parser): Value {
   if (accept(parser, 'null')) return null
   const token = next(parser)
-  const value = token.is === 'variable' ? parser.variables(token.text) : token.text
-  if (value === undefined || !['number', 'text', 'variable'].includes(token.is)) throw SYNTAX_ERROR
+  const value = token.kind === 'variable' ? parser.variables(token.text) : token.text
+  if (value === undefined || !['number', 'text', 'variable'].includes(token.kind)) throw SYNTAX_ERROR
   return value
 }
 
@@ -149,7 +149,7 @@ function parseSelectItem(parser: Parser): string {
 }
 
 function parseSelect(parser: Parser): Statement {
-  const isTable = parser.tokens.slice(parser.at).some(({ is, text }) => is === 'word' && /^from$/i.test(text))
+  const isTable = parser.tokens.slice(parser.at).some(({ kind, text }) => kind === 'word' && /^from$/i.test(text))
   if (!isTable) {
     const items = parseList(parser, (one) => [one.tokens[one.at]?.text ?? '', parseValue(one)] as const)
     return { type: 'say', titles: items.map(([title]) => title), values: items.map(([, value]) => value) }

@@ -1,7 +1,7 @@
 /** The SQL tokenizer. Quoted names and strings get their own token types, because they cannot be keywords. */
 
 export interface Token {
-  readonly is: 'word' | 'name' | 'text' | 'number' | 'sign' | 'variable'
+  readonly kind: 'word' | 'name' | 'text' | 'number' | 'sign' | 'variable'
   readonly text: string
 }
 
@@ -16,13 +16,13 @@ export function tokenize(sql: string, isMysql: boolean): readonly Token[] | unde
     const match = TOKEN.exec(sql)
     if (!match) return undefined
     const [, variable, text, double, name, number, word, sign] = match
-    if (variable !== undefined) tokens.push({ is: 'variable', text: variable })
-    else if (text !== undefined) tokens.push({ is: 'text', text: text.replaceAll("''", "'") })
-    else if (double !== undefined) tokens.push({ is: isMysql ? 'text' : 'name', text: double })
-    else if (name !== undefined) tokens.push({ is: 'name', text: name })
-    else if (number !== undefined) tokens.push({ is: 'number', text: number })
-    else if (word !== undefined) tokens.push({ is: 'word', text: word })
-    else if (sign !== undefined) tokens.push({ is: 'sign', text: sign })
+    if (variable !== undefined) tokens.push({ kind: 'variable', text: variable })
+    else if (text !== undefined) tokens.push({ kind: 'text', text: text.replaceAll("''", "'") })
+    else if (double !== undefined) tokens.push({ kind: isMysql ? 'text' : 'name', text: double })
+    else if (name !== undefined) tokens.push({ kind: 'name', text: name })
+    else if (number !== undefined) tokens.push({ kind: 'number', text: number })
+    else if (word !== undefined) tokens.push({ kind: 'word', text: word })
+    else if (sign !== undefined) tokens.push({ kind: 'sign', text: sign })
   }
   return tokens
 }

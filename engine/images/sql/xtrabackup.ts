@@ -78,7 +78,7 @@ function unpack(text: string, host: ProgramHost): ProgramOutput {
 }
 
 export const xbstream: Program<string> = {
-  reads: true,
+  readsStdin: true,
   run: (before = '', input, host) => {
     if (input.type === 'signal') return ['', { exit: 130 }]
     if (input.type !== 'stdin') return [before, {}]

@@ -12,8 +12,8 @@ export function standInFor(settings: ImageSettings, _pod: Pod, container: Contai
   const reference = parseImage(container.image ?? '')
   if (isInvalidReference(reference)) return undefined
   const resolved = resolveImage(reference, settings, container)
-  if (resolved.is === 'described') return { rule: resolved.rule }
+  if (resolved.kind === 'described') return { rule: resolved.rule }
   const isBeyondModel =
-    resolved.is === 'modelled' && settings.unknownImages === 'stand-in' && modelLimitOf(container, resolved.image)
-  return resolved.is === 'stand-in' || isBeyondModel ? UNDESCRIBED : undefined
+    resolved.kind === 'modelled' && settings.unknownImages === 'stand-in' && modelLimitOf(container, resolved.image)
+  return resolved.kind === 'stand-in' || isBeyondModel ? UNDESCRIBED : undefined
 }

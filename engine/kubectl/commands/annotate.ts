@@ -34,7 +34,7 @@ export const annotateCommand = buildMetadataCommand({
   field: 'annotations',
   exampleFile: 'rsrc',
   parse,
-  taken: validateNoOverwrites,
+  validateNoOverwrite: validateNoOverwrites,
   describeOutcome: () => 'annotated',
   sharesPrinter: true,
 })

@@ -182,7 +182,7 @@ function deleteAndCreate(options: ApplyOptions, target: Target): Outcome {
 }
 
 const isForceable = (error: KubectlError): boolean =>
-  error.by === 'server' && (error.status.reason === 'Conflict' || error.status.reason === 'Invalid')
+  error.origin === 'server' && (error.status.reason === 'Conflict' || error.status.reason === 'Invalid')
 
 function patchLive(options: ApplyOptions, target: Target, live: JsonObject): Outcome {
   const { invocation, dryRun, query } = options
@@ -250,7 +250,7 @@ function applyServerSide({ invocation, query }: ApplyOptions, target: Target): A
     const migration = { session, target, manager: query.fieldManager ?? '', query }
     return { object: migrateToServerSideApply(migration, applied, apply), operation: 'serverside-applied' }
   }
-  const conflict = applied.by === 'server' && applied.status.reason === 'Conflict'
+  const conflict = applied.origin === 'server' && applied.status.reason === 'Conflict'
   return conflict ? kubectlError(`${messageOf(applied)}${CONFLICT_HELP}`) : applied
 }
 
@@ -345,7 +345,7 @@ function run(invocation: Invocation): CommandResult {
   if (error) return error
   const fieldValidation = fieldValidationOf(flags)
   if (isKubectlError(fieldValidation)) return fieldValidation
-  return applyAll(invocation, { dryRun, fieldValidation, done: 0, refusals: [], uids: [], namespaces: [] })
+  return applyAll(invocation, { dryRun, fieldValidation, done: 0, errors: [], uids: [], namespaces: [] })
 }
 
 /** The progress of an apply. It is suspended only while --force waits for a deletion. */
@@ -353,7 +353,7 @@ interface ApplyState extends Visited {
   readonly dryRun: DryRun
   readonly fieldValidation: string
   readonly done: number
-  readonly refusals: readonly KubectlError[]
+  readonly errors: readonly KubectlError[]
   /** The deadline, set while waiting for a deletion. */
   readonly until?: Millis
   /** Saved because standard input can be read only once. */
@@ -378,8 +378,8 @@ function applyAll(invocation: Invocation, state: ApplyState): CommandResult {
     check: createValidator(session, fieldValidation),
   })
   if (isKubectlError(plan)) return plan
-  if (plan.is !== 'targets') return kubectlError('no objects passed to apply')
-  const errors: KubectlError[] = state.done > 0 || state.until ? [...state.refusals] : [...plan.errors]
+  if (plan.kind !== 'targets') return kubectlError('no objects passed to apply')
+  const errors: KubectlError[] = state.done > 0 || state.until ? [...state.errors] : [...plan.errors]
   if (errors.length === 0 && plan.targets.length === 0) return kubectlError('no objects passed to apply')
   const prepared = prepareTargets(invocation, plan.targets, dryRun)
   if (isKubectlError(prepared)) return prepared
@@ -397,7 +397,7 @@ function applyAll(invocation: Invocation, state: ApplyState): CommandResult {
     const { now, stdin = '' } = session.client
     const until = (isAwaited ? state.until : undefined) ?? now + flags.number('timeout')
     if (outcome === WAITING && now < until)
-      return continueWith({ ...state, ...visited, done: index, refusals: errors, until, stdin }, 1000)
+      return continueWith({ ...state, ...visited, done: index, errors, until, stdin }, 1000)
     const applied = outcome === WAITING ? deletionTimeoutError(target) : outcome
     const error = isKubectlError(applied) ? applied : printApplied(invocation, printers, applied, dryRun)
     if (error) errors.push(error)
@@ -466,7 +466,7 @@ export const applyCommand: Command = {
     applyset: {
       kind: 'string',
       hidden: true,
-      switchedBy: 'KUBECTL_APPLYSET',
+      featureGate: 'KUBECTL_APPLYSET',
       help: 'The ApplySet parent object, as TYPE/NAME. Requires --prune.',
     },
     cascade: {
@@ -501,5 +501,5 @@ export const applyCommand: Command = {
   },
   commands: [editLastApplied, setLastApplied, viewLastApplied],
   run,
-  follow: (invocation, progress) => resumeApply(invocation, progress as ApplyState),
+  resume: (invocation, progress) => resumeApply(invocation, progress as ApplyState),
 }

@@ -62,7 +62,7 @@ function attach(invocation: Invocation, pod: JsonObject, container: string): Com
   const isEphemeral = listAt(pod, 'spec', 'ephemeralContainers').some((one) => one.name === container)
   const connection = connectionTo('attach', target, streams)
   const exitMessage = reattachMessage({ ...target, ...streams, quiet: flags.on('quiet'), isEphemeral })
-  return startStream(session, { ...connection, farewell: exitMessage }, onExit)
+  return startStream(session, { ...connection, closingMessage: exitMessage }, onExit)
 }
 
 export const attachCommand = withPodWait({
@@ -81,6 +81,6 @@ export const attachCommand = withPodWait({
     tty: { kind: 'bool', short: 't', help: 'Standard input is a terminal.' },
   },
   run,
-  follow: ({ session }, progress) => continueStream(session, progress, onExit),
+  resume: ({ session }, progress) => continueStream(session, progress, onExit),
   complete: completePod,
 })

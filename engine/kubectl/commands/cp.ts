@@ -174,7 +174,7 @@ function remoteOrLocal(invocation: Invocation, prefix: string): readonly string[
 }
 
 const complete = (invocation: Invocation, prefix: string): Completion => ({
-  words: invocation.args.length > 0 || /^[/.~]|:/.test(prefix) ? [] : remoteOrLocal(invocation, prefix),
+  candidates: invocation.args.length > 0 || /^[/.~]|:/.test(prefix) ? [] : remoteOrLocal(invocation, prefix),
   directive: NO_SPACE,
 })
 

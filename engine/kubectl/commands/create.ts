@@ -74,7 +74,7 @@ function run(invocation: Invocation): CommandResult {
     check: createValidator(session, fieldValidation),
   })
   if (isKubectlError(plan)) return plan
-  if (plan.is !== 'targets') return kubectlError('no objects passed to create')
+  if (plan.kind !== 'targets') return kubectlError('no objects passed to create')
   const query = { ...(dryRun === 'server' && { dryRun: 'All' }), ...managerOf(flags), fieldValidation }
   const errors: KubectlError[] = [...plan.errors]
   for (const target of plan.targets) {
@@ -130,5 +130,5 @@ export const createCommand: Command = {
     createToken,
   ],
   run,
-  follow: createAfterEdit,
+  resume: createAfterEdit,
 }

@@ -82,7 +82,7 @@ function validateOptions(
 interface DebugOptions {
   readonly invocation: Invocation
   /** The arguments after `--`. */
-  readonly words: readonly string[]
+  readonly command: readonly string[]
   /** The partial container spec from --custom. */
   readonly custom: JsonObject | undefined
 }
@@ -99,7 +99,7 @@ function containerName({ invocation }: DebugOptions): string {
   return name
 }
 
-const commandOf = ({ invocation: { flags }, words: commandArgs }: DebugOptions): JsonObject =>
+const commandOf = ({ invocation: { flags }, command: commandArgs }: DebugOptions): JsonObject =>
   commandArgs.length === 0 ? {} : { [flags.on('arguments-only') ? 'args' : 'command']: commandArgs }
 
 const variablesOf = ({ flags }: Invocation): readonly JsonObject[] =>
@@ -107,7 +107,7 @@ const variablesOf = ({ flags }: Invocation): readonly JsonObject[] =>
 
 /** Applies the container flags to an existing or new container. */
 function applyContainerFlags(options: DebugOptions, container: JsonObject): JsonObject {
-  const { invocation, words: commandArgs } = options
+  const { invocation, command: commandArgs } = options
   const { flags } = invocation
   const env = variablesOf(invocation)
   const policy = flags.text('image-pull-policy')
@@ -149,7 +149,7 @@ function attachTo({ flags, session }: Invocation, name: string, container: strin
     quiet: flags.on('quiet'),
     isEphemeral,
     removes: false,
-    tellsEnd: false,
+    returnsExitCode: false,
     until: Number.MAX_SAFE_INTEGER,
   }
   return beginAttachment(session, attachment)
@@ -319,7 +319,7 @@ function run(invocation: Invocation): CommandResult {
   if (isKubectlError(found)) return found
   const [target] = found.targets
   if (found.errors[0] || !target) return found.errors[0]
-  const options: DebugOptions = { invocation, words: commandArgs, custom }
+  const options: DebugOptions = { invocation, command: commandArgs, custom }
   const { kind } = target.resource
   if (kind === 'Node') return debugNode(options, target)
   if (kind !== 'Pod') return kubectlError(`"${groupVersion(target.resource)}, Kind=${kind}" not supported by debug`)
@@ -372,6 +372,6 @@ export const debugCommand: Command = {
     tty: { kind: 'bool', short: 't', help: 'Give the container a terminal.' },
   },
   run,
-  follow: followAttachment,
+  resume: followAttachment,
   complete: typeThenNames,
 }

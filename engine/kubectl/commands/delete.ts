@@ -88,7 +88,7 @@ interface PendingDeletion {
   readonly path: string
   readonly name: string
   readonly uid: string
-  readonly place: ObjectWatchCursor
+  readonly cursor: ObjectWatchCursor
   /** The object existed at the last check and has been watched since. */
   readonly followed?: true
 }
@@ -107,7 +107,7 @@ const pendingDeletionFor = (target: Target, uid: string): PendingDeletion => ({
   path: targetPath(target),
   name: `${target.resource.plural}/${target.name}`,
   uid,
-  place: objectCursorFor(target),
+  cursor: objectCursorFor(target),
 })
 
 /** Returns 'gone', or the updated wait state. An object with the same name and a new UID counts as deleted. */
@@ -117,13 +117,13 @@ function checkDeleted(session: Session, pending: PendingDeletion): PendingDeleti
     if (isKubectlError(object)) return isNotFound(object) ? 'gone' : object
     if (pending.uid && uidOf(object) !== pending.uid) return 'gone'
   }
-  const batch = pollObjectWatch(session, pending.place)
+  const batch = pollObjectWatch(session, pending.cursor)
   if (isKubectlError(batch)) return batch
   const wasDeleted = batch.events.some(
     ({ type, object }) => type === 'DELETED' || (pending.uid !== '' && uidOf(object) !== pending.uid),
   )
-  const neverSeen = pending.place.seen === '' && batch.events.length === 0
-  return wasDeleted || neverSeen ? 'gone' : { ...pending, place: batch.place, followed: true }
+  const neverSeen = pending.cursor.resourceVersion === '' && batch.events.length === 0
+  return wasDeleted || neverSeen ? 'gone' : { ...pending, cursor: batch.cursor, followed: true }
 }
 
 function waitForDeletion({ session }: Invocation, { awaited, until }: DeletionWait): CommandResult {
@@ -152,11 +152,12 @@ interface Confirmation {
 const END_OF_LINE = /[\n\u0004]/
 
 /** Waits for a line of input and deletes the objects on `y` or `yes`. */
-function awaitConfirmation(invocation: Invocation, question: Confirmation): CommandResult {
-  const typed = question.typed + readStdin(invocation.session)
+function awaitConfirmation(invocation: Invocation, confirmation: Confirmation): CommandResult {
+  const typed = confirmation.typed + readStdin(invocation.session)
   const [answer = ''] = typed.split(END_OF_LINE)
-  if (!END_OF_LINE.test(typed)) return { ...continueWith({ question: { ...question, typed } }), readsInput: true }
-  if (/^y(es)?$/i.test(answer.trim())) return deleteAll(invocation, question.plan, question.dryRun)
+  if (!END_OF_LINE.test(typed))
+    return { ...continueWith({ confirmation: { ...confirmation, typed } }), readsInput: true }
+  if (/^y(es)?$/i.test(answer.trim())) return deleteAll(invocation, confirmation.plan, confirmation.dryRun)
   writeStdout(invocation.session, 'deletion is cancelled\n')
   return undefined
 }
@@ -201,7 +202,7 @@ function run(invocation: Invocation): CommandResult {
 function confirmAndDelete(invocation: Invocation, plan: TargetPlan, dryRun: DryRun): CommandResult {
   const targets: Target[] = []
   const errors = visitObjects(invocation.session, plan, { local: true }, (target) => void targets.push(target))
-  const found: TargetPlan = { is: 'targets', targets, errors, single: targets.length === 1, fromFiles: true }
+  const found: TargetPlan = { kind: 'targets', targets, errors, single: targets.length === 1, fromFiles: true }
   if (targets.length === 0) return deleteAll(invocation, found, dryRun)
   const names = targets.map((target) => `${kindText(target)}/${target.name}\n`).join('')
   writeStdout(
@@ -266,9 +267,12 @@ export const deleteCommand: Command = {
     wait: { kind: 'bool', default: 'true', help: 'Wait until the object is removed.' },
   },
   run,
-  follow: (invocation, progress) => {
-    const { question, waiting } = progress as { readonly question?: Confirmation; readonly waiting: DeletionWait }
-    return question ? awaitConfirmation(invocation, question) : waitForDeletion(invocation, waiting)
+  resume: (invocation, progress) => {
+    const { confirmation, waiting } = progress as {
+      readonly confirmation?: Confirmation
+      readonly waiting: DeletionWait
+    }
+    return confirmation ? awaitConfirmation(invocation, confirmation) : waitForDeletion(invocation, waiting)
   },
   complete: typeThenNames,
 }

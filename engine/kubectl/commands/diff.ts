@@ -126,7 +126,7 @@ function versionsOf(
   if (live && !flags.on('server-side')) loadOpenApi()
   const next = merged(invocation, target, live, tries > 1)
   if (isKubectlError(next))
-    return next.by === 'server' && next.status.reason === 'Conflict' && tries > 1
+    return next.origin === 'server' && next.status.reason === 'Conflict' && tries > 1
       ? versionsOf(invocation, target, loadOpenApi, tries - 1)
       : next
   const bare = (object: JsonObject): JsonObject =>
@@ -176,10 +176,10 @@ function runExternalDiff(
     for (const [index, text] of [before, after].entries())
       client.files.write(`${directories[index]}/${fileName(target)}`, text)
   const plain = options.filter((option) => /^[a-zA-Z0-9=-]+$/.test(option))
-  return { progress: { name, directories }, lookAgainAfter: 1000, runs: [name, ...plain, ...directories] }
+  return { progress: { name, directories }, resumeAfter: 1000, runs: [name, ...plain, ...directories] }
 }
 
-function follow({ session }: Invocation, progress: Progress, ended?: ProgramResult): CommandResult {
+function resume({ session }: Invocation, progress: Progress, ended?: ProgramResult): CommandResult {
   const { name, directories } = progress as { readonly name: string; readonly directories: string[] }
   for (const directory of directories) session.client.files.remove(directory)
   const { code, output } = ended ?? { code: 0, output: '' }
@@ -243,7 +243,7 @@ function run(invocation: Invocation): CommandResult {
     labelSelector: flags.text('selector'),
   })
   if (isKubectlError(plan)) return plan
-  const { targets, errors } = plan.is === 'targets' ? plan : { targets: [], errors: [] }
+  const { targets, errors } = plan.kind === 'targets' ? plan : { targets: [], errors: [] }
   const readError = combineErrors(errors)
   const { differences, uids, refusal = readError } = appliedDifferences(invocation, readError ? [] : targets)
   const pruned = flags.on('prune') ? prunedDifferences(invocation, targets, uids) : []
@@ -282,5 +282,5 @@ export const diffCommand: Command = {
     'show-secrets': { kind: 'bool', help: 'Show the values of Secrets.' },
   },
   run,
-  follow,
+  resume,
 }

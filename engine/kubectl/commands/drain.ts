@@ -92,7 +92,7 @@ function tryEviction(invocation: Invocation, pod: PendingEviction, dryRun: DryRu
     return `error when evicting ${formatPodRef(pod)}: global timeout reached: ${formatDuration(flags.number('timeout'))}`
   const response = evict(invocation, pod, dryRun)
   if (!isKubectlError(response) || isNotFound(response)) return { ...pod, granted: true }
-  const isRetryable = response.by === 'server' && response.status.reason === 'TooManyRequests'
+  const isRetryable = response.origin === 'server' && response.status.reason === 'TooManyRequests'
   if (!isRetryable) return `error when evicting ${formatPodRef(pod)}: ${messageOf(response)}`
   writeStderr(session, `error when evicting ${formatPodRef(pod)} (will retry after 5s): ${messageOf(response)}\n`)
   return { ...pod, next: session.client.now + EVICTION_RETRY_DELAY }
@@ -247,7 +247,7 @@ export const drainCommand: Command = {
     timeout: { kind: 'duration', default: '0s', help: 'How long to wait; 0 means no timeout.' },
   },
   run: runDrain,
-  follow: (invocation, progress) => {
+  resume: (invocation, progress) => {
     const dryRun = dryRunOf(invocation.session, invocation.flags)
     return isKubectlError(dryRun)
       ? dryRun

@@ -59,14 +59,14 @@ function fetchTargets({ args, flags, session }: Invocation): readonly Target[] |
     typeMeansAll: true,
   })
   if (isKubectlError(plan)) return plan
-  const errors: KubectlError[] = plan.is === 'targets' ? [...plan.errors] : []
+  const errors: KubectlError[] = plan.kind === 'targets' ? [...plan.errors] : []
   const found: Target[] = []
-  for (const listing of plan.is === 'listings' ? plan.listings : []) {
+  for (const listing of plan.kind === 'listings' ? plan.listings : []) {
     const list = listObjects(session, listing)
     if (isKubectlError(list)) errors.push(list)
     else found.push(...itemsOf(list, listing.resource).map((object) => targetOf(listing.resource, object)))
   }
-  for (const target of plan.is === 'targets' ? plan.targets : []) {
+  for (const target of plan.kind === 'targets' ? plan.targets : []) {
     const object = getTarget(session, target, {}, flags.text('subresource') || undefined)
     if (isKubectlError(object)) errors.push(object)
     else found.push({ ...target, object })
@@ -93,13 +93,15 @@ interface EditResults {
 }
 
 const details = (error: KubectlError): readonly string[] =>
-  error.by === 'server' ? (error.status.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`) : []
+  error.origin === 'server'
+    ? (error.status.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`)
+    : []
 
 /** Prints the server's error for an edit and records it in the results. */
 function addError(invocation: Invocation, target: Target, error: KubectlError, results: EditResults): void {
   const description = formatTargetRef(target)
   const say = (text: string): void => writeStderr(invocation.session, `error: ${description} ${text}\n`)
-  if (error.by === 'server' && error.status.reason === 'Invalid') {
+  if (error.origin === 'server' && error.status.reason === 'Invalid') {
     results.reasons.push({ head: `${description} was not valid`, details: details(error) })
     say('is invalid')
   } else if (isNotFound(error)) {
@@ -170,7 +172,7 @@ function sendAll(
   return exitError()
 }
 
-function follow(invocation: Invocation, progress: Progress, ended?: ProgramResult): CommandResult {
+function resume(invocation: Invocation, progress: Progress, ended?: ProgramResult): CommandResult {
   const { targets } = progress as { readonly targets: readonly Target[] }
   return afterEditor(invocation, progress, ended, (edited, { file }) => sendAll(invocation, file, edited, targets))
 }
@@ -193,6 +195,6 @@ export const editCommand: Command = {
     'windows-line-endings': { kind: 'bool', help: 'Use CRLF line endings.' },
   },
   run,
-  follow,
+  resume,
   complete: typeThenNames,
 }

@@ -26,7 +26,7 @@ function selectorFor({ flags, session }: Invocation): string | undefined | Kubec
   if (parts.length === 1) return kubectlError('--for must be in resource/name form')
   if (parts.length > 2) return kubectlError('arguments in resource/name form may not have more than one slash')
   const resource = resourceFor(session, parts[0]!, 2)
-  if (isKubectlError(resource)) return resource.by === 'kubectl' ? bareError(resource.message) : resource
+  if (isKubectlError(resource)) return resource.origin === 'kubectl' ? bareError(resource.message) : resource
   return `involvedObject.kind=${resource.kind},involvedObject.apiVersion=${groupVersion(resource)},involvedObject.name=${parts[1]}`
 }
 
@@ -80,9 +80,9 @@ function printEvents(
   return printer.print({ kind: 'EventList', apiVersion: 'v1', metadata: {}, items: typed })
 }
 
-function watchEvents(invocation: Invocation, place: WatchCursor, isFirst: boolean): CommandResult {
+function watchEvents(invocation: Invocation, cursor: WatchCursor, isFirst: boolean): CommandResult {
   const { session } = invocation
-  const batch = pollWatch(session, place)
+  const batch = pollWatch(session, cursor)
   if (isKubectlError(batch)) return batch
   const events = batch.events.filter(
     ({ type, object }) => type !== 'DELETED' && type !== 'BOOKMARK' && matchesTypes(invocation, object),
@@ -93,7 +93,7 @@ function watchEvents(invocation: Invocation, place: WatchCursor, isFirst: boolea
       events.map(({ object }) => object),
       isFirst,
     )
-  return continueWith({ place: batch.place, isFirst: isFirst && events.length === 0 })
+  return continueWith({ cursor: batch.cursor, isFirst: isFirst && events.length === 0 })
 }
 
 function run(invocation: Invocation): CommandResult {
@@ -144,8 +144,8 @@ export const eventsCommand: Command = {
     watch: { kind: 'bool', short: 'w', help: 'Keep watching for new Events.' },
   },
   run,
-  follow: (invocation, progress) => {
-    const { place, isFirst } = progress as { readonly place: WatchCursor; readonly isFirst: boolean }
-    return watchEvents(invocation, place, isFirst)
+  resume: (invocation, progress) => {
+    const { cursor, isFirst } = progress as { readonly cursor: WatchCursor; readonly isFirst: boolean }
+    return watchEvents(invocation, cursor, isFirst)
   },
 }

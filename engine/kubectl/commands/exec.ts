@@ -72,6 +72,6 @@ export const execCommand = withPodWait({
     tty: { kind: 'bool', short: 't', help: 'Give the command a terminal.' },
   },
   run,
-  follow: ({ session }, progress) => continueStream(session, progress, resultForExitCode),
+  resume: ({ session }, progress) => continueStream(session, progress, resultForExitCode),
   complete: completePod,
 })

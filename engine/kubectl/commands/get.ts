@@ -92,18 +92,18 @@ function fetchAll(invocation: Invocation, plan: TargetPlan): FetchResults {
   const { flags, session } = invocation
   const requestOptions = requestOptionsFor(invocation)
   const results: FetchResult[] = []
-  const errors: KubectlError[] = plan.is === 'targets' ? [...plan.errors] : []
+  const errors: KubectlError[] = plan.kind === 'targets' ? [...plan.errors] : []
   const take = (resource: Resource, object: JsonObject | KubectlError): void => {
     if (!isKubectlError(object)) results.push({ resource, object })
     else if (!(flags.on('ignore-not-found') && isNotFound(object))) errors.push(object)
   }
-  if (plan.is === 'listings')
+  if (plan.kind === 'listings')
     for (const listing of plan.listings)
       take(listing.resource, listObjects(session, listing, requestOptions, chunkSizeOf(invocation)))
   else
     for (const target of plan.targets)
       take(target.resource, getTarget(session, target, requestOptions, flags.text('subresource') || undefined))
-  return { results, errors, single: plan.is === 'targets' && plan.single }
+  return { results, errors, single: plan.kind === 'targets' && plan.single }
 }
 
 function tableOptions({ flags }: Invocation, resource: Resource, withKind: boolean): TableOptions {
@@ -168,7 +168,7 @@ function sortResults(invocation: Invocation, results: readonly FetchResult[]): r
       // A table that lacks the field is skipped silently. Unsortable values abort the command.
       const table = sortTable(invocation, result.object, field)
       if (!isKubectlError(table)) sorted.push({ ...result, object: table })
-      else if (table.by === 'silence') return table
+      else if (table.origin === 'exit') return table
     }
     return sorted
   }
@@ -262,7 +262,7 @@ function printGeneric(invocation: Invocation, { results, errors, single }: Fetch
 
 /** The state of a watch. Column widths only grow from one event to the next. */
 interface WatchState {
-  readonly place: WatchCursor
+  readonly cursor: WatchCursor
   readonly resource: Resource
   readonly widths: readonly number[]
   readonly headers: string
@@ -308,30 +308,30 @@ function printWatchEvent(
 }
 
 /** The server sends column definitions only in the first Table of a watch, so they are restored here. */
-function withDefinitions(object: JsonObject, place: WatchCursor): JsonObject {
+function withDefinitions(object: JsonObject, cursor: WatchCursor): JsonObject {
   if (!isTable(object) || (isList(object.columnDefinitions) && object.columnDefinitions.length > 0)) return object
-  return { ...object, columnDefinitions: place.definitions ?? [] }
+  return { ...object, columnDefinitions: cursor.definitions ?? [] }
 }
 
 function startWatching(invocation: Invocation, plan: TargetPlan): CommandResult {
   const { flags } = invocation
-  const count = plan.is === 'listings' ? plan.listings.length : plan.targets.length
-  if (plan.is === 'targets' && count > 1) {
+  const count = plan.kind === 'listings' ? plan.listings.length : plan.targets.length
+  if (plan.kind === 'targets' && count > 1) {
     const { errors } = fetchAll(invocation, plan)
     if (errors.length > 0) return combineErrors(errors)
   }
-  if (count !== 1 || (plan.is === 'targets' && plan.fromFiles && plan.targets.length > 1))
+  if (count !== 1 || (plan.kind === 'targets' && plan.fromFiles && plan.targets.length > 1))
     return kubectlError('you may only specify a single resource type')
   const { results, errors } = fetchAll(invocation, plan)
   if (errors.length > 0) return combineErrors(errors)
   if (results.length === 0) return undefined
   const { resource, object } = results[0]!
-  const isListing = plan.is === 'listings'
-  const target = plan.is === 'targets' ? (plan.targets[0] as Target) : undefined
-  const listing = plan.is === 'listings' ? plan.listings[0]! : undefined
+  const isListing = plan.kind === 'listings'
+  const target = plan.kind === 'targets' ? (plan.targets[0] as Target) : undefined
+  const listing = plan.kind === 'listings' ? plan.listings[0]! : undefined
   const version = isListing ? String(jsonAtPath(object, 'metadata', 'resourceVersion') ?? '0') : '0'
   const fieldSelector = target ? `metadata.name=${target.name}` : (listing?.fieldSelector ?? '')
-  const place: WatchCursor = {
+  const cursor: WatchCursor = {
     path: pathOf(resource, target ? target.namespace || undefined : listing?.namespace),
     query: {
       ...(fieldSelector && { fieldSelector }),
@@ -342,7 +342,7 @@ function startWatching(invocation: Invocation, plan: TargetPlan): CommandResult 
     resourceVersion: version,
     ...(isTable(object) && { definitions: object.columnDefinitions as JsonObject[] }),
   }
-  let watched: WatchState | KubectlError = { place, resource, widths: [], headers: '', skipFirst: !isListing }
+  let watched: WatchState | KubectlError = { cursor, resource, widths: [], headers: '', skipFirst: !isListing }
   if (!flags.on('watch-only')) {
     const shown = isListing && !isHumanReadable(invocation) ? itemsOf(object, resource) : [object]
     for (const item of shown) {
@@ -361,16 +361,16 @@ function requestTimeoutOf({ flags }: Invocation): number {
 }
 
 function continueWatch(invocation: Invocation, before: WatchState): CommandResult {
-  const batch = pollWatch(invocation.session, before.place)
+  const batch = pollWatch(invocation.session, before.cursor)
   if (isKubectlError(batch)) return batch
-  let watched: WatchState = { ...before, place: batch.place }
+  let watched: WatchState = { ...before, cursor: batch.cursor }
   for (const { type, object } of batch.events) {
     if (type === 'BOOKMARK') continue
     if (watched.skipFirst) {
       watched = { ...watched, skipFirst: false }
       continue
     }
-    const next = printWatchEvent(invocation, watched, type, withDefinitions(object, watched.place))
+    const next = printWatchEvent(invocation, watched, type, withDefinitions(object, watched.cursor))
     if (isKubectlError(next)) return next
     watched = next
   }
@@ -474,7 +474,7 @@ export const getCommand: Command = {
     'watch-only': { kind: 'bool', help: 'Watch for changes without listing first.' },
   },
   run,
-  follow: (invocation, progress) =>
+  resume: (invocation, progress) =>
     'raw' in progress
       ? followRaw(invocation, progress.raw as RawWatch)
       : continueWatch(invocation, (progress as { watched: WatchState }).watched),

@@ -100,7 +100,7 @@ function set(invocation: Invocation): CommandResult {
   const error = validateOptions(invocation)
   if (error) return error
   const updated = updatePreferences(invocation, loadPreferences(invocation) ?? { defaults: [], aliases: [] })
-  if ('refused' in updated) return updated
+  if ('isKubectlError' in updated) return updated
   const file = fileOf(invocation)
   invocation.session.client.files.write(file, formatYaml(documentOf(updated)))
   writeStdout(invocation.session, `Updated ${file}\n`)

@@ -20,7 +20,7 @@ export const labelCommand = buildMetadataCommand({
   field: 'labels',
   exampleFile: 'pod',
   parse: parseLabels,
-  taken: (labels, set) =>
+  validateNoOverwrite: (labels, set) =>
     combineErrors(
       Object.keys(set)
         .filter((key) => hasOwn(labels, key) && own(labels, key) !== set[key])

@@ -135,7 +135,7 @@ function resolvePods(invocation: Invocation): readonly JsonObject[] | KubectlErr
   return podsForObject(invocation, found.targets[0]!.object)
 }
 
-const messageText = (error: KubectlError): string => (error.by === 'server' ? error.message : '')
+const messageText = (error: KubectlError): string => (error.origin === 'server' ? error.message : '')
 
 function podsForObject({ flags, session }: Invocation, object: JsonObject): readonly JsonObject[] | KubectlError {
   if (object.kind === 'Pod') return [object]
@@ -266,7 +266,7 @@ export const logsCommand = withPodWait({
     timestamps: { kind: 'bool', help: 'Put the time before each line.' },
   },
   run,
-  follow: (invocation, progress) => {
+  resume: (invocation, progress) => {
     const { streams, selecting } = progress as { streams: readonly LogStream[]; selecting: boolean }
     return readAll(invocation, streams, selecting)
   },

@@ -49,7 +49,7 @@ export interface MetadataField {
   readonly exampleFile: string
   readonly parse: (pairs: readonly string[]) => Changes | KubectlError
   /** Returns an error if a key already has a different value. Skipped with --overwrite. */
-  readonly taken: (marks: JsonObject, set: Changes['set']) => KubectlError | undefined
+  readonly validateNoOverwrite: (marks: JsonObject, set: Changes['set']) => KubectlError | undefined
   /** The operation to print, such as `labeled`. Undefined if nothing changes; no patch is sent then. */
   readonly describeOutcome: (marks: JsonObject, changes: Changes) => string | undefined
   /** All objects share one printer, so -o yaml separates them as documents. */
@@ -113,7 +113,7 @@ function updateObject(options: UpdateOptions, target: Target): KubectlError | un
   const isClientOnly = dryRun === 'client' || flags.on('local') || flags.on('list')
   if (!isClientOnly && marks.missing)
     for (const key of changes.remove) if (!hasOwn(before, key)) writeStdout(session, marks.missing(key))
-  const error = flags.on('overwrite') ? undefined : marks.taken(before, changes.set)
+  const error = flags.on('overwrite') ? undefined : marks.validateNoOverwrite(before, changes.set)
   if (error) return error
   const operation = marks.describeOutcome(before, changes)
   const object = operation === undefined ? target.object : applyChanges(target.object, options)
@@ -185,7 +185,7 @@ function run(marks: MetadataField, invocation: Invocation): CommandResult {
     local,
   })
   if (isKubectlError(plan)) return plan
-  const single = plan.is === 'targets' && plan.single
+  const single = plan.kind === 'targets' && plan.single
   if (flags.text('resource-version') && !single)
     return kubectlError('--resource-version may only be used with a single resource')
   return combineErrors(

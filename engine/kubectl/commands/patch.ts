@@ -67,7 +67,7 @@ function patchOne(
     body: patch,
   })
   const unsupported =
-    isKubectlError(patched) && patched.by === 'server' && patched.status.reason === 'UnsupportedMediaType'
+    isKubectlError(patched) && patched.origin === 'server' && patched.status.reason === 'UnsupportedMediaType'
   if (!unsupported) return patched
   const { group, version, kind: name } = target.resource
   return kubectlError(
@@ -102,7 +102,7 @@ function run(invocation: Invocation): CommandResult {
     local,
   })
   if (isKubectlError(plan)) return plan
-  if (plan.is !== 'targets') return kubectlError('no objects passed to patch')
+  if (plan.kind !== 'targets') return kubectlError('no objects passed to patch')
   const kind = flags.text('type').toLowerCase() as PatchKind
   const errors: KubectlError[] = [...plan.errors]
   if (plan.targets.length === 0 && errors.length === 0) return kubectlError('no objects passed to patch')

@@ -117,7 +117,7 @@ function connect(session: Session, path: string): KubectlError | undefined {
   const response = send(session, { method: 'POST', path: `${path}/portforward`, streams: true, body: {} })
   if (isKubectlError(response) || response.code < 400) return isKubectlError(response) ? response : undefined
   const error = serverError(statusOf(response))
-  const reason = error.by === 'server' ? error.message : ''
+  const reason = error.origin === 'server' ? error.message : ''
   return kubectlError(`error upgrading connection: unable to upgrade connection: ${reason}`)
 }
 
@@ -167,6 +167,6 @@ export const portForwardCommand = withPodWait({
     ...POD_TIMEOUT_FLAG,
   },
   run,
-  follow: (_invocation, progress) => keepListening(progress),
+  resume: (_invocation, progress) => keepListening(progress),
   complete: podThenPort,
 })

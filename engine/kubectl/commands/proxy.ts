@@ -111,5 +111,5 @@ export const proxyCommand: Command = {
     'www-prefix': { kind: 'string', short: 'P', default: '/static/', help: 'The path prefix of the static files.' },
   },
   run,
-  follow: (_invocation, progress) => keepListening(progress),
+  resume: (_invocation, progress) => keepListening(progress),
 }

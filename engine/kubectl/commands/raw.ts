@@ -52,7 +52,7 @@ export function rawRequest(
 }
 
 export interface RawWatch {
-  readonly place: WatchCursor
+  readonly cursor: WatchCursor
   readonly until: Millis
 }
 
@@ -61,24 +61,24 @@ const DEFAULT_WATCH_TIMEOUT = minutes(30)
 
 function watchRaw(invocation: Invocation, path: string, query: Readonly<Record<string, string>>): CommandResult {
   const { watch: _watch, resourceVersion = '', timeoutSeconds, ...others } = query
-  const place = { path, query: others, accept: 'application/json', resourceVersion }
+  const cursor = { path, query: others, accept: 'application/json', resourceVersion }
   const timeout = timeoutSeconds === undefined ? DEFAULT_WATCH_TIMEOUT : seconds(Number(timeoutSeconds))
-  return followRaw(invocation, { place, until: invocation.session.client.now + timeout })
+  return followRaw(invocation, { cursor, until: invocation.session.client.now + timeout })
 }
 
 /** Prints the new events. A watch without a resourceVersion starts with the existing objects. */
-export function followRaw({ session }: Invocation, { place, until }: RawWatch): CommandResult {
-  const initialQuery = place.resourceVersion === '' ? INITIAL_EVENTS_QUERY : {}
-  const batch = pollWatch(session, { ...place, query: { ...place.query, ...initialQuery } })
+export function followRaw({ session }: Invocation, { cursor, until }: RawWatch): CommandResult {
+  const initialQuery = cursor.resourceVersion === '' ? INITIAL_EVENTS_QUERY : {}
+  const batch = pollWatch(session, { ...cursor, query: { ...cursor.query, ...initialQuery } })
   if (isKubectlError(batch)) return batch
-  const wantsBookmarks = place.query.allowWatchBookmarks === 'true'
+  const wantsBookmarks = cursor.query.allowWatchBookmarks === 'true'
   for (const { type, object } of batch.events)
     if (type !== 'BOOKMARK' || wantsBookmarks)
       writeStdout(session, `${goJsonOf({ type, object }, { keepOrder: true })}\n`)
   const remaining = until - session.client.now
   if (remaining <= 0 || batch.events.some(({ type }) => type === 'ERROR')) return undefined
-  const { resourceVersion } = batch.place
-  return continueWith({ raw: { place: { ...place, resourceVersion }, until } }, Math.min(1000, remaining))
+  const { resourceVersion } = batch.cursor
+  return continueWith({ raw: { cursor: { ...cursor, resourceVersion }, until } }, Math.min(1000, remaining))
 }
 
 export function getRaw(invocation: Invocation, url: string): CommandResult {

@@ -196,7 +196,7 @@ const send = (
   requestObject(session, { method, path, accept: ACCEPT_TYPED, ...(body && { contentType: 'application/json', body }) })
 
 const hasReason = (error: KubectlError, ...reasons: readonly string[]): boolean =>
-  error.by === 'server' && reasons.includes(error.status.reason ?? '')
+  error.origin === 'server' && reasons.includes(error.status.reason ?? '')
 
 /**
  * Creates the namespace if needed. Forbidden is ignored, because the user may still be allowed to write roles in it.
@@ -301,7 +301,7 @@ function run(invocation: Invocation): CommandResult {
   if (isKubectlError(plan)) return plan
   const printer = printerFor(session, flags, { operation: `reconciled${isDryRun ? ' (dry run)' : ''}` })
   if (isKubectlError(printer)) return printer
-  const { targets, errors } = plan.is === 'targets' ? plan : { targets: [], errors: [] }
+  const { targets, errors } = plan.kind === 'targets' ? plan : { targets: [], errors: [] }
   const found = targets
     .filter(({ resource }) => resource.group === GROUP)
     .flatMap(({ object }) => reconcileOne(invocation, object, isDryRun, printer.print) ?? [])

@@ -91,7 +91,7 @@ function loadTargets(
     ...(fieldValidation !== '' && { check: createValidator(session, fieldValidation) }),
   })
   if (isKubectlError(result)) return result
-  return result.is === 'targets' ? result : { targets: [], errors: [] }
+  return result.kind === 'targets' ? result : { targets: [], errors: [] }
 }
 
 function run(invocation: Invocation): CommandResult {
@@ -240,5 +240,5 @@ export const replaceCommand: Command = {
     wait: { kind: 'bool', help: 'Wait until the objects are gone.' },
   },
   run,
-  follow: (invocation, progress) => waitForDeletion(invocation, progress as ForceReplaceState),
+  resume: (invocation, progress) => waitForDeletion(invocation, progress as ForceReplaceState),
 }

@@ -194,7 +194,7 @@ function attachmentTo({ args, flags, session }: Invocation): Attachment {
     ...(flags.number('grace-period') >= 0
       ? { grace: flags.number('grace-period') }
       : flags.on('force') && { grace: 0 }),
-    tellsEnd: flags.text('restart') !== 'Always',
+    returnsExitCode: flags.text('restart') !== 'Always',
     until: session.client.now + flags.number('pod-running-timeout'),
   }
 }
@@ -249,5 +249,5 @@ export const runCommand: Command = {
     tty: { kind: 'bool', short: 't', help: 'Give the container a terminal.' },
   },
   run,
-  follow: followAttachment,
+  resume: followAttachment,
 }

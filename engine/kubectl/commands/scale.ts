@@ -145,5 +145,5 @@ export const scaleCommand: Command = {
   },
   run,
   complete: someTypesThenNames(['deployment', 'replicaset', 'replicationcontroller', 'statefulset']),
-  follow: (invocation, progress) => waitForReplicas(invocation, (progress as { awaited: ScaleWait }).awaited),
+  resume: (invocation, progress) => waitForReplicas(invocation, (progress as { awaited: ScaleWait }).awaited),
 }

@@ -39,10 +39,10 @@ import { requestObject } from '../session.ts'
 import { type ObjectWatchCursor, objectCursorFor, pollObjectWatch } from '../watch-object.ts'
 
 type Condition =
-  | { readonly is: 'create' }
-  | { readonly is: 'delete' }
-  | { readonly is: 'condition'; readonly name: string; readonly status: string }
-  | { readonly is: 'jsonpath'; readonly path: JsonPath; readonly value: string }
+  | { readonly kind: 'create' }
+  | { readonly kind: 'delete' }
+  | { readonly kind: 'condition'; readonly name: string; readonly status: string }
+  | { readonly kind: 'jsonpath'; readonly path: JsonPath; readonly value: string }
 
 /** Splits at single `=`; `==` belongs to an expression. */
 const splitOnce = (text: string): readonly string[] =>
@@ -66,18 +66,18 @@ function jsonPathCondition(text: string): Condition | KubectlError {
     )
   if (relaxed === '') return kubectlError('jsonpath expression cannot be empty')
   const path = parseJsonPath(relaxed)
-  return isJsonPathError(path) ? kubectlError(path.problem) : { is: 'jsonpath', path, value }
+  return isJsonPathError(path) ? kubectlError(path.problem) : { kind: 'jsonpath', path, value }
 }
 
 function parseCondition(text: string): Condition | KubectlError {
   const lower = text.toLowerCase()
-  if (lower === 'delete' || lower === 'create') return { is: lower }
+  if (lower === 'delete' || lower === 'create') return { kind: lower }
   if (text.startsWith('condition=')) {
     const spec = text.slice('condition='.length)
     const at = spec.indexOf('=')
     return at < 0
-      ? { is: 'condition', name: spec, status: 'true' }
-      : { is: 'condition', name: spec.slice(0, at), status: spec.slice(at + 1) }
+      ? { kind: 'condition', name: spec, status: 'true' }
+      : { kind: 'condition', name: spec.slice(0, at), status: spec.slice(at + 1) }
   }
   return text.startsWith('jsonpath=')
     ? jsonPathCondition(text.slice('jsonpath='.length))
@@ -121,8 +121,8 @@ function hasValue(object: JsonObject, path: JsonPath, value: string): boolean | 
 }
 
 const isMet = (object: JsonObject, condition: Condition): boolean | KubectlError => {
-  if (condition.is === 'condition') return hasCondition(object, condition.name, condition.status)
-  return condition.is === 'jsonpath' ? hasValue(object, condition.path, condition.value) : condition.is === 'create'
+  if (condition.kind === 'condition') return hasCondition(object, condition.name, condition.status)
+  return condition.kind === 'jsonpath' ? hasValue(object, condition.path, condition.value) : condition.kind === 'create'
 }
 
 /** A queued item: a fetched object, an object still to fetch, or a list to expand. */
@@ -133,47 +133,47 @@ interface WaitState {
   readonly next: readonly WaitItem[]
   /** The index of the condition that the first object is waiting for. */
   readonly condition: number
-  readonly place?: ObjectWatchCursor
+  readonly cursor?: ObjectWatchCursor
   readonly until: Millis
-  readonly refusals: readonly KubectlError[]
+  readonly errors: readonly KubectlError[]
   /** The number of objects found. */
   readonly visited: number
 }
 
 type CheckResult =
-  | { readonly is: 'met'; readonly object: JsonObject }
-  | { readonly is: 'waits'; readonly place: ObjectWatchCursor }
+  | { readonly kind: 'met'; readonly object: JsonObject }
+  | { readonly kind: 'waits'; readonly cursor: ObjectWatchCursor }
   | KubectlError
 
 const timedOut = ({ resource, name }: Target): KubectlError =>
   kubectlError(`timed out waiting for the condition on ${resource.plural}/${name}`)
 
-function checkDeleted({ session }: Invocation, target: Target, place: ObjectWatchCursor | undefined): CheckResult {
-  if (!place) {
+function checkDeleted({ session }: Invocation, target: Target, cursor: ObjectWatchCursor | undefined): CheckResult {
+  if (!cursor) {
     const object = requestObject(session, { method: 'GET', path: targetPath(target) })
-    if (isKubectlError(object)) return isNotFound(object) ? { is: 'met', object: target.object } : object
+    if (isKubectlError(object)) return isNotFound(object) ? { kind: 'met', object: target.object } : object
   }
-  const batch = pollObjectWatch(session, place ?? objectCursorFor(target))
+  const batch = pollObjectWatch(session, cursor ?? objectCursorFor(target))
   if (isKubectlError(batch)) return batch
-  const isDeleted = batch.events.some(({ type }) => type === 'DELETED') || (!place && batch.events.length === 0)
-  return isDeleted ? { is: 'met', object: target.object } : { is: 'waits', place: batch.place }
+  const isDeleted = batch.events.some(({ type }) => type === 'DELETED') || (!cursor && batch.events.length === 0)
+  return isDeleted ? { kind: 'met', object: target.object } : { kind: 'waits', cursor: batch.cursor }
 }
 
 function checkWatchEvents(
   { session }: Invocation,
   target: Target,
   condition: Condition,
-  place: ObjectWatchCursor | undefined,
+  cursor: ObjectWatchCursor | undefined,
 ): CheckResult {
-  const batch = pollObjectWatch(session, place ?? objectCursorFor(target))
+  const batch = pollObjectWatch(session, cursor ?? objectCursorFor(target))
   if (isKubectlError(batch)) return batch
   for (const { type, object } of batch.events) {
     if (type === 'DELETED' || type === 'ERROR') continue
     const met = isMet(object, condition)
     if (isKubectlError(met)) return met
-    if (met) return { is: 'met', object }
+    if (met) return { kind: 'met', object }
   }
-  return { is: 'waits', place: batch.place }
+  return { kind: 'waits', cursor: batch.cursor }
 }
 
 /** With --timeout=0 the condition is checked once. */
@@ -181,26 +181,26 @@ function checkOnce({ session }: Invocation, target: Target, condition: Condition
   const object = requestObject(session, { method: 'GET', path: targetPath(target) })
   const notMet = kubectlError(`condition not met for ${target.resource.plural}/${target.name}`)
   if (isKubectlError(object))
-    return condition.is === 'delete' && isNotFound(object) ? { is: 'met', object: target.object } : object
-  const met = condition.is === 'delete' ? false : isMet(object, condition)
+    return condition.kind === 'delete' && isNotFound(object) ? { kind: 'met', object: target.object } : object
+  const met = condition.kind === 'delete' ? false : isMet(object, condition)
   if (isKubectlError(met)) return met
-  return met ? { is: 'met', object } : notMet
+  return met ? { kind: 'met', object } : notMet
 }
 
 function checkCondition(
   invocation: Invocation,
   target: Target,
   condition: Condition,
-  place: ObjectWatchCursor | undefined,
+  cursor: ObjectWatchCursor | undefined,
 ): CheckResult {
-  if (condition.is === 'create') return { is: 'met', object: target.object }
+  if (condition.kind === 'create') return { kind: 'met', object: target.object }
   if (invocation.flags.number('timeout') === 0) return checkOnce(invocation, target, condition)
-  return condition.is === 'delete'
-    ? checkDeleted(invocation, target, place)
-    : checkWatchEvents(invocation, target, condition, place)
+  return condition.kind === 'delete'
+    ? checkDeleted(invocation, target, cursor)
+    : checkWatchEvents(invocation, target, condition, cursor)
 }
 
-const waitsForDeletion = (conditions: readonly Condition[]): boolean => conditions.some(({ is }) => is === 'delete')
+const waitsForDeletion = (conditions: readonly Condition[]): boolean => conditions.some(({ kind }) => kind === 'delete')
 
 /** Expands a list or fetches an object. When waiting for deletion, a missing object is dropped. */
 function fetchItem(
@@ -218,7 +218,7 @@ function fetchItem(
   return [{ ...next, object, isKnown: true }]
 }
 
-function finalResult(conditions: readonly Condition[], { refusals: errors, visited }: WaitState): CommandResult {
+function finalResult(conditions: readonly Condition[], { errors, visited }: WaitState): CommandResult {
   if (visited === 0 && errors.length === 0 && !waitsForDeletion(conditions))
     return kubectlError('no matching resources found')
   return combineErrors(errors)
@@ -230,7 +230,7 @@ function continueWait(invocation: Invocation, conditions: readonly Condition[], 
   if (!('isKnown' in first)) {
     const found = fetchItem(invocation, first, waitsForDeletion(conditions))
     const after = isKubectlError(found)
-      ? { ...waiting, next: rest, refusals: [...waiting.refusals, found] }
+      ? { ...waiting, next: rest, errors: [...waiting.errors, found] }
       : { ...waiting, next: [...found, ...rest], visited: waiting.visited + found.length }
     return continueWait(invocation, conditions, after)
   }
@@ -240,19 +240,19 @@ function continueWait(invocation: Invocation, conditions: readonly Condition[], 
 function waitFor(
   invocation: Invocation,
   conditions: readonly Condition[],
-  { place, ...waiting }: WaitState,
+  { cursor, ...waiting }: WaitState,
   target: Target,
 ): CommandResult {
   const { flags, session } = invocation
-  const { until, refusals: errors } = waiting
+  const { until, errors } = waiting
   const { now } = session.client
   const done: WaitState = { ...waiting, next: waiting.next.slice(1), condition: 0 }
   const failWith = (error: KubectlError): CommandResult =>
-    continueWait(invocation, conditions, { ...done, refusals: [...errors, error] })
-  if (now >= until && !place && flags.number('timeout') !== 0) return failWith(timedOut(target))
-  const result = checkCondition(invocation, target, conditions[waiting.condition]!, place)
+    continueWait(invocation, conditions, { ...done, errors: [...errors, error] })
+  if (now >= until && !cursor && flags.number('timeout') !== 0) return failWith(timedOut(target))
+  const result = checkCondition(invocation, target, conditions[waiting.condition]!, cursor)
   if (isKubectlError(result)) return failWith(result)
-  if (result.is === 'met') {
+  if (result.kind === 'met') {
     const printer = printerFor(session, flags, { operation: 'condition met' })
     if (isKubectlError(printer)) return printer
     printer.print(result.object)
@@ -264,7 +264,7 @@ function waitFor(
     )
   }
   if (now >= until) return failWith(timedOut(target))
-  return continueWith({ waiting: { ...waiting, place: result.place } }, Math.min(200, until - now))
+  return continueWith({ waiting: { ...waiting, cursor: result.cursor } }, Math.min(200, until - now))
 }
 
 const WEEK = 168 * 3_600_000
@@ -283,8 +283,8 @@ const optionsOf = ({ args, flags }: Invocation): TargetOptions => ({
 function startWait(invocation: Invocation, conditions: readonly Condition[], until: Millis): CommandResult {
   const plan = planTargets(invocation.session, optionsOf(invocation))
   if (isKubectlError(plan)) return plan
-  const [next, errors] = plan.is === 'listings' ? [plan.listings, []] : [plan.targets, plan.errors]
-  return continueWait(invocation, conditions, { next, refusals: errors, condition: 0, visited: 0, until })
+  const [next, errors] = plan.kind === 'listings' ? [plan.listings, []] : [plan.targets, plan.errors]
+  return continueWait(invocation, conditions, { next, errors, condition: 0, visited: 0, until })
 }
 
 /** Polls every 500 ms until the objects exist. */
@@ -317,11 +317,11 @@ function run(invocation: Invocation): CommandResult {
   }
   const timeout = flags.number('timeout')
   const until = session.client.now + (timeout < 0 ? WEEK : timeout)
-  const forCreation = conditions.some(({ is }) => is === 'create')
+  const forCreation = conditions.some(({ kind }) => kind === 'create')
   return forCreation ? awaitCreation(invocation, conditions, until) : startWait(invocation, conditions, until)
 }
 
-function follow(invocation: Invocation, progress: Progress): CommandResult {
+function resume(invocation: Invocation, progress: Progress): CommandResult {
   const conditions = parseConditions(invocation)
   if (isKubectlError(conditions)) return conditions
   const { waiting, until } = progress as { readonly waiting?: WaitState; readonly until?: Millis }
@@ -364,5 +364,5 @@ export const waitCommand: Command = {
     },
   },
   run,
-  follow,
+  resume,
 }

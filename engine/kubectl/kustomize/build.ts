@@ -68,7 +68,7 @@ interface BuildContext extends Loader {
   readonly depth: number
   readonly budget: BuildBudget
   /** The path from the root kustomization, used in origin annotations. */
-  readonly way: string
+  readonly pathFromRoot: string
   /** The namespace inherited from overlays, which is the default for Helm charts. */
   readonly namespace?: JsonValue | undefined
 }
@@ -101,7 +101,7 @@ function readResources(ctx: BuildContext, path: string): readonly Resource[] | K
   const read = isKubectlError(content) ? content : parseResources(String(content), path)
   const duplicate = isKubectlError(read) ? undefined : findDuplicateId([], read)
   const found = duplicate ? kubectlError(duplicate) : read
-  if (!isKubectlError(found) || found.by !== 'kubectl') return found
+  if (!isKubectlError(found) || found.origin !== 'kubectl') return found
   return found.message.startsWith(MALFORMED)
     ? kubectlError(`accumulating resources from '${path}': ${found.message}`)
     : kubectlError(`${context}${found.message}': must build at directory: '${absolute}': file is not directory`)
@@ -159,7 +159,7 @@ function enterDirectory(ctx: BuildContext, entry: string): BuildContext {
     ...(copy && { client, session: { ...ctx.session, client } }),
     directory: absolutePath(ctx.client, joinPath(ctx.directory, path)),
     visited: copy ? ctx.visited.filter((one) => one === copy) : [...ctx.visited, ctx.directory],
-    way: joinPath(ctx.way, path),
+    pathFromRoot: joinPath(ctx.pathFromRoot, path),
   }
 }
 
@@ -201,7 +201,7 @@ function accumulateResource(ctx: BuildContext, all: Accumulator, path: string): 
   return (
     duplicateFromFileError(ctx, all, found, path) ?? {
       ...all,
-      resources: [...all.resources, ...from(found, { path: joinPath(ctx.way, copy ?? path) })],
+      resources: [...all.resources, ...from(found, { path: joinPath(ctx.pathFromRoot, copy ?? path) })],
     }
   )
 }
@@ -221,7 +221,7 @@ const FILE = 'kustomization.yaml'
 function loadPlugins(ctx: BuildContext, entries: readonly string[]): readonly Plugin[] | KubectlError {
   const parsedEntries = entries.map((text) => ({ text, found: parseResources(text, '') }))
   const inline = parsedEntries.flatMap(({ found }) =>
-    isKubectlError(found) ? [] : from(found, { path: joinPath(ctx.way, FILE) }),
+    isKubectlError(found) ? [] : from(found, { path: joinPath(ctx.pathFromRoot, FILE) }),
   )
   const paths = parsedEntries.filter(({ found }) => isKubectlError(found)).map(({ text }) => text)
   const all = accumulateResources(ctx, { ...EMPTY_ACCUMULATOR, resources: inline }, paths)
@@ -234,7 +234,7 @@ const builtinPlugin =
   ([kind, config]: readonly [string, JsonObject]): Plugin => ({
     kind,
     config,
-    origin: { configuredIn: joinPath(ctx.way, FILE), configuredBy: { apiVersion: 'builtin', kind } },
+    origin: { configuredIn: joinPath(ctx.pathFromRoot, FILE), configuredBy: { apiVersion: 'builtin', kind } },
   })
 
 function runGenerators(ctx: BuildContext, all: readonly Resource[], kustomization: JsonObject) {
@@ -327,7 +327,9 @@ function accumulateComponent(ctx: BuildContext, all: Accumulator, path: string):
   if (child.visited.includes(child.directory))
     return kubectlError(`accumulating components: cycle detected: component '${child.directory}' includes itself`)
   const accumulated = accumulateDirectory(child, all, 'Component')
-  return isKubectlError(accumulated) && accumulated.by === 'kubectl' && accumulated.message.length < MAX_QUOTED_LENGTH
+  return isKubectlError(accumulated) &&
+    accumulated.origin === 'kubectl' &&
+    accumulated.message.length < MAX_QUOTED_LENGTH
     ? kubectlError(`accumulating components: accumulateDirectory: ${goQuote(accumulated.message)}`)
     : accumulated
 }
@@ -529,7 +531,7 @@ function buildRoot(session: Session, path: string, options: BuildOptions): reado
     visited: [],
     depth: 0,
     budget: newBuildBudget(),
-    way: '',
+    pathFromRoot: '',
     isFree: options.isFree ?? false,
     charts: options.charts,
     copies: options.copies,

@@ -181,13 +181,13 @@ function findCandidates(all: readonly Resource[], { from, to, path, name, namesp
   const role = isRoleRef(from, path) ? jsonAtPath(from.object, 'roleRef', 'kind') : undefined
   const named = all.filter(
     (item) =>
-      item.earlier.some((identity) => identity.name === name) &&
+      item.previousIds.some((identity) => identity.name === name) &&
       matchesGvk(to, item) &&
       (role === undefined || role === kindOf(item)) &&
       canRefer(from, item),
   )
   if (namespace === undefined) return named
-  const first = named.filter((item) => namespaceOf(item.earlier[0]!) === namespace)
+  const first = named.filter((item) => namespaceOf(item.previousIds[0]!) === namespace)
   return first.length > 0 ? first : named.filter((item) => namespaceOf(identityOf(item)) === namespace)
 }
 

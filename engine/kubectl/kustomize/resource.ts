@@ -9,7 +9,7 @@ export interface Identity {
 
 export interface Resource {
   readonly object: JsonObject
-  readonly earlier: readonly Identity[]
+  readonly previousIds: readonly Identity[]
   /** The prefixes and suffixes added to its name, in order. They disambiguate name references. */
   readonly prefixes: readonly string[]
   readonly suffixes: readonly string[]
@@ -62,7 +62,7 @@ export const identityOf = ({ object }: Pick<Resource, 'object'>): Identity => ({
 /** The current identity, then the previous ones from newest to oldest. */
 export const identitiesOf = (resource: Resource): readonly Identity[] => [
   identityOf(resource),
-  ...resource.earlier.toReversed(),
+  ...resource.previousIds.toReversed(),
 ]
 
 export const hadName = (resource: Resource, name: string): boolean =>
@@ -70,7 +70,7 @@ export const hadName = (resource: Resource, name: string): boolean =>
 
 export const newResource = (object: JsonObject, isHashed = false): Resource => ({
   object,
-  earlier: [],
+  previousIds: [],
   prefixes: [],
   suffixes: [],
   isHashed,
@@ -80,7 +80,7 @@ export const newResource = (object: JsonObject, isHashed = false): Resource => (
 export const storePreviousId = (resource: Resource, object: JsonValue): Resource => ({
   ...resource,
   object: object as JsonObject,
-  earlier: [...resource.earlier, identityOf(resource)],
+  previousIds: [...resource.previousIds, identityOf(resource)],
 })
 
 export const withName = (resource: Resource, name: string): Resource =>
@@ -103,11 +103,11 @@ export const formatResourceId = (resource: Resource): string =>
 
 /** Formats a resource for error messages, including kustomize's internal annotations. */
 export function formatWithInternalAnnotations(resource: Resource): string {
-  const { object, earlier, prefixes, suffixes } = resource
+  const { object, previousIds, prefixes, suffixes } = resource
   const internal = {
-    previousKinds: earlier.map(() => kindOf(resource)),
-    previousNames: earlier.map(({ name }) => name),
-    previousNamespaces: earlier.map(({ namespace }) => namespace || 'default'),
+    previousKinds: previousIds.map(() => kindOf(resource)),
+    previousNames: previousIds.map(({ name }) => name),
+    previousNamespaces: previousIds.map(({ namespace }) => namespace || 'default'),
     prefixes,
     suffixes,
   }

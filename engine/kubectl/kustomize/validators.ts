@@ -30,7 +30,7 @@ function isUntouched(before: Resource, after: Resource): boolean {
     withoutValidatedBy(after) !== after && jsonAtPath(before.object, 'metadata', 'labels') !== undefined
   return (
     !addedToLabels &&
-    before.earlier.length === after.earlier.length &&
+    before.previousIds.length === after.previousIds.length &&
     jsonEquals(before.object, withoutValidatedBy(after).object)
   )
 }

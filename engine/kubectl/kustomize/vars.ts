@@ -13,7 +13,7 @@ import { formatResId, groupVersionIn, type Resource } from './resource.ts'
 
 function unresolvedVarError(name: string, kind: JsonObject, fieldPath: string, error: KubectlError): KubectlError {
   const variable = `var '{${name} ${formatResId(kind, {}).split('/')[0]} {${fieldPath}}}'`
-  return error.by === 'kubectl' && error.message.startsWith('fieldPath')
+  return error.origin === 'kubectl' && error.message.startsWith('fieldPath')
     ? kubectlError(`field specified in ${variable} not found in corresponding resource`)
     : kubectlError(`${variable} cannot be mapped to a field in the set of known resources`)
 }

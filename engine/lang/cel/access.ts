@@ -32,10 +32,10 @@ function childOf(parent: Value, key: Value): Value | undefined {
   if (isMap(parent)) return lookUp(parent, key)
   if (isList(parent)) return itemAt(parent, key)
   if (isLazy(parent)) return parent.lazily(key as string)
-  return isTaggedValue(parent) && isMap(parent.is) ? lookUp(parent.is, key) : undefined
+  return isTaggedValue(parent) && isMap(parent.value) ? lookUp(parent.value, key) : undefined
 }
 
-const unwrap = (value: Value): Value | undefined => (isOptional(value) ? (value.is as Value | undefined) : value)
+const unwrap = (value: Value): Value | undefined => (isOptional(value) ? (value.value as Value | undefined) : value)
 
 export function select(parent: Value, key: Value, isOptionalAccess: boolean): Value {
   if (isErrorValue(parent)) return parent
@@ -51,5 +51,5 @@ export function select(parent: Value, key: Value, isOptionalAccess: boolean): Va
 
 export function has(parent: Value, name: string): Value {
   const found = select(parent, name, true)
-  return isOptional(found) ? found.is !== undefined : found
+  return isOptional(found) ? found.value !== undefined : found
 }

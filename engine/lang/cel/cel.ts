@@ -63,7 +63,7 @@ function compileFailure(source: string, errors: readonly SourceError[]): Compile
   return { problem: [...reported.map((error) => formatError(source, error)), ...rest].join('\n') }
 }
 
-const isNode = (parsed: Node | readonly SourceError[]): parsed is Node => 'is' in parsed
+const isNode = (parsed: Node | readonly SourceError[]): parsed is Node => 'kind' in parsed
 
 export function compile(source: string, scope: Scope): Program | CompileFailure {
   const node = parse(source)

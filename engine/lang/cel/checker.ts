@@ -91,8 +91,8 @@ const argsText = (takes: readonly Type[], isMember: boolean): string => {
 function resultOf(overload: Overload, argTypes: readonly Type[]): Type | undefined {
   const bindings: TypeBindings = new Map()
   const isValid =
-    overload.takes.length === argTypes.length &&
-    overload.takes.every((type, i) => isAssignable(argTypes[i]!, type, bindings))
+    overload.parameterTypes.length === argTypes.length &&
+    overload.parameterTypes.every((type, i) => isAssignable(argTypes[i]!, type, bindings))
   return isValid ? substitute(overload.resultType, bindings) : undefined
 }
 
@@ -124,7 +124,7 @@ function expectType(ctx: CheckContext, { at }: Node, expected: Type, found: Type
 
 /** `sets.contains(…)` is a namespaced function, not a member call. */
 export const qualifiedNameOf = ({ name, target }: Call, functions: Functions): string | undefined =>
-  target?.is === 'name' && functions.has(`${target.name}.${name}`) ? `${target.name}.${name}` : undefined
+  target?.kind === 'name' && functions.has(`${target.name}.${name}`) ? `${target.name}.${name}` : undefined
 
 function checkCall(ctx: CheckContext, call: Call): Type {
   if (call.name === '_&&_' || call.name === '_||_') return checkLogical(ctx, call)
@@ -161,12 +161,12 @@ function checkElement(ctx: CheckContext, node: Node, isOptionalElement: boolean)
   return isOptionalElement ? inner(type) : type
 }
 
-function checkList(ctx: CheckContext, { items, optional }: Extract<Node, { is: 'list' }>): Type {
+function checkList(ctx: CheckContext, { items, optional }: Extract<Node, { kind: 'list' }>): Type {
   const types = items.map((node, index) => checkElement(ctx, node, optional.has(index)))
   return listOf(commonType(ctx, items, types))
 }
 
-function checkMap(ctx: CheckContext, { entries }: Extract<Node, { is: 'map' }>): Type {
+function checkMap(ctx: CheckContext, { entries }: Extract<Node, { kind: 'map' }>): Type {
   const keys = entries.map(({ key }) => checkNode(ctx, key))
   const values = entries.map(({ value, isOptional: isOptionalEntry }) => checkElement(ctx, value, isOptionalEntry))
   return mapOf(
@@ -183,7 +183,7 @@ function checkMap(ctx: CheckContext, { entries }: Extract<Node, { is: 'map' }>):
   )
 }
 
-function checkObject(ctx: CheckContext, { type, fields, at }: Extract<Node, { is: 'object' }>): Type {
+function checkObject(ctx: CheckContext, { type, fields, at }: Extract<Node, { kind: 'object' }>): Type {
   const objectType = ctx.objects?.(type)
   if (!objectType) return undeclared(ctx, at, type)
   for (const { name, value, isOptional: isOptionalEntry, at: colon } of fields) {
@@ -250,7 +250,7 @@ function checkNode(ctx: CheckContext, node: Node): Type {
 }
 
 function typeOfNode(ctx: CheckContext, node: Node): Type {
-  switch (node.is) {
+  switch (node.kind) {
     case 'literal':
       return typeOf(kindOf(node.value))
     case 'name':

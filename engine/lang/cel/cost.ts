@@ -80,14 +80,14 @@ const OBJECT_COST = 40
 
 function lengthOfLiteral(value: Value): SizeEstimate | undefined {
   if (typeof value === 'string') return exactly([...value].length)
-  return exactly(isTaggedValue(value) && value.type === 'bytes' ? (value.is as readonly number[]).length : 1)
+  return exactly(isTaggedValue(value) && value.type === 'bytes' ? (value.value as readonly number[]).length : 1)
 }
 
 /** The size of a literal. */
 function literalSizeOf(node: Node): SizeEstimate | undefined {
-  if (node.is === 'literal') return lengthOfLiteral(node.value)
-  if (node.is === 'list') return exactly(node.items.length)
-  return node.is === 'map' ? exactly(node.entries.length) : undefined
+  if (node.kind === 'literal') return lengthOfLiteral(node.value)
+  if (node.kind === 'list') return exactly(node.items.length)
+  return node.kind === 'map' ? exactly(node.entries.length) : undefined
 }
 
 const SCALARS: readonly string[] = ['bool', 'double', 'duration', 'int', 'timestamp', 'uint']
@@ -219,7 +219,7 @@ const sortCost: CostEstimator = ({ types: [type], lengths: [list] }) => ({
 const copyCost = (length: SizeEstimate): CostEstimate => ({ cost: capped(length.max + LIST_COST + 1), length })
 
 const intLiteralOf = (node: Node | undefined): number | undefined =>
-  node?.is === 'literal' && typeof node.value === 'bigint' ? Number(node.value) : undefined
+  node?.kind === 'literal' && typeof node.value === 'bigint' ? Number(node.value) : undefined
 
 const sliceCost: CostEstimator = ({ nodes: [, from, to], lengths: [list] }) =>
   copyCost(upTo(Math.max((intLiteralOf(to) ?? list!.max) - (intLiteralOf(from) ?? 0), 0)))
@@ -361,21 +361,21 @@ interface MacroOverhead {
   /** The overhead per iteration. */
   readonly round: number
   /** The fixed overhead. */
-  readonly once: number
+  readonly fixedCost: number
 }
 
 /** The cost of each macro's expansion: initializer, loop condition and accumulator. */
 const MACRO_OVERHEAD: Readonly<Record<string, MacroOverhead>> = {
-  all: { round: 3, once: 1 },
-  exists: { round: 4, once: 1 },
-  exists_one: { round: 2, once: 2 },
-  existsOne: { round: 2, once: 2 },
-  filter: { round: 13, once: LIST_COST + 1 },
-  map: { round: 12, once: LIST_COST + 1 },
-  transformList: { round: 12, once: LIST_COST + 1 },
-  transformMap: { round: 3, once: MAP_COST + 1 },
-  transformMapEntry: { round: 2, once: MAP_COST + 1 },
-  sortBy: { round: 12, once: 2 * LIST_COST + 3 },
+  all: { round: 3, fixedCost: 1 },
+  exists: { round: 4, fixedCost: 1 },
+  exists_one: { round: 2, fixedCost: 2 },
+  existsOne: { round: 2, fixedCost: 2 },
+  filter: { round: 13, fixedCost: LIST_COST + 1 },
+  map: { round: 12, fixedCost: LIST_COST + 1 },
+  transformList: { round: 12, fixedCost: LIST_COST + 1 },
+  transformMap: { round: 3, fixedCost: MAP_COST + 1 },
+  transformMapEntry: { round: 2, fixedCost: MAP_COST + 1 },
+  sortBy: { round: 12, fixedCost: 2 * LIST_COST + 3 },
 }
 
 /** The optional macros expand to a `hasValue()` check followed by `value()`. */
@@ -390,9 +390,9 @@ function comprehensionCost(ctx: CostContext, walk: Comprehension): CostEstimate 
   const within = { ...ctx, names: namesIn(ctx, walk, range) }
   const steps = estimateAll(within, walk.steps)
   if (walk.name.startsWith('opt')) return optionalMacroCost(range, steps, walk.name === 'optMap' ? 1 : 0)
-  const { round, once } = MACRO_OVERHEAD[walk.name]!
+  const { round, fixedCost } = MACRO_OVERHEAD[walk.name]!
   const length = lengthOf(range)
-  const cost = capped(range.cost + once + length.max * (sum(steps) + round))
+  const cost = capped(range.cost + fixedCost + length.max * (sum(steps) + round))
   if (walk.name === 'sortBy') {
     const areTexts = isText(ctx.types.get(walk.steps[0]!))
     return { cost: capped(cost + pairwiseCost(length, areTexts)), length: pairwiseSize(length) }
@@ -403,7 +403,7 @@ function comprehensionCost(ctx: CostContext, walk: Comprehension): CostEstimate 
   return { cost, length, content: { key: exactly(1), value: unionSize(exactly(0), lengthOf(element)) } }
 }
 
-function fieldCost(ctx: CostContext, node: Extract<Node, { is: 'field' }>): CostEstimate {
+function fieldCost(ctx: CostContext, node: Extract<Node, { kind: 'field' }>): CostEstimate {
   const of = estimate(ctx, node.of)
   const type = ctx.types.get(node.of)!
   if (node.isOptional) return { cost: of.cost + 1 }
@@ -432,7 +432,7 @@ function objectCost(ctx: CostContext, fields: readonly NamedField[]): CostEstima
 }
 
 function costIn(ctx: CostContext, node: Node): CostEstimate {
-  switch (node.is) {
+  switch (node.kind) {
     case 'literal':
       return { cost: 0 }
     case 'name':

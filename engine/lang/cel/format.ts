@@ -126,7 +126,7 @@ function formatValue(value: Value): Value {
   if (value === null) return 'null'
   if (isList(value)) return joined(value.map(formatElement), (parts) => `[${parts.join(', ')}]`)
   if (isMap(value)) return joined([...value].map(formatEntry), (parts) => `{${parts.sort().join(', ')}}`)
-  if (kind === 'type') return (value as TaggedValue).is as string
+  if (kind === 'type') return (value as TaggedValue).value as string
   return VERBS.s!.kinds.includes(kind) ? callOverload(TO_STRING, false, [value]) : errorValue(wrongKind('s', kind))
 }
 

@@ -17,7 +17,7 @@ export interface Overload {
   readonly name: string
   /** The first parameter is the receiver. */
   readonly isMember: boolean
-  readonly takes: readonly Type[]
+  readonly parameterTypes: readonly Type[]
   readonly resultType: Type
   readonly implementation: Implementation
 }
@@ -28,8 +28,8 @@ const SIGNATURE =
 
 function overloadOf([signature, implementation]: readonly [string, Implementation]): Overload {
   const [, target, name = '', inside = '', gives = ''] = SIGNATURE.exec(signature)!
-  const takes = [...(target === undefined ? [] : [target]), ...splitTypeList(inside)].map(typeOf)
-  return { name, isMember: target !== undefined, takes, resultType: typeOf(gives), implementation }
+  const parameterTypes = [...(target === undefined ? [] : [target]), ...splitTypeList(inside)].map(typeOf)
+  return { name, isMember: target !== undefined, parameterTypes, resultType: typeOf(gives), implementation }
 }
 
 export type Functions = ReadonlyMap<string, readonly Overload[]>
@@ -49,8 +49,8 @@ export function callOverload(overloads: readonly Overload[], isMember: boolean, 
   const found = overloads.find(
     (overload) =>
       overload.isMember === isMember &&
-      overload.takes.length === args.length &&
-      overload.takes.every((type, index) => accepts(type, args[index]!)),
+      overload.parameterTypes.length === args.length &&
+      overload.parameterTypes.every((type, index) => accepts(type, args[index]!)),
   )
   return found ? found.implementation(...args) : NO_OVERLOAD
 }

@@ -89,7 +89,7 @@ function evaluateConditional([condition, yes, no]: readonly Node[], run: Run): V
 }
 
 const isPath = (node: Node): boolean =>
-  node.is === 'name' || node.is === 'field' || (node.is === 'call' && node.name.startsWith('_['))
+  node.kind === 'name' || node.kind === 'field' || (node.kind === 'call' && node.name.startsWith('_['))
 
 /** The value that a field or index is read from. Starting a path at a computed value costs one unit. */
 function evaluateParent(node: Node, run: Run): Value {
@@ -104,7 +104,7 @@ function evaluateIndex({ name, args: [parent, key] }: Call, run: Run): Value {
 /** An optional access that finds nothing is free. */
 function access(parent: Value, key: Value, isOptionalAccess: boolean, run: Run, cost = 1): Value {
   const value = select(parent, key, isOptionalAccess)
-  if (!isOptional(value) || value.is !== undefined) charge(run, cost)
+  if (!isOptional(value) || value.value !== undefined) charge(run, cost)
   return value
 }
 
@@ -112,22 +112,22 @@ function access(parent: Value, key: Value, isOptionalAccess: boolean, run: Run, 
 function evaluateFallback({ name, target, args }: Call, run: Run): Value {
   const first = evaluateNode(target!, run)
   if (!isOptional(first)) return isErrorValue(first) ? first : NO_OVERLOAD
-  if (first.is === undefined) return evaluateNode(args[0]!, run)
-  return name === 'or' ? first : (first.is as Value)
+  if (first.value === undefined) return evaluateNode(args[0]!, run)
+  return name === 'or' ? first : (first.value as Value)
 }
 
 const CONVERSIONS = ['bool', 'bytes', 'double', 'duration', 'dyn', 'int', 'string', 'timestamp', 'type', 'uint']
 
 /** Upstream computes these before the evaluation, so they are free. */
 const isConstant: (node: Node) => boolean = memoize((node: Node): boolean => {
-  if (node.is === 'list') return node.items.every(isConstant)
-  if (node.is === 'map') return node.entries.every(({ key, value }) => isConstant(key) && isConstant(value))
-  return node.is === 'call' ? CONVERSIONS.includes(node.name) && node.args.every(isConstant) : node.is === 'literal'
+  if (node.kind === 'list') return node.items.every(isConstant)
+  if (node.kind === 'map') return node.entries.every(({ key, value }) => isConstant(key) && isConstant(value))
+  return node.kind === 'call' ? CONVERSIONS.includes(node.name) && node.args.every(isConstant) : node.kind === 'literal'
 })
 
 const isFree = (call: Call): boolean =>
   call.name === '@in'
-    ? call.args[1]!.is === 'list' && isConstant(call.args[1]!)
+    ? call.args[1]!.kind === 'list' && isConstant(call.args[1]!)
     : CONVERSIONS.includes(call.name) && isConstant(call)
 
 const PATTERN_FUNCTIONS = ['matches', 'find', 'findAll']
@@ -145,7 +145,8 @@ function evaluateFunction(call: Call, run: Run): Value {
   const args = isMember ? [evaluateNode(call.target!, run)] : []
   for (const node of call.args) args.push(evaluateNode(node, run))
   spend(run.steps, callSteps(name, args))
-  if (PATTERN_FUNCTIONS.includes(name) && call.args[isMember ? 0 : 1]?.is !== 'literal') countCompilation(args[1], run)
+  if (PATTERN_FUNCTIONS.includes(name) && call.args[isMember ? 0 : 1]?.kind !== 'literal')
+    countCompilation(args[1], run)
   if (!isFree(call)) charge(run, callCost(name, args, run.resolved?.has(call.at) === true))
   return callOverload(run.functions.get(name) ?? [], isMember, args)
 }
@@ -172,10 +173,10 @@ function evaluateCall(call: Call, run: Run): Value {
 function evaluateElement(node: Node, isOptionalElement: boolean, run: Run): Value | undefined {
   const value = evaluateNode(node, run)
   if (!isOptionalElement || isErrorValue(value)) return value
-  return isOptional(value) ? (value.is as Value | undefined) : NO_OVERLOAD
+  return isOptional(value) ? (value.value as Value | undefined) : NO_OVERLOAD
 }
 
-function evaluateList({ items, optional }: Extract<Node, { is: 'list' }>, run: Run): Value {
+function evaluateList({ items, optional }: Extract<Node, { kind: 'list' }>, run: Run): Value {
   const values: Value[] = []
   for (let index = 0; index < items.length; index++) {
     const value = evaluateElement(items[index]!, optional.has(index), run)
@@ -207,16 +208,18 @@ function evaluateMap(entries: readonly Entry[], run: Run): Value {
 }
 
 /** An object keeps the name of its type. */
-function evaluateObject({ type, fields }: Extract<Node, { is: 'object' }>, run: Run): Value {
-  const entries = fields.map((field): Entry => ({ ...field, key: { is: 'literal', value: field.name, at: field.at } }))
+function evaluateObject({ type, fields }: Extract<Node, { kind: 'object' }>, run: Run): Value {
+  const entries = fields.map(
+    (field): Entry => ({ ...field, key: { kind: 'literal', value: field.name, at: field.at } }),
+  )
   const map = evaluateMap(entries, run)
-  return isErrorValue(map) ? map : { type, is: map }
+  return isErrorValue(map) ? map : { type, value: map }
 }
 
 function evaluateOptionalMacro({ name, names, steps }: Comprehension, range: Value, run: Run): Value {
   if (!isOptional(range)) return NO_OVERLOAD
-  if (range.is === undefined) return range
-  const found = evaluateWith(steps[0]!, run, { name: names[0]!, value: range.is as Value, outer: run.locals })
+  if (range.value === undefined) return range
+  const found = evaluateWith(steps[0]!, run, { name: names[0]!, value: range.value as Value, outer: run.locals })
   return isErrorValue(found) || name === 'optFlatMap' ? found : optionalValue(found)
 }
 
@@ -258,7 +261,7 @@ function evaluateNode(node: Node, run: Run): Value {
 }
 
 function valueOfNode(node: Node, run: Run): Value {
-  switch (node.is) {
+  switch (node.kind) {
     case 'literal':
       return node.value
     case 'name':

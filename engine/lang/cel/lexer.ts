@@ -16,7 +16,7 @@ export interface SourceError {
 export const NO_POSITION = -1
 
 export interface Token {
-  readonly is: 'name' | 'int' | 'uint' | 'double' | 'string' | 'bytes' | 'mark' | 'end'
+  readonly kind: 'name' | 'int' | 'uint' | 'double' | 'string' | 'bytes' | 'mark' | 'end'
   /** The source text. */
   readonly text: string
   readonly at: number
@@ -35,7 +35,7 @@ const PLAIN = [
 
 const RAW = String.raw`[rR](?:"""[\s\S]*?"""|'''[\s\S]*?'''|"[^"\n\r]*"|'[^'\n\r]*')`
 
-const PATTERNS: readonly (readonly [Token['is'] | 'blank', string])[] = [
+const PATTERNS: readonly (readonly [Token['kind'] | 'blank', string])[] = [
   ['blank', String.raw`\s+|//[^\n]*`],
   ['bytes', `[bB](?:${RAW}|${PLAIN})`],
   ['string', `${RAW}|${PLAIN}`],
@@ -66,8 +66,8 @@ const upToInvalidEscape = (text: string): string => /^['"][\s\S]*?\\[^abfnrtv"'\
 
 const isCodePoint = (code: number): boolean => code <= 0x10ffff && (code < 0xd800 || code > 0xdfff)
 
-const hasInvalidCodePoint = (is: string, lexeme: string): boolean =>
-  (is === 'string' || is === 'bytes') &&
+const hasInvalidCodePoint = (kind: string, lexeme: string): boolean =>
+  (kind === 'string' || kind === 'bytes') &&
   piecesOf(lexeme.replace(/^b/i, '')).some(
     (piece, index) => index % 2 === 1 && /^u/i.test(piece) && !isCodePoint(Number.parseInt(piece.slice(1), 16)),
   )
@@ -79,13 +79,13 @@ export function tokenize(text: string): LexResult {
   while (at < text.length) {
     const found = matchAt(TOKEN, text, at)
     const lexeme = found?.[0] ?? upToInvalidEscape(matchAt(INVALID_TOKEN, text, at)![0])
-    const is = found ? PATTERNS[found.slice(1).findIndex((group) => group !== undefined)]![0] : undefined
-    if (is === undefined) errors.push({ at, text: `Syntax error: token recognition error at: '${lexeme}'` })
-    else if (hasInvalidCodePoint(is, lexeme)) errors.push({ at, text: 'invalid unicode code point' })
-    if (is !== undefined && is !== 'blank') tokens.push({ is, text: lexeme, at })
+    const kind = found ? PATTERNS[found.slice(1).findIndex((group) => group !== undefined)]![0] : undefined
+    if (kind === undefined) errors.push({ at, text: `Syntax error: token recognition error at: '${lexeme}'` })
+    else if (hasInvalidCodePoint(kind, lexeme)) errors.push({ at, text: 'invalid unicode code point' })
+    if (kind !== undefined && kind !== 'blank') tokens.push({ kind, text: lexeme, at })
     at += lexeme.length
   }
-  return { tokens: [...tokens, { is: 'end', text: '<EOF>', at: text.length }], errors }
+  return { tokens: [...tokens, { kind: 'end', text: '<EOF>', at: text.length }], errors }
 }
 
 const SIMPLE_ESCAPES: Readonly<Record<string, string>> = {

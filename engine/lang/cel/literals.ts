@@ -43,8 +43,8 @@ export function literalError(
   types: ReadonlyMap<Node, Type>,
 ): SourceError | undefined {
   const last = args.at(-1)
-  if (name === 'format' && target?.is === 'literal' && typeof target.value === 'string' && last?.is === 'list')
+  if (name === 'format' && target?.kind === 'literal' && typeof target.value === 'string' && last?.kind === 'list')
     return formatError(target.value, last.items, at, types)
-  if (last?.is !== 'literal' || isValidArgument(name, last.value, functions)) return undefined
+  if (last?.kind !== 'literal' || isValidArgument(name, last.value, functions)) return undefined
   return { at: last.at, text: `invalid ${name} argument` }
 }

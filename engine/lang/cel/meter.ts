@@ -68,7 +68,7 @@ const extents = weakCache<object, Extent>()
 function childrenOf(value: Value): Iterable<Value> {
   if (isList(value)) return value
   if (isMap(value)) return [...value.keys(), ...value.values()]
-  return isTaggedValue(value) && value.is !== undefined ? [value.is as Value] : []
+  return isTaggedValue(value) && value.value !== undefined ? [value.value as Value] : []
 }
 
 /** `seen` makes this linear for a value that contains the same list many times. */

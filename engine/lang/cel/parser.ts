@@ -29,7 +29,7 @@ export interface NamedField extends Positioned {
 }
 
 export interface Call extends Positioned {
-  readonly is: 'call'
+  readonly kind: 'call'
   readonly name: string
   readonly target: Node | undefined
   readonly args: readonly Node[]
@@ -37,7 +37,7 @@ export interface Call extends Positioned {
 
 /** A comprehension: `list.all(x, x > 1)`. */
 export interface Comprehension extends Positioned {
-  readonly is: 'walk'
+  readonly kind: 'walk'
   readonly name: string
   readonly range: Node
   readonly names: readonly string[]
@@ -45,13 +45,13 @@ export interface Comprehension extends Positioned {
 }
 
 export type Node =
-  | (Positioned & { readonly is: 'literal'; readonly value: Value })
-  | (Positioned & { readonly is: 'name'; readonly name: string })
-  | (Positioned & { readonly is: 'field'; readonly of: Node; readonly name: string; readonly isOptional: boolean })
-  | (Positioned & { readonly is: 'has'; readonly of: Node; readonly name: string })
-  | (Positioned & { readonly is: 'list'; readonly items: readonly Node[]; readonly optional: ReadonlySet<number> })
-  | (Positioned & { readonly is: 'map'; readonly entries: readonly Entry[] })
-  | (Positioned & { readonly is: 'object'; readonly type: string; readonly fields: readonly NamedField[] })
+  | (Positioned & { readonly kind: 'literal'; readonly value: Value })
+  | (Positioned & { readonly kind: 'name'; readonly name: string })
+  | (Positioned & { readonly kind: 'field'; readonly of: Node; readonly name: string; readonly isOptional: boolean })
+  | (Positioned & { readonly kind: 'has'; readonly of: Node; readonly name: string })
+  | (Positioned & { readonly kind: 'list'; readonly items: readonly Node[]; readonly optional: ReadonlySet<number> })
+  | (Positioned & { readonly kind: 'map'; readonly entries: readonly Entry[] })
+  | (Positioned & { readonly kind: 'object'; readonly type: string; readonly fields: readonly NamedField[] })
   | Call
   | Comprehension
 
@@ -69,7 +69,7 @@ const ABORT = { lost: true }
 const peek = ({ tokens, next }: Parser, ahead = 0): Token => tokens[Math.min(next + ahead, tokens.length - 1)]!
 
 const isPunctuation = (token: Token, ...marks: readonly string[]): boolean =>
-  (token.is === 'mark' || token.text === 'in') && marks.includes(token.text)
+  (token.kind === 'mark' || token.text === 'in') && marks.includes(token.text)
 
 function take(parser: Parser): Token {
   const token = peek(parser)
@@ -93,35 +93,37 @@ const formatExpected = (marks: readonly string[]): string => (marks.length === 1
 function expectToken(parser: Parser, ...marks: readonly string[]): Token {
   const found = accept(parser, ...marks)
   if (found) return found
-  const { text, is, at } = peek(parser)
+  const { text, kind, at } = peek(parser)
   const expected = formatExpected(marks.map((mark) => `'${mark}'`))
   if (isPunctuation(peek(parser, 1), ...marks)) {
     reportError(parser, `Syntax error: extraneous input '${text}' expecting ${expected}`)
     parser.next++
     return take(parser)
   }
-  const canRecover = marks[0] === ':' ? startsExpression(peek(parser)) : is === 'end'
+  const canRecover = marks[0] === ':' ? startsExpression(peek(parser)) : kind === 'end'
   if (marks.length > 1 || !canRecover) abort(parser, `mismatched input '${text}' expecting ${expected}`)
   reportError(parser, `Syntax error: missing ${expected} at '${text}'`)
-  return { is: 'mark', text: marks[0]!, at }
+  return { kind: 'mark', text: marks[0]!, at }
 }
 
 const EXPRESSION_STARTS = `{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}`
 
 const startsExpression = (token: Token): boolean =>
-  token.is === 'mark' ? ['[', '{', '(', '.', '-', '!'].includes(token.text) : token.is !== 'end' && token.text !== 'in'
+  token.kind === 'mark'
+    ? ['[', '{', '(', '.', '-', '!'].includes(token.text)
+    : token.kind !== 'end' && token.text !== 'in'
 
 function expectExpressionStart(parser: Parser): void {
   const token = peek(parser)
   if (startsExpression(token)) return
-  if (token.is === 'end' || !startsExpression(peek(parser, 1)))
+  if (token.kind === 'end' || !startsExpression(peek(parser, 1)))
     abort(parser, `mismatched input '${token.text}' expecting ${EXPRESSION_STARTS}`)
   reportError(parser, `Syntax error: extraneous input '${token.text}' expecting ${EXPRESSION_STARTS}`)
   parser.next++
 }
 
 const call = (name: string, at: number, args: readonly Node[], target?: Node): Call => ({
-  is: 'call',
+  kind: 'call',
   name,
   target,
   args,
@@ -190,8 +192,8 @@ function parseUnary(parser: Parser): Node {
   expectExpressionStart(parser)
   const mark = accept(parser, '!', '-')
   if (!mark) return parsePostfix(parser, parsePrimary(parser))
-  const { is } = peek(parser)
-  if (mark.text === '-' && (is === 'int' || is === 'double'))
+  const { kind } = peek(parser)
+  if (mark.text === '-' && (kind === 'int' || kind === 'double'))
     return parsePostfix(parser, parseNumber(parser, { ...take(parser), at: mark.at }, '-'))
   let count = 1
   while (accept(parser, mark.text)) count++
@@ -217,12 +219,12 @@ function parseSelectOrCall(parser: Parser, of: Node, dot: Token): Node {
   const isOptional = accept(parser, '?') !== undefined
   const name = take(parser)
   if (Object.hasOwn(KEYWORDS, name.text)) abort(parser, `mismatched input '${name.text}' expecting IDENTIFIER`, name.at)
-  if (name.is !== 'name' || name.text === 'in') {
-    const end = name.is === 'end' ? parser.text.length : name.at + name.text.length
+  if (name.kind !== 'name' || name.text === 'in') {
+    const end = name.kind === 'end' ? parser.text.length : name.at + name.text.length
     abort(parser, `no viable alternative at input '${parser.text.slice(dot.at, end)}'`, name.at)
   }
   const open = isOptional ? undefined : accept(parser, '(')
-  if (!open) return { is: 'field', of, name: name.text, isOptional, at: dot.at }
+  if (!open) return { kind: 'field', of, name: name.text, isOptional, at: dot.at }
   return expandMacro(parser, call(name.text, open.at, args(parser), of))
 }
 
@@ -272,9 +274,9 @@ const MACROS: Readonly<Record<string, readonly (readonly [number, number])[]>> =
 }
 
 function simpleName(parser: Parser, node: Node, macro: string): string {
-  if (node.is === 'name' && node.name === '__result__')
+  if (node.kind === 'name' && node.name === '__result__')
     reportError(parser, 'iteration variable overwrites accumulator variable', node.at)
-  if (node.is === 'name') return node.name
+  if (node.kind === 'name') return node.name
   const isListMacro = macro === 'map' || macro === 'filter'
   reportError(parser, isListMacro ? 'argument is not an identifier' : 'argument must be a simple name', node.at)
   return ''
@@ -290,11 +292,11 @@ function expandMacro(parser: Parser, callNode: Call): Node {
   if (!form) return callNode
   const names = callArgs.slice(0, form[0]).map((node) => simpleName(parser, node, name))
   if (names[0] && names[0] === names[1]) reportError(parser, `duplicate variable name: ${names[0]}`, callArgs[1]!.at)
-  return { is: 'walk', name, range: target, names, steps: callArgs.slice(form[0]), at }
+  return { kind: 'walk', name, range: target, names, steps: callArgs.slice(form[0]), at }
 }
 
 function expandHas(parser: Parser, node: Node, at: number): Node {
-  if (node.is === 'field') return { is: 'has', of: node.of, name: node.name, at }
+  if (node.kind === 'field') return { kind: 'has', of: node.of, name: node.name, at }
   reportError(parser, 'invalid argument to has() macro', node.at)
   return node
 }
@@ -306,32 +308,32 @@ const KEYWORDS: Readonly<Record<string, Value>> = { true: true, false: false, nu
 
 const INT_LIMIT = 2n ** 63n
 
-function parseNumber(parser: Parser, { is, text, at }: Token, sign = ''): Node {
-  if (is === 'double' && !Number.isFinite(Number(text))) reportError(parser, 'invalid double literal', at)
-  if (is === 'double') return { is: 'literal', value: Number(sign + text), at }
+function parseNumber(parser: Parser, { kind, text, at }: Token, sign = ''): Node {
+  if (kind === 'double' && !Number.isFinite(Number(text))) reportError(parser, 'invalid double literal', at)
+  if (kind === 'double') return { kind: 'literal', value: Number(sign + text), at }
   const amount = BigInt(text.replace(/u$/i, '')) * (sign ? -1n : 1n)
-  const fits = is === 'uint' ? amount < INT_LIMIT * 2n : amount < INT_LIMIT && amount >= -INT_LIMIT
-  if (!fits) reportError(parser, `invalid ${is} literal`, at)
-  return { is: 'literal', value: is === 'uint' ? uintOf(amount) : amount, at }
+  const fits = kind === 'uint' ? amount < INT_LIMIT * 2n : amount < INT_LIMIT && amount >= -INT_LIMIT
+  if (!fits) reportError(parser, `invalid ${kind} literal`, at)
+  return { kind: 'literal', value: kind === 'uint' ? uintOf(amount) : amount, at }
 }
 
 function parsePrimary(parser: Parser): Node {
   const token = take(parser)
-  const { is, text, at } = token
-  if (is === 'mark') return parseBracketed(parser, token)
-  if (is === 'name')
+  const { kind, text, at } = token
+  if (kind === 'mark') return parseBracketed(parser, token)
+  if (kind === 'name')
     return Object.hasOwn(KEYWORDS, text)
-      ? { is: 'literal', value: KEYWORDS[text]!, at }
+      ? { kind: 'literal', value: KEYWORDS[text]!, at }
       : parseIdentifier(parser, token)
-  if (is === 'string') return { is: 'literal', value: stringValue(text), at }
-  if (is === 'bytes') return { is: 'literal', value: bytesOf(bytesValue(text.slice(1))), at }
+  if (kind === 'string') return { kind: 'literal', value: stringValue(text), at }
+  if (kind === 'bytes') return { kind: 'literal', value: bytesOf(bytesValue(text.slice(1))), at }
   return parseNumber(parser, token)
 }
 
 function parseBracketed(parser: Parser, { text, at }: Token): Node {
   if (text === '[') return parseList(parser, at)
   if (text === '{') return parseMap(parser, at)
-  if (text === '.' && peek(parser).is !== 'name')
+  if (text === '.' && peek(parser).kind !== 'name')
     abort(parser, `no viable alternative at input '.${peek(parser).text}'`)
   if (text === '.') return parseIdentifier(parser, take(parser))
   const inside = parseExpression(parser)
@@ -342,7 +344,7 @@ function parseBracketed(parser: Parser, { text, at }: Token): Node {
 /** The number of tokens in a qualified type name before a brace (`Object.spec{`); -1 if there is none. */
 function typeLength(parser: Parser): number {
   let length = 0
-  while (isPunctuation(peek(parser, length), '.') && peek(parser, length + 1).is === 'name') length += 2
+  while (isPunctuation(peek(parser, length), '.') && peek(parser, length + 1).kind === 'name') length += 2
   return isPunctuation(peek(parser, length), '{') ? length : -1
 }
 
@@ -364,9 +366,9 @@ function parseIdentifier(parser: Parser, { text, at }: Token): Node {
   const length = typeLength(parser)
   if (length >= 0) return parseObject(parser, text, length)
   const typeName = takeQualifiedTypeName(parser, text)
-  if (typeName) return { is: 'name', name: typeName, at }
+  if (typeName) return { kind: 'name', name: typeName, at }
   const open = accept(parser, '(')
-  return open ? expandMacro(parser, call(text, open.at, args(parser))) : { is: 'name', name: text, at }
+  return open ? expandMacro(parser, call(text, open.at, args(parser))) : { kind: 'name', name: text, at }
 }
 
 function parseObject(parser: Parser, first: string, length: number): Node {
@@ -382,13 +384,13 @@ function parseObject(parser: Parser, first: string, length: number): Node {
   while (!accept(parser, '}')) {
     const isOptional = accept(parser, '?') !== undefined
     const name = take(parser)
-    if (name.is !== 'name')
+    if (name.kind !== 'name')
       abort(parser, `mismatched input '${name.text}' expecting {'}', ',', '?', IDENTIFIER}`, name.at)
     const colon = expectToken(parser, ':')
     fields.push({ name: name.text, value: parseExpression(parser), isOptional, at: colon.at })
     if (!isPunctuation(peek(parser), '}')) expectToken(parser, '}', ',')
   }
-  return { is: 'object', type, fields, at }
+  return { kind: 'object', type, fields, at }
 }
 
 function parseList(parser: Parser, at: number): Node {
@@ -399,7 +401,7 @@ function parseList(parser: Parser, at: number): Node {
     items.push(parseExpression(parser))
     if (!isPunctuation(peek(parser), ']')) expectToken(parser, ']', ',')
   }
-  return { is: 'list', items, optional, at }
+  return { kind: 'list', items, optional, at }
 }
 
 function parseMap(parser: Parser, at: number): Node {
@@ -411,14 +413,14 @@ function parseMap(parser: Parser, at: number): Node {
     entries.push({ key, value: parseExpression(parser), isOptional })
     if (!isPunctuation(peek(parser), '}')) expectToken(parser, '}', ',')
   }
-  return { is: 'map', entries, at }
+  return { kind: 'map', entries, at }
 }
 
 function parseRoot(parser: Parser): Node {
   const node = parseExpression(parser)
-  const { is, text } = peek(parser)
-  const how = peek(parser, 1).is === 'end' ? 'extraneous' : 'mismatched'
-  if (is !== 'end') abort(parser, `${how} input '${text}' expecting <EOF>`)
+  const { kind, text } = peek(parser)
+  const how = peek(parser, 1).kind === 'end' ? 'extraneous' : 'mismatched'
+  if (kind !== 'end') abort(parser, `${how} input '${text}' expecting <EOF>`)
   return node
 }
 

@@ -16,7 +16,7 @@ function sizeOf(value: Value | undefined): number {
   if (typeof value !== 'object') return 1
   if (isList(value)) return value.length
   if (isMap(value)) return value.size
-  return isTaggedValue(value) && (value.type === 'bytes' || isOptional(value)) ? sizeOf(value.is as Value) : 1
+  return isTaggedValue(value) && (value.type === 'bytes' || isOptional(value)) ? sizeOf(value.value as Value) : 1
 }
 
 const isText = (value: Value | undefined): boolean => typeof value === 'string' || kindOf(value ?? null) === 'bytes'

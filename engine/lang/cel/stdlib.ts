@@ -24,7 +24,7 @@ import {
   valueEquals,
 } from './values.ts'
 
-const amountOf = ({ is }: TaggedValue): bigint => is as bigint
+const amountOf = ({ value: kind }: TaggedValue): bigint => kind as bigint
 
 const LIMIT = 2n ** 63n
 
@@ -119,7 +119,7 @@ const GENERAL: FunctionTable = {
 const ZEROS: readonly unknown[] = [null, false, 0n, 0, '']
 
 function isZero(value: Value): boolean {
-  if (['uint', 'bytes', 'duration'].includes(kindOf(value))) return isZero((value as TaggedValue).is as Value)
+  if (['uint', 'bytes', 'duration'].includes(kindOf(value))) return isZero((value as TaggedValue).value as Value)
   return (
     ZEROS.includes(value) || (Array.isArray(value) && value.length === 0) || (value instanceof Map && value.size === 0)
   )
@@ -127,16 +127,16 @@ function isZero(value: Value): boolean {
 
 const presentValues = (list: readonly TaggedValue[]): Value =>
   list.every((item) => kindOf(item) === 'optional_type')
-    ? list.flatMap(({ is }) => (is === undefined ? [] : [is as Value]))
+    ? list.flatMap(({ value: kind }) => (kind === undefined ? [] : [kind as Value]))
     : NO_OVERLOAD
 
 const OPTIONALS: FunctionTable = {
   'optional.of(A): optional_type(A)': optionalValue,
   'optional.ofNonZeroValue(A): optional_type(A)': (value: Value) => optionalValue(isZero(value) ? undefined : value),
   'optional.none(): optional_type(A)': () => optionalValue(undefined),
-  'optional_type(A).hasValue(): bool': ({ is }: TaggedValue) => is !== undefined,
-  'optional_type(A).value(): A': ({ is }: TaggedValue) =>
-    (is as Value | undefined) === undefined ? errorValue('optional.none() dereference') : (is as Value),
+  'optional_type(A).hasValue(): bool': ({ value: kind }: TaggedValue) => kind !== undefined,
+  'optional_type(A).value(): A': ({ value: kind }: TaggedValue) =>
+    (kind as Value | undefined) === undefined ? errorValue('optional.none() dereference') : (kind as Value),
   'optional_type(A).or(optional_type(A)): optional_type(A)': declared,
   'optional_type(A).orValue(A): A': declared,
   'optional.unwrap(list(optional_type(A))): list(A)': presentValues,
@@ -176,7 +176,7 @@ const readBool = (text: string): Value =>
 const CONVERSIONS: FunctionTable = {
   'string(string): string': (text: string) => text,
   'string(int): string': String,
-  'string(uint): string': (value: TaggedValue) => String(value.is),
+  'string(uint): string': (value: TaggedValue) => String(value.value),
   'string(double): string': (value: number) => (Object.is(value, -0) ? '-0' : goFloat(value, 6)),
   'string(bool): string': String,
   'string(bytes): string': decodeUtf8,
@@ -191,7 +191,7 @@ const CONVERSIONS: FunctionTable = {
   'uint(string): uint': readUnsigned,
   'double(double): double': (value: number) => value,
   'double(int): double': Number,
-  'double(uint): double': (value: TaggedValue) => Number(value.is),
+  'double(uint): double': (value: TaggedValue) => Number(value.value),
   'double(string): double': readDouble,
   'bool(bool): bool': (value: boolean) => value,
   'bool(string): bool': readBool,

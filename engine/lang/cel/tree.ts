@@ -10,7 +10,7 @@ export const RECURSION: Limit = { what: 'levels of brackets or of chained operat
 const TREE_DEPTH: Limit = { what: 'levels in the syntax tree of a CEL expression', max: 400 }
 
 export function childrenOf(node: Node): readonly Node[] {
-  switch (node.is) {
+  switch (node.kind) {
     case 'field':
     case 'has':
       return [node.of]
@@ -33,7 +33,7 @@ const UNCOUNTED_OPERATORS = ['_&&_', '_||_', '!_', '-_']
 
 /** Upstream counts selections, member calls, and operators other than the logical and unary ones. */
 function isCounted(node: Node): boolean {
-  if (node.is !== 'call') return node.is === 'field' || node.is === 'has' || node.is === 'walk'
+  if (node.kind !== 'call') return node.kind === 'field' || node.kind === 'has' || node.kind === 'walk'
   return node.target !== undefined || (/^[_@]/.test(node.name) && !UNCOUNTED_OPERATORS.includes(node.name))
 }
 

@@ -8,10 +8,10 @@ import { memoize } from '../../std/cache.ts'
 import { isGoInteger } from '../../std/go-value.ts'
 import { isLargeInteger, storedInteger } from '../../std/int64.ts'
 
-/** A tagged value. Only the functions of its type interpret `is`. */
+/** A tagged value. Only the functions of its type interpret `value`. */
 export interface TaggedValue {
   readonly type: string
-  readonly is: unknown
+  readonly value: unknown
 }
 
 /** An object whose fields are computed on access. */
@@ -48,14 +48,14 @@ export const isLazy = (value: unknown): value is Lazy => isPlainObject(value) &&
 export const isMap = (value: unknown): value is ReadonlyMap<Value, Value> => value instanceof Map
 export const isList = (value: unknown): value is readonly Value[] => Array.isArray(value)
 
-export const uintOf = (amount: bigint): TaggedValue => ({ type: 'uint', is: amount })
-export const bytesOf = (bytes: readonly number[]): TaggedValue => ({ type: 'bytes', is: bytes })
-export const optionalValue = (value: Value | undefined): TaggedValue => ({ type: 'optional_type', is: value })
-export const typeValue = (name: string): TaggedValue => ({ type: 'type', is: name })
+export const uintOf = (amount: bigint): TaggedValue => ({ type: 'uint', value: amount })
+export const bytesOf = (bytes: readonly number[]): TaggedValue => ({ type: 'bytes', value: bytes })
+export const optionalValue = (value: Value | undefined): TaggedValue => ({ type: 'optional_type', value })
+export const typeValue = (name: string): TaggedValue => ({ type: 'type', value: name })
 
 /** Timestamps are nanoseconds since 1970; durations are nanoseconds. */
-export const timestampValue = (nanos: bigint): TaggedValue => ({ type: 'timestamp', is: nanos })
-export const durationValue = (nanos: bigint): TaggedValue => ({ type: 'duration', is: nanos })
+export const timestampValue = (nanos: bigint): TaggedValue => ({ type: 'timestamp', value: nanos })
+export const durationValue = (nanos: bigint): TaggedValue => ({ type: 'duration', value: nanos })
 
 export const isOptional = (value: unknown): value is TaggedValue =>
   isTaggedValue(value) && value.type === 'optional_type'
@@ -75,7 +75,7 @@ const isNumber = (value: unknown): value is number | bigint => typeof value === 
 
 /** Unwraps a uint, because numbers compare across types. */
 export const plainNumber = (value: Value): Value =>
-  isTaggedValue(value) && value.type === 'uint' ? (value.is as bigint) : value
+  isTaggedValue(value) && value.type === 'uint' ? (value.value as bigint) : value
 
 /** The value of `type(value)`. */
 export const typeNamed = (value: Value): Value => typeValue(typeNameOf(kindOf(value)))
@@ -130,7 +130,7 @@ function identityText(value: Value): string {
   const plain = plainKey(value)
   if (isList(plain)) return `[${plain.map(identityText)}]`
   if (isMap(plain)) return `{${[...plain].map(identityText).sort()}}`
-  if (isTaggedValue(plain)) return `${plain.type}(${identityText(plain.is as Value)})`
+  if (isTaggedValue(plain)) return `${plain.type}(${identityText(plain.value as Value)})`
   return typeof plain === 'string' ? JSON.stringify(plain) : String(plain)
 }
 
@@ -184,7 +184,7 @@ export function compareValues(first: Value, second: Value): number {
   if (kind === 'string') return compareStrings(one as string, other as string)
   if (kind === 'bool') return Number(one) - Number(other)
   if (kind === 'bytes') return compareBytes(bytesIn(one), bytesIn(other))
-  return compareNumbers((one as TaggedValue).is as bigint, (other as TaggedValue).is as bigint)
+  return compareNumbers((one as TaggedValue).value as bigint, (other as TaggedValue).value as bigint)
 }
 
 /** Values of different types are unequal, except for numbers. */
@@ -194,7 +194,7 @@ export function valueEquals(first: Value, second: Value): boolean {
   if (isList(one) && isList(other)) return listEquals(one, other)
   if (isMap(one) && isMap(other)) return mapEquals(one, other)
   if (isTaggedValue(one) && isTaggedValue(other))
-    return one.type === other.type && valueEquals(one.is as Value, other.is as Value)
+    return one.type === other.type && valueEquals(one.value as Value, other.value as Value)
   return one === other
 }
 
@@ -215,9 +215,9 @@ export function jsonOfValue(value: Value): unknown {
   if (typeof value === 'bigint') return storedInteger(value)
   if (isList(value)) return value.map(jsonOfValue)
   if (isMap(value)) return Object.fromEntries([...value].map(([key, inner]) => [keyText(key), jsonOfValue(inner)]))
-  return isTaggedValue(value) ? jsonOfValue(value.is as Value) : value
+  return isTaggedValue(value) ? jsonOfValue(value.value as Value) : value
 }
 
 /** The bytes of a string or bytes value. */
 export const bytesIn = (value: Value): readonly number[] =>
-  typeof value === 'string' ? utf8Bytes(value) : ((value as TaggedValue).is as readonly number[])
+  typeof value === 'string' ? utf8Bytes(value) : ((value as TaggedValue).value as readonly number[])

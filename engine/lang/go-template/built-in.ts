@@ -8,7 +8,7 @@ import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
 import { spend } from '../../std/budget.ts'
 import { byteLength } from '../../std/byte-length.ts'
 import { type Functions, functions, withCosts } from './call.ts'
-import { fail } from './fault.ts'
+import { fail } from './errors.ts'
 import { COPIES_TEXT, type Cost, LISTS_KEYS } from './meter.ts'
 import {
   exactInteger,

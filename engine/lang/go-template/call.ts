@@ -11,7 +11,7 @@ export type Kind = 'any' | 'string' | 'int' | 'int64' | 'float64' | 'bool' | 'ma
 
 export interface GoFunction {
   readonly name: string
-  readonly takes: readonly Kind[]
+  readonly parameterKinds: readonly Kind[]
   /** The kind of the variadic parameter. */
   readonly rest?: Kind
   /** Receives integers as plain numbers. */
@@ -29,7 +29,7 @@ function functionOf(signature: string, run: GoFunction['run']): GoFunction {
   const [, name, list, resultKind] = SIGNATURE.exec(signature)!
   const kinds = list === '' ? [] : list!.split(', ')
   const rest = kinds.at(-1)?.startsWith('...') ? (kinds.pop()!.slice(3) as Kind) : undefined
-  return { name: name!, takes: kinds as Kind[], run, resultKind: resultKind as Kind, ...(rest && { rest }) }
+  return { name: name!, parameterKinds: kinds as Kind[], run, resultKind: resultKind as Kind, ...(rest && { rest }) }
 }
 
 /** `functions({ 'repeat(int, string) string': (count: number, text: string) => text.repeat(count) })` */

@@ -18,7 +18,7 @@ import {
   TYPE_OF,
   toArgument,
 } from './call.ts'
-import { type Fault, fail, isFault, recover, recovering } from './fault.ts'
+import { fail, isTemplateError, recover, recovering, type TemplateError } from './errors.ts'
 import {
   COPIES_TEXT,
   checkTextLength,
@@ -73,7 +73,7 @@ export interface TemplateSet {
 }
 
 const isEmpty = ({ nodes }: Definition): boolean =>
-  nodes.every((node) => node.is === 'text' && /^[ \t\r\n]*$/.test(node.text))
+  nodes.every((node) => node.kind === 'text' && /^[ \t\r\n]*$/.test(node.text))
 
 /** Parses a text and adds its templates to the set. An empty template does not replace an existing one. */
 export function addTemplate(set: TemplateSet, name: string, text: string): void {
@@ -90,8 +90,8 @@ export function parseFor({ functions }: TemplateSet, name: string, text: string)
   const parsed = recovering(() =>
     parseDefinitions({ name, text }, (identifier) => Object.hasOwn(functions, identifier)),
   )
-  if (!isFault(parsed)) return parsed
-  return fail(parsed.fault.startsWith('template: ') ? parsed.fault : `template: ${name}:1: ${parsed.fault}`)
+  if (!isTemplateError(parsed)) return parsed
+  return fail(parsed.message.startsWith('template: ') ? parsed.message : `template: ${name}:1: ${parsed.message}`)
 }
 
 /** `isBoxed` marks a value taken from a map or list, whose static Go type is `interface {}`. */
@@ -117,9 +117,9 @@ interface ExecState {
 
 function nodeText(node: ErrorNode): string {
   if ('operands' in node) return callText(node)
-  if (!('is' in node)) return pipelineText(node)
-  if (node.is === 'pipeline') return pipelineText(node.pipeline)
-  if (node.is !== 'template') return textOf(node)
+  if (!('kind' in node)) return pipelineText(node)
+  if (node.kind === 'pipeline') return pipelineText(node.pipeline)
+  if (node.kind !== 'template') return textOf(node)
   return `{{template ${goQuote(node.name)}${node.pipeline ? ` ${pipelineText(node.pipeline)}` : ''}}}`
 }
 
@@ -136,7 +136,7 @@ function execError({ definition, currentNode }: ExecState, message: string, caus
   return fail(`template: ${location}: ${message}`, cause)
 }
 
-/** Runs one template of a set. Throws a `Fault` on an execution error. */
+/** Runs one template of a set. Throws a `TemplateError` on an execution error. */
 export function execute(set: TemplateSet, name: string, data: Value, into: Printed = { out: '' }): string {
   const definition = set.definitions.get(name)
   if (!definition) return fail(`template: no template ${goQuote(name)} associated with template "gotpl"`)
@@ -156,21 +156,21 @@ export function executeDefinition(
     // Only the outermost template reports an exceeded limit, so that no function can handle it.
     const flow = recovering(() => runNodes(run, dot, definition.nodes))
     set.meter.depth = 0
-    return isFault(flow) ? failAt(run, flow) : into.out
+    return isTemplateError(flow) ? failAt(run, flow) : into.out
   }
   try {
     runNodes(run, dot, definition.nodes)
     return into.out
   } catch (thrown) {
-    const fault = recover(thrown)
+    const error = recover(thrown)
     // Each enclosing template copies the message into its own.
-    spend(set.meter.steps, fault.fault.length * PER_COPIED_CHAR)
-    return failAt(run, fault)
+    spend(set.meter.steps, error.message.length * PER_COPIED_CHAR)
+    return failAt(run, error)
   }
 }
 
-const failAt = (run: ExecState, { fault, cause }: Fault): never =>
-  fault.startsWith('template: ') ? fail(fault, cause) : execError(run, fault)
+const failAt = (run: ExecState, { message, cause }: TemplateError): never =>
+  message.startsWith('template: ') ? fail(message, cause) : execError(run, message)
 
 /** Whether another template must not be invoked. The parser limits the nesting within a template. */
 export const isTooDeep = ({ meter }: TemplateSet): boolean => meter.depth > TEMPLATE_DEPTH.max
@@ -205,7 +205,7 @@ function holds(run: ExecState, value: Value): boolean {
 }
 
 function runNode(run: ExecState, dot: TypedValue, node: Node): Flow {
-  switch (node.is) {
+  switch (node.kind) {
     case 'text':
       write(run, node.text)
       return 'done'
@@ -222,14 +222,14 @@ function runNode(run: ExecState, dot: TypedValue, node: Node): Flow {
     case 'template':
       return runTemplate(run, dot, node)
     default:
-      return node.is
+      return node.kind
   }
 }
 
 function runCondition(run: ExecState, dot: TypedValue, node: Control): Flow {
   const depth = run.variables.length
   const value = evaluatePipeline(run, dot, node.pipeline)
-  const inner = node.is === 'with' ? { value, isBoxed: false } : dot
+  const inner = node.kind === 'with' ? { value, isBoxed: false } : dot
   const runsBody = holds(run, value)
   run.set.onBranch?.(run.definition, node, runsBody)
   const flow = runsBody ? runNodes(run, inner, node.body) : runNodes(run, dot, node.otherwise)
@@ -325,21 +325,21 @@ function evaluatePipeline(run: ExecState, dot: TypedValue, pipeline: Pipeline): 
 
 function evaluateCall(run: ExecState, dot: TypedValue, call: Call, final: Final): TypedValue {
   const [first, ...others] = call.operands
-  if (first.is === 'function') {
+  if (first.kind === 'function') {
     run.currentNode = first
     return callFunction(run, dot, run.set.functions[first.name]!, { node: call, operands: others, final })
   }
-  if (first.is === 'field' || first.is === 'chain' || (first.is === 'variable' && first.names.length > 0))
+  if (first.kind === 'field' || first.kind === 'chain' || (first.kind === 'variable' && first.names.length > 0))
     return followFields(run, dot, first, { node: first, operands: others, final })
-  if (first.is !== 'pipeline') run.currentNode = first
+  if (first.kind !== 'pipeline') run.currentNode = first
   if (others.length > 0 || final.length > 0) execError(run, `can't give argument to non-function ${nodeText(first)}`)
-  if (first.is === 'nil') return execError(run, 'nil is not a command')
+  if (first.kind === 'nil') return execError(run, 'nil is not a command')
   return evaluate(run, dot, first)
 }
 
 function evaluate(run: ExecState, dot: TypedValue, operand: Operand): TypedValue {
   run.currentNode = operand
-  switch (operand.is) {
+  switch (operand.kind) {
     case 'dot':
       return dot
     case 'nil':
@@ -363,13 +363,13 @@ interface Invocation {
   readonly final: Final
 }
 
-type WithFields = Operand & { is: 'field' | 'variable' | 'chain' }
+type WithFields = Operand & { kind: 'field' | 'variable' | 'chain' }
 
 function followFields(run: ExecState, dot: TypedValue, operand: WithFields, invocation: Invocation): TypedValue {
   run.currentNode = operand
   let typedValue = dot
-  if (operand.is === 'variable') typedValue = variableNamed(run, operand.name)[1]
-  if (operand.is === 'chain') typedValue = evaluate(run, dot, operand.of)
+  if (operand.kind === 'variable') typedValue = variableNamed(run, operand.name)[1]
+  if (operand.kind === 'chain') typedValue = evaluate(run, dot, operand.of)
   spend(run.set.meter.steps, operand.names.length / 2)
   for (const [index, name] of operand.names.entries()) {
     const isLast = index === operand.names.length - 1
@@ -404,12 +404,12 @@ function fieldOf(
   return hasStringValues(value) ? { value: '', isBoxed: false } : { value: null, isBoxed: true }
 }
 
-function checkCount(run: ExecState, { name, takes, rest }: GoFunction, { operands, final }: Invocation): void {
+function checkCount(run: ExecState, { name, parameterKinds, rest }: GoFunction, { operands, final }: Invocation): void {
   const count = operands.length + final.length
-  if (rest && count < takes.length)
-    execError(run, `wrong number of args for ${name}: want at least ${takes.length} got ${operands.length}`)
-  if (!rest && count !== takes.length)
-    execError(run, `wrong number of args for ${name}: want ${takes.length} got ${count}`)
+  if (rest && count < parameterKinds.length)
+    execError(run, `wrong number of args for ${name}: want at least ${parameterKinds.length} got ${operands.length}`)
+  if (!rest && count !== parameterKinds.length)
+    execError(run, `wrong number of args for ${name}: want ${parameterKinds.length} got ${count}`)
 }
 
 const CALL_STEPS = 3
@@ -418,7 +418,7 @@ function callFunction(run: ExecState, dot: TypedValue, fn: GoFunction, invocatio
   const { operands, final, node } = invocation
   checkCount(run, fn, invocation)
   if (fn.name === 'and' || fn.name === 'or') return shortCircuit(run, dot, fn.name === 'or', invocation)
-  const kindAt = (index: number): Kind => fn.takes[index] ?? fn.rest!
+  const kindAt = (index: number): Kind => fn.parameterKinds[index] ?? fn.rest!
   const args = operands.map((operand, index) => argumentOf(run, dot, operand, kindAt(index)))
   if (final.length > 0) args.push(validateType(run, final[0]!, kindAt(args.length)))
   const { steps } = run.set.meter
@@ -434,8 +434,8 @@ function callFunction(run: ExecState, dot: TypedValue, fn: GoFunction, invocatio
     return { value, isBoxed: resultKind === 'any' }
   } catch (thrown) {
     run.currentNode = node
-    const fault = recover(thrown)
-    return execError(run, `error calling ${fn.name}: ${fault.fault}`, fault)
+    const error = recover(thrown)
+    return execError(run, `error calling ${fn.name}: ${error.message}`, error)
   }
 }
 
@@ -459,12 +459,13 @@ const CONSTANTS: Readonly<Partial<Record<Kind, string>>> = {
 
 function argumentOf(run: ExecState, dot: TypedValue, operand: Operand, kind: Kind): Value {
   run.currentNode = operand
-  if (operand.is === 'nil') return mayBeNil(kind) ? null : execError(run, `cannot assign nil to ${TYPE_OF[kind]}`)
-  if (operand.is !== 'constant' && operand.is !== 'number') return validateType(run, evaluate(run, dot, operand), kind)
+  if (operand.kind === 'nil') return mayBeNil(kind) ? null : execError(run, `cannot assign nil to ${TYPE_OF[kind]}`)
+  if (operand.kind !== 'constant' && operand.kind !== 'number')
+    return validateType(run, evaluate(run, dot, operand), kind)
   const { value } = evaluate(run, dot, operand)
   if (kind === 'any' || matchesKind(value, kind)) return value
-  if (operand.is === 'number' && kind === 'float64') return Number(value)
-  const isIntegral = operand.is === 'number' && Number.isInteger(Number(value))
+  if (operand.kind === 'number' && kind === 'float64') return Number(value)
+  const isIntegral = operand.kind === 'number' && Number.isInteger(Number(value))
   if (isIntegral && kind === 'int64') return isInteger(value) ? exactInteger(value) : BigInt(Number(value))
   if (isIntegral && kind === 'int') return int(Number(value))
   const expected = CONSTANTS[kind]

@@ -6,20 +6,20 @@
  * Left out: custom delimiters and complex numbers.
  */
 import { goQuote } from '../../std/go-text.ts'
-import { fail } from './fault.ts'
+import { fail } from './errors.ts'
 
 export interface Token {
-  readonly is: 'name' | 'field' | 'variable' | 'text' | 'number' | 'symbol' | 'end'
+  readonly kind: 'name' | 'field' | 'variable' | 'text' | 'number' | 'symbol' | 'end'
   readonly text: string
   readonly at: number
   /** Whether whitespace precedes the token, which separates arguments. */
-  readonly apart: boolean
+  readonly followsSpace: boolean
 }
 
 /** Literal text, or the tokens of an action. */
 export type Segment =
-  | { readonly is: 'text'; readonly text: string; readonly at: number }
-  | { readonly is: 'action'; readonly words: readonly Token[]; readonly at: number }
+  | { readonly kind: 'text'; readonly text: string; readonly at: number }
+  | { readonly kind: 'action'; readonly words: readonly Token[]; readonly at: number }
 
 export interface Source {
   readonly name: string
@@ -67,21 +67,21 @@ const UNCLOSED: Readonly<Record<string, string>> = {
 /** The characters that can end a token. */
 const TERMINATOR = /[\s,|:=()]|$/y
 
-function readToken(source: Source, from: number, at: number, apart: boolean): Token {
+function readToken(source: Source, from: number, at: number, followsSpace: boolean): Token {
   TOKEN.lastIndex = at
   const match = TOKEN.exec(source.text)
   const char = String.fromCodePoint(source.text.codePointAt(at)!)
   if (!match || /^["'`:]$/.test(match[0]))
     return actionFault(source, from, at, UNCLOSED[char] ?? `unrecognized character in action: ${unicodeOf(char)}`)
-  const is = KINDS[match.findIndex((group, index) => index > 0 && group !== undefined)] as Token['is']
+  const kind = KINDS[match.findIndex((group, index) => index > 0 && group !== undefined)] as Token['kind']
   const rest = source.text.slice(at + match[0].length, at + match[0].length + 2)
   const next = rest.charAt(0)
-  const needsNoTerminator = is === 'symbol' || is === 'text' || /^(?:[."`]|\}\})/.test(rest)
+  const needsNoTerminator = kind === 'symbol' || kind === 'text' || /^(?:[."`]|\}\})/.test(rest)
   if (!needsNoTerminator && matchAt(TERMINATOR, source.text, at + match[0].length) === undefined)
-    return is === 'number'
+    return kind === 'number'
       ? actionFault(source, from, at, `bad number syntax: ${goQuote(match[0] + next)}`)
       : actionFault(source, from, at, `bad character ${unicodeOf(next)}`)
-  return { is, text: match[0], at, apart }
+  return { kind, text: match[0], at, followsSpace }
 }
 
 interface Action {
@@ -93,20 +93,20 @@ interface Action {
 function readAction(source: Source, from: number): Action {
   const tokens: Token[] = []
   let depth = 0
-  for (let at = from, apart = false; ; ) {
+  for (let at = from, followsSpace = false; ; ) {
     const end = matchAt(END, source.text, at)
     if (end !== undefined) {
       if (depth > 0) return actionFault(source, from, at, 'unclosed left paren')
-      tokens.push({ is: 'end', text: '', at, apart })
+      tokens.push({ kind: 'end', text: '', at, followsSpace })
       return { words: tokens, end: afterAction(source, at, end) }
     }
     if (at >= source.text.length) return actionFault(source, from, at, 'unclosed action')
     const whitespace = matchAt(ACTION_WHITESPACE, source.text, at)!
     at += whitespace.length
-    apart ||= whitespace !== ''
+    followsSpace ||= whitespace !== ''
     if (whitespace !== '') continue
-    const token = readToken(source, from, at, apart)
-    apart = false
+    const token = readToken(source, from, at, followsSpace)
+    followsSpace = false
     depth += token.text === '(' ? 1 : token.text === ')' ? -1 : 0
     if (depth < 0) return actionFault(source, from, at, 'unexpected right paren')
     tokens.push(token)
@@ -142,7 +142,7 @@ export function* lex(source: Source): Generator<Segment, void> {
     const trims = open >= 0 && /^-[ \t\r\n]/.test(text.slice(open + 2, open + 4))
     const between = text.slice(at, open < 0 ? text.length : open)
     const literal = trims ? withoutTrailingSpace(between) : between
-    if (literal !== '') yield { is: 'text', text: literal, at }
+    if (literal !== '') yield { kind: 'text', text: literal, at }
     if (open < 0) break
     const begin = open + (trims ? 4 : 2)
     if (text.startsWith('/*', begin)) {
@@ -150,7 +150,7 @@ export function* lex(source: Source): Generator<Segment, void> {
       continue
     }
     const action = readAction(source, begin)
-    yield { is: 'action', words: action.words, at: open }
+    yield { kind: 'action', words: action.words, at: open }
     at = action.end
   }
 }

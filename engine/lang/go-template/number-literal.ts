@@ -3,7 +3,7 @@
  *
  * Upstream: text/template/parse/node.go (newNumber), text/template/exec.go (idealConstant)
  */
-import { fail } from './fault.ts'
+import { fail } from './errors.ts'
 import { unquoted } from './parser.ts'
 import { int, type Value } from './values.ts'
 

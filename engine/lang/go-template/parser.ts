@@ -17,14 +17,14 @@ export interface FieldsOf extends Positioned {
 
 export type Operand = Positioned &
   (
-    | { readonly is: 'dot' | 'nil' }
-    | { readonly is: 'constant'; readonly value: boolean | string; readonly text: string }
-    | { readonly is: 'number'; readonly text: string }
-    | { readonly is: 'field'; readonly names: readonly string[] }
-    | { readonly is: 'variable'; readonly name: string; readonly names: readonly string[] }
-    | { readonly is: 'chain'; readonly of: Operand; readonly names: readonly string[] }
-    | { readonly is: 'function'; readonly name: string }
-    | { readonly is: 'pipeline'; readonly pipeline: Pipeline }
+    | { readonly kind: 'dot' | 'nil' }
+    | { readonly kind: 'constant'; readonly value: boolean | string; readonly text: string }
+    | { readonly kind: 'number'; readonly text: string }
+    | { readonly kind: 'field'; readonly names: readonly string[] }
+    | { readonly kind: 'variable'; readonly name: string; readonly names: readonly string[] }
+    | { readonly kind: 'chain'; readonly of: Operand; readonly names: readonly string[] }
+    | { readonly kind: 'function'; readonly name: string }
+    | { readonly kind: 'pipeline'; readonly pipeline: Pipeline }
   )
 
 export interface Call extends Positioned {
@@ -38,22 +38,22 @@ export interface Pipeline extends Positioned {
 }
 
 export interface Control extends Positioned {
-  readonly is: 'if' | 'with' | 'range'
+  readonly kind: 'if' | 'with' | 'range'
   readonly pipeline: Pipeline
   readonly body: readonly Node[]
   readonly otherwise: readonly Node[]
 }
 
 export interface TemplateInvocation extends Positioned {
-  readonly is: 'template'
+  readonly kind: 'template'
   readonly name: string
   readonly pipeline: Pipeline | undefined
 }
 
 export type Node =
-  | { readonly is: 'text'; readonly text: string }
-  | { readonly is: 'action'; readonly pipeline: Pipeline }
-  | { readonly is: 'break' | 'continue' }
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'action'; readonly pipeline: Pipeline }
+  | { readonly kind: 'break' | 'continue' }
   | Control
   | TemplateInvocation
 
@@ -88,7 +88,7 @@ interface Reader {
 const peek = (reader: Reader): Token => reader.words[reader.at]!
 const take = (reader: Reader): Token => reader.words[reader.at++]!
 
-const isSymbol = (token: Token | undefined, text: string): boolean => token?.is === 'symbol' && token.text === text
+const isSymbol = (token: Token | undefined, text: string): boolean => token?.kind === 'symbol' && token.text === text
 
 const syntaxError = ({ parser }: Reader, at: number, message: string): never => parseFault(parser.source, at, message)
 
@@ -99,7 +99,7 @@ function descend(reader: Reader, at: number): void {
 const KEYWORDS = /^(if|with|range|else|end|define|block|template|break|continue|nil)$/
 
 function describeToken(token: Token): string {
-  if (token.is === 'end') return '"}}"'
+  if (token.kind === 'end') return '"}}"'
   return token.text === '.' || KEYWORDS.test(token.text) ? `<${token.text}>` : goQuote(token.text)
 }
 
@@ -136,16 +136,16 @@ function parseList(parser: Parser): List {
   for (;;) {
     const { value: piece } = parser.pieces.next()
     if (!piece) return { nodes }
-    if (piece.is === 'text') {
-      nodes.push({ is: 'text', text: piece.text })
+    if (piece.kind === 'text') {
+      nodes.push({ kind: 'text', text: piece.text })
       continue
     }
     const reader: Reader = { parser, words: piece.words, at: 0 }
     const first = peek(reader)
-    const keyword = first.is === 'name' ? first.text : ''
+    const keyword = first.kind === 'name' ? first.text : ''
     if (keyword === 'end' || keyword === 'else') {
       take(reader)
-      if (keyword === 'end' && peek(reader).is !== 'end') unexpected(reader, peek(reader), 'end')
+      if (keyword === 'end' && peek(reader).kind !== 'end') unexpected(reader, peek(reader), 'end')
       return { nodes, ended: first, reader }
     }
     const node = parseAction(reader, keyword)
@@ -172,25 +172,25 @@ function parseAction(reader: Reader, keyword: string): Node | undefined {
     case 'break':
     case 'continue':
       if (reader.parser.ranges === 0) syntaxError(reader, peek(reader).at, `{{${keyword}}} outside {{range}}`)
-      return { is: keyword }
+      return { kind: keyword }
     default:
-      return { is: 'action', pipeline: parsePipeline(reader, 'command') }
+      return { kind: 'action', pipeline: parsePipeline(reader, 'command') }
   }
 }
 
 /** Parses up to the matching `end`, where the block's variables go out of scope. */
-function parseControl(reader: Reader, is: Control['is'], at: number): Node {
+function parseControl(reader: Reader, kind: Control['kind'], at: number): Node {
   const { parser } = reader
   const outerVariables = parser.variables.length
   descend(reader, at)
-  const pipeline = parsePipeline(reader, is)
-  if (is === 'range') parser.ranges++
+  const pipeline = parsePipeline(reader, kind)
+  if (kind === 'range') parser.ranges++
   const body = parseInner(parser)
-  if (is === 'range') parser.ranges--
-  const otherwise = body.ended!.text === 'end' ? [] : parseElse(body.reader!, is)
+  if (kind === 'range') parser.ranges--
+  const otherwise = body.ended!.text === 'end' ? [] : parseElse(body.reader!, kind)
   parser.variables.length = outerVariables
   parser.nesting--
-  return { is, pipeline, body: body.nodes, otherwise, at }
+  return { kind, pipeline, body: body.nodes, otherwise, at }
 }
 
 function parseInner(parser: Parser): List {
@@ -200,10 +200,11 @@ function parseInner(parser: Parser): List {
   return list.ended ? list : parseFault(parser.source, parser.source.text.length, 'unexpected EOF')
 }
 
-function parseElse(reader: Reader, is: Control['is']): readonly Node[] {
+function parseElse(reader: Reader, kind: Control['kind']): readonly Node[] {
   const next = peek(reader)
-  if (next.is === 'name' && next.text === is && is !== 'range') return [parseControl(reader, is, take(reader).at)]
-  if (next.is !== 'end') unexpected(reader, next, 'else')
+  if (next.kind === 'name' && next.text === kind && kind !== 'range')
+    return [parseControl(reader, kind, take(reader).at)]
+  if (next.kind !== 'end') unexpected(reader, next, 'else')
   const list = parseInner(reader.parser)
   return list.ended!.text === 'end'
     ? list.nodes
@@ -212,8 +213,8 @@ function parseElse(reader: Reader, is: Control['is']): readonly Node[] {
 
 function parseName(reader: Reader, context: string): string {
   const token = take(reader)
-  if (token.is === 'text' && hasInvalidEscape(token.text)) syntaxError(reader, token.at, 'invalid syntax')
-  return token.is === 'text' ? unquoted(token.text) : unexpected(reader, token, context)
+  if (token.kind === 'text' && hasInvalidEscape(token.text)) syntaxError(reader, token.at, 'invalid syntax')
+  return token.kind === 'text' ? unquoted(token.text) : unexpected(reader, token, context)
 }
 
 /** Parses the body of a named template, which has its own variable scope. */
@@ -228,7 +229,7 @@ function parseNamed({ parser }: Reader, name: string, context: string): void {
 
 function parseDefine(reader: Reader): undefined {
   const name = parseName(reader, 'define clause')
-  if (peek(reader).is !== 'end') unexpected(reader, peek(reader), 'define clause')
+  if (peek(reader).kind !== 'end') unexpected(reader, peek(reader), 'define clause')
   parseNamed(reader, name, 'define clause')
 }
 
@@ -239,23 +240,24 @@ function parseBlock(reader: Reader): Node {
   descend(reader, at)
   parseNamed(reader, name, 'block clause')
   reader.parser.nesting--
-  return { is: 'template', name, pipeline, at }
+  return { kind: 'template', name, pipeline, at }
 }
 
 function parseInvocation(reader: Reader): Node {
   const { at } = peek(reader)
   const name = parseName(reader, 'template clause')
-  const pipeline = peek(reader).is === 'end' ? undefined : parsePipeline(reader, 'template clause')
-  return { is: 'template', name, pipeline, at }
+  const pipeline = peek(reader).kind === 'end' ? undefined : parsePipeline(reader, 'template clause')
+  return { kind: 'template', name, pipeline, at }
 }
 
-const isValue = ({ is }: Operand): boolean => is === 'constant' || is === 'number' || is === 'dot' || is === 'nil'
+const isValue = ({ kind }: Operand): boolean =>
+  kind === 'constant' || kind === 'number' || kind === 'dot' || kind === 'nil'
 
 function parsePipeline(reader: Reader, context: string): Pipeline {
   const { at } = peek(reader)
   const declared = parseDeclarations(reader, context)
   const end = peek(reader)
-  if (end.is === 'end' || isSymbol(end, ')')) syntaxError(reader, end.at, `missing value for ${context}`)
+  if (end.kind === 'end' || isSymbol(end, ')')) syntaxError(reader, end.at, `missing value for ${context}`)
   const calls: Call[] = []
   for (;;) {
     const call = parseCall(reader, context)
@@ -264,11 +266,11 @@ function parsePipeline(reader: Reader, context: string): Pipeline {
     calls.push(call)
     if (!isSymbol(peek(reader), '|')) break
     take(reader)
-    if (peek(reader).is === 'end' || isSymbol(peek(reader), ')')) break
+    if (peek(reader).kind === 'end' || isSymbol(peek(reader), ')')) break
   }
   const next = peek(reader)
   const isInParentheses = context === 'parenthesized pipeline'
-  if (isInParentheses ? !isSymbol(next, ')') : next.is !== 'end') unexpected(reader, next, context)
+  if (isInParentheses ? !isSymbol(next, ')') : next.kind !== 'end') unexpected(reader, next, context)
   return { ...declared, calls, at }
 }
 
@@ -279,8 +281,8 @@ const MAX_DECLARATION_TOKENS = 6
 function parseDeclarations(reader: Reader, context: string): Pick<Pipeline, 'declares' | 'assigns'> {
   const tokens = reader.words.slice(reader.at, reader.at + MAX_DECLARATION_TOKENS)
   const [first] = tokens
-  const names = first?.is === 'variable' ? [first.text] : []
-  while (isSymbol(tokens[names.length * 2 - 1], ',') && tokens[names.length * 2]?.is === 'variable')
+  const names = first?.kind === 'variable' ? [first.text] : []
+  while (isSymbol(tokens[names.length * 2 - 1], ',') && tokens[names.length * 2]?.kind === 'variable')
     names.push(tokens[names.length * 2]!.text)
   const sign = names.length > 0 ? reader.words[reader.at + names.length * 2 - 1] : undefined
   if (!isSymbol(sign, ':=') && !isSymbol(sign, '=')) return { declares: [], assigns: false }
@@ -291,7 +293,7 @@ function parseDeclarations(reader: Reader, context: string): Pick<Pipeline, 'dec
   return { declares: names, assigns: sign!.text === '=' }
 }
 
-const endsCall = (token: Token): boolean => token.is === 'end' || isSymbol(token, '|') || isSymbol(token, ')')
+const endsCall = (token: Token): boolean => token.kind === 'end' || isSymbol(token, '|') || isSymbol(token, ')')
 
 function parseCall(reader: Reader, context: string): Call {
   const { at } = peek(reader)
@@ -299,7 +301,7 @@ function parseCall(reader: Reader, context: string): Call {
   const first = parseOperand(reader, context)
   const others: Operand[] = []
   while (!endsCall(peek(reader))) {
-    if (!peek(reader).apart) unexpected(reader, peek(reader), 'operand')
+    if (!peek(reader).followsSpace) unexpected(reader, peek(reader), 'operand')
     others.push(parseOperand(reader, 'operand'))
   }
   return { operands: [first, ...others], at }
@@ -309,36 +311,36 @@ function parseOperand(reader: Reader, context: string): Operand {
   const operand = parseTerm(reader, context)
   const at = peek(reader).at
   const names: string[] = []
-  while (peek(reader).is === 'field' && !peek(reader).apart) names.push(take(reader).text.slice(1))
+  while (peek(reader).kind === 'field' && !peek(reader).followsSpace) names.push(take(reader).text.slice(1))
   if (names.length === 0) return operand
-  if (operand.is === 'field' || operand.is === 'variable')
+  if (operand.kind === 'field' || operand.kind === 'variable')
     return { ...operand, names: [...operand.names, ...names], at }
   if (isValue(operand)) syntaxError(reader, at, `unexpected . after term ${goQuote(textOf(operand))}`)
-  return { is: 'chain', of: operand, names, at }
+  return { kind: 'chain', of: operand, names, at }
 }
 
 function parseTerm(reader: Reader, context: string): Operand {
   const token = take(reader)
   const { text, at } = token
-  switch (token.is) {
+  switch (token.kind) {
     case 'field':
-      return { is: 'field', names: [text.slice(1)], at }
+      return { kind: 'field', names: [text.slice(1)], at }
     case 'variable':
       if (text !== '$' && reader.parser.variables.lastIndexOf(text) < 0)
         syntaxError(reader, at, `undefined variable ${goQuote(text)}`)
-      return { is: 'variable', name: text, names: [], at }
+      return { kind: 'variable', name: text, names: [], at }
     case 'text':
       if (hasInvalidEscape(text)) syntaxError(reader, at, 'invalid syntax')
       if (text.startsWith("'") && [...unquoted(text)].length !== 1)
         syntaxError(reader, at, `malformed character constant: ${text}`)
-      return text.startsWith("'") ? { is: 'number', text, at } : { is: 'constant', value: unquoted(text), text, at }
+      return text.startsWith("'") ? { kind: 'number', text, at } : { kind: 'constant', value: unquoted(text), text, at }
     case 'number':
       checkNumber(reader, token)
-      return { is: 'number', text, at }
+      return { kind: 'number', text, at }
     case 'name':
       return parseIdentifier(reader, token)
     default:
-      if (text === '.') return { is: 'dot', at }
+      if (text === '.') return { kind: 'dot', at }
       return text === '(' ? parseInParentheses(reader) : unexpected(reader, token, context)
   }
 }
@@ -359,14 +361,14 @@ function parseInParentheses(reader: Reader): Operand {
   const pipeline = parsePipeline(reader, 'parenthesized pipeline')
   reader.parser.nesting--
   take(reader)
-  return { is: 'pipeline', pipeline, at: pipeline.at }
+  return { kind: 'pipeline', pipeline, at: pipeline.at }
 }
 
 function parseIdentifier(reader: Reader, { text, at }: Token): Operand {
-  if (text === 'true' || text === 'false') return { is: 'constant', value: text === 'true', text, at }
-  if (text === 'nil') return { is: 'nil', at }
+  if (text === 'true' || text === 'false') return { kind: 'constant', value: text === 'true', text, at }
+  if (text === 'nil') return { kind: 'nil', at }
   if (!reader.parser.isFunction(text)) syntaxError(reader, at, `function ${goQuote(text)} not defined`)
-  return { is: 'function', name: text, at }
+  return { kind: 'function', name: text, at }
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\u0007', b: '\b', f: '\f', v: '\v' }
@@ -390,7 +392,7 @@ const fieldsText = (names: readonly string[]): string => names.map((name) => `.$
 
 /** Formats a node as error messages quote it. */
 export function textOf(operand: Operand): string {
-  switch (operand.is) {
+  switch (operand.kind) {
     case 'dot':
       return '.'
     case 'field':

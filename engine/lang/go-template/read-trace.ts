@@ -7,17 +7,17 @@
  */
 import { setOwn } from '../../std/own.ts'
 import { type Functions, type GoFunction, NIL_MAP } from './call.ts'
-import { isFault, recovering } from './fault.ts'
+import { isTemplateError, recovering } from './errors.ts'
 import { exactInteger, isInt, METHODS, PRINTED, TYPE, type Value, type ValueMap } from './values.ts'
 
 type Container = Record<PropertyKey, unknown>
 
 /** `from` numbers the maps and lists in the order in which the trace reaches them. The data itself is 0. */
 type Read = { readonly from: number } & (
-  | { readonly is: 'keys'; readonly keys: readonly PropertyKey[] }
-  | { readonly is: 'entry'; readonly key: PropertyKey; readonly found: unknown }
-  | { readonly is: 'assignment'; readonly key: string; readonly value: unknown }
-  | { readonly is: 'call'; readonly name: string; readonly args: readonly never[]; readonly found: unknown }
+  | { readonly kind: 'keys'; readonly keys: readonly PropertyKey[] }
+  | { readonly kind: 'entry'; readonly key: PropertyKey; readonly found: unknown }
+  | { readonly kind: 'assignment'; readonly key: string; readonly value: unknown }
+  | { readonly kind: 'call'; readonly name: string; readonly args: readonly never[]; readonly found: unknown }
 )
 
 export type ReadTrace = readonly Read[]
@@ -84,7 +84,7 @@ function tracedMethods(recorder: Recorder, from: number, methods: Functions): Fu
     run: (...args) => {
       if (args.some(isContainer)) recorder.reads = undefined
       const result = method.run(...args)
-      record(recorder, { from, is: 'call', name, args, found: summaryOf(result) })
+      record(recorder, { from, kind: 'call', name, args, found: summaryOf(result) })
       return wrapped(recorder, result)
     },
   })
@@ -101,7 +101,7 @@ function viewOf(recorder: Recorder, target: Container): Container {
     const known = seen.get(key)
     if (known?.writes === recorder.writes) return known.result
     const found = entryOf(target, key)
-    record(recorder, { from, is: 'entry', key, found: summaryOf(found) })
+    record(recorder, { from, kind: 'entry', key, found: summaryOf(found) })
     const result = found === ABSENT ? target[key] : wrapped(recorder, found)
     seen.set(key, { writes: recorder.writes, result })
     return result
@@ -131,14 +131,14 @@ function viewOf(recorder: Recorder, target: Container): Container {
     },
     ownKeys: () => {
       const keys = Reflect.ownKeys(target)
-      if (listedAt !== recorder.writes) record(recorder, { from, is: 'keys', keys })
+      if (listedAt !== recorder.writes) record(recorder, { from, kind: 'keys', keys })
       listedAt = recorder.writes
       return keys
     },
     set: (_, key, value) =>
       write(
         () => setOwn(target, key as string, value),
-        isContainer(value) ? undefined : { from, is: 'assignment', key: key as string, value },
+        isContainer(value) ? undefined : { from, kind: 'assignment', key: key as string, value },
       ),
     defineProperty: (_, key, descriptor) => write(() => Object.defineProperty(target, key, descriptor)),
     deleteProperty: (_, key) => write(() => delete target[key]),
@@ -162,7 +162,7 @@ export function traceReads<Result>(data: ValueMap, run: (view: Value) => Result)
 
 function callMethod(container: Container, name: string, args: readonly never[]): unknown {
   const result = recovering(() => (container[METHODS] as Functions)[name]!.run(...args))
-  return isFault(result) ? ABSENT : result
+  return isTemplateError(result) ? ABSENT : result
 }
 
 function hasKeys(container: Container, keys: readonly PropertyKey[]): boolean {
@@ -179,16 +179,16 @@ function followTrace(data: ValueMap, trace: ReadTrace, overwritten: Overwritten[
   const containers = [data as Container]
   for (const read of trace) {
     const container = containers[read.from]!
-    if (read.is === 'keys') {
+    if (read.kind === 'keys') {
       if (!hasKeys(container, read.keys)) return false
       continue
     }
-    if (read.is === 'assignment') {
+    if (read.kind === 'assignment') {
       overwritten.push([container, read.key, entryOf(container, read.key)])
       setOwn(container, read.key, read.value)
       continue
     }
-    const value = read.is === 'entry' ? entryOf(container, read.key) : callMethod(container, read.name, read.args)
+    const value = read.kind === 'entry' ? entryOf(container, read.key) : callMethod(container, read.name, read.args)
     if (!isContainer(read.found)) {
       if (!isSameScalar(value, read.found)) return false
     } else if (isContainer(value) && hasShape(value, read.found as unknown as Shape)) containers.push(value)

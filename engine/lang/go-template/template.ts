@@ -9,8 +9,8 @@ import { strictBase64 } from '../../std/bytes.ts'
 import type { JsonValue } from '../../std/json-value.ts'
 import { BUILT_IN } from './built-in.ts'
 import { functions, withCosts } from './call.ts'
+import { catchTemplateError, fail, isTemplateError } from './errors.ts'
 import { addTemplate, execute, type Printed, type TemplateSet } from './execute.ts'
-import { fail, isFault, orFault } from './fault.ts'
 import { CONSTANT, newMeter } from './meter.ts'
 import { fromJson, isInteger, isList, isMap, type Value } from './values.ts'
 
@@ -56,8 +56,8 @@ const NAME = 'output'
 
 export function parseTemplate(source: string): Template | TemplateParseError {
   const set: TemplateSet = { definitions: new Map(), functions: FUNCTIONS, missingKey: 'invalid', meter: newMeter() }
-  const fault = orFault(() => addTemplate(set, NAME, source))
-  return isFault(fault) ? { problem: fault.fault } : { source, set }
+  const error = catchTemplateError(() => addTemplate(set, NAME, source))
+  return isTemplateError(error) ? { problem: error.message } : { source, set }
 }
 
 export interface ExecutionResult {
@@ -69,6 +69,8 @@ export interface ExecutionResult {
 export function executeTemplate({ set }: Template, data: JsonValue, missingKeyIsError = false): ExecutionResult {
   const into: Printed = { out: '' }
   const missingKey = missingKeyIsError ? 'error' : 'invalid'
-  const result = orFault(() => execute({ ...set, missingKey, meter: newMeter() }, NAME, fromJson(data), into))
-  return isFault(result) ? { out: into.out, problem: result.fault } : { out: result }
+  const result = catchTemplateError(() =>
+    execute({ ...set, missingKey, meter: newMeter() }, NAME, fromJson(data), into),
+  )
+  return isTemplateError(result) ? { out: into.out, problem: result.message } : { out: result }
 }

@@ -13,7 +13,7 @@ import { goFloat } from '../../std/go-value.ts'
 import { isLargeInteger } from '../../std/int64.ts'
 import { type JsonValue, sortedKeysOf } from '../../std/json-value.ts'
 import type { GoFunction } from './call.ts'
-import { fail } from './fault.ts'
+import { fail } from './errors.ts'
 
 /** Go's int, boxed to distinguish it from a float64. `exact` is set if a double cannot hold the value. */
 export type Int = number & { readonly isInt: true; readonly exact?: bigint }

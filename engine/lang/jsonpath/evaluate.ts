@@ -28,8 +28,8 @@ export interface FindOptions {
 interface EvalState extends FindOptions {
   readonly budget: Budget
   openRanges: number
-  beginning: number
-  ending: number
+  beginRange: number
+  endRange: number
   lastEnd: Node | undefined
 }
 
@@ -38,7 +38,7 @@ type EvalResult = JsonValue[] | JsonPathError
 export function findResults(path: JsonPath, data: JsonValue, options: FindOptions): JsonValue[][] | JsonPathError {
   const budget = newBudget(JSONPATH_STEPS)
   return withinLimits(() =>
-    findIn(path.nodes, data, { ...options, budget, openRanges: 0, beginning: 0, ending: 0, lastEnd: undefined }),
+    findIn(path.nodes, data, { ...options, budget, openRanges: 0, beginRange: 0, endRange: 0, lastEnd: undefined }),
   )
 }
 
@@ -53,12 +53,12 @@ function findIn(nodes: readonly Node[], data: JsonValue | undefined, state: Eval
   for (let at = 0; at < nodes.length; at++) {
     const results = walkNode(start, nodes[at]!, state)
     if (isJsonPathError(results)) return results
-    if (state.ending > 0 && state.ending <= state.openRanges) {
-      state.ending--
+    if (state.endRange > 0 && state.endRange <= state.openRanges) {
+      state.endRange--
       state.lastEnd = nodes[at]!
       break
     }
-    if (state.beginning === 0) {
+    if (state.beginRange === 0) {
       all.push(results)
       continue
     }
@@ -77,7 +77,7 @@ function findInRange(
   items: readonly JsonValue[],
   state: EvalState,
 ): JsonValue[][] | JsonPathError {
-  state.beginning--
+  state.beginRange--
   enforce(NESTING_DEPTH, ++state.openRanges)
   const all: JsonValue[][] = []
   for (const item of items.length > 0 ? items : [undefined]) {
@@ -101,7 +101,7 @@ function walkNodes(input: readonly JsonValue[], nodes: readonly Node[], state: E
 
 function walkNode(input: readonly JsonValue[], node: Node, state: EvalState): EvalResult {
   spend(state.budget, 1 + input.length)
-  switch (node.is) {
+  switch (node.kind) {
     case 'list':
       return walkNodes(input, node.nodes, state)
     case 'text':
@@ -143,12 +143,12 @@ function walkEach<T>(
 
 function walkIdentifier(input: readonly JsonValue[], name: string, state: EvalState): EvalResult {
   if (name === 'range') {
-    state.beginning++
+    state.beginRange++
     return [...input]
   }
   if (name !== 'end') return jsonPathError(`unrecognized identifier ${name}`)
   if (state.openRanges === 0) return jsonPathError('not in range, nothing to end')
-  state.ending++
+  state.endRange++
   return []
 }
 
@@ -180,7 +180,7 @@ function walkSlice(value: JsonValue, [from, to, step]: readonly [Bound, Bound, B
   )
 }
 
-function walkFilter(value: JsonValue, filter: Node & { is: 'filter' }, state: EvalState): EvalResult {
+function walkFilter(value: JsonValue, filter: Node & { kind: 'filter' }, state: EvalState): EvalResult {
   if (!isList(value)) return jsonPathError(`${goValue(value)} is not array or slice and cannot be filtered`)
   const matches: JsonValue[] = []
   for (const item of value) {
@@ -191,7 +191,7 @@ function walkFilter(value: JsonValue, filter: Node & { is: 'filter' }, state: Ev
   return matches
 }
 
-function passesFilter(item: JsonValue, filter: Node & { is: 'filter' }, state: EvalState): boolean | JsonPathError {
+function passesFilter(item: JsonValue, filter: Node & { kind: 'filter' }, state: EvalState): boolean | JsonPathError {
   const lefts = walkNodes([item], filter.left, state)
   if (filter.operator === 'exists') return !isJsonPathError(lefts) && lefts.length > 0
   if (isJsonPathError(lefts)) return lefts

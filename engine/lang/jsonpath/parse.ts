@@ -44,13 +44,13 @@ function parseTemplate(reader: Reader): Parsed {
   while (reader.at < reader.input.length) {
     const open = reader.input.indexOf('{', reader.at)
     const end = open < 0 ? reader.input.length : open
-    if (end > reader.at) nodes.push({ is: 'text', text: reader.input.slice(reader.at, end) })
+    if (end > reader.at) nodes.push({ kind: 'text', text: reader.input.slice(reader.at, end) })
     reader.at = end
     if (open < 0) break
     reader.at++
     const inner = parseAction(reader)
     if (isJsonPathError(inner)) return inner
-    nodes.push({ is: 'list', nodes: inner })
+    nodes.push({ kind: 'list', nodes: inner })
   }
   return nodes
 }
@@ -66,7 +66,7 @@ function parseAction(reader: Reader): Parsed {
     const found = parseStep(reader)
     if (found === 'end') return nodes
     if (isJsonPathError(found)) return found
-    if (found[0]?.is === 'recursive' && nodes.at(-1)?.is === 'recursive')
+    if (found[0]?.kind === 'recursive' && nodes.at(-1)?.kind === 'recursive')
       return jsonPathError('invalid multiple recursive descent')
     for (const node of found) nodes.push(node)
   }
@@ -100,30 +100,32 @@ function readWord(reader: Reader): string {
 
 function parseField(reader: Reader): Parsed {
   const name = readWord(reader)
-  return [name === '*' ? { is: 'wildcard' } : { is: 'field', name: name.replaceAll('\\', '') }]
+  return [name === '*' ? { kind: 'wildcard' } : { kind: 'field', name: name.replaceAll('\\', '') }]
 }
 
 function parseRecursive(reader: Reader): Parsed {
   reader.at += 2
   const next = reader.input[reader.at]
-  if (next === undefined || !/[\p{L}\p{Nd}_]/u.test(next)) return [{ is: 'recursive' }]
+  if (next === undefined || !/[\p{L}\p{Nd}_]/u.test(next)) return [{ kind: 'recursive' }]
   const field = parseField(reader)
-  return isJsonPathError(field) ? field : [{ is: 'recursive' }, ...field]
+  return isJsonPathError(field) ? field : [{ kind: 'recursive' }, ...field]
 }
 
 function parseIdentifier(reader: Reader): Parsed {
   const begin = reader.at
   while (!isTerminator(reader.input[reader.at])) reader.at++
   const name = reader.input.slice(begin, reader.at)
-  if (name === 'true' || name === 'false') return [{ is: 'literal', value: name === 'true' }]
-  return [{ is: 'identifier', name }]
+  if (name === 'true' || name === 'false') return [{ kind: 'literal', value: name === 'true' }]
+  return [{ kind: 'identifier', name }]
 }
 
 function parseNumber(reader: Reader): Parsed {
   const [text] = /^[+-]?[\d.]*/.exec(reader.input.slice(reader.at))!
   reader.at += text.length
   const value = Number(text)
-  return text === '' || Number.isNaN(value) ? jsonPathError(`cannot parse number ${text}`) : [{ is: 'literal', value }]
+  return text === '' || Number.isNaN(value)
+    ? jsonPathError(`cannot parse number ${text}`)
+    : [{ kind: 'literal', value }]
 }
 
 function parseQuoted(reader: Reader, quote: string): Parsed {
@@ -133,7 +135,7 @@ function parseQuoted(reader: Reader, quote: string): Parsed {
     if (char === undefined || char === '\n') return jsonPathError('unterminated quoted string')
   }
   const text = reader.input.slice(begin, reader.at++)
-  return [{ is: 'text', text: unquote(text) }]
+  return [{ kind: 'text', text: unquote(text) }]
 }
 
 const UNQUOTED: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\u0007', b: '\b', f: '\f', v: '\v' }
@@ -162,7 +164,7 @@ function parseUnion(reader: Reader, texts: readonly string[]): Parsed {
     if (isJsonPathError(member)) return member
     members.push(member)
   }
-  return [{ is: 'union', members }]
+  return [{ kind: 'union', members }]
 }
 
 function parseSlice(text: string): Parsed {
@@ -171,8 +173,8 @@ function parseSlice(text: string): Parsed {
   const [, from, to, step] = match
   const first = boundOf(from)
   const second: Bound = to ? boundOf(to.slice(1)) : { value: first.value + 1, known: true, derived: true }
-  if (from === '' && !to) return [{ is: 'slice', bounds: [first, { value: 1, known: true, derived: true }, UNKNOWN] }]
-  return [{ is: 'slice', bounds: [first, second, step ? boundOf(step.slice(1)) : UNKNOWN] }]
+  if (from === '' && !to) return [{ kind: 'slice', bounds: [first, { value: 1, known: true, derived: true }, UNKNOWN] }]
+  return [{ kind: 'slice', bounds: [first, second, step ? boundOf(step.slice(1)) : UNKNOWN] }]
 }
 
 const UNKNOWN: Bound = { value: 0, known: false }
@@ -204,5 +206,5 @@ function parseFilter(reader: Reader): Parsed {
   const left = parsePart(reader, match ? match[1]! : text)
   if (isJsonPathError(left)) return left
   const right = match ? parsePart(reader, match[3]!) : []
-  return isJsonPathError(right) ? right : [{ is: 'filter', left, right, operator: match ? match[2]! : 'exists' }]
+  return isJsonPathError(right) ? right : [{ kind: 'filter', left, right, operator: match ? match[2]! : 'exists' }]
 }

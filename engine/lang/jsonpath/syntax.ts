@@ -10,21 +10,21 @@ export interface Bound {
 }
 
 export type Node =
-  | { readonly is: 'text'; readonly text: string }
-  | { readonly is: 'field'; readonly name: string }
-  | { readonly is: 'identifier'; readonly name: string }
-  | { readonly is: 'literal'; readonly value: number | boolean }
-  | { readonly is: 'slice'; readonly bounds: readonly [Bound, Bound, Bound] }
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'field'; readonly name: string }
+  | { readonly kind: 'identifier'; readonly name: string }
+  | { readonly kind: 'literal'; readonly value: number | boolean }
+  | { readonly kind: 'slice'; readonly bounds: readonly [Bound, Bound, Bound] }
   | {
-      readonly is: 'filter'
+      readonly kind: 'filter'
       readonly left: readonly Node[]
       readonly right: readonly Node[]
       readonly operator: string
     }
-  | { readonly is: 'union'; readonly members: readonly (readonly Node[])[] }
-  | { readonly is: 'wildcard' }
-  | { readonly is: 'recursive' }
-  | { readonly is: 'list'; readonly nodes: readonly Node[] }
+  | { readonly kind: 'union'; readonly members: readonly (readonly Node[])[] }
+  | { readonly kind: 'wildcard' }
+  | { readonly kind: 'recursive' }
+  | { readonly kind: 'list'; readonly nodes: readonly Node[] }
 
 export interface JsonPath {
   readonly template: string

@@ -23,7 +23,7 @@ function sizeOf(node: Node, depth: number): number {
   checkDepth(depth / 3)
   if ('items' in node) return node.items.reduce((sum, item) => sum + sizeOf(item, depth + 1), 1)
   if (!('body' in node)) return 1
-  const copies = node.is !== 'repeat' ? 1 : node.max === Infinity ? node.min + 1 : Math.max(1, node.max)
+  const copies = node.kind !== 'repeat' ? 1 : node.max === Infinity ? node.min + 1 : Math.max(1, node.max)
   return 1 + copies * sizeOf(node.body, depth + 1)
 }
 
@@ -40,16 +40,16 @@ const ASCII_BOUNDARIES: Partial<Record<Anchor, string>> = { boundary: '\\b', 'no
 
 /** The pattern in RE2 syntax, or undefined if RE2 cannot express it. */
 function translate(node: Node, word: string): string | undefined {
-  if (node.is === 'set') return node.source
-  if (node.is === 'anchor')
+  if (node.kind === 'set') return node.source
+  if (node.kind === 'anchor')
     return RE2_ANCHORS[node.anchor] ?? (word === ASCII_WORD ? ASCII_BOUNDARIES[node.anchor] : undefined)
   if ('items' in node) {
     const items = node.items.map((item) => translate(item, word))
-    return items.includes(undefined) ? undefined : `(?:${items.join(node.is === 'choice' ? '|' : '')})`
+    return items.includes(undefined) ? undefined : `(?:${items.join(node.kind === 'choice' ? '|' : '')})`
   }
-  const body = node.is === 'group' || node.is === 'repeat' ? translate(node.body, word) : undefined
+  const body = node.kind === 'group' || node.kind === 'repeat' ? translate(node.body, word) : undefined
   if (body === undefined) return undefined
-  if (node.is !== 'repeat') return `(${body})`
+  if (node.kind !== 'repeat') return `(${body})`
   return `(?:${body}){${node.min},${node.max === Infinity ? '' : node.max}}${node.isLazy ? '?' : ''}`
 }
 

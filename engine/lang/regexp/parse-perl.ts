@@ -139,7 +139,7 @@ function parseClass(parser: Parser): Node {
     'choice',
     parts.map((part) => membersNode(parser, part)),
   )
-  return isNegated ? combine('sequence', [{ is: 'ahead', isNegated, body }, anyCharacter(true)]) : body
+  return isNegated ? combine('sequence', [{ kind: 'ahead', isNegated, body }, anyCharacter(true)]) : body
 }
 
 function reference(parser: Parser, name: string): Node {
@@ -147,7 +147,7 @@ function reference(parser: Parser, name: string): Node {
   const index = number < 0 ? parser.groupNames.length + 1 + number : number
   if (index < 1) reject(parser, 'reference')
   parser.highestReference = Math.max(parser.highestReference, index)
-  return { is: 'reference', index, ignoreCase: ignoresCase(parser) }
+  return { kind: 'reference', index, ignoreCase: ignoresCase(parser) }
 }
 
 const ESCAPED_ANCHORS: ReadonlyMap<string, Anchor> = new Map([
@@ -159,14 +159,14 @@ const ESCAPED_ANCHORS: ReadonlyMap<string, Anchor> = new Map([
 ])
 
 const LINE_BREAK: Node = {
-  is: 'choice',
-  items: [{ is: 'sequence', items: [setOf('\\r'), setOf('\\n')] }, setOf('[\\n-\\r\\x{85}\\x{2028}\\x{2029}]')],
+  kind: 'choice',
+  items: [{ kind: 'sequence', items: [setOf('\\r'), setOf('\\n')] }, setOf('[\\n-\\r\\x{85}\\x{2028}\\x{2029}]')],
 }
 
 function parseEscape(parser: Parser): Node {
   const name = ESCAPED_ANCHORS.get(consume(parser, /^[AzZbB]/)?.[0] ?? '')
   if (name) return anchor(name)
-  if (accept(parser, 'K')) return { is: 'keep' }
+  if (accept(parser, 'K')) return { kind: 'keep' }
   if (accept(parser, 'N')) return anyCharacter(false)
   if (accept(parser, 'R')) return LINE_BREAK
   const unknown = consume(parser, /^(?:[GX]|g[<'])/)
@@ -194,10 +194,10 @@ function parseGroup(parser: Parser): Node {
   if (unknown) notModelled(`(${unknown[0]}`)
   const name = consume(parser, /^\?(?:P?<([A-Za-z_]\w*)>|'([A-Za-z_]\w*)')/)
   if (name || !accept(parser, '?'))
-    return { is: 'group', index: parser.groupNames.push(name?.[1] ?? name?.[2]), body: parseGroupBody(parser) }
+    return { kind: 'group', index: parser.groupNames.push(name?.[1] ?? name?.[2]), body: parseGroupBody(parser) }
   const look = consume(parser, /^(<?)([=!])/)
-  if (look) return { is: look[1] ? 'behind' : 'ahead', isNegated: look[2] === '!', body: parseGroupBody(parser) }
-  if (accept(parser, '>')) return { is: 'atomic', body: parseGroupBody(parser) }
+  if (look) return { kind: look[1] ? 'behind' : 'ahead', isNegated: look[2] === '!', body: parseGroupBody(parser) }
+  if (accept(parser, '>')) return { kind: 'atomic', body: parseGroupBody(parser) }
   const target = consume(parser, /^P=(\w+)\)/)
   if (target) return reference(parser, target[1]!)
   const [, on, off] = consume(parser, /^([imsx]*)(?:-([imsx]*))?:/) ?? reject(parser, 'option')
@@ -240,8 +240,8 @@ function parseRepeats(parser: Parser, body: Node, depth: number = parser.depth):
   if (!bounds) return body
   checkDepth(depth)
   const mode = consume(parser, /^[?+]/)?.[0]
-  const repeat: Node = { is: 'repeat', min: bounds[0], max: bounds[1], isLazy: mode === '?', body }
-  const node: Node = mode === '+' ? { is: 'atomic', body: repeat } : repeat
+  const repeat: Node = { kind: 'repeat', min: bounds[0], max: bounds[1], isLazy: mode === '?', body }
+  const node: Node = mode === '+' ? { kind: 'atomic', body: repeat } : repeat
   return parser.isOniguruma ? parseRepeats(parser, node, depth + 1) : node
 }
 

@@ -131,7 +131,7 @@ function parseEscape(parser: Parser): Node {
   if (set) return setOf(set)
   if (parser.syntax === 'awk' || !/[1-9]/.test(char)) return literal(parser, code)
   if (!parser.closedGroups.has(Number(char))) fail('Invalid back reference')
-  return { is: 'reference', index: Number(char), ignoreCase: parser.options.ignoreCase ?? false }
+  return { kind: 'reference', index: Number(char), ignoreCase: parser.options.ignoreCase ?? false }
 }
 
 function parseGroup(parser: Parser): Node {
@@ -139,7 +139,7 @@ function parseGroup(parser: Parser): Node {
   const body = nested(parser, () => parseChoice(parser))
   if (!accept(parser, operator(parser, ')'))) fail('Unmatched ( or \\(')
   parser.closedGroups.add(index)
-  return { is: 'group', index, body }
+  return { kind: 'group', index, body }
 }
 
 const endsBranch = (parser: Parser): boolean =>
@@ -199,7 +199,7 @@ function parseRepeats(parser: Parser, atom: Node): Node {
     checkDepth(++depth)
     const isRepeatedTwice = lookingAt(parser, '*') || lookingAt(parser, '\\{')
     if (isRepeatedTwice && parser.syntax === 'sed-basic') fail(NOTHING_TO_REPEAT)
-    body = { is: 'repeat', min: bounds[0], max: bounds[1], isLazy: false, body }
+    body = { kind: 'repeat', min: bounds[0], max: bounds[1], isLazy: false, body }
   }
   return body
 }
@@ -208,7 +208,7 @@ function parseBranch(parser: Parser): Node {
   const items: Node[] = []
   for (skipMisplacedQuantifiers(parser); !endsBranch(parser); skipMisplacedQuantifiers(parser)) {
     const atom = parseAtom(parser, items.length === 0)
-    items.push(atom.is === 'anchor' && parser.syntax !== 'egrep' ? atom : parseRepeats(parser, atom))
+    items.push(atom.kind === 'anchor' && parser.syntax !== 'egrep' ? atom : parseRepeats(parser, atom))
   }
   return combine('sequence', items)
 }

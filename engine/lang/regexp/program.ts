@@ -55,10 +55,10 @@ const characterSet = memoizeByString((source): CharacterSet => {
 
 function widthOf(node: Node): number {
   if ('items' in node)
-    return node.items.map(widthOf).reduce((a, b) => (node.is === 'choice' ? Math.max(a, b) : a + b), 0)
-  if (node.is === 'repeat') return node.max * widthOf(node.body) || 0
-  if (node.is === 'group' || node.is === 'atomic') return widthOf(node.body)
-  return node.is === 'set' ? 2 : node.is === 'reference' ? Infinity : 0
+    return node.items.map(widthOf).reduce((a, b) => (node.kind === 'choice' ? Math.max(a, b) : a + b), 0)
+  if (node.kind === 'repeat') return node.max * widthOf(node.body) || 0
+  if (node.kind === 'group' || node.kind === 'atomic') return widthOf(node.body)
+  return node.kind === 'set' ? 2 : node.kind === 'reference' ? Infinity : 0
 }
 
 function emitSplit(code: Instruction[], totals: Totals): Split {
@@ -79,15 +79,15 @@ function emitChoice(items: readonly Node[], code: Instruction[], totals: Totals)
   for (const at of jumps) code[at] = { op: 'jump', target: code.length }
 }
 
-function emitRepeat({ min, max, isLazy, body }: Node & { is: 'repeat' }, code: Instruction[], totals: Totals): void {
+function emitRepeat({ min, max, isLazy, body }: Node & { kind: 'repeat' }, code: Instruction[], totals: Totals): void {
   for (let count = 0; count < min; count++) emit(body, code, totals)
   const splits: Split[] = []
   if (max === Infinity) {
     const [target, slot] = [code.length, totals.slots++]
     splits.push(emitSplit(code, totals))
-    if (body.is !== 'set') code.push({ op: 'save', slot })
+    if (body.kind !== 'set') code.push({ op: 'save', slot })
     emit(body, code, totals)
-    code.push(body.is === 'set' ? { op: 'jump', target } : { op: 'loop', slot, target })
+    code.push(body.kind === 'set' ? { op: 'jump', target } : { op: 'loop', slot, target })
   } else
     for (let count = min; count < max; count++) {
       splits.push(emitSplit(code, totals))
@@ -97,7 +97,7 @@ function emitRepeat({ min, max, isLazy, body }: Node & { is: 'repeat' }, code: I
 }
 
 function emit(node: Node, code: Instruction[], totals: Totals): unknown {
-  switch (node.is) {
+  switch (node.kind) {
     case 'set':
       return code.push({ op: 'set', has: characterSet(node.source) })
     case 'anchor':
@@ -120,8 +120,8 @@ function emit(node: Node, code: Instruction[], totals: Totals): unknown {
       return code.push({ op: 'close', group: node.index, startSlot })
     }
     default: {
-      const isNegated = node.is !== 'atomic' && node.isNegated
-      return code.push({ op: node.is, isNegated, code: codeOf(node.body, totals), width: widthOf(node.body) })
+      const isNegated = node.kind !== 'atomic' && node.isNegated
+      return code.push({ op: node.kind, isNegated, code: codeOf(node.body, totals), width: widthOf(node.body) })
     }
   }
 }

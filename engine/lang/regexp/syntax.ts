@@ -18,16 +18,22 @@ export type Anchor =
 
 export type Node =
   /** One character. `source` describes the set in RE2 syntax. */
-  | { readonly is: 'set'; readonly source: string }
-  | { readonly is: 'anchor'; readonly anchor: Anchor }
-  | { readonly is: 'sequence' | 'choice'; readonly items: readonly Node[] }
-  | { readonly is: 'group'; readonly index: number; readonly body: Node }
-  | { readonly is: 'repeat'; readonly min: number; readonly max: number; readonly isLazy: boolean; readonly body: Node }
-  | { readonly is: 'reference'; readonly index: number; readonly ignoreCase: boolean }
-  | { readonly is: 'ahead' | 'behind'; readonly isNegated: boolean; readonly body: Node }
-  | { readonly is: 'atomic'; readonly body: Node }
+  | { readonly kind: 'set'; readonly source: string }
+  | { readonly kind: 'anchor'; readonly anchor: Anchor }
+  | { readonly kind: 'sequence' | 'choice'; readonly items: readonly Node[] }
+  | { readonly kind: 'group'; readonly index: number; readonly body: Node }
+  | {
+      readonly kind: 'repeat'
+      readonly min: number
+      readonly max: number
+      readonly isLazy: boolean
+      readonly body: Node
+    }
+  | { readonly kind: 'reference'; readonly index: number; readonly ignoreCase: boolean }
+  | { readonly kind: 'ahead' | 'behind'; readonly isNegated: boolean; readonly body: Node }
+  | { readonly kind: 'atomic'; readonly body: Node }
   /** Perl's `\K`, which moves the start of the reported match. */
-  | { readonly is: 'keep' }
+  | { readonly kind: 'keep' }
 
 export interface Parsed {
   readonly root: Node
@@ -82,15 +88,15 @@ export function nested(cursor: Cursor, parse: () => Node): Node {
   return node
 }
 
-export const anchor = (name: Anchor): Node => ({ is: 'anchor', anchor: name })
+export const anchor = (name: Anchor): Node => ({ kind: 'anchor', anchor: name })
 
-export const combine = (is: 'sequence' | 'choice', items: readonly Node[]): Node =>
-  items.length === 1 ? items[0]! : { is, items }
+export const combine = (kind: 'sequence' | 'choice', items: readonly Node[]): Node =>
+  items.length === 1 ? items[0]! : { kind, items }
 
 export const escapeCodePoint = (code: number): string => `\\x{${code.toString(16)}}`
 
 export const setOf = (source: string, ignoreCase = false): Node => ({
-  is: 'set',
+  kind: 'set',
   source: ignoreCase ? `(?i:${source})` : source,
 })
 

@@ -114,7 +114,7 @@ function runMain(model: Model, state: State, input: ProgramInput, host: NodeHost
     return handle(model, 'onStart', { user: model.state, timers: [] }, host, (user, container) =>
       model.onStart(user, container),
     )
-  if (input.type === 'woke') return fireTimer(model, state, host)
+  if (input.type === 'timer') return fireTimer(model, state, host)
   if (input.type === 'http') return respond(model, state, input.port, input.request, host)
   if (input.type !== 'signal') return [state, {}]
   const { signal } = input
@@ -138,7 +138,7 @@ function runCommand(model: Model, host: NodeHost): ProgramOutput {
 export const programOfModel = (model: Model): NodeProgram => ({
   run(state, input, host) {
     try {
-      if (host.isFirst) return runMain(model, state as State, input, host)
+      if (host.isPid1) return runMain(model, state as State, input, host)
       return [null, input.type === 'start' ? runCommand(model, host) : {}]
     } catch (error) {
       throw Object.assign(error as Error, { name: IMAGE_ERROR })

@@ -32,9 +32,9 @@ import { installRuntimePackage, isInstalledIn, runtimePackage } from './runtime-
 
 /** The immediate output of an operation, its duration, and the step that completes it. */
 interface Operation {
-  readonly first: CommandOutput
-  readonly takes?: Millis
-  readonly after?: () => CommandOutput
+  readonly initialOutput: CommandOutput
+  readonly duration?: Millis
+  readonly finish?: () => CommandOutput
 }
 
 interface AptContext {
@@ -54,7 +54,7 @@ const installedOn = (ctx: AptContext): Packages => parsePackages(textAt(ctx, DPK
 const steps = ({ isAtTerminal }: AptContext, ...names: readonly string[]): string =>
   names.map((name) => `${name}...${isAtTerminal ? ' Done' : ''}\n`).join('')
 
-const failure = (stderr: string, stdout = ''): Operation => ({ first: { stdout, stderr, exit: 100 } })
+const failure = (stderr: string, stdout = ''): Operation => ({ initialOutput: { stdout, stderr, exit: 100 } })
 
 const DEBIAN = ['debian bookworm', 'debian bookworm-updates', 'debian-security bookworm-security']
 
@@ -81,12 +81,12 @@ function update(ctx: AptContext): Operation {
     return verb === 'Err' ? `${line}\n  ${FORBIDDEN}\n` : `${line}${verb === 'Get' ? ' [1,227 B]' : ''}\n`
   })
   const first = DEBIAN.map((suite, at) => `Hit:${at + 1} http://deb.debian.org/${suite} InRelease\n`)
-  const after = () => {
+  const finish = () => {
     files.write(APT_LIST, listText(known))
     const stderr = requested.filter((series) => !isSeries(series)).map(fetchError)
     return { stdout: steps(ctx, 'Reading package lists'), stderr: stderr.join(''), exit: stderr.length > 0 ? 100 : 0 }
   }
-  return { first: { stdout: [...first, ...report].join('') }, takes: seconds(1), after }
+  return { initialOutput: { stdout: [...first, ...report].join('') }, duration: seconds(1), finish }
 }
 
 /** The available versions and the installed one, newest first. */
@@ -141,7 +141,7 @@ function resolvePackage(ctx: AptContext, arg: string): PackageChange | Operation
   return failure(`E: Version '${version}' for '${name}' was not found\n`, missing)
 }
 
-const isOperation = (found: PackageChange | Operation): found is Operation => 'first' in found
+const isOperation = (found: PackageChange | Operation): found is Operation => 'initialOutput' in found
 
 const isDowngrade = ({ from, to }: PackageChange): boolean => compareVersions(to, from.version) < 0
 
@@ -193,7 +193,7 @@ function install(ctx: AptContext, args: readonly string[], added: number): Opera
   const read = steps(ctx, 'Reading package lists', 'Building dependency tree', 'Reading state information')
   const found = args.filter((arg) => !isPresent(arg)).map((arg) => resolvePackage(ctx, arg))
   const failed = found.find(isOperation)
-  if (failed) return { first: { ...failed.first, stdout: read + (failed.first.stdout ?? '') } }
+  if (failed) return { initialOutput: { ...failed.initialOutput, stdout: read + (failed.initialOutput.stdout ?? '') } }
   const requested = found as readonly PackageChange[]
   const changes = requested.filter(({ from, to }) => from.version !== to)
   const report = [
@@ -221,28 +221,30 @@ function withRuntimes(ctx: AptContext, names: readonly string[], others: (added:
   const { files } = ctx.command
   const added = names.filter((name) => !isInstalledIn(files, runtimePackage(name)!))
   const operation = others(added.length)
-  if (added.length === 0 || (operation.first.exit ?? 0) !== 0) return operation
-  const after = (): CommandOutput => {
-    const before = operation.after?.().stdout ?? FILES
+  if (added.length === 0 || (operation.initialOutput.exit ?? 0) !== 0) return operation
+  const finish = (): CommandOutput => {
+    const before = operation.finish?.().stdout ?? FILES
     for (const name of added) installRuntimePackage(ctx.host.kernel().ctx, files, runtimePackage(name)!)
     const lines = added.map((name) => `Setting up ${name} (${runtimePackage(name)!.version}) ...\n`)
     return { stdout: before + lines.join(''), exit: 0 }
   }
-  return { first: { stdout: operation.first.stdout ?? '' }, takes: seconds(3), after }
+  return { initialOutput: { stdout: operation.initialOutput.stdout ?? '' }, duration: seconds(3), finish }
 }
 
 function planInstall(ctx: AptContext, changes: readonly PackageChange[], report: string): Operation {
-  if (changes.length === 0) return { first: { stdout: report, exit: 0 } }
+  if (changes.length === 0) return { initialOutput: { stdout: report, exit: 0 } }
   const problem = confirmationError(ctx, changes)
   if (problem)
-    return problem.startsWith('E:') ? failure(problem, report) : { first: { stdout: report + problem, exit: 1 } }
+    return problem.startsWith('E:')
+      ? failure(problem, report)
+      : { initialOutput: { stdout: report + problem, exit: 1 } }
   const size = `${changes.reduce((sum, { name }) => sum + MEGABYTES[name], 0).toFixed(1)} MB`
   const fetched = changes.map(({ name, to }, at) => {
     const series = /^v(\d+\.\d+)/.exec(to)![1]
     return `Get:${at + 1} ${MIRROR}/v${series}/deb  ${name} ${packageVersion(to)} [${MEGABYTES[name]} MB]\n`
   })
   const stdout = `${report}Need to get ${size} of archives.\n${fetched.join('')}Fetched ${size} in 1s (${size}/s)\n`
-  return { first: { stdout }, takes: seconds(3), after: () => applyChanges(ctx, changes) }
+  return { initialOutput: { stdout }, duration: seconds(3), finish: () => applyChanges(ctx, changes) }
 }
 
 /** Upgrades all packages that are not held. */
@@ -282,10 +284,14 @@ function operationFor(ctx: AptContext): Operation {
 export const apt = (host: NodeHost): Command<null> => ({
   run: (_state, input, command) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    const { first, takes, after } = operationFor({ command, isAtTerminal: host.isAtTerminal, host })
-    if (input.type === 'woke') return [null, after?.() ?? { exit: 0 }]
-    const stderr = command.argv[0] === 'apt' && !host.isAtTerminal ? NO_SCRIPTS + (first.stderr ?? '') : first.stderr
-    return [null, { ...first, ...(stderr && { stderr }), ...(takes && { wakeAt: command.now() + takes }) }]
+    const { initialOutput, duration, finish } = operationFor({ command, isAtTerminal: host.isAtTerminal, host })
+    if (input.type === 'timer') return [null, finish?.() ?? { exit: 0 }]
+    const stderr =
+      command.argv[0] === 'apt' && !host.isAtTerminal ? NO_SCRIPTS + (initialOutput.stderr ?? '') : initialOutput.stderr
+    return [
+      null,
+      { ...initialOutput, ...(stderr && { stderr }), ...(duration && { wakeAt: command.now() + duration }) },
+    ]
   },
 })
 

@@ -9,13 +9,13 @@ export interface Attachment {
   readonly pod: string
   readonly session: string
   /** The number of characters already relayed from each stream. */
-  readonly told: { readonly stdout: number; readonly stderr: number }
+  readonly outputRead: { readonly stdout: number; readonly stderr: number }
   /** Whether a TTY is attached, so that Ctrl-C is forwarded. */
   readonly terminal: boolean
 }
 
 export const beginAttachment = (ctx: NodeContext, pod: string, session: string, terminal: boolean): AttachmentStep =>
-  pollOutput(ctx, { pod, session, told: { stdout: 0, stderr: 0 }, terminal })
+  pollOutput(ctx, { pod, session, outputRead: { stdout: 0, stderr: 0 }, terminal })
 
 const POLL_INTERVAL: Millis = 100
 
@@ -23,10 +23,10 @@ export type AttachmentStep = readonly [Attachment | null, CommandOutput]
 
 /** Relays new output, and the exit code if the session has ended. */
 function pollOutput(ctx: NodeContext, attachment: Attachment): AttachmentStep {
-  const { pod, session, told } = attachment
+  const { pod, session, outputRead } = attachment
   const { stdout, stderr, code, isWorking } = sessionState(ctx.deps.programs, ctx.machine, pod, session)
-  const output = { stdout: stdout.slice(told.stdout), stderr: stderr.slice(told.stderr) }
-  const next = { ...attachment, told: { stdout: stdout.length, stderr: stderr.length } }
+  const output = { stdout: stdout.slice(outputRead.stdout), stderr: stderr.slice(outputRead.stderr) }
+  const next = { ...attachment, outputRead: { stdout: stdout.length, stderr: stderr.length } }
   if (code === undefined) return [next, { ...output, reads: true, isWorking, wakeAt: ctx.at.now + POLL_INTERVAL }]
   storeRecord(ctx, onSessionClosed(recordOf(ctx, pod)!, session))
   return [null, { ...output, exit: code }]

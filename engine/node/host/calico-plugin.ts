@@ -11,7 +11,7 @@ import { sha1 } from '../../std/digests.ts'
 import { getSorted, setSorted, sortedKeys } from '../../std/sorted.ts'
 import { hostPortsOf } from '../kubelet/kuberuntime/container-ports.ts'
 import type { Machine } from '../machine-state.ts'
-import { allocateAddress, askAsCalico, IP_POOLS, type IpPool, validPools } from '../network/cni/calico-ipam.ts'
+import { allocateAddress, IP_POOLS, type IpPool, requestAsCalico, validPools } from '../network/cni/calico-ipam.ts'
 import { OVERHEADS } from '../network/cni/flannel.ts'
 import { withPortMappings } from '../network/cni/host-local.ts'
 import type { PodLink } from '../network/machine-network.ts'
@@ -85,7 +85,7 @@ function annotate(ctx: NodeContext, pod: Pod, address: string): void {
       )
   const annotations = { [`${PREFIX}podIP`]: `${address}/32`, [`${PREFIX}podIPs`]: `${address}/32` }
   const body = { metadata: { annotations } }
-  askAsCalico(ctx, {
+  requestAsCalico(ctx, {
     verb: 'patch',
     patchType: 'merge',
     resource: 'pods',

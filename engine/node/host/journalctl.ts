@@ -42,7 +42,9 @@ export const pidAt = (service: ServiceName, at: Millis): number =>
 
 /** The PID of the current or most recent process. */
 export function lastPid(machine: Machine, name: ServiceName): number {
-  const starts = servicesOf(machine).history.filter(({ service, became }) => service === name && became !== 'stopped')
+  const starts = servicesOf(machine).history.filter(
+    ({ service, newState }) => service === name && newState !== 'stopped',
+  )
   return pidAt(name, starts.at(-1)?.at ?? 0)
 }
 
@@ -120,10 +122,10 @@ function startLines(machine: Machine, { at, service }: ServiceEvent): readonly J
     return [{ at, from: `containerd[${pid}]`, text: entry }, startedLine]
   }
   if (service !== 'kubelet') return [startedLine]
-  const { deaf } = servicesOf(machine).kubelet
+  const { dialError } = servicesOf(machine).kubelet
   const all = [
     ...startupEntries(machine),
-    ...(deaf ? registrationFailure(machine.name, deaf) : registrationEntries(machine)),
+    ...(dialError ? registrationFailure(machine.name, dialError) : registrationEntries(machine)),
   ]
   return [startedLine, ...all.map((entry) => kubeletLine(at, pid, entry))]
 }
@@ -141,25 +143,25 @@ const exitLines = (service: ServiceName, at: Millis, cause = ''): readonly Journ
 
 function failedStartLines(machine: Machine, service: ServiceName, at: Millis, cause: string): readonly JournalLine[] {
   const pid = pidAt(service, at)
-  const began = bySystemd(at, `Started ${unitTitle(service)}.`)
+  const startedLine = bySystemd(at, `Started ${unitTitle(service)}.`)
   const program = programOf(service).slice('/usr/bin/'.length)
   if (service !== 'kubelet')
-    return [began, { at, from: `${program}[${pid}]`, text: `${program}: ${cause}` }, ...exitLines(service, at)]
+    return [startedLine, { at, from: `${program}[${pid}]`, text: `${program}: ${cause}` }, ...exitLines(service, at)]
   if (cause.startsWith(EXEC_FAILURE))
     return [
-      began,
+      startedLine,
       { at, from: `(kubelet)[${pid}]`, text: `kubelet.service: ${cause}` },
       ...exitLines(service, at, cause),
     ]
   const late: readonly KlogEntry[] = cause.startsWith('failed to run') ? [versionLine(machine)] : []
   const entry: KlogEntry = [330, 'E', 'run.go:72', `"command failed" err=${goQuote(cause)}`]
-  return [began, ...[...late, entry].map((one) => kubeletLine(at, pid, one)), ...exitLines(service, at + 340)]
+  return [startedLine, ...[...late, entry].map((one) => kubeletLine(at, pid, one)), ...exitLines(service, at + 340)]
 }
 
 /** The entries for a restart loop, limited to the last 100 restarts. */
 function restartLoopLines(
   machine: Machine,
-  { at, service, why: cause = '' }: ServiceEvent,
+  { at, service, cause = '' }: ServiceEvent,
   until: Millis,
 ): readonly JournalLine[] {
   const count = Math.floor((until - at) / RESTART_DELAY)
@@ -258,8 +260,8 @@ export function journalOf(ctx: NodeContext, units: readonly ServiceName[]): read
   const lines = units.flatMap((name) => {
     const events = history.filter(({ service }) => service === name)
     return events.flatMap((event, i) => {
-      if (event.became === 'failing') return restartLoopLines(ctx.machine, event, events[i + 1]?.at ?? ctx.at.now)
-      return event.became === 'stopped' ? stopLines(event) : startLines(ctx.machine, event)
+      if (event.newState === 'failing') return restartLoopLines(ctx.machine, event, events[i + 1]?.at ?? ctx.at.now)
+      return event.newState === 'stopped' ? stopLines(event) : startLines(ctx.machine, event)
     })
   })
   const pods = units.includes('kubelet') ? runningKubeletLines(ctx) : []
@@ -344,11 +346,11 @@ function parseFlags(argv: readonly string[]): ReadonlyMap<string, readonly strin
     for (let i = 0; i < letters.length; i++) {
       const letter = letters[i]!
       if (!Object.values(FLAGS).includes(letter)) return unknownOption(`-${letter}`, `invalid option -- '${letter}'`)
-      const takes = WITH_VALUE.includes(letter)
+      const takesValue = WITH_VALUE.includes(letter)
       const rest = letters.slice(i + 1)
-      const flagValue = takes ? (value ?? (rest || argv[++at] || '')) : ''
+      const flagValue = takesValue ? (value ?? (rest || argv[++at] || '')) : ''
       found.set(letter, [...(found.get(letter) ?? []), flagValue])
-      if (takes) break
+      if (takesValue) break
     }
   }
   return found
@@ -399,18 +401,18 @@ function formatJournal({ ctx }: ReturnType<NodeHost['kernel']>, options: Journal
 /** The polling interval of --follow. */
 const FOLLOW_INTERVAL = seconds(1)
 
-/** In the state, `told` is the time up to which entries were printed. */
-export const journalctl = (host: NodeHost): Command<{ readonly told: Millis }> => ({
-  run: (state, input, command: CommandHost): readonly [{ readonly told: Millis }, CommandOutput] => {
+/** In the state, `printedUntil` is the time up to which entries were printed. */
+export const journalctl = (host: NodeHost): Command<{ readonly printedUntil: Millis }> => ({
+  run: (state, input, command: CommandHost): readonly [{ readonly printedUntil: Millis }, CommandOutput] => {
     const now = command.now()
-    if (input.type === 'signal') return [{ told: now }, { exit: 130 }]
+    if (input.type === 'signal') return [{ printedUntil: now }, { exit: 130 }]
     const options = parseOptions(command.argv, now)
-    if (typeof options === 'string') return [{ told: now }, { stderr: options, exit: 1 }]
+    if (typeof options === 'string') return [{ printedUntil: now }, { stderr: options, exit: 1 }]
     const text = formatJournal(
       host.kernel(),
-      state ? { ...options, since: state.told + 1, maxLines: Number.POSITIVE_INFINITY } : options,
+      state ? { ...options, since: state.printedUntil + 1, maxLines: Number.POSITIVE_INFINITY } : options,
     )
-    if (options.follows) return [{ told: now }, { stdout: text, wakeAt: now + FOLLOW_INTERVAL }]
-    return [{ told: now }, { stdout: text || '-- No entries --\n', exit: 0 }]
+    if (options.follows) return [{ printedUntil: now }, { stdout: text, wakeAt: now + FOLLOW_INTERVAL }]
+    return [{ printedUntil: now }, { stdout: text || '-- No entries --\n', exit: 0 }]
   },
 })

@@ -45,7 +45,7 @@ const powerCommand =
   (host: NodeHost): Command<null> => ({
     run: (_state, input, { argv }) => {
       if (input.type === 'signal') return [null, { exit: 130 }]
-      if (input.type === 'woke') return [null, { exit: 0 }]
+      if (input.type === 'timer') return [null, { exit: 0 }]
       const action = parse(argv)
       return [null, typeof action === 'string' ? shutDown(host, action) : { stderr: `${action.error}\n`, exit: 1 }]
     },

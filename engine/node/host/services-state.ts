@@ -10,15 +10,15 @@ export interface Service {
   /** Whether the service starts at boot. */
   readonly enabled: boolean
   /** Whether the service should be running. */
-  readonly wanted: boolean
+  readonly shouldRun: boolean
   /** The time of the last state change. */
   readonly since: Millis
   /** The error that makes the service exit at startup. systemd restarts it every ten seconds. */
   readonly problem?: string
   /** The dial error of a running kubelet that cannot reach the API server. */
-  readonly deaf?: string
+  readonly dialError?: string
   /** The name of the CertificateSigningRequest that a bootstrapping kubelet is waiting for. */
-  readonly asked?: string
+  readonly pendingCsr?: string
   /** The runtime handlers that containerd read at its last start. */
   readonly runtimes?: Runtimes
   /** Whether containerd's CRI plugin was disabled at its last start. */
@@ -28,8 +28,8 @@ export interface Service {
 export interface ServiceEvent {
   readonly at: Millis
   readonly service: ServiceName
-  readonly became: 'started' | 'stopped' | 'failing'
-  readonly why?: string
+  readonly newState: 'started' | 'stopped' | 'failing'
+  readonly cause?: string
 }
 
 export interface Services extends Readonly<Partial<Record<ServiceName, Service>>> {

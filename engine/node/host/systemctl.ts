@@ -68,7 +68,7 @@ const ago = (at: Millis, now: Millis): string => `${humanDuration(now - at).repl
 
 /** Formats the Active line. A failing service is shown as waiting for its restart. */
 function activity(service: Service, now: Millis): string {
-  const { since, problem, wanted: options } = service
+  const { since, problem, shouldRun: options } = service
   const last = problem ? now - ((now - since) % RESTART_DELAY) : since
   const when = `since ${sinceText(last)}; ${ago(last, now)} ago`
   if (problem) return `activating (auto-restart) (Result: exit-code) ${when}`
@@ -85,7 +85,7 @@ function statusText(host: NodeHost, name: ServiceName, { lines: maxLines }: Opti
   const outcome = `code=exited, status=${service.problem ? exitStatusOf(service.problem) : '0/SUCCESS'}`
   const up = isUp(service)
   const lines = [
-    `${service.wanted ? '●' : '○'} ${unitTitle(name)}`,
+    `${service.shouldRun ? '●' : '○'} ${unitTitle(name)}`,
     `     Loaded: loaded (${unit}; ${service.enabled ? 'enabled' : 'disabled'}; preset: enabled)`,
     ...(dropIn ? [`    Drop-In: ${unit}.d`, `             └─${dropIn.slice(dropIn.lastIndexOf('/') + 1)}`] : []),
     `     Active: ${activity(service, at.now)}`,
@@ -205,6 +205,6 @@ function finishJob({ kernel }: NodeHost, { verb, now, units }: Options): Command
 export const systemctl = (host: NodeHost): Command<null> => ({
   run: (_state, input, command) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    return [null, input.type === 'woke' ? finishJob(host, parseOptions(command.argv)) : runSystemctl(host, command)]
+    return [null, input.type === 'timer' ? finishJob(host, parseOptions(command.argv)) : runSystemctl(host, command)]
   },
 })

@@ -45,13 +45,13 @@ function updateUnit(
   ctx: NodeContext,
   name: ServiceName,
   change: Partial<Service>,
-  became?: ServiceEvent['became'],
+  newState?: ServiceEvent['newState'],
 ): void {
-  const { problem: _problem, deaf: _deaf, asked: _asked, ...old } = serviceOf(ctx, name)
-  const since = became ? ctx.at.now : old.since
+  const { problem: _problem, dialError: _deaf, pendingCsr: _asked, ...old } = serviceOf(ctx, name)
+  const since = newState ? ctx.at.now : old.since
   ctx.machine = {
     ...ctx.machine,
-    services: withService(servicesOf(ctx.machine), name, { ...old, since, ...change }, became),
+    services: withService(servicesOf(ctx.machine), name, { ...old, since, ...change }, newState),
   }
 }
 
@@ -63,7 +63,7 @@ const updateKubelet = (ctx: NodeContext, change: Partial<Kubelet>): void => {
 export function prepareKubeletStart(ctx: NodeContext): boolean {
   startEnabledUnits(ctx)
   const kubelet = serviceOf(ctx, 'kubelet')
-  if (!kubelet.wanted) return false
+  if (!kubelet.shouldRun) return false
   ctx.machine = withRotatedCertificate(ctx.machine, ctx.at.now)
   const problem = expiredCertificateError(ctx.machine, ctx.at.now) ?? kubeletStartupError(ctx.machine)
   if (problem) {
@@ -74,8 +74,8 @@ export function prepareKubeletStart(ctx: NodeContext): boolean {
     requestClientCertificate(ctx, kubelet)
     return false
   }
-  const deaf = apiServerDialError(ctx.machine)
-  updateUnit(ctx, 'kubelet', deaf ? { deaf } : {}, kubelet.asked === undefined ? 'started' : undefined)
+  const dialError = apiServerDialError(ctx.machine)
+  updateUnit(ctx, 'kubelet', dialError ? { dialError } : {}, kubelet.pendingCsr === undefined ? 'started' : undefined)
   ctx.machine = { ...switchRuntime(ctx.machine, configuredRuntime(ctx.machine)!, ctx.at), runtimeUp: true }
   updateKubelet(ctx, {
     version: parsePackages(fileOn(ctx.machine, DPKG_STATUS)?.text ?? '').kubelet.version,
@@ -86,14 +86,14 @@ export function prepareKubeletStart(ctx: NodeContext): boolean {
   applyResourceSettings(ctx, kubeletConfigOn(ctx.machine))
   ctx.machine = withKubeletSettings(ctx.machine)
   recordUnmodelledSettings(ctx, 'kubelet')
-  return deaf === undefined
+  return dialError === undefined
 }
 
 /** TLS bootstrapping: requests a client certificate and polls for it every second. */
-function requestClientCertificate(ctx: NodeContext, { asked }: Service): void {
-  const name = bootstrap(ctx, asked)
-  if (asked === undefined) updateUnit(ctx, 'kubelet', { asked: name }, 'started')
-  else if (name !== asked) updateUnit(ctx, 'kubelet', { asked: name })
+function requestClientCertificate(ctx: NodeContext, { pendingCsr }: Service): void {
+  const name = bootstrap(ctx, pendingCsr)
+  if (pendingCsr === undefined) updateUnit(ctx, 'kubelet', { pendingCsr: name }, 'started')
+  else if (name !== pendingCsr) updateUnit(ctx, 'kubelet', { pendingCsr: name })
   scheduleAfter(ctx, seconds(1), { type: 'kubelet/started' })
 }
 
@@ -106,20 +106,20 @@ function startEnabledUnits(ctx: NodeContext): void {
   for (const name of SERVICE_NAMES.filter((one) => services[one])) {
     const { enabled } = services[name]!
     const read = name === 'containerd' && containerdSettings(ctx.machine)
-    updateUnit(ctx, name, { wanted: enabled, ...read }, enabled ? 'started' : 'stopped')
+    updateUnit(ctx, name, { shouldRun: enabled, ...read }, enabled ? 'started' : 'stopped')
   }
 }
 
 function stopKubelet(ctx: NodeContext): void {
-  if (!serviceOf(ctx, 'kubelet').wanted) return
+  if (!serviceOf(ctx, 'kubelet').shouldRun) return
   if (ctx.machine.kubelet.running) kubeletStopped(ctx)
-  updateUnit(ctx, 'kubelet', { wanted: false }, 'stopped')
+  updateUnit(ctx, 'kubelet', { shouldRun: false }, 'stopped')
 }
 
 function startKubelet(ctx: NodeContext): void {
-  const { wanted, problem } = serviceOf(ctx, 'kubelet')
-  if (wanted && !problem) return
-  updateUnit(ctx, 'kubelet', { wanted: true, ...(problem && { problem }) })
+  const { shouldRun, problem } = serviceOf(ctx, 'kubelet')
+  if (shouldRun && !problem) return
+  updateUnit(ctx, 'kubelet', { shouldRun: true, ...(problem && { problem }) })
   kubeletStarted(ctx)
 }
 
@@ -134,8 +134,8 @@ function retryKubelet(ctx: NodeContext): void {
 const isOwnRuntimeUp = ({ machine }: NodeContext): boolean => isRuntimeUp(machine, runtimeOf(machine))
 
 function stopRuntimeService(ctx: NodeContext, name: ServiceName): void {
-  if (!serviceOf(ctx, name).wanted) return
-  updateUnit(ctx, name, { wanted: false }, 'stopped')
+  if (!serviceOf(ctx, name).shouldRun) return
+  updateUnit(ctx, name, { shouldRun: false }, 'stopped')
   if (isOwnRuntimeUp(ctx)) return
   ctx.machine = { ...ctx.machine, runtimeUp: false }
   scheduleReadinessUpdate(ctx, RUNTIME_DOWN_THRESHOLD)
@@ -152,7 +152,7 @@ function startRuntimeService(ctx: NodeContext, name: ServiceName): void {
   if (name === 'docker') startRuntimeService(ctx, 'containerd')
   const problem = startupError(ctx, name)
   const read = name === 'containerd' && containerdSettings(ctx.machine)
-  updateUnit(ctx, name, { wanted: true, ...read, ...(problem && { problem }) }, problem ? 'failing' : 'started')
+  updateUnit(ctx, name, { shouldRun: true, ...read, ...(problem && { problem }) }, problem ? 'failing' : 'started')
   if (problem) return
   recordUnmodelledSettings(ctx, name)
   if (name === 'docker' && serviceOf(ctx, 'cri-docker').problem) startRuntimeService(ctx, 'cri-docker')
@@ -231,8 +231,12 @@ const RUNTIME_ACTIONS: Actions = {
 function onServiceRequest(ctx: NodeContext, { service, verb }: ServiceRequest): void {
   const actions = service === 'kubelet' ? KUBELET_ACTIONS : RUNTIME_ACTIONS
   if (verb === 'enable' || verb === 'disable') {
-    const { problem, deaf } = serviceOf(ctx, service)
-    updateUnit(ctx, service, { enabled: verb === 'enable', ...(problem && { problem }), ...(deaf && { deaf }) })
+    const { problem, dialError } = serviceOf(ctx, service)
+    updateUnit(ctx, service, {
+      enabled: verb === 'enable',
+      ...(problem && { problem }),
+      ...(dialError && { dialError }),
+    })
   } else if (verb === 'restart') {
     actions.stop!(ctx, service)
     actions.start!(ctx, service)

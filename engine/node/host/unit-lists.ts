@@ -15,7 +15,7 @@ import { SERVICE_NAMES, type ServiceName, UNITS, unitPath } from './units.ts'
 type List = (machine: Machine, patterns: readonly string[], argv: readonly string[]) => CommandOutput
 
 export const stateOf = (service: Service): string =>
-  service.problem ? 'activating' : service.wanted ? 'active' : 'inactive'
+  service.problem ? 'activating' : service.shouldRun ? 'active' : 'inactive'
 
 const SUB_STATES: Readonly<Record<string, string>> = { activating: 'auto-restart', active: 'running', inactive: 'dead' }
 

@@ -11,14 +11,14 @@ import { RUNTIME_SERVICES, type ServiceName } from './units.ts'
 
 export type { ServiceName }
 
-const NEVER_STARTED: Service = { enabled: false, wanted: false, since: 0 }
+const NEVER_STARTED: Service = { enabled: false, shouldRun: false, since: 0 }
 
 export function servicesOf(machine: Machine): Services {
   const { services, identity, kubelet, bare } = machine
   if (services) return services
   const since = kubelet.startedAt
-  const service: Service = { enabled: true, wanted: true, since }
-  const startEvent = (name: ServiceName): ServiceEvent => ({ at: since, service: name, became: 'started' })
+  const service: Service = { enabled: true, shouldRun: true, since }
+  const startEvent = (name: ServiceName): ServiceEvent => ({ at: since, service: name, newState: 'started' })
   const started = RUNTIME_SERVICES[runtimeOf(machine)]
   return {
     bootId: identity.bootId,
@@ -31,7 +31,7 @@ export function servicesOf(machine: Machine): Services {
 
 export const serviceOn = (machine: Machine, name: ServiceName): Service => servicesOf(machine)[name] ?? NEVER_STARTED
 
-export const isUp = ({ wanted, problem }: Service): boolean => wanted && problem === undefined
+export const isUp = ({ shouldRun, problem }: Service): boolean => shouldRun && problem === undefined
 
 const MAX_HISTORY = 200
 
@@ -39,14 +39,14 @@ export const withService = (
   services: Services,
   name: ServiceName,
   service: Service,
-  became?: ServiceEvent['became'],
+  newState?: ServiceEvent['newState'],
 ): Services => ({
   ...services,
   [name]: service,
-  ...(became && {
+  ...(newState && {
     history: [
       ...services.history.slice(-MAX_HISTORY),
-      { at: service.since, service: name, became, ...(service.problem && { why: service.problem }) },
+      { at: service.since, service: name, newState, ...(service.problem && { cause: service.problem }) },
     ],
   }),
 })

@@ -86,7 +86,10 @@ const readConfigStep =
       return {
         out: `${out}[${phase}] Error reading configuration from the Cluster. Falling back to default configuration\n\n`,
       }
-    return { out: `${out}\n`, keeps: { configuration: (body as Partial<ConfigMap>).data?.ClusterConfiguration ?? '' } }
+    return {
+      out: `${out}\n`,
+      newData: { configuration: (body as Partial<ConfigMap>).data?.ClusterConfiguration ?? '' },
+    }
   }
 
 /** Reads a certificate from a PEM file or a kubeconfig. */
@@ -146,9 +149,9 @@ export function renewNamed(ctx: KubeadmContext, certName: string): void {
 }
 
 const renewStep: Step = (ctx) => {
-  const [certName = ''] = ctx.words
+  const [certName = ''] = ctx.args
   const chosen = certName === 'all' ? RENEWABLE_CERTS : RENEWABLE_CERTS.filter(({ name }) => name === certName)
-  if (chosen.length === 0) return { fails: groupError('kubeadm certs renew', certName) }
+  if (chosen.length === 0) return { fatalError: groupError('kubeadm certs renew', certName) }
   const out = chosen.map((cert) => (renew(ctx, cert) ? `${cert.title} renewed\n` : `MISSING! ${cert.title}\n`)).join('')
   const advice =
     '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.\n'
@@ -158,7 +161,7 @@ const renewStep: Step = (ctx) => {
 const requireCaKey: Step = (ctx) =>
   textAt(ctx, `${PKI}/ca.key`)
     ? {}
-    : { fails: `kubefold can renew certificates only on a node with the cluster CA key: ${PKI}/ca.key not found` }
+    : { fatalError: `kubefold can renew certificates only on a node with the cluster CA key: ${PKI}/ca.key not found` }
 
 export const CHECK_STEPS: readonly Step[] = [readConfigStep('check-expiration'), checkExpiration]
 export const RENEW_STEPS: readonly Step[] = [requireCaKey, readConfigStep('renew'), renewStep]

@@ -24,13 +24,13 @@ export const configMapText = (ctx: KubeadmContext, path: string, field: string):
   (get(ctx, path).body as Partial<ConfigMap>).data?.[field] ?? ''
 
 /** The ClusterConfiguration that an earlier step has read, with the target version of an upgrade. */
-export const clusterOptionsOf = ({ notes }: KubeadmContext): ClusterOptions => ({
-  ...clusterOptionsFrom(parseMap(notes.configuration)),
-  ...(notes.target && { version: notes.target }),
+export const clusterOptionsOf = ({ workflowData }: KubeadmContext): ClusterOptions => ({
+  ...clusterOptionsFrom(parseMap(workflowData.configuration)),
+  ...(workflowData.target && { version: workflowData.target }),
 })
 
 /** The InitConfiguration or JoinConfiguration. */
-export const nodeConfigurationOf = ({ notes }: KubeadmContext): JsonObject => parseMap(notes.node)
+export const nodeConfigurationOf = ({ workflowData }: KubeadmContext): JsonObject => parseMap(workflowData.node)
 
 /** `prefix` is the phase name in the output. */
 export const readConfigStep =
@@ -42,8 +42,8 @@ export const readConfigStep =
       '',
     ].join('\n')
     const { code, message } = get(ctx, KUBEADM_CONFIG_PATH)
-    if (code !== 200) return { out, fails: `failed to get config map: ${message}` }
-    return { out, keeps: { configuration: configMapText(ctx, KUBEADM_CONFIG_PATH, 'ClusterConfiguration') } }
+    if (code !== 200) return { out, fatalError: `failed to get config map: ${message}` }
+    return { out, newData: { configuration: configMapText(ctx, KUBEADM_CONFIG_PATH, 'ClusterConfiguration') } }
   }
 
 /** Fails unless admin.conf is present. */
@@ -51,7 +51,7 @@ export const requireAdminClient: Step = (ctx) =>
   connectionFrom(ctx, ADMIN_KUBECONFIG)
     ? {}
     : {
-        fails: `couldn't create a Kubernetes client from file "${ADMIN_KUBECONFIG}": failed to load admin kubeconfig: open ${ADMIN_KUBECONFIG}: no such file or directory`,
+        fatalError: `couldn't create a Kubernetes client from file "${ADMIN_KUBECONFIG}": failed to load admin kubeconfig: open ${ADMIN_KUBECONFIG}: no such file or directory`,
       }
 
 export const isControlPlane = ({ files }: KubeadmContext): boolean =>

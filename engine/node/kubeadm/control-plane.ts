@@ -39,7 +39,7 @@ function formatGenerated({ path, names = [] }: CertSpec): string {
 
 export function generateCertificate(ctx: KubeadmContext, certSpec: CertSpec): StepResult {
   writeFiles(ctx, generateCertAndKey(certSpec, ctx.now, clusterOptionsOf(ctx)))
-  return { out: formatGenerated(certSpec), takes: KEY_GENERATION_TIME }
+  return { out: formatGenerated(certSpec), duration: KEY_GENERATION_TIME }
 }
 
 export const caCertOf = (ctx: KubeadmContext): string => textAt(ctx, `${PKI}/ca.crt`) ?? ''
@@ -93,7 +93,7 @@ const waitForComponent =
   (component: string): Step =>
   (ctx) => {
     const waited = formatDuration(ctx.now - ctx.since + 7)
-    if (!isHealthy(ctx, HEALTH[component]!(localNodeOf(ctx)))) return { takes: seconds(0.5), again: true }
+    if (!isHealthy(ctx, HEALTH[component]!(localNodeOf(ctx)))) return { duration: seconds(0.5), retry: true }
     return { out: `[control-plane-check] ${component} is healthy after ${waited}\n` }
   }
 
@@ -123,7 +123,7 @@ interface NodeLike {
 export const markControlPlane: Step = (ctx): StepResult => {
   const path = `/api/v1/nodes/${machineName(ctx)}`
   const { code, body } = callAsAdmin(ctx, ['GET', path])
-  if (code !== 200) return { takes: seconds(0.5), again: true }
+  if (code !== 200) return { duration: seconds(0.5), retry: true }
   const added = configuredTaints(ctx) ?? [{ key: ROLE, effect: 'NoSchedule' }]
   const others = ((body as NodeLike).spec?.taints ?? []).filter(({ key }) => !added.some((taint) => taint.key === key))
   const taints = [...others, ...added]

@@ -20,7 +20,7 @@ function detectedEndpoint(ctx: KubeadmContext): string | undefined {
 
 /** The endpoint that an earlier step chose. `upgrade` has no such step, and uses the recorded one. */
 export const criEndpointOf = (ctx: KubeadmContext): string =>
-  ctx.notes.criSocket ?? (recordedEndpoint(ctx) || detectedEndpoint(ctx) || RUNTIME_ENDPOINT)
+  ctx.workflowData.criSocket ?? (recordedEndpoint(ctx) || detectedEndpoint(ctx) || RUNTIME_ENDPOINT)
 
 const schemeWarning = (path: string): string =>
   `Usage of CRI endpoints without URL scheme is deprecated and can cause kubelet errors in the future. Automatically prepending scheme "unix" to the "criSocket" with value "${path}". Please update your configuration!`
@@ -28,16 +28,16 @@ const schemeWarning = (path: string): string =>
 /** Uses `--cri-socket` or `nodeRegistration.criSocket`, and otherwise detects the socket. */
 export const chooseCriSocket: Step = (ctx) => {
   const given = ctx.flags.text('cri-socket')
-  if (given.startsWith('unix')) return { keeps: { criSocket: given } }
+  if (given.startsWith('unix')) return { newData: { criSocket: given } }
   if (given) {
     const err = formatWarnings(ctx, [['initconfiguration.go:127', schemeWarning(given)]])
-    return { err, keeps: { criSocket: `unix://${given}` } }
+    return { err, newData: { criSocket: `unix://${given}` } }
   }
   const criSocket = detectedEndpoint(ctx)
-  if (criSocket) return { keeps: { criSocket } }
+  if (criSocket) return { newData: { criSocket } }
   const found = criSockets(nodeContextOf(ctx).machine).join(', ')
   return {
-    fails: `found multiple CRI endpoints on the host. Please define which one do you wish to use by setting the 'criSocket' field in the kubeadm configuration file: ${found}`,
+    fatalError: `found multiple CRI endpoints on the host. Please define which one do you wish to use by setting the 'criSocket' field in the kubeadm configuration file: ${found}`,
   }
 }
 

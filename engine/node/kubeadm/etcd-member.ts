@@ -67,7 +67,9 @@ const localMemberOf = (ctx: KubeadmContext, { members = [] }: MemberResponse): E
 export const checkEtcd: Step = (ctx) => {
   const out = '[check-etcd] Checking that the etcd cluster is healthy\n'
   const { error } = callEtcd(ctx, 'list')
-  return error ? { out, fails: `error execution phase check-etcd: etcd cluster is not healthy: ${error}` } : { out }
+  return error
+    ? { out, fatalError: `error execution phase check-etcd: etcd cluster is not healthy: ${error}` }
+    : { out }
 }
 
 /** Adds this node as a learner. Returns the existing members, for --initial-cluster, or an error message. */
@@ -92,8 +94,8 @@ export const promoteLearner: Step = (ctx): StepResult => {
   const { error } = localMember?.isLearner ? callEtcd(ctx, 'promote', { ID: localMember.ID }) : {}
   if (localMember && !error)
     return { out: '[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s\n' }
-  if (ctx.now - ctx.since < PROMOTE_TIMEOUT) return { takes: seconds(0.5), again: true }
-  return { fails: etcdJoinError(error ?? 'the etcd member is not started') }
+  if (ctx.now - ctx.since < PROMOTE_TIMEOUT) return { duration: seconds(0.5), retry: true }
+  return { fatalError: etcdJoinError(error ?? 'the etcd member is not started') }
 }
 
 /** Removes this node's member, unless it is the last one. */

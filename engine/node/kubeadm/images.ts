@@ -25,14 +25,14 @@ export function criError(ctx: KubeadmContext): string | undefined {
 export function pullImage(ctx: KubeadmContext, image: string): StepResult {
   const nodeCtx = nodeContextOf(ctx)
   const problem = criError(ctx)
-  if (problem) return { fails: problem }
+  if (problem) return { fatalError: problem }
   const reference = parseImage(image)
-  if (isInvalidReference(reference)) return { fails: `failed to pull image ${image}: ${reference.problem}` }
+  if (isInvalidReference(reference)) return { fatalError: `failed to pull image ${image}: ${reference.problem}` }
   const { images, mirror, identity } = nodeCtx.machine
-  if (imageOnDisk(images, reference)) return { takes: seconds(0.1) }
+  if (imageOnDisk(images, reference)) return { duration: seconds(0.1) }
   const fetched = fetchImage(reference, mirror, undefined, identity.nameserver)
-  if ('problem' in fetched) return { fails: `failed to pull image ${image}: ${fetched.problem}` }
+  if ('problem' in fetched) return { fatalError: `failed to pull image ${image}: ${fetched.problem}` }
   nodeCtx.machine = { ...nodeCtx.machine, images: withImage(images, fetched.image, reference.name) }
   scheduleNodeStatusUpdate(nodeCtx)
-  return { takes: pullTime(fetched.image) }
+  return { duration: pullTime(fetched.image) }
 }

@@ -25,8 +25,8 @@ const ignoredChecksError = (names: readonly string[]): string | undefined =>
     : undefined
 
 export const validateIgnoredChecks: Step = ({ flags }) => {
-  const fails = ignoredChecksError(flags.list('ignore-preflight-errors'))
-  return fails ? { fails } : {}
+  const fatalError = ignoredChecksError(flags.list('ignore-preflight-errors'))
+  return fatalError ? { fatalError } : {}
 }
 
 /** The control plane endpoint is fixed in the simulation: it must be this machine or a load balancer in front of it. */
@@ -46,13 +46,13 @@ function validateEndpoint(ctx: KubeadmContext): string | undefined {
 export const validateInitOptions: Step = (ctx) => {
   const advertised = ctx.flags.text('apiserver-advertise-address').replace(/^0\.0\.0\.0$/, '')
   const nodeAddress = nodeContextOf(ctx).machine.identity.address
-  const fails =
+  const fatalError =
     (advertised && validateAdvertiseAddress(advertised)) ||
     (advertised &&
       advertised !== nodeAddress &&
       `kubefold supports only the machine's own address, ${nodeAddress}, as the advertise address`) ||
     validateEndpoint(ctx)
-  if (fails) return { fails }
+  if (fatalError) return { fatalError }
   const { endpoint = SERVER_HOST } = clusterOptionsOf(ctx)
   return endpoint.startsWith(SERVER_HOST)
     ? {}

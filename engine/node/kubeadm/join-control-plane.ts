@@ -64,7 +64,7 @@ const checkControlPlanePrerequisites: Step = (ctx) => {
       ? undefined
       : missingCertsError(ctx)
     : UNSTABLE
-  return cause === undefined ? {} : { fails: notReady(cause) }
+  return cause === undefined ? {} : { fatalError: notReady(cause) }
 }
 
 const downloadCertsStep =
@@ -76,7 +76,7 @@ const downloadCertsStep =
     if (typeof texts === 'string')
       return {
         out: DOWNLOADING,
-        fails: `error execution phase control-plane-prepare/download-certs: error downloading certs: ${texts}`,
+        fatalError: `error execution phase control-plane-prepare/download-certs: error downloading certs: ${texts}`,
       }
     writeFiles(ctx, texts)
     return { out: `${DOWNLOADING}[download-certs] Saving the certificates to the folder: "${PKI}"\n` }
@@ -109,7 +109,7 @@ const writeManifests: Step = (ctx) => {
 
 const joinEtcd: Step = (ctx) => {
   const peers = addLearner(ctx)
-  if (typeof peers === 'string') return { fails: etcdJoinError(peers) }
+  if (typeof peers === 'string') return { fatalError: etcdJoinError(peers) }
   writeFiles(ctx, { [ETCD]: manifestsOf(ctx, peers).etcd })
   return {
     out: '[etcd] Announced new etcd member joining to the existing etcd cluster\n[etcd] Creating static Pod manifest for "etcd"\n',

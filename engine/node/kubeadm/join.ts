@@ -49,12 +49,12 @@ import {
 const tokenOf = ({ flags }: KubeadmContext): string => flags.text('discovery-token') || flags.text('token')
 
 const connectionOf = (ctx: KubeadmContext): Connection => ({
-  server: ctx.notes.server ?? '',
+  server: ctx.workflowData.server ?? '',
   token: ctx.flags.text('tls-bootstrap-token') || ctx.flags.text('token'),
 })
 
 const endpointOf = (ctx: KubeadmContext): string =>
-  ctx.words[0] ?? stringAt(nodeConfigurationOf(ctx), 'discovery.bootstrapToken.apiServerEndpoint')
+  ctx.args[0] ?? stringAt(nodeConfigurationOf(ctx), 'discovery.bootstrapToken.apiServerEndpoint')
 
 const INVALID = 'Invalid value:'
 const TOKEN = /^[a-z0-9]{6}\.[a-z0-9]{16}$/
@@ -64,7 +64,7 @@ const UNPINNED =
 
 const validateJoinFlags: Step = (ctx) => {
   const { flags } = ctx
-  if (endpointOf(ctx) === '') return { fails: `discovery: ${INVALID} "": bootstrapToken or file must be set` }
+  if (endpointOf(ctx) === '') return { fatalError: `discovery: ${INVALID} "": bootstrapToken or file must be set` }
   const isPinned =
     flags.list('discovery-token-ca-cert-hash').length > 0 || flags.on('discovery-token-unsafe-skip-ca-verification')
   const errors = [
@@ -77,7 +77,7 @@ const validateJoinFlags: Step = (ctx) => {
     ),
   ]
   if (errors.length === 0) return {}
-  return { fails: errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]` }
+  return { fatalError: errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]` }
 }
 
 const DISCOVERY_TIMEOUT = minutes(5)
@@ -87,8 +87,8 @@ const DISCOVERY_FAILED = "error execution phase preflight: couldn't validate the
 /** Retries for five minutes, because a new token may not have signed cluster-info yet. */
 const retryDiscovery = (ctx: KubeadmContext, cause: string): StepResult =>
   ctx.now - ctx.since < DISCOVERY_TIMEOUT
-    ? { takes: seconds(5), again: true }
-    : { fails: `${DISCOVERY_FAILED}${cause}` }
+    ? { duration: seconds(5), retry: true }
+    : { fatalError: `${DISCOVERY_FAILED}${cause}` }
 
 /** Returns an error if the cluster's CA matches none of the pinned hashes. */
 function caPinError({ flags }: KubeadmContext, authority: string): string | undefined {
@@ -126,7 +126,7 @@ function acceptClusterInfo(ctx: KubeadmContext, text: string): StepResult {
     String((parsed.ok && jsonAtPath(parsed.value, 'clusters', 0, 'cluster', field)) || '')
   const authority = textOfBase64(cluster('certificate-authority-data'))
   const errors = caPinError(ctx, authority)
-  return errors ? { fails: `${DISCOVERY_FAILED}${errors}` } : { keeps: { server: cluster('server'), authority } }
+  return errors ? { fatalError: `${DISCOVERY_FAILED}${errors}` } : { newData: { server: cluster('server'), authority } }
 }
 
 const READING = [
@@ -142,11 +142,14 @@ const readConfiguration: Step = (ctx) => {
   const { code, body, message } = callAs(ctx, connectionOf(ctx), ['GET', path])
   const out = `${READING.join('\n')}\n`
   if (code !== 200)
-    return { out, fails: `error execution phase preflight: unable to fetch the kubeadm-config ConfigMap: ${message}` }
+    return {
+      out,
+      fatalError: `error execution phase preflight: unable to fetch the kubeadm-config ConfigMap: ${message}`,
+    }
   const configuration = (body as Partial<ConfigMap>).data?.ClusterConfiguration ?? ''
   const shared = callAs(ctx, connectionOf(ctx), ['GET', path.replace('kubeadm-config', 'kubelet-config')]).body
-  const keeps = { configuration, kubelet: stringAt(shared, 'data.kubelet') }
-  return { out, err: klogLine('W', EPOCH + ctx.now, 'utils.go:69', PROXY_ADVICE, 640), keeps }
+  const newData = { configuration, kubelet: stringAt(shared, 'data.kubelet') }
+  return { out, err: klogLine('W', EPOCH + ctx.now, 'utils.go:69', PROXY_ADVICE, 640), newData }
 }
 
 const isReady = ({ status }: Partial<Node>): boolean =>
@@ -158,12 +161,12 @@ const checkNodeName: Step = (ctx) => {
   const { code, body } = callAs(ctx, connectionOf(ctx), ['GET', `/api/v1/nodes/${name}`])
   if (code !== 200 || !isReady(body)) return {}
   return {
-    fails: `error execution phase kubelet-start: a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
+    fatalError: `error execution phase kubelet-start: a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
   }
 }
 
 const writeBootstrapKubeconfig: Step = (ctx) => {
-  const { server = '', authority = '' } = ctx.notes
+  const { server = '', authority = '' } = ctx.workflowData
   const { token = '' } = connectionOf(ctx)
   writeFiles(ctx, {
     [BOOTSTRAP_KUBECONFIG]: kubeconfigText(server, authority, 'tls-bootstrap-token-user', { token }),
@@ -177,7 +180,9 @@ const NOT_BOOTSTRAPPED =
 
 const waitForTlsBootstrap: Step = (ctx) => {
   if (!ctx.files.stat(KUBECONFIG))
-    return ctx.now - ctx.since < DISCOVERY_TIMEOUT ? { takes: seconds(0.5), again: true } : { fails: NOT_BOOTSTRAPPED }
+    return ctx.now - ctx.since < DISCOVERY_TIMEOUT
+      ? { duration: seconds(0.5), retry: true }
+      : { fatalError: NOT_BOOTSTRAPPED }
   ctx.files.remove(BOOTSTRAP_KUBECONFIG)
   if (isControlPlaneJoin(ctx)) useLocalApiServer(ctx)
   return {}
@@ -185,7 +190,7 @@ const waitForTlsBootstrap: Step = (ctx) => {
 
 /** Points kubelet.conf at the local API server. */
 const useLocalApiServer = (ctx: KubeadmContext): void =>
-  writeFiles(ctx, { [KUBECONFIG]: textAt(ctx, KUBECONFIG)!.replace(ctx.notes.server!, localApiServerUrl(ctx)) })
+  writeFiles(ctx, { [KUBECONFIG]: textAt(ctx, KUBECONFIG)!.replace(ctx.workflowData.server!, localApiServerUrl(ctx)) })
 
 const JOINED = `
 This node has joined the cluster:

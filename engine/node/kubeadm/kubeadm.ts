@@ -246,7 +246,7 @@ function commandFor(host: NodeHost, args: readonly string[]): Command {
   const ignored = line.provided.find((flag) => own(flags, flag)?.notModelled)
   if (ignored) return errorCommand(`kubefold does not model --${ignored} of kubeadm ${name}`)
   const verbosity = line.values.isSet('v') ? [() => ({ err: notModelled('--v') })] : []
-  return workflow(host, [...verbosity, ...steps], { flags: line.values, words: line.args }) as Command
+  return workflow(host, [...verbosity, ...steps], { flags: line.values, args: line.args }) as Command
 }
 
 export const kubeadm = (host: NodeHost): Command => ({

@@ -41,7 +41,7 @@ export function kubeletConfigurationOf(ctx: KubeadmContext): string {
     clusterDNS: [serviceAddressOf(options, 'kube-dns')],
     clusterDomain: settingOf(options, 'networking.dnsDomain'),
   }
-  return formatYaml(merged({ ...parseMap(kubeletConfiguration()), ...dns }, parseMap(ctx.notes.kubelet)))
+  return formatYaml(merged({ ...parseMap(kubeletConfiguration()), ...dns }, parseMap(ctx.workflowData.kubelet)))
 }
 
 /** `nodeRegistration.taints`. An empty list removes the taint of a control plane node. */
@@ -70,7 +70,7 @@ function configureKubelet(ctx: KubeadmContext): void {
 const start: Step = (ctx) => {
   configureKubelet(ctx)
   scheduleAfter(nodeContextOf(ctx), 0, { type: 'service/requested', service: 'kubelet', verb: 'restart' })
-  return { out: '[kubelet-start] Starting the kubelet\n', takes: seconds(0.5) }
+  return { out: '[kubelet-start] Starting the kubelet\n', duration: seconds(0.5) }
 }
 
 /** `join` writes the flags file last; `init` writes it first. */
@@ -91,6 +91,6 @@ export const waitKubeletSteps = (phase: string): readonly Step[] => [
     const waited = ctx.now - ctx.since + 1
     if (isUp(servicesOf(nodeContextOf(ctx).machine).kubelet))
       return { out: `[kubelet-check] The kubelet is healthy after ${formatDuration(waited)}\n` }
-    return waited > HEALTH_TIMEOUT ? { fails: unhealthy(phase) } : { takes: seconds(0.5), again: true }
+    return waited > HEALTH_TIMEOUT ? { fatalError: unhealthy(phase) } : { duration: seconds(0.5), retry: true }
   },
 ]

@@ -160,7 +160,7 @@ const ADVICE =
   '[preflight] If you know what you are doing, you can make a check non-fatal with `--ignore-preflight-errors=...`\n'
 
 /** Runs the checks. `fails` is the final error message if any error is not ignored. */
-export function runChecks(ctx: KubeadmContext, checks: readonly Check[], fails: string): StepResult {
+export function runChecks(ctx: KubeadmContext, checks: readonly Check[], fatalError: string): StepResult {
   let [warnings, errors] = ['', '']
   for (const [name, run] of checks) {
     const found = run(ctx)
@@ -169,7 +169,7 @@ export function runChecks(ctx: KubeadmContext, checks: readonly Check[], fails: 
     else errors += formatFindings('ERROR', name, found.errors ?? [])
   }
   if (errors === '') return { err: warnings }
-  return { err: `${warnings}[preflight] Some fatal errors occurred:\n${errors}${ADVICE}`, fails }
+  return { err: `${warnings}[preflight] Some fatal errors occurred:\n${errors}${ADVICE}`, fatalError }
 }
 
 export const preflightStep =

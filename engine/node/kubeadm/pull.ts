@@ -9,10 +9,10 @@ const pullStep =
   (name: (typeof IMAGE_NAMES)[number]): Step =>
   (ctx) => {
     const result = pullImage(ctx, imageOf(clusterOptionsOf(ctx), name))
-    if (result.fails === undefined) return result
-    if (isIgnored(ctx, 'ImagePull')) return { err: `\t[WARNING ImagePull]: ${result.fails}\n` }
-    const err = `[preflight] Some fatal errors occurred:\n\t[ERROR ImagePull]: ${result.fails}\n`
-    return { err, fails: 'error execution phase preflight: preflight checks failed' }
+    if (result.fatalError === undefined) return result
+    if (isIgnored(ctx, 'ImagePull')) return { err: `\t[WARNING ImagePull]: ${result.fatalError}\n` }
+    const err = `[preflight] Some fatal errors occurred:\n\t[ERROR ImagePull]: ${result.fatalError}\n`
+    return { err, fatalError: 'error execution phase preflight: preflight checks failed' }
   }
 
 export const prePullSteps = (phase: string): readonly Step[] => [

@@ -39,11 +39,11 @@ function cleanDirectory(files: ShellFiles, path: string): void {
 }
 
 const requireForce: Step = ({ flags }) =>
-  flags.on('force') ? {} : { fails: 'kubefold does not prompt for confirmation; run kubeadm reset --force' }
+  flags.on('force') ? {} : { fatalError: 'kubefold does not prompt for confirmation; run kubeadm reset --force' }
 
 const stop: Step = (ctx) => {
   scheduleAfter(nodeContextOf(ctx), 0, { type: 'service/requested', service: 'kubelet', verb: 'stop' })
-  return { out: '[reset] Stopping the kubelet service\n', takes: seconds(1) }
+  return { out: '[reset] Stopping the kubelet service\n', duration: seconds(1) }
 }
 
 /** Kills the containers of the chosen runtime, because the stopped kubelet no longer will. */
@@ -58,7 +58,7 @@ const killContainers: Step = (ctx) => {
     for (const { id, state } of record.runtime.containers)
       if (state === 'running')
         scheduleAfter(nodeCtx, 0, { type: 'process/killed', pod: record.pod.metadata.uid, container: id })
-  return { out: '[reset] Unmounting mounted directories in "/var/lib/kubelet"\n', err, takes: seconds(1) }
+  return { out: '[reset] Unmounting mounted directories in "/var/lib/kubelet"\n', err, duration: seconds(1) }
 }
 
 /** Removes the etcd member and its data directory. */

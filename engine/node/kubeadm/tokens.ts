@@ -72,7 +72,8 @@ function dataOf({ token, description, ttl, usages = USAGES, groups = [BOOTSTRAP_
 const SECRETS = '/api/v1/namespaces/kube-system/secrets'
 
 export const createToken = (ctx: KubeadmContext, spec: TokenSpec): StepResult => {
-  if (!TOKEN.test(spec.token)) return { fails: `the bootstrap token "${spec.token}" was not of the form ${PATTERN}` }
+  if (!TOKEN.test(spec.token))
+    return { fatalError: `the bootstrap token "${spec.token}" was not of the form ${PATTERN}` }
   const id = spec.token.slice(0, 6)
   const { code, message } = callAsAdmin(ctx, [
     'POST',
@@ -85,8 +86,8 @@ export const createToken = (ctx: KubeadmContext, spec: TokenSpec): StepResult =>
       data: dataOf(spec, ctx.now),
     },
   ])
-  if (code === 409) return { fails: `a token with id "${id}" already exists` }
-  return code === 201 ? {} : { fails: message }
+  if (code === 409) return { fatalError: `a token with id "${id}" already exists` }
+  return code === 201 ? {} : { fatalError: message }
 }
 
 /** The value for `--discovery-token-ca-cert-hash`. */
@@ -116,24 +117,26 @@ export function joinCommand(
 export const requireAdminKubeconfig: Step = (ctx) =>
   connectionFrom(ctx, ADMIN_KUBECONFIG)
     ? {}
-    : { fails: `failed to load admin kubeconfig: open ${ADMIN_KUBECONFIG}: no such file or directory` }
+    : { fatalError: `failed to load admin kubeconfig: open ${ADMIN_KUBECONFIG}: no such file or directory` }
 
 const create: Step = (ctx) => {
-  const { flags, words } = ctx
-  const token = words[0] ?? newTokenAt(ctx)
+  const { flags, args } = ctx
+  const token = args[0] ?? newTokenAt(ctx)
   const description = flags.text('description')
-  const { fails } = createToken(ctx, {
+  const { fatalError } = createToken(ctx, {
     token,
     ...(description && { description }),
     ttl: flags.number('ttl'),
     usages: flags.list('usages'),
     groups: flags.list('groups'),
   })
-  if (fails) return { fails }
+  if (fatalError) return { fatalError }
   const certificateKey = flags.text('certificate-key')
   const line = () => joinCommand(ctx, token, certificateKey ? { isControlPlane: true, certificateKey } : {})
   if (flags.on('print-join-command')) return { out: `${line()}\n` }
-  return certificateKey ? { fails: 'cannot use --certificate-key without --print-join-command' } : { out: `${token}\n` }
+  return certificateKey
+    ? { fatalError: 'cannot use --certificate-key without --print-join-command' }
+    : { out: `${token}\n` }
 }
 
 const HEADINGS = ['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS']
@@ -155,22 +158,22 @@ function rowOf(secret: Secret, now: Millis): readonly string[] {
 
 const list: Step = (ctx) => {
   const { code, body, message } = callAsAdmin(ctx, ['GET', SECRETS])
-  if (code !== 200) return { fails: `failed to list bootstrap tokens: ${message}` }
+  if (code !== 200) return { fatalError: `failed to list bootstrap tokens: ${message}` }
   const tokens = (body as { readonly items: readonly Secret[] }).items.filter(isBootstrapToken)
   if (tokens.length === 0) return {}
   return { out: alignRows([HEADINGS, ...tokens.map((secret) => rowOf(secret, ctx.now))]) }
 }
 
 const remove: Step = (ctx) => {
-  const { words } = ctx
-  if (words.length === 0)
-    return { fails: `missing argument; 'token delete' is missing token of form ${PATTERN} or ${ID_PATTERN}` }
+  const { args } = ctx
+  if (args.length === 0)
+    return { fatalError: `missing argument; 'token delete' is missing token of form ${PATTERN} or ${ID_PATTERN}` }
   let out = ''
-  for (const arg of words) {
+  for (const arg of args) {
     const id = TOKEN.exec(arg)?.[1] ?? /^[a-z0-9]{6}$/.exec(arg)?.[0]
-    if (!id) return { out, fails: `given token didn't match pattern ${PATTERN} or ${ID_PATTERN}` }
+    if (!id) return { out, fatalError: `given token didn't match pattern ${PATTERN} or ${ID_PATTERN}` }
     const { code, message } = callAsAdmin(ctx, ['DELETE', `${SECRETS}/bootstrap-token-${id}`])
-    if (code !== 200) return { out, fails: `failed to delete bootstrap token "${id}": ${message}` }
+    if (code !== 200) return { out, fatalError: `failed to delete bootstrap token "${id}": ${message}` }
     out += `bootstrap token "${id}" deleted\n`
   }
   return { out }

@@ -62,8 +62,8 @@ function keyError(key: string): string | undefined {
 }
 
 export const validateCertificateKey: Step = ({ flags }) => {
-  const fails = keyError(flags.text('certificate-key'))
-  return fails ? { fails } : {}
+  const fatalError = keyError(flags.text('certificate-key'))
+  return fatalError ? { fatalError } : {}
 }
 
 const codeOf = (char: string): string => `U+${char.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`
@@ -93,8 +93,8 @@ const secretKeyOf = (path: string): string => path.replace('/', '-')
 function createOwnerToken(ctx: KubeadmContext): object | string {
   const token = newTokenAt(ctx)
   const description = 'Proxy for managing TTL for the kubeadm-certs secret'
-  const { fails } = createToken(ctx, { token, description, ttl: hours(2), usages: [], groups: [] })
-  if (fails) return fails
+  const { fatalError } = createToken(ctx, { token, description, ttl: hours(2), usages: [], groups: [] })
+  if (fatalError) return fatalError
   const name = `bootstrap-token-${token.slice(0, 6)}`
   const { metadata }: Partial<Secret> = callAsAdmin(ctx, ['GET', CERTS_SECRET_PATH.replace(NAME, name)]).body
   return { apiVersion: 'v1', kind: 'Secret', name, uid: metadata?.uid, controller: true, blockOwnerDeletion: true }
@@ -120,11 +120,11 @@ export const uploadCertsStep: Step = (ctx): StepResult => {
   const certificateKey = flags.text('certificate-key') || newKey(ctx)
   const out = `[upload-certs] Storing the certificates in ${PLACE}\n`
   const problem = upload(ctx, certificateKey)
-  if (problem) return { out, fails: `error execution phase upload-certs: error uploading certs: ${problem}` }
+  if (problem) return { out, fatalError: `error execution phase upload-certs: error uploading certs: ${problem}` }
   const printed = flags.on('skip-certificate-key-print')
     ? ''
     : `[upload-certs] Using certificate key:\n${certificateKey}\n`
-  return { out: out + printed, keeps: { certificateKey } }
+  return { out: out + printed, newData: { certificateKey } }
 }
 
 const GONE = `Secret "${NAME}" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`

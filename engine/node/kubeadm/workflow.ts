@@ -26,8 +26,8 @@ export interface KubeadmContext {
   readonly now: Millis
   readonly flags: FlagValues
   /** The positional arguments. */
-  readonly words: readonly string[]
-  readonly notes: WorkflowData
+  readonly args: readonly string[]
+  readonly workflowData: WorkflowData
   /** When the current step was first attempted. */
   readonly since: Millis
 }
@@ -35,13 +35,13 @@ export interface KubeadmContext {
 export interface StepResult {
   readonly out?: string
   readonly err?: string
-  readonly keeps?: WorkflowData
+  readonly newData?: WorkflowData
   /** The simulated duration. */
-  readonly takes?: Millis
-  /** Retries the step after `takes`. */
-  readonly again?: true
+  readonly duration?: Millis
+  /** Retries the step after `duration`. */
+  readonly retry?: true
   /** The error that aborts the command. */
-  readonly fails?: string
+  readonly fatalError?: string
 }
 
 export type Step = (ctx: KubeadmContext) => StepResult
@@ -138,22 +138,22 @@ export const applyStep =
   (ctx) => {
     const problem = applyObjects(ctx, objects(ctx))
     return problem
-      ? { fails: `error execution phase ${phase}: ${problem}` }
+      ? { fatalError: `error execution phase ${phase}: ${problem}` }
       : { out: lines.map((line) => `${line}\n`).join('') }
   }
 
 interface State {
-  readonly at: number
+  readonly stepIndex: number
   readonly since: Millis
-  readonly notes: WorkflowData
+  readonly workflowData: WorkflowData
 }
 
 export const errorText = (message: string): string =>
   `error: ${message}\nTo see the stack trace of this error execute with --v=5 or higher\n`
 
 /** Adds the flag values that a configuration file implies, which are in the workflow data as JSON. */
-function withImpliedFlags(flags: FlagValues, notes: WorkflowData): FlagValues {
-  const implied = JSON.parse(notes.flags ?? '{}') as Readonly<Record<string, unknown>>
+function withImpliedFlags(flags: FlagValues, workflowData: WorkflowData): FlagValues {
+  const implied = JSON.parse(workflowData.flags ?? '{}') as Readonly<Record<string, unknown>>
   const read =
     <Value>(given: (name: string) => Value) =>
     (name: string): Value =>
@@ -164,27 +164,27 @@ function withImpliedFlags(flags: FlagValues, notes: WorkflowData): FlagValues {
 function runSteps(
   steps: readonly Step[],
   initial: State,
-  ctx: Omit<KubeadmContext, 'notes' | 'since'>,
+  ctx: Omit<KubeadmContext, 'workflowData' | 'since'>,
 ): readonly [State, CommandOutput] {
-  let { at, since, notes } = initial
+  let { stepIndex, since, workflowData } = initial
   let stdout = ''
-  while (at < steps.length) {
+  while (stepIndex < steps.length) {
     const {
       out = '',
       err = '',
-      keeps,
-      takes = 0,
-      again,
-      fails,
-    } = steps[at]!({ ...ctx, flags: withImpliedFlags(ctx.flags, notes), notes, since })
+      newData,
+      duration = 0,
+      retry,
+      fatalError,
+    } = steps[stepIndex]!({ ...ctx, flags: withImpliedFlags(ctx.flags, workflowData), workflowData, since })
     stdout += out
-    notes = keeps ? { ...notes, ...keeps } : notes
-    if (fails !== undefined) return [initial, { stdout, stderr: err + errorText(fails), exit: 1 }]
-    if (!again) [at, since] = [at + 1, ctx.now + takes]
-    if (err || takes)
+    workflowData = newData ? { ...workflowData, ...newData } : workflowData
+    if (fatalError !== undefined) return [initial, { stdout, stderr: err + errorText(fatalError), exit: 1 }]
+    if (!retry) [stepIndex, since] = [stepIndex + 1, ctx.now + duration]
+    if (err || duration)
       return [
-        { at, since, notes },
-        { stdout, stderr: err, wakeAt: ctx.now + Math.max(takes, 1) },
+        { stepIndex, since, workflowData },
+        { stdout, stderr: err, wakeAt: ctx.now + Math.max(duration, 1) },
       ]
   }
   return [initial, { stdout, exit: 0 }]
@@ -193,10 +193,10 @@ function runSteps(
 export const workflow = (
   host: NodeHost,
   steps: readonly Step[],
-  line: Pick<KubeadmContext, 'flags' | 'words'>,
+  line: Pick<KubeadmContext, 'flags' | 'args'>,
 ): Command<State> => ({
   run: (state, input, { files, directory, now }) => {
-    const initial = state ?? { at: 0, since: now(), notes: {} }
+    const initial = state ?? { stepIndex: 0, since: now(), workflowData: {} }
     if (input.type === 'signal') return [initial, { exit: 130 }]
     return runSteps(steps, initial, { ...line, host, files, directory, now: now() })
   },

@@ -18,7 +18,7 @@ export interface Echo extends Pick<Trace, 'icmpError' | 'exceededMtu'> {
   /** The intermediate machines, each by the address from which it would reply. */
   readonly routers: readonly string[]
   /** Whether the packet leaves the sender's machine. */
-  readonly isFar: boolean
+  readonly isRemote: boolean
 }
 
 const INITIAL_TTL = 64
@@ -36,7 +36,7 @@ function routersOn(
   source: string,
 ): readonly string[] {
   const nodes = requestHops.flatMap((hop) => (hop.hop === 'route' ? hop.node : []))
-  return (from.of === 'machine' ? nodes.slice(1) : nodes).map((node) => sourceFor(machines.network(node)!, source))
+  return (from.kind === 'machine' ? nodes.slice(1) : nodes).map((node) => sourceFor(machines.network(node)!, source))
 }
 
 /** Outside the cluster, only the gateway and hosts on the node network reply. There is no Internet. */
@@ -46,9 +46,9 @@ const isReachable = (
   from: NetworkLocation,
   address: string,
 ): boolean =>
-  place.of !== 'outside' ||
+  place.kind !== 'outside' ||
   machines.isNeighbour?.(address) ||
-  (from.of !== 'outside' && machines.network(from.node)?.uplink.gateway === address)
+  (from.kind !== 'outside' && machines.network(from.node)?.uplink.gateway === address)
 
 export function echo(
   machines: NetworkTopology,
@@ -61,17 +61,17 @@ export function echo(
   const port = protocol === 'icmp' ? {} : { port: 33434 }
   const traced = trace(machines, { from, protocol, address, ...port, ...options })
   onTrace?.(traced)
-  const { hops, turn, verdict, reached, icmpError, exceededMtu } = traced
-  const requestHops = hops.slice(0, turn)
+  const { hops, replyStart, verdict, reached, icmpError, exceededMtu } = traced
+  const requestHops = hops.slice(0, replyStart)
   const first = requestHops.find((hop) => hop.hop === 'interface')
   const hasAnswer = verdict.outcome === 'answered' || verdict.outcome === 'closed'
   return {
     address,
     ...(icmpError && { icmpError }),
     ...(exceededMtu !== undefined && { exceededMtu }),
-    hasReply: hasAnswer && reached !== undefined && isReachable(machines, reached.place, from, address),
-    ttl: ttlOf(hops.slice(turn)),
+    hasReply: hasAnswer && reached !== undefined && isReachable(machines, reached.location, from, address),
+    ttl: ttlOf(hops.slice(replyStart)),
     routers: first ? routersOn(machines, requestHops, from, first.packet.source) : [],
-    isFar: requestHops.some((hop) => hop.hop === 'interface' && hop.interface === 'eth0' && hop.pod === undefined),
+    isRemote: requestHops.some((hop) => hop.hop === 'interface' && hop.interface === 'eth0' && hop.pod === undefined),
   }
 }

@@ -60,7 +60,7 @@ function bridgeTo(state: TraceState, current: PacketState, from: PodLink, target
   recordAtVeth(state, node, target, frame, current.packet)
   recordAtBridge(state, current.network, frame, before)
   recordInPod(state, node, target, frame, current.packet)
-  return arrivedAt({ of: 'pod', node, uid: target.uid }, current.packet)
+  return arrivedAt({ kind: 'pod', node, uid: target.uid }, current.packet)
 }
 
 /** Without br_netfilter the bridge is a plain switch, so it does not reverse the DNAT of a Service on a reply. */
@@ -69,7 +69,7 @@ function switchTo(state: TraceState, network: MachineNetwork, frame: Frame, targ
   recordAtVeth(state, node, target, frame, packet)
   recordAtBridge(state, network, frame, packet)
   recordInPod(state, node, target, frame, packet)
-  return arrivedAt({ of: 'pod', node, uid: target.uid }, packet)
+  return arrivedAt({ kind: 'pod', node, uid: target.uid }, packet)
 }
 
 /** Handles a packet addressed to the bridge that DNAT redirected to one of its ports. */
@@ -124,7 +124,7 @@ export function fromPod(state: TraceState, node: string, link: PodLink, packet: 
   const network = state.machines.network(node)
   if (!network) return machineOff(node)
   if (packet.destination === link.address || packet.destination.startsWith('127.'))
-    return arrivedAt({ of: 'pod', node, uid: link.uid }, packet)
+    return arrivedAt({ kind: 'pod', node, uid: link.uid }, packet)
   if (link.isDown) return stoppedWith('unreachable', `the other end of its eth0, ${vethOf(link)} on ${node}, is down`)
   if (link.cali || !network.podCidr) return fromRoutedPod(state, node, link, packet)
   const isOnLink = contains(parseCidr(network.podCidr), parseIpv4(packet.destination) ?? 0)
@@ -145,9 +145,9 @@ export function fromPod(state: TraceState, node: string, link: PodLink, packet: 
 function deliverLocally(state: TraceState, current: PacketState): Arrival {
   const stopped = filterPacket(state, current, 'INPUT') ?? enforcePolicies(state, current, 'INPUT')
   if (stopped) return stopped
-  const { tracked, fresh, node } = current
-  const packet = tracked && !fresh ? rewriteSource(current.packet, tracked) : current.packet
-  return arrivedAt({ of: 'machine', node }, packet)
+  const { tracked, isNew, node } = current
+  const packet = tracked && !isNew ? rewriteSource(current.packet, tracked) : current.packet
+  return arrivedAt({ kind: 'machine', node }, packet)
 }
 
 /** The routing decision after PREROUTING: deliver locally or forward. */
@@ -194,8 +194,8 @@ function overLoopback(state: TraceState, { node, packet }: PacketState): Arrival
 
 /** Fails with an ICMP host unreachable error. */
 function hostUnreachable(current: PacketState, address: string, where: string): Arrival {
-  const icmpError = { node: current.node, about: current.packet, note: HOST_UNREACHABLE }
-  return { ...stoppedWith('unreachable', arpFailureMessage(address, where)), said: icmpError }
+  const icmpError = { node: current.node, offending: current.packet, flagsOrType: HOST_UNREACHABLE }
+  return { ...stoppedWith('unreachable', arpFailureMessage(address, where)), icmpError }
 }
 
 function overBridge(state: TraceState, current: PacketState): Arrival {
@@ -207,7 +207,7 @@ function overBridge(state: TraceState, current: PacketState): Arrival {
   recordAtBridge(state, current.network, frame, packet)
   recordAtVeth(state, node, target, frame, packet)
   recordInPod(state, node, target, frame, packet)
-  return arrivedAt({ of: 'pod', node, uid: target.uid }, packet)
+  return arrivedAt({ kind: 'pod', node, uid: target.uid }, packet)
 }
 
 function overVeth(state: TraceState, current: PacketState, target: PodLink): Arrival {
@@ -216,10 +216,11 @@ function overVeth(state: TraceState, current: PacketState, target: PodLink): Arr
   const frame: Frame = { source: `${node}/${vethOf(target)}`, destination: podFrame(target) }
   recordAtVeth(state, node, target, frame, packet)
   recordInPod(state, node, target, frame, packet)
-  return arrivedAt({ of: 'pod', node, uid: target.uid }, packet)
+  return arrivedAt({ kind: 'pod', node, uid: target.uid }, packet)
 }
 
-const isCut = ({ machines }: TraceState, from: string, to: string): boolean => machines.isCut?.(from, to) ?? false
+const isCut = ({ machines }: TraceState, from: string, to: string): boolean =>
+  machines.isPartitioned?.(from, to) ?? false
 
 const linkCut = (from: string, to: string): Stopped =>
   stoppedWith('lost', `the link between ${from} and ${to} is cut: the packet is dropped silently`)
@@ -267,7 +268,7 @@ function overUplink(state: TraceState, current: PacketState, { nextHop }: Route)
       'lost',
       `${node} has no route to ${packet.destination}, and its default gateway drops the packet`,
     )
-  if (peer === undefined) return arrivedAt({ of: 'outside' }, packet)
+  if (peer === undefined) return arrivedAt({ kind: 'outside' }, packet)
   if (!state.machines.network(peer)) return machineOff(peer)
   recordHop(state, { node: peer, interface: 'eth0', frame, packet })
   return intoMachine(state, peer, packet)

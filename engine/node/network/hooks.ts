@@ -22,17 +22,17 @@ import { isLocalAddress, routeTo } from './route.ts'
 import { type ConnectionState, type FirewallTable, type Hook, policyOf, TCP_FLAGS } from './rule.ts'
 import type { PacketState, TraceState } from './trace-state.ts'
 
-function statesOf({ packet, fresh, tracked, isUntracked }: PacketState): readonly ConnectionState[] {
+function statesOf({ packet, isNew, tracked, isUntracked }: PacketState): readonly ConnectionState[] {
   if (isUntracked) return ['UNTRACKED']
   if (isIcmpError(packet)) return ['RELATED']
-  const states: ConnectionState[] = [fresh ? 'NEW' : 'ESTABLISHED']
+  const states: ConnectionState[] = [isNew ? 'NEW' : 'ESTABLISHED']
   if (tracked && tracked.entry.original.destination !== tracked.entry.reply.source) states.push('DNAT')
   if (tracked && tracked.entry.original.source !== tracked.entry.reply.destination) states.push('SNAT')
   return states
 }
 
 function matchFieldsOf(current: PacketState): MatchFields {
-  const { protocol, source, sourcePort, destination, destinationPort, length, note } = current.packet
+  const { protocol, source, sourcePort, destination, destinationPort, length, flagsOrType } = current.packet
   return {
     protocol,
     source: parseIpv4(source) ?? 0,
@@ -40,24 +40,30 @@ function matchFieldsOf(current: PacketState): MatchFields {
     sourcePort,
     destinationPort,
     length,
-    note,
+    flagsOrType,
     states: statesOf(current),
     mark: current.mark,
   }
 }
 
 /** For a packet from a bridge port, iptables sees the bridge. */
-function interfaceAt({ network, packet, enteredBy }: PacketState, hook: Hook, direction: 'input' | 'output'): string {
+function interfaceAt(
+  { network, packet, inputInterface }: PacketState,
+  hook: Hook,
+  direction: 'input' | 'output',
+): string {
   if (direction === 'output')
     return hook === 'PREROUTING' || hook === 'INPUT' ? '' : routeTo(network, packet.destination).device
   if (hook === 'POSTROUTING') return ''
-  return bridgePorts(network).some((link) => vethOf(link) === enteredBy) ? bridgeName(network) : enteredBy
+  return bridgePorts(network).some((link) => vethOf(link) === inputInterface) ? bridgeName(network) : inputInterface
 }
 
 function logLine(current: PacketState, hook: Hook): string {
-  const { protocol, source, sourcePort, destination, destinationPort, length, ttl, note } = current.packet
-  const [type, code] = icmpTypeOf(note)
-  const flags = TCP_FLAGS.filter((_name, bit) => protocol === 'tcp' && tcpFlagsOf(note) & (1 << bit)).toReversed()
+  const { protocol, source, sourcePort, destination, destinationPort, length, ttl, flagsOrType } = current.packet
+  const [type, code] = icmpTypeOf(flagsOrType)
+  const flags = TCP_FLAGS.filter(
+    (_name, bit) => protocol === 'tcp' && tcpFlagsOf(flagsOrType) & (1 << bit),
+  ).toReversed()
   return [
     `IN=${interfaceAt(current, hook, 'input')} OUT=${interfaceAt(current, hook, 'output')}`,
     `SRC=${source} DST=${destination} LEN=${length} TTL=${ttl} PROTO=${protocol === 'ipip' ? 4 : protocol.toUpperCase()}`,
@@ -68,17 +74,17 @@ function logLine(current: PacketState, hook: Hook): string {
   ].join(' ')
 }
 
-function clampMss(state: TraceState, current: PacketState, wanted: number | undefined): void {
+function clampMss(state: TraceState, current: PacketState, requested: number | undefined): void {
   const { network, packet } = current
   if (packet.mss === undefined) return
   const mtus = [packet.source, packet.destination].map((address) => mtuOf(network, routeTo(network, address).device))
-  const mss = Math.min(packet.mss, wanted ?? Math.min(...mtus) - 40)
+  const mss = Math.min(packet.mss, requested ?? Math.min(...mtus) - 40)
   current.packet = { ...packet, mss }
   state.clampedMss = Math.min(mss, state.clampedMss ?? mss)
 }
 
 export const logKernelMessage = (state: TraceState, node: string, message: string): void =>
-  void state.notes.push({ node, hopCount: state.hops.length, message })
+  void state.kernelRecords.push({ node, hopCount: state.hops.length, message })
 
 function matchContextOf(state: TraceState, current: PacketState, hook: Hook): MatchContext {
   const { machines } = state
@@ -91,7 +97,7 @@ function matchContextOf(state: TraceState, current: PacketState, hook: Hook): Ma
       else current.isUntracked = true
     },
     isLocal: (address) => isLocalAddress(network, formatIpv4(address)),
-    takes: (share, chain, index, always) =>
+    matchesProbability: (share, chain, index, always) =>
       machines.draw('endpoint', node, chain, index, packet.source, always ? 0 : packet.sourcePort) * 0x80000000 < share,
     hasAffinity: (chain, source, seconds) => machines.hasAffinity?.(node, chain, formatIpv4(source), seconds) ?? false,
   }
@@ -108,7 +114,7 @@ export function runTable(state: TraceState, current: PacketState, table: Firewal
   const { rules, affinityUpdates } = decision
   if (rules.length > 0) state.hops.push({ hop: 'rules', node, hook, table, rules })
   const matched = evaluated.target ? evaluated.rules : [...evaluated.rules, hook]
-  state.notes.push({ node, hopCount: state.hops.length, table, matched, bytes: packet.length })
+  state.kernelRecords.push({ node, hopCount: state.hops.length, table, matched, bytes: packet.length })
   for (const endpointChain of affinityUpdates)
     state.affinityUpdates.push({ node, endpointChain, source: packet.source })
   current.mark = decision.mark

@@ -41,7 +41,7 @@ export interface Link {
   readonly queue?: number
   readonly hardware: string
   /** The peer's network namespace, as iproute2 prints it. */
-  readonly elsewhere?: string
+  readonly peerNamespace?: string
   readonly addresses: readonly (readonly [family: 'inet' | 'inet6', text: string])[]
 }
 
@@ -80,7 +80,7 @@ export const nameText = ({ name, peer, type }: Link): string =>
 /** The two lines of `ip link`: iproute2's. */
 export const linkLines = (link: Link, mode = ''): readonly string[] => [
   `${link.index}: ${nameText(link)}: <${flagsOf(link)}> mtu ${link.mtu} qdisc ${queueingOf(link)} ${link.master ? `master ${link.master} ` : ''}state ${stateOf(link)} ${mode}group default ${link.queue ? `qlen ${link.queue}` : ''}`,
-  `    link/${hardwareText(link)}${link.elsewhere ? ` ${link.elsewhere}` : ''}`,
+  `    link/${hardwareText(link)}${link.peerNamespace ? ` ${link.peerNamespace}` : ''}`,
 ]
 
 /** The same in busybox, which shows M-DOWN for any peer in another namespace. */
@@ -153,7 +153,7 @@ function vethLink(network: MachineNetwork, link: PodLink): Link {
   const { index, uid, isDown } = link
   const name = vethOf(link)
   const hardware = vethMac(link)
-  const ends = { peer: 2, ...(!link.cali && { master: bridgeName(network) }), elsewhere: `link-netns cni-${uid}` }
+  const ends = { peer: 2, ...(!link.cali && { master: bridgeName(network) }), peerNamespace: `link-netns cni-${uid}` }
   return {
     index,
     name,
@@ -319,7 +319,7 @@ export function podLinks(network: MachineNetwork, uid: string): readonly Link[] 
   const cidr = link.cali ? undefined : network.podCidr
   const hardware = podMac(link)
   const text = `${link.address}/${cidr ? `${lengthOf(cidr)} brd ${broadcastOf(cidr)}` : 32} scope global eth0`
-  const ends = { peer: link.index, elsewhere: 'link-netnsid 0' }
+  const ends = { peer: link.index, peerNamespace: 'link-netnsid 0' }
   const assigned = [['inet', text] as const, linkLocalAddress(hardware)]
   const down = link.isDown && { isDown: 'there' as const }
   return [

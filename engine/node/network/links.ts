@@ -45,11 +45,11 @@ function roleOf(hop: InterfaceHop, previous: InterfaceHop | undefined, isRouted:
   return isRouted ? 'router' : 'receiver'
 }
 
-function tooLong(hop: InterfaceHop, about: Packet, role: Role, length: number, mtu: number): Stopped {
+function tooLong(hop: InterfaceHop, offending: Packet, role: Role, length: number, mtu: number): Stopped {
   const words = `a packet of ${length} bytes exceeds the MTU of ${nameOf(hop)}, which is ${mtu}`
   if (role === 'receiver') return stoppedWith('lost', `${words}: it is dropped silently`)
-  const said = { node: hop.node!, about, note: FRAGMENTATION_NEEDED, mtu }
-  return { ...stoppedWith('lost', words), ...(role === 'router' ? { said } : { mtu }) }
+  const icmpError = { node: hop.node!, offending, flagsOrType: FRAGMENTATION_NEEDED, mtu }
+  return { ...stoppedWith('lost', words), ...(role === 'router' ? { icmpError } : { mtu }) }
 }
 
 const isChanged = ({ machines }: TraceState, hop: Hop): boolean =>
@@ -62,7 +62,7 @@ function cutAt(state: TraceState, index: number, stopped: Stopped): Stopped {
   state.hops.length = index
   const reached = new Set(state.hops.map(({ node }) => node))
   for (const node of state.conntrackEntries.keys()) if (!reached.has(node)) state.conntrackEntries.delete(node)
-  state.notes = state.notes.filter(({ hopCount }) => hopCount <= index)
+  state.kernelRecords = state.kernelRecords.filter(({ hopCount }) => hopCount <= index)
   return stopped
 }
 

@@ -29,7 +29,7 @@ export interface MatchFields {
   readonly destinationPort: number
   readonly length: number
   /** As in `Packet`. */
-  readonly note: string
+  readonly flagsOrType: string
   readonly states: readonly ConnectionState[]
   readonly mark: number
 }
@@ -44,7 +44,7 @@ export interface MatchContext {
    * The `statistic` match: true with probability share / 2^31. With `always`, the result is the same for all
    * connections from a source.
    */
-  readonly takes: (share: number, chain: string, index: number, always: boolean) => boolean
+  readonly matchesProbability: (share: number, chain: string, index: number, always: boolean) => boolean
   /** The `recent` match: whether this source was sent to the endpoint within the given time. */
   readonly hasAffinity: (endpointChain: string, source: Ipv4, seconds: number) => boolean
 }
@@ -81,18 +81,18 @@ const inRanges = (list: NumberRanges | undefined, ...values: readonly number[]):
   list.ranges.some(([first, last]) => values.some((value) => first <= value && value <= last)) !== (list.not === true)
 
 /** The flags of a TCP segment, from the letters that tcpdump prints. */
-export const tcpFlagsOf = (note: string): number =>
-  [...'FSRP.U'].reduce((flags, letter, bit) => (note.includes(letter) ? flags | (1 << bit) : flags), 0)
+export const tcpFlagsOf = (flagsOrType: string): number =>
+  [...'FSRP.U'].reduce((flags, letter, bit) => (flagsOrType.includes(letter) ? flags | (1 << bit) : flags), 0)
 
 /** The type and code of an ICMP message. */
-export function icmpTypeOf(note: string): readonly [type: number, code: number] {
-  if (note.startsWith('echo')) return [note === 'echo request' ? 8 : 0, 0]
-  return [3, Number(note.split(' ').at(-1))]
+export function icmpTypeOf(flagsOrType: string): readonly [type: number, code: number] {
+  if (flagsOrType.startsWith('echo')) return [flagsOrType === 'echo request' ? 8 : 0, 0]
+  return [3, Number(flagsOrType.split(' ').at(-1))]
 }
 
-function hasIcmpType(wanted: string, note: string): boolean {
-  const [type, code] = icmpTypeOf(note)
-  return [`${ANY_ICMP_TYPE}`, `${type}`, `${type}/${code}`].includes(wanted)
+function hasIcmpType(expected: string, flagsOrType: string): boolean {
+  const [type, code] = icmpTypeOf(flagsOrType)
+  return [`${ANY_ICMP_TYPE}`, `${type}`, `${type}/${code}`].includes(expected)
 }
 
 const hasState = (
@@ -119,7 +119,7 @@ const TESTS: { readonly [M in Match['match']]: MatchTest<M> } = {
   transport: ({ source, destination, flags }, { passing }) =>
     inRanges(source, passing.sourcePort) &&
     inRanges(destination, passing.destinationPort) &&
-    (!flags || ((tcpFlagsOf(passing.note) & flags.mask) === flags.set) !== (flags.not === true)),
+    (!flags || ((tcpFlagsOf(passing.flagsOrType) & flags.mask) === flags.set) !== (flags.not === true)),
   multiport: (match, { passing: { sourcePort, destinationPort } }) =>
     inRanges(
       match,
@@ -127,12 +127,13 @@ const TESTS: { readonly [M in Match['match']]: MatchTest<M> } = {
       match.side === 'sports' ? sourcePort : destinationPort,
     ),
   length: (match, { passing }) => inRanges(match, passing.length),
-  icmp: ({ type, not }, { passing }) => hasIcmpType(type, passing.note) !== (not === true),
+  icmp: ({ type, not }, { passing }) => hasIcmpType(type, passing.flagsOrType) !== (not === true),
   addrtype: ({ side, not }, { passing, context }) => context.isLocal(sideOf(passing, side)) !== (not === true),
   mark: ({ mark, mask = mark, not }, { passing }) => ((passing.mark & mask) >>> 0 === mark) !== (not === true),
   conntrack: hasState,
   state: hasState,
-  statistic: ({ share }, { context, sticky }, chain, index) => context.takes(share, chain, index, sticky.has(chain)),
+  statistic: ({ share }, { context, sticky }, chain, index) =>
+    context.matchesProbability(share, chain, index, sticky.has(chain)),
   recent: (match, { passing, context, affinityUpdates, sticky }, chain) => {
     if ('remembered' in match) {
       sticky.add(chain)

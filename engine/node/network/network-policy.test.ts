@@ -48,7 +48,7 @@ function allows(policies: readonly NetworkPolicy[], attempt: Attempt): boolean {
     destinationPort: port,
     ttl: 63,
     length: 60,
-    note: 'S',
+    flagsOrType: 'S',
   }
   return evaluatePolicies({
     packet,
@@ -148,7 +148,7 @@ it('reports the deciding rule', () => {
     destinationPort: 80,
     ttl: 63,
     length: 60,
-    note: 'S',
+    flagsOrType: 'S',
   } as const
   const reasonsFor = (applicable: readonly NetworkPolicy[]) =>
     evaluatePolicies({ packet, source: undefined, target: pod('default/db', applicable) }).reasons

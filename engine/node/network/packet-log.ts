@@ -16,7 +16,7 @@ import type { MachineNetwork } from './machine-network.ts'
 import { type ArpHop, type InterfaceHop, innerPacket } from './packet.ts'
 import { TABLE_FULL } from './packet-state.ts'
 import type { Trace } from './trace.ts'
-import type { KernelNote } from './trace-state.ts'
+import type { KernelRecord } from './trace-state.ts'
 
 export interface Flow extends ConntrackEntry {
   readonly isReplied: boolean
@@ -103,16 +103,16 @@ function addFlows(log: PacketLog, added: readonly Flow[], network: MachineNetwor
 /** The key of a rule in iptables-save format, or of the policy of a chain. */
 export const counterKey = (table: string, ruleOrChain: string): string => `${table} ${ruleOrChain}`
 
-function addNote(log: PacketLog, note: KernelNote, now: Millis): PacketLog {
-  if ('message' in note) {
-    const messages = [...log.messages.slice(1 - MAX_MESSAGES), { at: now, text: note.message }]
-    return { ...log, messages, overflows: log.overflows + (note.message === TABLE_FULL ? 1 : 0) }
+function addKernelRecord(log: PacketLog, record: KernelRecord, now: Millis): PacketLog {
+  if ('message' in record) {
+    const messages = [...log.messages.slice(1 - MAX_MESSAGES), { at: now, text: record.message }]
+    return { ...log, messages, overflows: log.overflows + (record.message === TABLE_FULL ? 1 : 0) }
   }
   let { counters } = log
-  for (const matched of note.matched) {
-    const key = counterKey(note.table, matched)
+  for (const matched of record.matched) {
+    const key = counterKey(record.table, matched)
     const [packets, bytes] = getSorted(counters, key) ?? [0, 0]
-    counters = setSorted(counters, key, [packets + 1, bytes + note.bytes] as const)
+    counters = setSorted(counters, key, [packets + 1, bytes + record.bytes] as const)
   }
   return { ...log, counters }
 }
@@ -153,6 +153,9 @@ export function recordTrace(log: PacketLog, network: MachineNetwork, traced: Tra
     const isReplied = traced.verdict.outcome === 'answered' && !isTunnelFlow(traced, entry)
     return { ...entry, isReplied, expiresAt: now + lifetimeOf(network, entry, isReplied) }
   })
-  const noted = traced.notes.reduce((all, note) => (note.node === node ? addNote(all, note, now) : all), log)
-  return addPackets(addFlows(noted, flows, network, now), node, traced, now)
+  const withRecords = traced.kernelRecords.reduce(
+    (all, record) => (record.node === node ? addKernelRecord(all, record, now) : all),
+    log,
+  )
+  return addPackets(addFlows(withRecords, flows, network, now), node, traced, now)
 }

@@ -33,16 +33,21 @@ import type { PacketState, TraceState } from './trace-state.ts'
 
 export interface Arrived {
   readonly arrived: true
-  readonly place: NetworkLocation
+  readonly location: NetworkLocation
   readonly packet: Packet
 }
 
 export interface Stopped {
   readonly arrived: false
   readonly outcome: Outcome
-  readonly words: string
+  readonly explanation: string
   /** The ICMP error to send back: its sender, the offending packet and its type. Absent for a silent drop. */
-  readonly said?: { readonly node: string; readonly about: Packet; readonly note: string; readonly mtu?: number }
+  readonly icmpError?: {
+    readonly node: string
+    readonly offending: Packet
+    readonly flagsOrType: string
+    readonly mtu?: number
+  }
   /** The MTU that the packet exceeded, if its sender has learned it. */
   readonly mtu?: number
 }
@@ -55,12 +60,16 @@ export const newTraceState = (machines: NetworkTopology): TraceState => ({
   conntrackEntries: new Map(),
   affinityUpdates: [],
   resolved: new Set(),
-  notes: [],
+  kernelRecords: [],
 })
 
-export const arrivedAt = (place: NetworkLocation, packet: Packet): Arrived => ({ arrived: true, place, packet })
+export const arrivedAt = (location: NetworkLocation, packet: Packet): Arrived => ({ arrived: true, location, packet })
 
-export const stoppedWith = (outcome: Outcome, message: string): Stopped => ({ arrived: false, outcome, words: message })
+export const stoppedWith = (outcome: Outcome, message: string): Stopped => ({
+  arrived: false,
+  outcome,
+  explanation: message,
+})
 
 export const TABLE_FULL = 'nf_conntrack: nf_conntrack: table full, dropping packet'
 
@@ -103,8 +112,8 @@ function track(state: TraceState, current: PacketState, entry: ConntrackEntry): 
 }
 
 /** Removes the unconfirmed conntrack entry of a dropped first packet. */
-function dropUnconfirmed(state: TraceState, { node, tracked, fresh }: PacketState): void {
-  if (!fresh || !tracked) return
+function dropUnconfirmed(state: TraceState, { node, tracked, isNew }: PacketState): void {
+  if (!isNew || !tracked) return
   const list = conntrackOf(state, node)
   list.splice(list.indexOf(tracked.entry), 1)
 }
@@ -139,18 +148,28 @@ export function enterStack(
   if (!network) return machineOff(node)
   const firewall = network.kernel?.firewall
   const tables = rulesetOf(machineTables(network, machines.proxyTables(node)), firewall, machines.now ?? 0)
-  const enteredBy = hook === 'OUTPUT' ? '' : (state.hops.findLast((hop) => hop.hop === 'interface')?.interface ?? '')
-  const current: PacketState = { node, network, tables, enteredBy, packet, tracked: undefined, fresh: false, mark: 0 }
+  const inputInterface =
+    hook === 'OUTPUT' ? '' : (state.hops.findLast((hop) => hop.hop === 'interface')?.interface ?? '')
+  const current: PacketState = {
+    node,
+    network,
+    tables,
+    inputInterface,
+    packet,
+    tracked: undefined,
+    isNew: false,
+    mark: 0,
+  }
   const refused = firewall && filterWith(state, current, hook, 'raw')
   if (refused) return refused
   if (!current.isUntracked && !isIcmpError(packet)) {
     current.tracked = findConntrackEntry(conntrackOf(state, node), packet)
-    current.fresh = !current.tracked
+    current.isNew = !current.tracked
   }
-  const full = current.fresh ? dropIfTableFull(state, current) : undefined
-  const stopped = full ?? (current.fresh || firewall ? filterWith(state, current, hook, 'mangle') : undefined)
+  const full = current.isNew ? dropIfTableFull(state, current) : undefined
+  const stopped = full ?? (current.isNew || firewall ? filterWith(state, current, hook, 'mangle') : undefined)
   if (stopped) return stopped
-  if (current.fresh) trackNew(state, current, hook)
+  if (current.isNew) trackNew(state, current, hook)
   if (current.tracked) current.packet = rewriteDestination(current.packet, current.tracked)
   return current
 }
@@ -159,7 +178,7 @@ export function enterStack(
 export function runPostrouting(state: TraceState, current: PacketState, outgoing: string): Stopped | undefined {
   const stopped = current.network.kernel?.firewall && filterWith(state, current, 'POSTROUTING', 'mangle')
   if (stopped || !current.tracked) return stopped
-  const { target } = current.fresh ? runTable(state, current, 'nat', 'POSTROUTING') : {}
+  const { target } = current.isNew ? runTable(state, current, 'nat', 'POSTROUTING') : {}
   const { protocol, source, sourcePort } = current.packet
   if (target?.to === 'SNAT')
     track(state, current, withSnat(current.tracked.entry, target.address, target.port || sourcePort))
@@ -176,9 +195,13 @@ export function runPostrouting(state: TraceState, current: PacketState, outgoing
 function rejection({ node, packet }: PacketState, target: Extract<Target, { to: 'REJECT' }>, where: string): Stopped {
   const code = target.with === undefined ? REJECT_CODES['icmp-port-unreachable'] : REJECT_CODES[target.with]
   const outcome = code === undefined || code === REJECT_CODES['icmp-port-unreachable'] ? 'rejected' : 'unreachable'
-  const said = { node, about: packet, note: code === undefined ? '.R' : `destination unreachable code ${code}` }
+  const icmpError = {
+    node,
+    offending: packet,
+    flagsOrType: code === undefined ? '.R' : `destination unreachable code ${code}`,
+  }
   const stopped = stoppedWith(outcome, `the connection to ${endpointText(packet)} was refused ${where}`)
-  return isIcmpError(packet) ? stopped : { ...stopped, said }
+  return isIcmpError(packet) ? stopped : { ...stopped, icmpError }
 }
 
 function filterWith(state: TraceState, current: PacketState, hook: Hook, table: FirewallTable): Stopped | undefined {
@@ -217,7 +240,7 @@ export function filterOuter(
   const current = enterStack(state, node, outer, hook === 'INPUT' ? 'PREROUTING' : hook)
   if ('arrived' in current) return current
   // Each direction of a tunnel is a flow of its own, which conntrack never sees answered.
-  const unanswered = outer.sourcePort === outer.destinationPort ? current : { ...current, fresh: !current.isUntracked }
+  const unanswered = outer.sourcePort === outer.destinationPort ? current : { ...current, isNew: !current.isUntracked }
   const stopped = filterPacket(state, unanswered, hook)
   return stopped && { ...stopped, outcome: 'dropped' }
 }
@@ -228,8 +251,8 @@ export function enforcePolicies(
   current: PacketState,
   hook: 'INPUT' | 'POSTROUTING',
 ): Stopped | undefined {
-  const { node, packet, fresh } = current
-  const decision = fresh ? state.machines.judge?.(node, hook, packet) : undefined
+  const { node, packet, isNew } = current
+  const decision = isNew ? state.machines.checkPolicies?.(node, hook, packet) : undefined
   if (!decision || decision.reasons.length === 0) return undefined
   state.hops.push({ hop: 'rules', node, hook, table: 'policies', rules: decision.reasons })
   if (decision.allowed) return undefined

@@ -11,7 +11,7 @@ export interface Packet {
   /** Of the whole IP packet, in bytes. */
   readonly length: number
   /** As tcpdump prints it: `S`, `S.`, `.R`, `echo request`, `destination unreachable code 3`. */
-  readonly note: string
+  readonly flagsOrType: string
   readonly dontFragment?: true
   /** The maximum segment size that a SYN offers. */
   readonly mss?: number
@@ -21,15 +21,15 @@ export interface Packet {
   readonly summary?: string
 }
 
-export const isIcmpError = ({ note }: Packet): boolean => note.startsWith('destination unreachable')
+export const isIcmpError = ({ flagsOrType }: Packet): boolean => flagsOrType.startsWith('destination unreachable')
 
 /** A sender or receiver: a Pod, a host process, or a client outside the cluster. */
 export type NetworkLocation =
-  | { readonly of: 'pod'; readonly node: string; readonly uid: string }
-  | { readonly of: 'machine'; readonly node: string }
-  | { readonly of: 'outside' }
+  | { readonly kind: 'pod'; readonly node: string; readonly uid: string }
+  | { readonly kind: 'machine'; readonly node: string }
+  | { readonly kind: 'outside' }
 
-export const OUTSIDE: NetworkLocation = { of: 'outside' }
+export const OUTSIDE: NetworkLocation = { kind: 'outside' }
 
 /** The source and destination interfaces of a frame: `client-1/eth0`, `node-1/cni0`, `outside/br0`, `broadcast`. */
 export interface Frame {
@@ -110,5 +110,5 @@ export type Outcome =
 export interface TraceVerdict {
   readonly outcome: Outcome
   /** A one-sentence explanation for the user. */
-  readonly words: string
+  readonly explanation: string
 }

@@ -35,10 +35,10 @@ const TRACED_SEGMENTS = 4
 
 /** The largest segment that an endpoint offers to receive: what fits its own interface. */
 function segmentSizeAt({ machines }: TraceState, place: NetworkLocation, destination: string): number {
-  const network = place.of === 'outside' ? undefined : machines.network(place.node)
+  const network = place.kind === 'outside' ? undefined : machines.network(place.node)
   if (!network) return ETHERNET_MTU - IP_AND_TCP_HEADERS
   const mtu =
-    place.of === 'pod' ? mtuOf(network, 'eth0', place.uid) : mtuOf(network, routeTo(network, destination).device)
+    place.kind === 'pod' ? mtuOf(network, 'eth0', place.uid) : mtuOf(network, routeTo(network, destination).device)
   return mtu - IP_AND_TCP_HEADERS
 }
 
@@ -66,14 +66,14 @@ export interface Peer {
 
 export interface Stall {
   readonly direction: 'request' | 'reply'
-  readonly words: string
+  readonly explanation: string
 }
 
-function sendSegment(from: Peer, to: Peer, note: string, bytes = 0, summary?: string): Arrival {
+function sendSegment(from: Peer, to: Peer, flagsOrType: string, bytes = 0, summary?: string): Arrival {
   const { mss: _mss, ...header } = from.syn
   const length = IP_AND_TCP_HEADERS + TCP_TIMESTAMPS + bytes
   const sequence = [from.next, to.next] as const
-  return from.send({ ...header, note, length, sequence, dontFragment: true, ...(summary && { summary }) })
+  return from.send({ ...header, flagsOrType, length, sequence, dontFragment: true, ...(summary && { summary }) })
 }
 
 /** Sends a message and its acknowledgement. Returns why it does not arrive. */
@@ -92,7 +92,7 @@ function sendMessage(from: Peer, to: Peer, { bytes, summary }: Message, mss: num
     if (arrival.arrived) [from.next, sent] = [from.next + length, sent + 1]
     else {
       const fitting = (arrival.mtu ?? Number.POSITIVE_INFINITY) - IP_AND_TCP_HEADERS - TCP_TIMESTAMPS
-      if (fitting >= length || fitting < 1) return arrival.words
+      if (fitting >= length || fitting < 1) return arrival.explanation
       size = fitting
     }
   }
@@ -111,10 +111,10 @@ export function transfer(
   const mss = Math.min(client.syn.mss!, server.syn.mss!, state.clampedMss ?? Number.POSITIVE_INFINITY)
   sendSegment(client, server, '.')
   const unsent = sendMessage(client, server, request, mss)
-  if (unsent !== undefined) return { direction: 'request', words: unsent }
+  if (unsent !== undefined) return { direction: 'request', explanation: unsent }
   if (!reply) return undefined
   const unanswered = sendMessage(server, client, reply, mss)
-  if (unanswered !== undefined) return { direction: 'reply', words: unanswered }
+  if (unanswered !== undefined) return { direction: 'reply', explanation: unanswered }
   for (const [from, to] of [
     [client, server],
     [server, client],

@@ -81,10 +81,10 @@ export function smallCluster(
     proxyTables: (node) => iptablesRules(view, proxies.find(({ name }) => name === node)!),
     nodeOf: (address) => networks.find((network) => network.address === address)?.node,
     listens: (place: NetworkLocation, _protocol, _address, port) =>
-      place.of === 'pod' && place.uid !== 'client' && port === 80,
+      place.kind === 'pod' && place.uid !== 'client' && port === 80,
     draw: drawForSeed(7),
     ...extra,
   }
 }
 
-export const CLIENT: NetworkLocation = { of: 'pod', node: 'node-1', uid: 'client' }
+export const CLIENT: NetworkLocation = { kind: 'pod', node: 'node-1', uid: 'client' }

@@ -21,11 +21,11 @@ export interface NetworkTopology {
   /** Whether a process is listening. For a Pod, the address is always its own. */
   readonly listens: (place: NetworkLocation, protocol: Protocol, address: string, port: number) => boolean
   /** Whether two machines are partitioned. `outside` counts as a machine. */
-  readonly isCut?: (from: string, to: string) => boolean
+  readonly isPartitioned?: (from: string, to: string) => boolean
   /** Session affinity: whether the machine sent this source to this endpoint within the given time. */
   readonly hasAffinity?: (node: string, endpointChain: string, source: string, seconds: number) => boolean
   /** The NetworkPolicy decision for a connection's first packet, or undefined if no policy applies. */
-  readonly judge?: (node: string, hook: 'INPUT' | 'POSTROUTING', packet: Packet) => PolicyDecision | undefined
+  readonly checkPolicies?: (node: string, hook: 'INPUT' | 'POSTROUTING', packet: Packet) => PolicyDecision | undefined
   /** Whether the ARP cache of a machine's cni0, or of a Pod, has this address. Defaults to true. */
   readonly hasArpEntry?: (requester: string, address: string) => boolean
   /** The machine to which an external packet is routed if no machine has its address, as for a load balancer IP. */

@@ -6,7 +6,7 @@ import type { FirewallTable, Ruleset } from './rule.ts'
 import type { NetworkTopology } from './topology.ts'
 
 /** Something that a machine's kernel records: a message, or the rules and policy whose counters grow. */
-export type KernelNote = { readonly node: string; readonly hopCount: number } & (
+export type KernelRecord = { readonly node: string; readonly hopCount: number } & (
   | { readonly message: string }
   | { readonly table: FirewallTable; readonly matched: readonly string[]; readonly bytes: number }
 )
@@ -18,7 +18,7 @@ export interface TraceState {
   readonly conntrackEntries: Map<string, ConntrackEntry[]>
   readonly affinityUpdates: { readonly node: string; readonly endpointChain: string; readonly source: string }[]
   readonly resolved: Set<string>
-  notes: KernelNote[]
+  kernelRecords: KernelRecord[]
   /** The lowest segment size that a TCPMSS rule has set. */
   clampedMss?: number
 }
@@ -28,11 +28,11 @@ export interface PacketState {
   readonly network: MachineNetwork
   readonly tables: Ruleset
   /** The interface on which the packet was last seen, or '' if the machine sent it. */
-  readonly enteredBy: string
+  readonly inputInterface: string
   isUntracked?: true
   packet: Packet
   tracked: Tracked | undefined
   /** Whether this is the connection's first packet here. Only that one traverses the nat table. */
-  fresh: boolean
+  isNew: boolean
   mark: number
 }

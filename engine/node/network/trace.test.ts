@@ -15,7 +15,7 @@ describe('a packet to a Service whose pod is on another machine', () => {
   const traced = trace(smallCluster([web], far), { from: CLIENT, protocol: 'tcp', address: '10.96.0.7', port: 8080 })
 
   it('goes through the bridge, flannel.1 and the wire to the pod, one hop of TTL less on each machine', () => {
-    expect(interfaces(traced.hops.slice(0, traced.turn))).toEqual([
+    expect(interfaces(traced.hops.slice(0, traced.replyStart))).toEqual([
       'node-1 eth0 ttl 64',
       'node-1 veth ttl 64',
       'node-1 cni0 ttl 64',
@@ -36,8 +36,8 @@ describe('a packet to a Service whose pod is on another machine', () => {
 
   it('gets a reply from the Service IP', () => {
     const last = traced.hops.findLast((hop) => hop.hop === 'interface')
-    expect(last).toMatchObject({ pod: 'client', packet: { source: '10.96.0.7', sourcePort: 8080, note: 'S.' } })
-    expect(traced.verdict).toEqual({ outcome: 'answered', words: 'far on node-2 accepted the connection' })
+    expect(last).toMatchObject({ pod: 'client', packet: { source: '10.96.0.7', sourcePort: 8080, flagsOrType: 'S.' } })
+    expect(traced.verdict).toEqual({ outcome: 'answered', explanation: 'far on node-2 accepted the connection' })
   })
 
   it('has conntrack entries on both machines', () => {
@@ -52,7 +52,7 @@ describe('a failing connection', () => {
   it('is refused by a rule when the Service has no endpoints', () => {
     const refused = from(smallCluster([web], []))
     expect(refused.error).toBe('Connection refused')
-    expect(refused.verdict.words).toContain('default/web has no endpoints')
+    expect(refused.verdict.explanation).toContain('default/web has no endpoints')
   })
 
   it('is refused by the Pod when the port is closed', () => {
@@ -61,7 +61,7 @@ describe('a failing connection', () => {
   })
 
   it('times out when the link between the machines is cut', () => {
-    const cut = from(smallCluster([web], far, { isCut: (a, b) => [a, b].sort().join() === 'node-1,node-2' }))
+    const cut = from(smallCluster([web], far, { isPartitioned: (a, b) => [a, b].sort().join() === 'node-1,node-2' }))
     expect(cut).toMatchObject({ error: 'Connection timed out', verdict: { outcome: 'lost' } })
   })
 
@@ -72,11 +72,11 @@ describe('a failing connection', () => {
   it('times out when a policy drops it', () => {
     const dropped = from(
       smallCluster([web], far, {
-        judge: (node) => (node === 'node-2' ? { allowed: false, reasons: ['policy says no'] } : undefined),
+        checkPolicies: (node) => (node === 'node-2' ? { allowed: false, reasons: ['policy says no'] } : undefined),
       }),
     )
-    const words = 'the packet to 10.244.1.2:80 was dropped on node-2: policy says no'
-    expect(dropped).toMatchObject({ error: 'Connection timed out', verdict: { words } })
+    const explanation = 'the packet to 10.244.1.2:80 was dropped on node-2: policy says no'
+    expect(dropped).toMatchObject({ error: 'Connection timed out', verdict: { explanation } })
   })
 })
 
@@ -89,7 +89,7 @@ describe('the source a pod sees', () => {
   })
 
   it("is flannel.1's address for a host process", () => {
-    const connection = connect(smallCluster([web], far), { of: 'machine', node: 'node-1' }, '10.96.0.7', 8080)
+    const connection = connect(smallCluster([web], far), { kind: 'machine', node: 'node-1' }, '10.96.0.7', 8080)
     expect(connection.sourceSeen).toBe('10.244.0.0')
   })
 })

@@ -15,7 +15,7 @@ import { type Arrival, newTraceState, type Stopped } from './packet-state.ts'
 import { type Payload, type Peer, type Stall, transfer, withMessage } from './payload.ts'
 import type { Protocol } from './rule.ts'
 import type { NetworkTopology } from './topology.ts'
-import type { KernelNote, TraceState } from './trace-state.ts'
+import type { KernelRecord, TraceState } from './trace-state.ts'
 
 export interface TraceQuery {
   readonly from: NetworkLocation
@@ -35,15 +35,15 @@ export interface Trace {
   /** The hops of the request, then those of the reply. */
   readonly hops: readonly Hop[]
   /** The index in `hops` at which the reply starts. */
-  readonly turn: number
+  readonly replyStart: number
   readonly verdict: TraceVerdict
   /** The receiver, and the request as it arrived. */
-  readonly reached?: { readonly place: NetworkLocation; readonly packet: Packet }
+  readonly reached?: { readonly location: NetworkLocation; readonly packet: Packet }
   /** Each machine's conntrack entries after the exchange, excluding those of ICMP errors. */
   readonly conntrack: Readonly<Record<string, readonly ConntrackEntry[]>>
-  readonly notes: readonly KernelNote[]
+  readonly kernelRecords: readonly KernelRecord[]
   /** The ICMP error that reached the sender. */
-  readonly icmpError?: { readonly from: string; readonly note: string; readonly mtu?: number }
+  readonly icmpError?: { readonly from: string; readonly flagsOrType: string; readonly mtu?: number }
   /** The MTU of the sender's own interface, if the request exceeded it. */
   readonly exceededMtu?: number
   /** Set if a TCP connection was established, but its data did not arrive. */
@@ -58,7 +58,7 @@ export interface Trace {
 
 const LENGTHS: Readonly<Record<Protocol, number>> = { tcp: 60, udp: 34, sctp: 68, icmp: 84, ipip: 20 }
 
-const REQUEST_NOTES: Readonly<Record<Protocol, string>> = {
+const REQUEST_FLAGS_OR_TYPE: Readonly<Record<Protocol, string>> = {
   tcp: 'S',
   udp: '',
   sctp: 'INIT',
@@ -66,7 +66,7 @@ const REQUEST_NOTES: Readonly<Record<Protocol, string>> = {
   ipip: '',
 }
 
-const REPLY_NOTES: Readonly<Record<Protocol, string>> = {
+const REPLY_FLAGS_OR_TYPE: Readonly<Record<Protocol, string>> = {
   tcp: 'S.',
   udp: '',
   sctp: 'INIT ACK',
@@ -75,17 +75,19 @@ const REPLY_NOTES: Readonly<Record<Protocol, string>> = {
 }
 
 function sourceOf({ network }: NetworkTopology, { from, fromAddress, address }: TraceQuery): string | undefined {
-  if (from.of === 'outside') return fromAddress
-  const place = network(from.node)
-  if (!place) return undefined
-  return from.of === 'pod' ? podLink(place, from.uid)?.address : sourceFor(place, address)
+  if (from.kind === 'outside') return fromAddress
+  const location = network(from.node)
+  if (!location) return undefined
+  return from.kind === 'pod' ? podLink(location, from.uid)?.address : sourceFor(location, address)
 }
 
 function forward(state: TraceState, from: NetworkLocation, packet: Packet): Arrival {
-  if (from.of === 'outside') return fromOutside(state, packet)
-  if (from.of === 'machine') return fromMachine(state, from.node, packet)
+  if (from.kind === 'outside') return fromOutside(state, packet)
+  if (from.kind === 'machine') return fromMachine(state, from.node, packet)
   const link = podLink(state.machines.network(from.node)!, from.uid)
-  return link ? fromPod(state, from.node, link, packet) : { arrived: false, outcome: 'lost', words: 'the pod is gone' }
+  return link
+    ? fromPod(state, from.node, link, packet)
+    : { arrived: false, outcome: 'lost', explanation: 'the pod is gone' }
 }
 
 function send(state: TraceState, from: NetworkLocation, packet: Packet): Arrival {
@@ -105,7 +107,7 @@ function requestOf(machines: NetworkTopology, query: TraceQuery, source: string)
     destinationPort: port,
     ttl: 64,
     length: LENGTHS[protocol],
-    note: REQUEST_NOTES[protocol],
+    flagsOrType: REQUEST_FLAGS_OR_TYPE[protocol],
     ...(query.payload?.dontFragment && { dontFragment: true }),
   }
 }
@@ -123,14 +125,14 @@ function replyTo(request: Packet, isOpen: boolean): Packet {
     destinationPort: sourcePort,
     ttl: 64,
     length: isOpen ? LENGTHS[protocol] : (REFUSAL_LENGTHS[protocol] ?? request.length + 28),
-    note: isOpen ? REPLY_NOTES[protocol] : refusal,
+    flagsOrType: isOpen ? REPLY_FLAGS_OR_TYPE[protocol] : refusal,
   }
 }
 
 const isSameLocation = (a: NetworkLocation, b: NetworkLocation): boolean =>
-  a.of === b.of &&
-  (a.of === 'outside' || b.of === 'outside' || a.node === b.node) &&
-  (a.of !== 'pod' || b.of !== 'pod' || a.uid === b.uid)
+  a.kind === b.kind &&
+  (a.kind === 'outside' || b.kind === 'outside' || a.node === b.node) &&
+  (a.kind !== 'pod' || b.kind !== 'pod' || a.uid === b.uid)
 
 /** A reply is accepted only if its tuple is the reverse of the request's. */
 const isReplyTo = (request: Packet, reply: Packet): boolean =>
@@ -139,11 +141,11 @@ const isReplyTo = (request: Packet, reply: Packet): boolean =>
   reply.destination === request.source &&
   reply.destinationPort === request.sourcePort
 
-const describe = (state: TraceState, place: NetworkLocation): string => {
-  if (place.of === 'outside') return 'a machine outside the cluster'
-  if (place.of === 'machine') return place.node
-  const link = podLink(state.machines.network(place.node)!, place.uid)
-  return `${link?.name} on ${place.node}`
+const describe = (state: TraceState, location: NetworkLocation): string => {
+  if (location.kind === 'outside') return 'a machine outside the cluster'
+  if (location.kind === 'machine') return location.node
+  const link = podLink(state.machines.network(location.node)!, location.uid)
+  return `${link?.name} on ${location.node}`
 }
 
 function verdictOf(
@@ -155,17 +157,17 @@ function verdictOf(
   replyArrival: Arrival,
 ): TraceVerdict {
   if (!replyArrival.arrived)
-    return { outcome: replyArrival.outcome, words: `the reply was lost: ${replyArrival.words}` }
-  if (!isSameLocation(replyArrival.place, from) || !isReplyTo(request, replyArrival.packet)) {
+    return { outcome: replyArrival.outcome, explanation: `the reply was lost: ${replyArrival.explanation}` }
+  if (!isSameLocation(replyArrival.location, from) || !isReplyTo(request, replyArrival.packet)) {
     const { source } = replyArrival.packet
-    const words = `${describe(state, reached)} answered, but the reply came from an unexpected address, ${source}`
-    return { outcome: 'misdirected', words }
+    const explanation = `${describe(state, reached)} answered, but the reply came from an unexpected address, ${source}`
+    return { outcome: 'misdirected', explanation }
   }
   const receiver = describe(state, reached)
-  if (isOpen) return { outcome: 'answered', words: `${receiver} accepted the connection` }
+  if (isOpen) return { outcome: 'answered', explanation: `${receiver} accepted the connection` }
   return {
     outcome: 'closed',
-    words: `it reached ${receiver}, but no process listens on port ${request.destinationPort} there`,
+    explanation: `it reached ${receiver}, but no process listens on port ${request.destinationPort} there`,
   }
 }
 
@@ -175,50 +177,50 @@ const MAX_ICMP_ERROR = 576
 /** Sends an ICMP error, or the reset of a REJECT rule, back to the source. Returns the error if it arrives. */
 function sendIcmpError(
   state: TraceState,
-  { node, about, note, mtu }: NonNullable<Stopped['said']>,
+  { node, offending, flagsOrType, mtu }: NonNullable<Stopped['icmpError']>,
 ): Trace['icmpError'] {
   const network = state.machines.network(node)
-  if (!network || about.source === undefined) return undefined
-  if (note === '.R') return void send(state, { of: 'machine', node }, replyTo(about, false))
-  const source = sourceFor(network, about.source)
-  const subject = note.endsWith(' 3')
-    ? `${about.destination} ${about.protocol} port ${about.destinationPort}`
-    : about.destination
+  if (!network || offending.source === undefined) return undefined
+  if (flagsOrType === '.R') return void send(state, { kind: 'machine', node }, replyTo(offending, false))
+  const source = sourceFor(network, offending.source)
+  const subject = flagsOrType.endsWith(' 3')
+    ? `${offending.destination} ${offending.protocol} port ${offending.destinationPort}`
+    : offending.destination
   const { arrived } = send(
     state,
-    { of: 'machine', node },
+    { kind: 'machine', node },
     {
       protocol: 'icmp',
       source,
       sourcePort: 0,
-      destination: about.source,
+      destination: offending.source,
       destinationPort: 0,
       ttl: 64,
-      length: Math.min(about.length + 28, MAX_ICMP_ERROR),
-      note,
+      length: Math.min(offending.length + 28, MAX_ICMP_ERROR),
+      flagsOrType,
       summary: mtu === undefined ? subject : `${subject} unreachable - need to frag (mtu ${mtu})`,
     },
   )
-  return arrived ? { from: source, note, ...(mtu !== undefined && { mtu }) } : undefined
+  return arrived ? { from: source, flagsOrType, ...(mtu !== undefined && { mtu }) } : undefined
 }
 
 /** An end of a TCP connection, which learns the path MTU from ICMP errors. */
-const peerAt = (state: TraceState, place: NetworkLocation, syn: Packet): Peer => ({
+const peerAt = (state: TraceState, location: NetworkLocation, syn: Packet): Peer => ({
   syn,
   next: 1,
   send: (packet) => {
-    const arrival = send(state, place, packet)
-    if (arrival.arrived || !arrival.said) return arrival
-    const mtu = sendIcmpError(state, arrival.said)?.mtu
+    const arrival = send(state, location, packet)
+    if (arrival.arrived || !arrival.icmpError) return arrival
+    const mtu = sendIcmpError(state, arrival.icmpError)?.mtu
     return mtu === undefined ? arrival : { ...arrival, mtu }
   },
 })
 
-function finish(state: TraceState, verdict: TraceVerdict, turn: number, reached?: Trace['reached']): Trace {
+function finish(state: TraceState, verdict: TraceVerdict, replyStart: number, reached?: Trace['reached']): Trace {
   const nonEmpty = [...state.conntrackEntries].filter(([, list]) => list.length > 0)
   const conntrack = Object.fromEntries(nonEmpty.map(([node, list]) => [node, [...list]]))
-  const { hops, notes, affinityUpdates } = state
-  return { hops, turn, verdict, ...(reached ? { reached } : {}), conntrack, notes, affinityUpdates }
+  const { hops, kernelRecords, affinityUpdates } = state
+  return { hops, replyStart, verdict, ...(reached ? { reached } : {}), conntrack, kernelRecords, affinityUpdates }
 }
 
 /** Removes the conntrack entries of a TCP connection that was reset during the handshake. */
@@ -231,19 +233,19 @@ function dropReset(state: TraceState, request: Packet, isOpen: boolean): void {
     )
 }
 
-function finishStopped(state: TraceState, { outcome, words, said, mtu }: Stopped): Trace {
-  const before = finish(state, { outcome, words }, state.hops.length)
+function finishStopped(state: TraceState, { outcome, explanation, icmpError: said, mtu }: Stopped): Trace {
+  const before = finish(state, { outcome, explanation }, state.hops.length)
   const icmpError = said && sendIcmpError(state, said)
   return {
     ...before,
-    notes: state.notes,
+    kernelRecords: state.kernelRecords,
     ...(icmpError && { icmpError }),
     ...(mtu !== undefined && { exceededMtu: mtu }),
   }
 }
 
-function ignoresEcho({ machines }: TraceState, place: NetworkLocation): boolean {
-  const network = place.of === 'machine' ? machines.network(place.node) : undefined
+function ignoresEcho({ machines }: TraceState, location: NetworkLocation): boolean {
+  const network = location.kind === 'machine' ? machines.network(location.node) : undefined
   return network !== undefined && (sysctlOf(network, IGNORE_ECHO) ?? '0') !== '0'
 }
 
@@ -251,28 +253,29 @@ export function trace(machines: NetworkTopology, query: TraceQuery): Trace {
   const { from, payload } = query
   const state = newTraceState(machines)
   const source = sourceOf(machines, query)
-  if (source === undefined) return finish(state, { outcome: 'lost', words: 'the sender does not exist' }, 0)
+  if (source === undefined) return finish(state, { outcome: 'lost', explanation: 'the sender does not exist' }, 0)
   const first = requestOf(machines, query, source)
   const request = payload ? withMessage(state, from, first, payload.request) : first
   const arrival = send(state, from, request)
   if (!arrival.arrived) return finishStopped(state, arrival)
-  const turn = state.hops.length
-  const { place, packet } = arrival
-  if (packet.protocol === 'icmp' && ignoresEcho(state, place))
+  const replyStart = state.hops.length
+  const { location, packet } = arrival
+  if (packet.protocol === 'icmp' && ignoresEcho(state, location))
     return finish(
       state,
-      { outcome: 'dropped', words: `${describe(state, place)} does not reply: ${IGNORE_ECHO} is set` },
-      turn,
+      { outcome: 'dropped', explanation: `${describe(state, location)} does not reply: ${IGNORE_ECHO} is set` },
+      replyStart,
     )
   const isOpen =
-    packet.protocol === 'icmp' || machines.listens(place, packet.protocol, packet.destination, packet.destinationPort)
+    packet.protocol === 'icmp' ||
+    machines.listens(location, packet.protocol, packet.destination, packet.destinationPort)
   const reply =
-    payload && isOpen ? withMessage(state, place, replyTo(packet, true), payload.reply) : replyTo(packet, isOpen)
-  const verdict = verdictOf(state, from, request, place, isOpen, send(state, place, reply))
+    payload && isOpen ? withMessage(state, location, replyTo(packet, true), payload.reply) : replyTo(packet, isOpen)
+  const verdict = verdictOf(state, from, request, location, isOpen, send(state, location, reply))
   dropReset(state, request, isOpen)
   const hasData = payload && packet.protocol === 'tcp' && verdict.outcome === 'answered'
-  const stall = hasData && transfer(state, peerAt(state, from, request), peerAt(state, place, reply), payload)
-  return { ...finish(state, verdict, turn, arrival), ...(stall && { stall }) }
+  const stall = hasData && transfer(state, peerAt(state, from, request), peerAt(state, location, reply), payload)
+  return { ...finish(state, verdict, replyStart, arrival), ...(stall && { stall }) }
 }
 
 /** The error from the client's system call, or undefined on success. */
@@ -321,10 +324,10 @@ export function connect(
   const error = ERRORS[outcome]
   const errorAfterMillis = DELAYS[outcome] ?? 0
   if (error !== undefined || !traced.reached) return { ...traced, error: error ?? 'unknown', errorAfterMillis }
-  const { place, packet } = traced.reached
+  const { location, packet } = traced.reached
   return {
     ...traced,
-    answeredBy: place,
+    answeredBy: location,
     arrivedAt: { address: packet.destination, port: packet.destinationPort },
     sourceSeen: packet.source,
     errorAfterMillis,

@@ -40,7 +40,7 @@ const outerPacket = (inner: Packet, source: string, { kind, port }: TunnelDevice
   destinationPort: port,
   ttl: kind === 'ipip' ? inner.ttl : 64,
   length: inner.length + OVERHEADS[kind],
-  note: '',
+  flagsOrType: '',
 })
 
 /** flanneld decrements the TTL of each packet that it copies. */

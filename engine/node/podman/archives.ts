@@ -23,7 +23,7 @@ interface SerializedImage extends Omit<LocalImage, 'names'> {
 }
 
 /** Serializes the image configuration, with everything needed to restore the image. */
-function serializeImage({ content, parent: _, deed: __, ...image }: LocalImage): string {
+function serializeImage({ content, parent: _, cacheKey: __, ...image }: LocalImage): string {
   const { tree, ...others } = content
   const files = tree && sortedEntries(tree)
   return JSON.stringify({ ...configurationOf({ ...image, content }), kubefold: { ...image, content: others, files } })

@@ -358,7 +358,7 @@ function runInstruction(
   if (!handler) throw buildError(`Build error: Unknown instruction: "${step.keyword}"`)
   const { depends, by, make } = handler(ctx, image, step, scope)
   const action = cacheKeyOf(step, depends)
-  const existing = ctx.images.find((one) => one.parent === image.id && one.deed === action)
+  const existing = ctx.images.find((one) => one.parent === image.id && one.cacheKey === action)
   if (existing && !ctx.buildOptions.ignoresCache) {
     emit(ctx, `--> Using cache ${existing.id}\n`)
     return existing
@@ -373,7 +373,7 @@ function runInstruction(
     content,
     history: [...image.history, done],
     parent: image.id,
-    deed: action,
+    cacheKey: action,
   }
   ctx.images = [...ctx.images, next]
   return next

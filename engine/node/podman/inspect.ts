@@ -7,8 +7,8 @@
 
 import { BUILT_IN } from '../../lang/go-template/built-in.ts'
 import { functions } from '../../lang/go-template/call.ts'
+import { catchTemplateError, isTemplateError } from '../../lang/go-template/errors.ts'
 import { addTemplate, execute, type TemplateSet } from '../../lang/go-template/execute.ts'
-import { isFault, orFault } from '../../lang/go-template/fault.ts'
 import { newMeter } from '../../lang/go-template/meter.ts'
 import { fromJson, toJson, type Value } from '../../lang/go-template/values.ts'
 import { goJsonOf } from '../../std/go-value.ts'
@@ -131,12 +131,15 @@ export function renderTemplate(
   format: string,
 ): { readonly out: string } | { readonly problem: string } {
   const set: TemplateSet = { definitions: new Map(), functions: FUNCTIONS, missingKey: 'error', meter: newMeter() }
-  const out = orFault(() => {
+  const out = catchTemplateError(() => {
     addTemplate(set, name, `{{range .}}${format}\n{{end}}`)
     return execute(set, name, fromJson(items as JsonValue))
   })
-  if (!isFault(out)) return { out }
-  const problem = out.fault.replace(/map has no entry for key "(\w+)"/, "can't evaluate field $1 in type interface {}")
+  if (!isTemplateError(out)) return { out }
+  const problem = out.message.replace(
+    /map has no entry for key "(\w+)"/,
+    "can't evaluate field $1 in type interface {}",
+  )
   return { problem }
 }
 

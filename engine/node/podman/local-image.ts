@@ -30,7 +30,7 @@ export interface LocalImage {
   readonly history: readonly HistoryEntry[]
   readonly parent?: string
   /** The cache key of the instruction that produced this image from its parent. */
-  readonly deed?: string
+  readonly cacheKey?: string
 }
 
 export const sizeOf = ({ history }: LocalImage): number => history.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)

@@ -27,7 +27,7 @@ export interface ImageStore {
 }
 
 interface Result {
-  readonly shelf?: ImageStore
+  readonly store?: ImageStore
   readonly output: readonly OutputChunk[]
   /** Undefined if the command runs until interrupted. */
   readonly code: number | undefined
@@ -115,7 +115,7 @@ function parseCommandLine(verb: string, args: readonly string[]): CommandLine {
 const isQuiet = ({ flags }: CommandLine): boolean => flags.has('q') || flags.has('quiet')
 
 /** The last argument is the content of stdin. */
-type Subcommand = (line: CommandLine, shelf: ImageStore, host: CommandHost, given: string) => Result
+type Subcommand = (line: CommandLine, store: ImageStore, host: CommandHost, given: string) => Result
 
 const absolute = ({ directory }: CommandHost, path: string): string =>
   (path.startsWith('/') ? path : `${directory}/${path}`).replace(/(\/\.)?\/*$/, '').replaceAll('/./', '/')
@@ -125,7 +125,7 @@ const pairOf = (text: string, environment: CommandHost['environment'] = {}): rea
   return at < 0 ? [text, own(environment, text) ?? ''] : [text.slice(0, at), text.slice(at + 1)]
 }
 
-const buildImage: Subcommand = ({ flags, operands }, shelf, host) => {
+const buildImage: Subcommand = ({ flags, operands }, store, host) => {
   if (operands.length === 0) return failed('no context directory and no Containerfile specified')
   const context = absolute(host, operands[0]!)
   const own = flags.get('file')?.at(-1)
@@ -146,12 +146,12 @@ const buildImage: Subcommand = ({ flags, operands }, shelf, host) => {
     ignoresCache: flags.has('no-cache'),
     ...(target !== undefined && { target }),
   }
-  const { images, output, code } = build(shelf.images, buildOptions, host.files, shelf, {
+  const { images, output, code } = build(store.images, buildOptions, host.files, store, {
     now: host.now(),
     draw: host.draw,
   })
   return {
-    shelf: { ...shelf, images },
+    store: { ...store, images },
     output: isQuiet({ flags, operands }) && code === 0 ? lastLine(output) : output,
     code,
   }
@@ -184,44 +184,44 @@ const listImages: Subcommand = ({ flags, operands }, { images }, host) => {
 }
 
 const withImage =
-  (handler: (image: LocalImage, line: CommandLine, shelf: ImageStore, host: CommandHost) => Result): Subcommand =>
-  (line, shelf, host) => {
+  (handler: (image: LocalImage, line: CommandLine, store: ImageStore, host: CommandHost) => Result): Subcommand =>
+  (line, store, host) => {
     const name = line.operands[0] ?? ''
-    const image = findLocalImage(shelf.images, name)
-    return image ? handler(image, line, shelf, host) : failed(`${name}: image not known`)
+    const image = findLocalImage(store.images, name)
+    return image ? handler(image, line, store, host) : failed(`${name}: image not known`)
   }
 
 const showHistory = withImage((image, { flags }, { images }, host) =>
   printed(historyTable(images, image, host.now(), flags.has('no-trunc'))),
 )
 
-const tagImage = withImage((image, { operands }, shelf) => {
+const tagImage = withImage((image, { operands }, store) => {
   const images = operands.slice(1).reduce((all, name) => {
     const now = all.find(({ id }) => id === image.id)!
     return withTag(all, now, qualifyLocalName(name))
-  }, shelf.images)
-  return { shelf: { ...shelf, images }, output: [], code: 0 }
+  }, store.images)
+  return { store: { ...store, images }, output: [], code: 0 }
 })
 
 const sameName = (one: RegistryImage, other: RegistryImage): boolean =>
   one.repository === other.repository && one.tags[0] === other.tags[0]
 
-const pushImage = withImage((image, line, shelf) => {
+const pushImage = withImage((image, line, store) => {
   // A short name means `localhost` as the source and docker.io as the destination.
   const [name = '', to = name] = line.operands
   const { output, image: pushed } = push(image, to)
   if (!pushed) return { output, code: FAILED }
-  const others = shelf.pushed.filter((one) => !sameName(one, pushed))
-  return { shelf: { ...shelf, pushed: [...others, pushed] }, output: isQuiet(line) ? [] : output, code: 0 }
+  const others = store.pushed.filter((one) => !sameName(one, pushed))
+  return { store: { ...store, pushed: [...others, pushed] }, output: isQuiet(line) ? [] : output, code: 0 }
 })
 
-const pullImage: Subcommand = ({ operands }, shelf) => {
+const pullImage: Subcommand = ({ operands }, store) => {
   const [name = ''] = operands
   const reference = parseImage(name)
   if (isInvalidReference(reference)) return failed(reference.problem)
-  const { images, image, output } = pullToLocal(shelf.images, name, shelf)
+  const { images, image, output } = pullToLocal(store.images, name, store)
   if (!image) return { output: [...output, { text: notFound(name, reference), isError: true }], code: FAILED }
-  return { shelf: { ...shelf, images }, output: [...output, { text: `${image.id}\n` }], code: 0 }
+  return { store: { ...store, images }, output: [...output, { text: `${image.id}\n` }], code: 0 }
 }
 
 /** Deletes an untagged image and any parents that only it used. */
@@ -241,40 +241,40 @@ function deleteUntagged(
   return [images, gone]
 }
 
-const removeImage = withImage((image, { operands, flags }, shelf) => {
+const removeImage = withImage((image, { operands, flags }, store) => {
   const [wanted = ''] = operands
   const isOne = image.names.length > 1 && !image.id.startsWith(wanted) && !flags.has('f')
   const lost = isOne
     ? image.names.filter((name) => [qualifyLocalName(wanted), parseImageName(wanted)].includes(name))
     : image.names
   const left = { ...image, names: image.names.filter((name) => !lost.includes(name)) }
-  const kept = shelf.images.map((one) => (one.id === image.id ? left : one))
+  const kept = store.images.map((one) => (one.id === image.id ? left : one))
   const [images, gone] = deleteUntagged(kept, image.id)
   const output = [...lost.map((name) => `Untagged: ${name}\n`), ...gone.map((id) => `Deleted: ${id}\n`)]
-  return { shelf: { ...shelf, images }, output: output.map((text) => ({ text })), code: 0 }
+  return { store: { ...store, images }, output: output.map((text) => ({ text })), code: 0 }
 })
 
-const removeImages: Subcommand = (line, shelf, host, given) => {
+const removeImages: Subcommand = (line, store, host, given) => {
   if (line.operands.length === 0) return failed('image name or ID must be specified')
   return line.operands.reduce<Result>(
     (before, name) => {
-      const { shelf: left, output, code } = removeImage({ ...line, operands: [name] }, before.shelf!, host, given)
-      return { shelf: left ?? before.shelf!, output: [...before.output, ...output], code: code || before.code }
+      const { store: left, output, code } = removeImage({ ...line, operands: [name] }, before.store!, host, given)
+      return { store: left ?? before.store!, output: [...before.output, ...output], code: code || before.code }
     },
-    { shelf, output: [], code: 0 },
+    { store, output: [], code: 0 },
   )
 }
 
 /** Deletes dangling images. */
-const prune: Subcommand = (_line, shelf) => {
-  const dangling = shownImages(shelf.images, false).filter(({ names }) => names.length === 0)
-  let { images } = shelf
+const prune: Subcommand = (_line, store) => {
+  const dangling = shownImages(store.images, false).filter(({ names }) => names.length === 0)
+  let { images } = store
   const output = dangling.flatMap(({ id }): readonly OutputChunk[] => {
     const [left, gone] = deleteUntagged(images, id)
     images = left
     return gone.map((text) => ({ text: `${text}\n` }))
   })
-  return { shelf: { ...shelf, images }, output, code: 0 }
+  return { store: { ...store, images }, output, code: 0 }
 }
 
 const parseImageName = (name: string): string => {
@@ -285,13 +285,13 @@ const parseImageName = (name: string): string => {
 const NO_DETACHED_CONTAINERS =
   'kubefold does not model long-running local containers. Push the image and run it in the cluster: kubectl run NAME --image=IMAGE'
 
-const runImage: Subcommand = ({ flags, operands }, shelf, host) => {
+const runImage: Subcommand = ({ flags, operands }, store, host) => {
   if (['d', 'detach', 'publish', 'volume'].some((flag) => flags.has(flag))) return failed(NO_DETACHED_CONTAINERS)
   const [name = '', ...args] = operands
-  const known = findLocalImage(shelf.images, name)
-  const fetched = known ? undefined : pullImage({ flags, operands: [name] }, shelf, host, '')
+  const known = findLocalImage(store.images, name)
+  const fetched = known ? undefined : pullImage({ flags, operands: [name] }, store, host, '')
   if (fetched?.code) return fetched
-  const images = fetched?.shelf?.images ?? shelf.images
+  const images = fetched?.store?.images ?? store.images
   const image = known ?? findLocalImage(images, name)!
   const { content } = image
   const entrypoint = flags.get('entrypoint')
@@ -307,7 +307,7 @@ const runImage: Subcommand = ({ flags, operands }, shelf, host) => {
   const at = { now: host.now(), draw: host.draw }
   const ran = runInContainer(own, argv, environment, at, idOf('container', image.id, at.now))
   const before = (fetched?.output ?? []).slice(0, -1)
-  const then = { shelf: { ...shelf, images } }
+  const then = { store: { ...store, images } }
   if (typeof ran === 'string') {
     const text = `Error: runc: runc create failed: unable to start container process: ${ran}: OCI runtime attempted to invoke a command that was not found\n`
     return { ...then, output: [...before, { text, isError: true }], code: 127 }
@@ -346,45 +346,45 @@ function validateSave({ flags, operands }: CommandLine, { images }: ImageStore, 
 }
 
 /** Operands after the first are additional tags. */
-const saveImage: Subcommand = (line, shelf, host) => {
+const saveImage: Subcommand = (line, store, host) => {
   const { flags, operands } = line
-  const problem = validateSave(line, shelf, host)
+  const problem = validateSave(line, store, host)
   if (problem !== undefined) return failed(problem)
-  const image = findLocalImage(shelf.images, operands[0]!)!
+  const image = findLocalImage(store.images, operands[0]!)!
   const isId = image.id.startsWith(operands[0]!)
   const own = image.names.find((name) => name === qualifyLocalName(operands[0]!)) ?? parseImageName(operands[0]!)
   const names = [...operands.slice(1).map(qualifyLocalName), ...(isId ? [] : [own])]
   const text = archiveOf(flags.get('format')?.at(-1) ?? 'docker-archive', { ...image, names })
   const output = flags.get('output')?.at(-1)
-  const said = isQuiet(line) ? [] : copyProgress(image, ARCHIVE_TIME).slice(1)
-  if (output === undefined) return { output: [...said, { text }], code: 0 }
+  const progress = isQuiet(line) ? [] : copyProgress(image, ARCHIVE_TIME).slice(1)
+  if (output === undefined) return { output: [...progress, { text }], code: 0 }
   const failure = host.files.write(absolute(host, output), text)
   return failure
     ? failed(`opening file "${output}": open ${output}: ${failure.failure.toLowerCase()}`)
-    : { output: said, code: 0 }
+    : { output: progress, code: 0 }
 }
 
 const ARCHIVE_TIME: Millis = 300
 
 const NO_IMAGE = 'payload does not match any of the supported image formats:\n * oci-archive, docker-archive'
 
-const loadImage: Subcommand = (line, shelf, host, given) => {
+const loadImage: Subcommand = (line, store, host, given) => {
   const input = line.flags.get('input')?.at(-1)
   if (line.operands.length > 0) return failed('`podman load` takes no arguments')
   const text = input === undefined ? given : host.files.read(absolute(host, input))
   if (isFileFailure(text)) return failed(`faccessat ${input}: ${text.failure.toLowerCase()}`)
   const image = parseImageArchive(text)
   if (!image) return failed(NO_IMAGE)
-  const known = shelf.images.find(({ id }) => id === image.id) ?? { ...image, names: [] }
+  const known = store.images.find(({ id }) => id === image.id) ?? { ...image, names: [] }
   const images = image.names.reduceRight(
     (all, name) => withTag(all, all.find(({ id }) => id === image.id) ?? known, name),
-    shelf.images,
+    store.images,
   )
   const loaded = (image.names.length > 0 ? image.names : [`sha256:${image.id}`]).map(
     (name) => `Loaded image: ${name}\n`,
   )
   const output = isQuiet(line) ? [] : copyProgress(image, ARCHIVE_TIME)
-  return { shelf: { ...shelf, images }, output: [...output, { text: loaded.join('') }], code: 0 }
+  return { store: { ...store, images }, output: [...output, { text: loaded.join('') }], code: 0 }
 }
 
 const LOGGED_IN = `Authenticating with existing credentials for docker.io
@@ -450,7 +450,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   image: { list: 'images', ls: 'images', rm: 'rmi' },
 }
 
-function runSubcommand(shelf: ImageStore, host: CommandHost, given: string): Result {
+function runSubcommand(store: ImageStore, host: CommandHost, given: string): Result {
   const [program = '', first = '', ...rest] = host.argv
   const group = rest.length > 0 ? own(GROUPS, first) : undefined
   const isGrouped = group !== undefined
@@ -458,7 +458,7 @@ function runSubcommand(shelf: ImageStore, host: CommandHost, given: string): Res
   const known = Object.hasOwn(SUBCOMMANDS, verb) && (verb !== 'prune' || isGrouped) ? SUBCOMMANDS[verb] : undefined
   if (known) {
     const line = parseCommandLine(verb, isGrouped ? rest.slice(1) : rest)
-    const result = known(line, shelf, host, given)
+    const result = known(line, store, host, given)
     return { ...result, output: [...ignoredFlagWarnings(verb, line), ...result.output] }
   }
   if (verb === '' || verb === 'help' || verb === '--help') return printed(HELP)
@@ -509,16 +509,16 @@ export function podman(
   state: PodmanState | undefined,
   input: Parameters<Command['run']>[1],
   host: CommandHost,
-  shelf: ImageStore,
-  save: (shelf: ImageStore) => void,
+  store: ImageStore,
+  save: (store: ImageStore) => void,
 ): readonly [PodmanState, CommandOutput] {
   if (input.type === 'signal') return [{ left: [], code: 130 }, { exit: 130 }]
   if (state && 'left' in state)
     return input.type === 'input' ? [state, { reads: !input.end }] : flushOutput(state, host)
   const given = (state?.given ?? '') + (input.type === 'input' ? input.text : '')
   if (isReading(host) && !(input.type === 'input' && input.end)) return [{ given }, { reads: true }]
-  const result = runSubcommand(shelf, host, given)
-  if (result.shelf) save(result.shelf)
+  const result = runSubcommand(store, host, given)
+  if (result.store) save(result.store)
   const isDocker = host.argv[0] === 'docker'
   const output: readonly OutputChunk[] = isDocker
     ? [{ text: EMULATED, isError: true }, ...result.output]

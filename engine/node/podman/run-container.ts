@@ -112,6 +112,6 @@ export function runInContainer(
       return { printed: allChunks(output), code: exitCode, files, duration: ctx.at.now - now }
     }
     ctx = { ...ctx, at: at(wakeAt) }
-    next = deliverInput(ctx, next, id, { type: 'woke' })
+    next = deliverInput(ctx, next, id, { type: 'timer' })
   }
 }

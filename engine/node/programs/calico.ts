@@ -13,7 +13,6 @@ import { own } from '../../std/own.ts'
 import { timestamp } from '../../std/time.ts'
 import { BGP_PORT } from '../network/cni/calico.ts'
 import {
-  askAsCalico,
   blocksIn,
   CALICO_API,
   claimBlock,
@@ -21,6 +20,7 @@ import {
   type IpPoolSpec,
   poolSettings,
   recordAffinity,
+  requestAsCalico,
   updateCalico,
   validPools,
 } from '../network/cni/calico-ipam.ts'
@@ -104,7 +104,7 @@ function ensurePools(host: NodeHost): readonly IpPoolSpec[] | string {
   if (typeof spec === 'string') return spec
   const name = 'default-ipv4-ippool'
   const body = { apiVersion: CALICO_API, kind: 'IPPool', metadata: { name }, spec: { ...spec, nodeSelector: 'all()' } }
-  askAsCalico(ctx, { verb: 'create', resource: IP_POOLS, name, body })
+  requestAsCalico(ctx, { verb: 'create', resource: IP_POOLS, name, body })
   return [spec]
 }
 
@@ -129,7 +129,7 @@ function joinNetwork(ctx: NodeContext, pools: readonly IpPoolSpec[], address: st
   }
   const body = { metadata: { annotations }, status: { conditions: [condition] } }
   const { name } = ctx.machine
-  askAsCalico(ctx, { verb: 'patch', patchType: 'strategic', resource: 'nodes', subresource: 'status', name, body })
+  requestAsCalico(ctx, { verb: 'patch', patchType: 'strategic', resource: 'nodes', subresource: 'status', name, body })
 }
 
 function startNode(host: NodeHost): ProgramOutput {

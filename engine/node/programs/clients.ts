@@ -29,7 +29,7 @@ const interpreter: NodeProgram<null> = {
   run: (state, input, host) => {
     if (input.type !== 'start') return anyProgram.run(state, input, host)
     if (host.argv.length === 1 && !host.hasInput) return [null, { exit: 0 }]
-    return host.isFirst || host.isChildOfInit ? anyProgram.run(state, input, host) : [null, unsupported(host)]
+    return host.isPid1 || host.isChildOfInit ? anyProgram.run(state, input, host) : [null, unsupported(host)]
   },
 }
 
@@ -77,7 +77,7 @@ const fileServer = httpServer({
 const pythonOrServer: NodeProgram = {
   run: (state, input, host) => {
     if (host.argv.includes('http.server')) return (fileServer as NodeProgram).run(state, input, host)
-    const isServer = (host.isFirst || host.isChildOfInit) && !isSupportedScript(host)
+    const isServer = (host.isPid1 || host.isChildOfInit) && !isSupportedScript(host)
     return ((isServer ? anyProgram : python) as NodeProgram).run(state, input, host)
   },
 }

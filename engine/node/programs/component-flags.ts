@@ -114,7 +114,7 @@ function checkFlags(host: NodeHost): ProgramOutput | undefined {
 }
 
 /** Startup now depends on the arguments, so the precomputed start output is dropped. */
-export const withFlagCheck = <State>({ beginning: _, ...program }: NodeProgram<State>): NodeProgram<State> => ({
+export const withFlagCheck = <State>({ precomputedStart: _, ...program }: NodeProgram<State>): NodeProgram<State> => ({
   ...program,
   run: (state, input, host) => {
     const [next, output] = program.run(state, input, host)

@@ -180,7 +180,7 @@ function sharedCommand(name: string, { files }: NodeHost): Command | undefined {
 
 function programInput(input: CommandInput): ProgramInput {
   if (input.type === 'input') return { type: 'stdin', text: input.text + (input.end ? END_OF_INPUT : '') }
-  return input.type === 'woke' ? { type: 'woke' } : { type: 'start' }
+  return input.type === 'timer' ? { type: 'timer' } : { type: 'start' }
 }
 
 /** Adapts a program of the image to a command that the shell runs and waits for. */
@@ -191,8 +191,8 @@ const asCommand = (program: NodeProgram, host: NodeHost): Command => ({
       ...host,
       argv: command.argv,
       environment: Object.entries(command.environment),
-      isFirst: false,
-      ...(host.isFirst && { isChildOfInit: true }),
+      isPid1: false,
+      ...(host.isPid1 && { isChildOfInit: true }),
     }
     const [next, output] = program.run(state ?? undefined, programInput(input), programHost)
     if (output.memory && output.memory > (memoryLimitOf(host) || Number.POSITIVE_INFINITY))
@@ -204,7 +204,7 @@ const asCommand = (program: NodeProgram, host: NodeHost): Command => ({
         ...(stdout && { stdout }),
         ...(stderr && { stderr }),
         ...(exit !== undefined && { exit }),
-        ...(exit === undefined && program.reads && { reads: true }),
+        ...(exit === undefined && program.readsStdin && { reads: true }),
         // A server runs until it is killed.
         ...(exit === undefined && { wakeAt: wakeAt ?? command.now() + FOREVER }),
       },

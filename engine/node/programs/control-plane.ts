@@ -112,7 +112,7 @@ function componentProgram(ports: readonly number[], handle: Handler, checkStartu
     const reason = checkStartup(host)
     return reason === undefined ? undefined : { stderr: reason, exit: 1 }
   }
-  const { beginning: _, ...program } = httpServer({ ports, handle, instead: earlyExit })
+  const { precomputedStart: _, ...program } = httpServer({ ports, handle, runInstead: earlyExit })
   return program
 }
 
@@ -168,7 +168,7 @@ const apiServer: NodeProgram<string> = {
   ...server,
   run: (state, input, host) => {
     const isConnecting = state?.startsWith(CONNECTING) ?? false
-    if (input.type !== 'start' && !(isConnecting && input.type === 'woke')) return server.run(state, input, host)
+    if (input.type !== 'start' && !(isConnecting && input.type === 'timer')) return server.run(state, input, host)
     const started = server.run(undefined, { type: 'start' }, host)
     const logged = started[1].exit === undefined ? etcdConnectionErrors(host) : undefined
     if (logged === undefined) return started

@@ -26,7 +26,7 @@ export const coredns: NodeProgram<CorednsState> = {
   run: (saved, input, host) => {
     const state = saved ?? 'default'
     if (input.type === 'start' && !hasDefaultConfiguration(host)) return configurable().startCoredns(host)
-    if (input.type === 'woke' && state !== 'up') return configurable().reloadCoredns(state, host)
+    if (input.type === 'timer' && state !== 'up') return configurable().reloadCoredns(state, host)
     return [state, corednsServer.run(undefined, input, host)[1]]
   },
 }

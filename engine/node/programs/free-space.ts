@@ -30,7 +30,7 @@ export function withPendingWrites(host: NodeHost): { readonly machine: Machine; 
   return { machine: scratch.machine, record }
 }
 
-export interface Room {
+export interface FreeSpace {
   /** The largest size that the file can have. */
   readonly bytes: number
   /** At this size, the container reaches its memory limit. */
@@ -50,7 +50,7 @@ function memoryLeft(host: NodeHost): number {
 }
 
 /** The room for a file at `path`, including that of the file that it replaces. */
-export function roomFor(host: NodeHost, path: string): Room {
+export function freeSpaceFor(host: NodeHost, path: string): FreeSpace {
   const files = host.files()
   const mount = mountFor(files.mounts, path)
   const existing = files.stat(path)
@@ -76,12 +76,12 @@ function mayBeFull(host: NodeHost, path: string): boolean {
 export const NO_SPACE = 'No space left on device'
 
 /** A write by the shell or one of its commands. The bytes of `origin` that are not stored count too. */
-export function writeIfRoom(host: NodeHost, path: string, text: string, origin?: string): FileFailure | undefined {
+export function writeIfSpace(host: NodeHost, path: string, text: string, origin?: string): FileFailure | undefined {
   const source = origin === undefined ? undefined : host.files().stat(origin)
   const unstored = source?.size === undefined ? 0 : Math.max(0, source.size - source.text.length)
   const size = text.length + unstored
   if (size >= MEBIBYTE) requestUsageCheck(host.kernel().ctx)
-  const room = mayBeFull(host, path) ? roomFor(host, path) : undefined
+  const room = mayBeFull(host, path) ? freeSpaceFor(host, path) : undefined
   if (room && Math.max(1, size) > room.bytes) return { failure: NO_SPACE }
   const failed = host.files().write(path, text, undefined, unstored > 0 ? size : undefined)
   if (!failed && room && size > room.untilOomKill) killForMemory(host)

@@ -42,7 +42,7 @@ export function nginx(version: string): NodeProgram<string> {
     banner: bannerOf(name),
     handle: (request, host) => answer(request, host, name),
     log: (...access) => extended().formatAccessLogLine(...access),
-    instead: (host) => extended().nginxEarlyExit(host, name),
+    runInstead: (host) => extended().nginxEarlyExit(host, name),
   })
   const isConfigured = (host: NodeHost) => host.files().mounts.some(({ at }) => at.startsWith(CONFIG_DIR))
   return {

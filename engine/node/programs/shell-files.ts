@@ -14,7 +14,7 @@ import { oomScoreOf } from '../kubelet/cm/oom-score.ts'
 import { formatProcStatus } from '../kubelet/kuberuntime/capabilities.ts'
 import { HOST } from '../machine-state.ts'
 import { readCgroupFile } from './cgroup-stats.ts'
-import { writeIfRoom } from './free-space.ts'
+import { writeIfSpace } from './free-space.ts'
 import type { NodeHost } from './node-host.ts'
 import { tmpfsCapacity } from './tmpfs-capacity.ts'
 import { withProcSys } from './tools/proc-sys.ts'
@@ -112,7 +112,7 @@ export function shellFiles(host: NodeHost): ShellFiles {
     write: (path, text, origin) => {
       if (path === '/dev/null') return undefined
       if (!INIT_OUTPUT_PATHS.has(path))
-        return path.startsWith('/dev/') ? filesFor(path).write(path, text) : writeIfRoom(host, path, text, origin)
+        return path.startsWith('/dev/') ? filesFor(path).write(path, text) : writeIfSpace(host, path, text, origin)
       host.writeToInitStdout(text)
       return undefined
     },

@@ -67,7 +67,7 @@ interface LoopDetector {
   readonly text: string
   /** The time slices left until the saved state is replaced, and the current window size. */
   readonly left: number
-  readonly turns: number
+  readonly windowSize: number
   /** The number of time slices for which the shell has been busy. */
   readonly count: number
 }
@@ -226,13 +226,13 @@ function trackReads(host: ShellHost, onRead: () => void): ShellHost {
   }
 }
 
-const NO_LOOP: LoopDetector = { text: '', left: 1, turns: 1, count: 0 }
+const NO_LOOP: LoopDetector = { text: '', left: 1, windowSize: 1, count: 0 }
 
 /** One step of Brent's cycle detection: the saved state is replaced at doubling intervals. */
-const advanceDetector = ({ text, left, turns, count }: LoopDetector, now: string): LoopDetector =>
+const advanceDetector = ({ text, left, windowSize, count }: LoopDetector, now: string): LoopDetector =>
   left > 1
-    ? { text, left: left - 1, turns, count: count + 1 }
-    : { text: now, left: 2 * turns, turns: 2 * turns, count: count + 1 }
+    ? { text, left: left - 1, windowSize, count: count + 1 }
+    : { text: now, left: 2 * windowSize, windowSize: 2 * windowSize, count: count + 1 }
 
 /**
  * After this many busy time slices the shell backs off exponentially, so that it cannot slow down the whole simulation.
@@ -287,7 +287,7 @@ function trapFor({ shell }: ShellState, signal: SignalName): string | undefined 
 /** A trap interrupts `wait`. */
 function withoutWait(shell: Shell): Shell {
   const main = shell.tasks[MAIN_TASK]!
-  const frames = main.frames.filter(({ is }) => is !== 'wait')
+  const frames = main.frames.filter(({ kind }) => kind !== 'wait')
   return frames.length === main.frames.length
     ? shell
     : { ...shell, tasks: { ...shell.tasks, [MAIN_TASK]: { ...main, frames } } }
@@ -351,12 +351,12 @@ function promptOf({ shell, unfinished }: ShellState, host: NodeHost): string {
 
 type StepResult = readonly [ShellState | null, ProgramOutput]
 
-type ProgramFrame = Extract<Frame, { is: 'program' }>
+type ProgramFrame = Extract<Frame, { kind: 'program' }>
 
 /** The program of the image that a task is running, as in `sh -c 'prepare; exec nginx'` or `httpd -f & sleep 1d`. */
 function serverIn({ shell, interactive }: ShellState, task: number, host: NodeHost): ProgramFrame | undefined {
   const frame = shell.tasks[task]?.frames.at(-1)
-  return !interactive && frame?.is === 'program' && host.executable(frame.name) ? frame : undefined
+  return !interactive && frame?.kind === 'program' && host.executable(frame.name) ? frame : undefined
 }
 
 const hostOfServer = (host: NodeHost, { argv, environment }: ProgramFrame): NodeHost => ({
@@ -376,7 +376,7 @@ const taskFor = (state: ShellState, input: ProgramInput): number =>
 export function serverNameOn(processState: unknown, port: number): string | undefined {
   const state = processState as ShellState
   const frame = state.shell.tasks[taskOnPort(state, port)]?.frames.at(-1)
-  return frame?.is === 'program' ? frame.name : undefined
+  return frame?.kind === 'program' ? frame.name : undefined
 }
 
 function serve(state: ShellState, id: number, server: ProgramFrame, input: ProgramInput, host: NodeHost): StepResult {
@@ -440,7 +440,7 @@ function step(state: ShellState | null, input: ProgramInput, host: NodeHost): St
   const task = taskFor(state, input)
   const server = serverIn(state, task, host)
   const isTrapped = input.type === 'signal' && trapFor(state, input.signal) !== undefined
-  if (server && input.type !== 'woke' && input.type !== 'stdin' && !isTrapped)
+  if (server && input.type !== 'timer' && input.type !== 'stdin' && !isTrapped)
     return serve(state, task, server, input, host)
   if (input.type === 'signal') return onSignal(state, input.signal, host)
   if (input.type === 'stdin') return onStdin(state, input.text, host)

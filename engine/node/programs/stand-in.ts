@@ -56,7 +56,7 @@ const runsToCompletion = (pod: Pod, container: Container): boolean =>
   kindOf(pod, container.name) === 'init' ? !isSidecar(container) : pod.spec.restartPolicy !== 'Always'
 
 function start(host: NodeHost): ProgramOutput {
-  if (!host.isFirst && !host.isChildOfInit) return { stdout: `${NOT_MODELED}: ${host.argv[0]} does nothing\n`, exit: 0 }
+  if (!host.isPid1 && !host.isChildOfInit) return { stdout: `${NOT_MODELED}: ${host.argv[0]} does nothing\n`, exit: 0 }
   const { container, pod } = host.kernel()
   if (runsToCompletion(pod.pod, container))
     return { stdout: `${NOT_MODELED}: a stand-in exits successfully\n`, exit: 0 }

@@ -38,7 +38,7 @@ describe('kube-proxy in nftables mode', () => {
   })
 
   it('has its node ports on the address of the node only', () => {
-    const from = { of: 'machine', node: 'node-1' } as const
+    const from = { kind: 'machine', node: 'node-1' } as const
     expect(connect(machines, from, '172.18.0.3', 30080).error).toBeUndefined()
     expect(connect(machines, from, '127.0.0.1', 30080).error).toBe('Connection refused')
   })

@@ -7,14 +7,14 @@ import type { Task } from '../state.ts'
 
 /** Returns an exit code, or undefined if it pushed a frame that will produce one. */
 export type Builtin = (
-  work: Interpreter,
+  interpreter: Interpreter,
   task: Task,
   args: readonly string[],
   assignments: Readonly<Record<string, string>>,
 ) => number | undefined
 
-export function failWith(work: Interpreter, task: Task, message: string, code = 1): number {
-  printError(work, task, message)
+export function failWith(interpreter: Interpreter, task: Task, message: string, code = 1): number {
+  printError(interpreter, task, message)
   return code
 }
 
@@ -58,9 +58,11 @@ export const withOptions =
   (
     name: string,
     letters: string,
-    run: (work: Interpreter, task: Task, operands: readonly string[], options: Options) => number | undefined,
+    run: (interpreter: Interpreter, task: Task, operands: readonly string[], options: Options) => number | undefined,
   ): Builtin =>
-  (work, task, args) => {
+  (interpreter, task, args) => {
     const parsed = parseOptions(name, letters, args)
-    return typeof parsed === 'string' ? failWith(work, task, parsed, 2) : run(work, task, parsed[1], parsed[0])
+    return typeof parsed === 'string'
+      ? failWith(interpreter, task, parsed, 2)
+      : run(interpreter, task, parsed[1], parsed[0])
   }

@@ -24,9 +24,9 @@ import { expansionFor } from '../interpreter/variables.ts'
 import type { Frame, Scope, Task } from '../state.ts'
 import { type Builtin, failWith, invalidIdentifier, isIdentifier, withOptions } from './builtin.ts'
 
-type CallFrame = Extract<Frame, { is: 'call' }>
+type CallFrame = Extract<Frame, { kind: 'call' }>
 
-export const isCall = (frame: Frame): frame is CallFrame => frame.is === 'call' && !frame.isTemporary
+export const isCall = (frame: Frame): frame is CallFrame => frame.kind === 'call' && !frame.isTemporary
 
 const isReadonly = (scope: Scope, name: string): boolean => variableOf(scope, name)?.attributes?.includes('r') ?? false
 
@@ -58,14 +58,14 @@ function declaration(scope: Scope, name: string): string {
 }
 
 /** Prints the named variables, or all that have the attributes in `flags`. */
-function print(work: Interpreter, task: Task, builtin: string, names: readonly string[], flags: string): number {
+function print(interpreter: Interpreter, task: Task, builtin: string, names: readonly string[], flags: string): number {
   const { scope } = task
   const matches = (name: string) =>
     !name.includes('[') && [...flags].every((flag) => flag === 'p' || flagsOf(scope, name).includes(flag))
   let code = 0
   for (const name of names.length > 0 ? names : variableNames(scope).filter(matches).sort())
-    if (variableOf(scope, name)) write(work, task, 1, declaration(scope, name))
-    else code = failWith(work, task, `${builtin}: ${name}: not found`)
+    if (variableOf(scope, name)) write(interpreter, task, 1, declaration(scope, name))
+    else code = failWith(interpreter, task, `${builtin}: ${name}: not found`)
   return code
 }
 
@@ -83,16 +83,21 @@ interface Declaration {
   readonly call: CallFrame | undefined
 }
 
-function declareOne(work: Interpreter, task: Task, arg: string, { builtin, on, off, call }: Declaration): number {
+function declareOne(
+  interpreter: Interpreter,
+  task: Task,
+  arg: string,
+  { builtin, on, off, call }: Declaration,
+): number {
   const { scope } = task
   const [, target = '', operator, value = ''] = /^([^=]*?)(?:(\+?=)(.*))?$/s.exec(arg)!
-  if (!isIdentifier(target)) return failWith(work, task, invalidIdentifier(builtin, arg))
+  if (!isIdentifier(target)) return failWith(interpreter, task, invalidIdentifier(builtin, arg))
   const [name, index] = splitElement(target)
-  if (isReadonly(scope, name) && (operator || call)) return failWith(work, task, `${name}: readonly variable`)
+  if (isReadonly(scope, name) && (operator || call)) return failWith(interpreter, task, `${name}: readonly variable`)
   if (call) makeLocal(scope, call, name)
   if (/[aA]/.test(on)) declareArray(scope, name, on.includes('A') ? 'keyed' : 'indexed')
   setAttributes(scope, name, on.replaceAll('r', ''), off.replaceAll('r', ''))
-  const expansion = expansionFor(work, task, [])
+  const expansion = expansionFor(interpreter, task, [])
   const stored = index === undefined ? name : elementName(name, expansion.keyOf(name, index))
   if (operator) expansion.set(stored, operator === '=' ? value : appended(task, stored, value, expansion))
   if (on.includes('r')) setAttributes(scope, name, 'r', '')
@@ -100,7 +105,7 @@ function declareOne(work: Interpreter, task: Task, arg: string, { builtin, on, o
 }
 
 /** `declare -F` */
-function listFunctions(work: Interpreter, task: Task, names: readonly string[]): number {
+function listFunctions(interpreter: Interpreter, task: Task, names: readonly string[]): number {
   const found = names.filter((name) => own(task.scope.functions, name))
   const lines =
     names.length > 0
@@ -108,23 +113,23 @@ function listFunctions(work: Interpreter, task: Task, names: readonly string[]):
       : Object.keys(task.scope.functions)
           .sort()
           .map((name) => `declare -f ${name}`)
-  write(work, task, 1, lines.map((line) => `${line}\n`).join(''))
+  write(interpreter, task, 1, lines.map((line) => `${line}\n`).join(''))
   return found.length < names.length ? 1 : 0
 }
 
 /** `implied` holds the attributes that the builtin sets without options. */
 export const declare =
   (builtin: string, implied = ''): Builtin =>
-  (work, task, args) => {
+  (interpreter, task, args) => {
     const first = args.findIndex((arg) => !/^[-+]./.test(arg))
     const [options, names] = first < 0 ? [args, []] : [args.slice(0, first), args.slice(first)]
     const letters = (sign: string) =>
       options.flatMap((option) => (option[0] === sign && option !== '--' ? option.slice(1) : [])).join('')
     const removesExport = builtin === 'export' && letters('-') === 'n'
     const [on, off] = removesExport ? ['', 'x'] : [letters('-') + implied, letters('+')]
-    if (on === 'F') return listFunctions(work, task, names)
+    if (on === 'F') return listFunctions(interpreter, task, names)
     const [unknown] = /[^aAgilprux]/.exec(on + off) ?? []
-    if (unknown) return failWith(work, task, `${builtin}: kubefold does not model the option -${unknown}`, 2)
+    if (unknown) return failWith(interpreter, task, `${builtin}: kubefold does not model the option -${unknown}`, 2)
     const call =
       implied || on.includes('g')
         ? undefined
@@ -132,9 +137,9 @@ export const declare =
             (frame): frame is CallFrame =>
               isCall(frame) && !frame.isSource && own(task.scope.aliases, frame.name ?? '') === undefined,
           )
-    if (builtin === 'local' && !call) return failWith(work, task, 'local: can only be used in a function')
-    if (names.length === 0 || on.includes('p')) return print(work, task, builtin, names, on)
-    return names.reduce((code, arg) => declareOne(work, task, arg, { builtin, on, off, call }) || code, 0)
+    if (builtin === 'local' && !call) return failWith(interpreter, task, 'local: can only be used in a function')
+    if (names.length === 0 || on.includes('p')) return print(interpreter, task, builtin, names, on)
+    return names.reduce((code, arg) => declareOne(interpreter, task, arg, { builtin, on, off, call }) || code, 0)
   }
 
 export function removeFunction(scope: Scope, name: string): void {
@@ -142,7 +147,7 @@ export function removeFunction(scope: Scope, name: string): void {
   scope.functions = functions
 }
 
-export const unset: Builtin = withOptions('unset', 'fv', (work, task, targets, options) => {
+export const unset: Builtin = withOptions('unset', 'fv', (interpreter, task, targets, options) => {
   const { scope } = task
   let code = 0
   for (const target of targets) {
@@ -150,9 +155,9 @@ export const unset: Builtin = withOptions('unset', 'fv', (work, task, targets, o
     const isFunction = options.has('f') || (!options.has('v') && !variableOf(scope, name))
     if (isFunction && own(scope.functions, name)) removeFunction(scope, name)
     if (options.has('f')) continue
-    if (isReadonly(scope, name)) code = failWith(work, task, `unset: ${name}: cannot unset: readonly variable`)
+    if (isReadonly(scope, name)) code = failWith(interpreter, task, `unset: ${name}: cannot unset: readonly variable`)
     else if (index === undefined || index === '@') removeVariable(scope, name)
-    else removeElement(scope, name, expansionFor(work, task, []).keyOf(name, index))
+    else removeElement(scope, name, expansionFor(interpreter, task, []).keyOf(name, index))
   }
   return code
 })

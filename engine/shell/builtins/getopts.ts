@@ -4,20 +4,20 @@ import { write } from '../interpreter/pipes.ts'
 import { getVariable, setVariable } from '../interpreter/variables.ts'
 import { type Builtin, failWith, invalidIdentifier, isIdentifier } from './builtin.ts'
 
-export const getopts: Builtin = (work, task, [letters, name, ...given]) => {
+export const getopts: Builtin = (interpreter, task, [letters, name, ...given]) => {
   if (letters === undefined || name === undefined)
-    return failWith(work, task, 'getopts: usage: getopts optstring name [arg ...]', 2)
-  if (!isIdentifier(name)) return failWith(work, task, invalidIdentifier('getopts', name))
+    return failWith(interpreter, task, 'getopts: usage: getopts optstring name [arg ...]', 2)
+  if (!isIdentifier(name)) return failWith(interpreter, task, invalidIdentifier('getopts', name))
   const { scope } = task
   const args = given.length > 0 ? given : scope.positional
-  const index = Math.max(1, Number(getVariable(work, task, 'OPTIND')) || 1)
+  const index = Math.max(1, Number(getVariable(interpreter, task, 'OPTIND')) || 1)
   const offset = scope.optionCursor?.index === index ? scope.optionCursor.offset : 1
   const group = args[index - 1] ?? ''
   const report = (option: string, next: number, argument?: string): number => {
-    setVariable(work, task, name, option)
-    setVariable(work, task, 'OPTIND', String(next))
+    setVariable(interpreter, task, name, option)
+    setVariable(interpreter, task, 'OPTIND', String(next))
     if (argument === undefined) removeVariable(scope, 'OPTARG')
-    else setVariable(work, task, 'OPTARG', argument)
+    else setVariable(interpreter, task, 'OPTARG', argument)
     if (next === index) scope.optionCursor = { index, offset: offset + 1 }
     return 0
   }
@@ -30,7 +30,7 @@ export const getopts: Builtin = (work, task, [letters, name, ...given]) => {
   const next = rest === '' ? index + 1 : index
   const complain = (option: string, problem: string): number => {
     if (letters.startsWith(':')) return report(option, next, letter)
-    write(work, task, 2, `${scope.name}: ${problem} -- ${letter}\n`)
+    write(interpreter, task, 2, `${scope.name}: ${problem} -- ${letter}\n`)
     return report('?', next)
   }
   if (letter === ':' || !letters.includes(letter)) return complain('?', 'illegal option')

@@ -10,39 +10,49 @@ import { SHELL_VARIABLES } from '../limits.ts'
 import type { Frame, Task } from '../state.ts'
 import { type Builtin, failWith, invalidIdentifier, isIdentifier, type Options, withOptions } from './builtin.ts'
 
-type ReadFrame = Extract<Frame, { is: 'read' }>
+type ReadFrame = Extract<Frame, { kind: 'read' }>
 
 /** Checks the arguments that both builtins share, and pushes the frame. */
-function start(work: Interpreter, task: Task, builtin: string, options: Options, frame: ReadFrame): number | undefined {
+function start(
+  interpreter: Interpreter,
+  task: Task,
+  builtin: string,
+  options: Options,
+  frame: ReadFrame,
+): number | undefined {
   const name = [...frame.names, frame.array ?? 'REPLY'].find((target) => !isIdentifier(target))
-  if (name !== undefined) return failWith(work, task, invalidIdentifier(builtin, name))
+  if (name !== undefined) return failWith(interpreter, task, invalidIdentifier(builtin, name))
   const number = [...'nNstu'].map((letter) => options.get(letter)).find((text) => text && !/^\d*\.?\d+$/.test(text))
-  if (number !== undefined) return failWith(work, task, `${builtin}: ${number}: invalid number`)
+  if (number !== undefined) return failWith(interpreter, task, `${builtin}: ${number}: invalid number`)
   const descriptor = Number(options.get('u') ?? 0)
   if (!task.channels[descriptor])
-    return failWith(work, task, `${builtin}: ${descriptor}: invalid file descriptor: Bad file descriptor`)
+    return failWith(interpreter, task, `${builtin}: ${descriptor}: invalid file descriptor: Bad file descriptor`)
   task.frames.push({ ...frame, descriptor, delimiter: (options.get('d') ?? '\n').charAt(0) || '\0' })
   return undefined
 }
 
-export const read: Builtin = withOptions('read', 'a:d:en:N:p:rst:u:', (work, task, names, options) => {
-  if (isTerminal(task.channels[0])) write(work, task, 2, options.get('p') ?? '')
+export const read: Builtin = withOptions('read', 'a:d:en:N:p:rst:u:', (interpreter, task, names, options) => {
+  if (isTerminal(task.channels[0])) write(interpreter, task, 2, options.get('p') ?? '')
   const [array, count, timeout] = [options.get('a'), options.get('N') ?? options.get('n'), options.get('t')]
-  return start(work, task, 'read', options, {
-    is: 'read',
+  return start(interpreter, task, 'read', options, {
+    kind: 'read',
     names,
     raw: options.has('r'),
     ...(array !== undefined && { array }),
     ...(count !== undefined && { count: Math.min(Number(count), TEXT_LENGTH.max), isExact: options.has('N') }),
-    ...(timeout !== undefined && { wakeAt: work.host.now() + Math.ceil(Math.min(Number(timeout), 1e9) * 1000) }),
+    ...(timeout !== undefined && { wakeAt: interpreter.host.now() + Math.ceil(Math.min(Number(timeout), 1e9) * 1000) }),
   })
 })
 
-export const mapfile: Builtin = withOptions('mapfile', 'd:n:s:tu:', (work, task, [array = 'MAPFILE'], options) => {
-  const amount = (letter: string): number => Math.min(Number(options.get(letter) ?? 0), TEXT_LENGTH.max)
-  const lines = { trims: options.has('t'), skip: amount('s'), max: amount('n') }
-  return start(work, task, 'mapfile', options, { is: 'read', names: [], raw: true, array, mapfile: lines })
-})
+export const mapfile: Builtin = withOptions(
+  'mapfile',
+  'd:n:s:tu:',
+  (interpreter, task, [array = 'MAPFILE'], options) => {
+    const amount = (letter: string): number => Math.min(Number(options.get(letter) ?? 0), TEXT_LENGTH.max)
+    const lines = { trims: options.has('t'), skip: amount('s'), max: amount('n') }
+    return start(interpreter, task, 'mapfile', options, { kind: 'read', names: [], raw: true, array, mapfile: lines })
+  },
+)
 
 function isEscaped(text: string, at: number): boolean {
   let start = at
@@ -84,27 +94,27 @@ function linesFor({ delimiter = '\n', mapfile }: ReadFrame, text: string): reado
   return [...whole, ...(last === '' ? [] : [last])].slice(mapfile!.skip)
 }
 
-function assign(work: Interpreter, task: Task, frame: ReadFrame, line: string): void {
+function assign(interpreter: Interpreter, task: Task, frame: ReadFrame, line: string): void {
   const { names, array, raw, isExact } = frame
   if (array !== undefined) assertWritable(task.scope, array)
   if (frame.mapfile) return putList(task.scope, array!, linesFor(frame, line))
   const [text, escaped] = raw ? [line, new Set<number>()] : removeEscapes(line)
-  const ifs = isExact ? '' : (getVariable(work, task, 'IFS') ?? DEFAULT_IFS)
+  const ifs = isExact ? '' : (getVariable(interpreter, task, 'IFS') ?? DEFAULT_IFS)
   if (array !== undefined) return putList(task.scope, array, splitLine(text, ifs, Number.POSITIVE_INFINITY, escaped))
-  if (names.length === 0) return setVariable(work, task, 'REPLY', text)
+  if (names.length === 0) return setVariable(interpreter, task, 'REPLY', text)
   const fields = splitLine(text, ifs, names.length, escaped)
-  for (const [at, name] of names.entries()) setVariable(work, task, name, fields[at] ?? '')
+  for (const [at, name] of names.entries()) setVariable(interpreter, task, name, fields[at] ?? '')
 }
 
 /** 128 + SIGALRM */
 const TIMED_OUT = 142
 
-export const advanceRead: Advance<'read'> = (work, task, frame) => {
-  const input = inputOf(work, task, frame.descriptor)
+export const advanceRead: Advance<'read'> = (interpreter, task, frame) => {
+  const input = inputOf(interpreter, task, frame.descriptor)
   const text = (frame.buffer ?? '') + input.text
   enforce(TEXT_LENGTH, text.length)
   const found = findEnd(frame, text)
-  const isLate = frame.wakeAt !== undefined && work.host.now() >= frame.wakeAt
+  const isLate = frame.wakeAt !== undefined && interpreter.host.now() >= frame.wakeAt
   if (!found && !input.end && !isLate) {
     if (input.text === '') return false
     charge(task.scope, frame.mapfile ? 0 : text.length >> 10)
@@ -115,7 +125,7 @@ export const advanceRead: Advance<'read'> = (work, task, frame) => {
   const [end, rest] = found ?? [text.length, text.length]
   input.leave(text.slice(rest))
   charge(task.scope, 2 + (end >> 5))
-  assign(work, task, frame, text.slice(0, end))
+  assign(interpreter, task, frame, text.slice(0, end))
   popWith(task, found || frame.mapfile ? 0 : input.end ? 1 : TIMED_OUT)
   return true
 }

@@ -9,29 +9,29 @@ import { MAIN_TASK, type Task } from '../state.ts'
 import { type Builtin, failWith, withOptions } from './builtin.ts'
 
 /** Resolves a job spec (`%1`, `%%`) or a PID to a task ID. */
-const resolveJob = (work: Interpreter, word: string): number =>
+const resolveJob = (interpreter: Interpreter, word: string): number =>
   word.startsWith('%')
-    ? (jobsOf(work).at(/^%[%+]?$/.test(word) ? -1 : Number(word.slice(1)) - 1)?.id ?? -1)
+    ? (jobsOf(interpreter).at(/^%[%+]?$/.test(word) ? -1 : Number(word.slice(1)) - 1)?.id ?? -1)
     : /^\d{1,15}$/.test(word)
       ? Number(word) - 1000
       : -1
 
-export const wait: Builtin = withOptions('wait', 'n', (work, task, args, options) => {
-  const started = jobsOf(work)
+export const wait: Builtin = withOptions('wait', 'n', (interpreter, task, args, options) => {
+  const started = jobsOf(interpreter)
     .filter(({ parent = MAIN_TASK }) => parent === task.id)
     .map(({ id }) => id)
   const requested = args
-    .map((arg) => resolveJob(work, arg))
-    .map((id) => (started.includes(id) || !work.tasks.has(id) ? id : -1))
+    .map((arg) => resolveJob(interpreter, arg))
+    .map((id) => (started.includes(id) || !interpreter.tasks.has(id) ? id : -1))
   const mode = options.has('n') ? 'any' : args.length === 0 ? 'all' : undefined
-  task.frames.push({ is: 'wait', children: args.length > 0 ? requested : started, ...(mode && { mode }) })
+  task.frames.push({ kind: 'wait', children: args.length > 0 ? requested : started, ...(mode && { mode }) })
   return undefined
 })
 
-export const jobs: Builtin = withOptions('jobs', 'pr', (work, task, _args, options) => {
-  for (const [index, job] of jobsOf(work).entries()) {
+export const jobs: Builtin = withOptions('jobs', 'pr', (interpreter, task, _args, options) => {
+  for (const [index, job] of jobsOf(interpreter).entries()) {
     const line = `[${index + 1}]   ${(isRunning(job) ? 'Running' : 'Done').padEnd(24)}${job.job}`
-    if (isRunning(job) || !options.has('r')) write(work, task, 1, `${options.has('p') ? 1000 + job.id : line}\n`)
+    if (isRunning(job) || !options.has('r')) write(interpreter, task, 1, `${options.has('p') ? 1000 + job.id : line}\n`)
   }
   return 0
 })
@@ -47,67 +47,72 @@ const signalName = (spec: string): string =>
 /** `kill -0` sends no signal and only checks that the process exists. */
 const PROBE = 'EXIT'
 
-export const kill: Builtin = (work, task, args) => {
+export const kill: Builtin = (interpreter, task, args) => {
   const at = args.indexOf('-s')
   const signal = signalName((at < 0 ? args.find((text) => text.startsWith('-'))?.slice(1) : args[at + 1]) ?? 'TERM')
   const targets = args.filter((text, index) => !text.startsWith('-') && args[index - 1] !== '-s')
   if (!SIGNALS.has(signal) || targets.length === 0)
     return failWith(
-      work,
+      interpreter,
       task,
       'kill: kubefold models "kill [-SIGNAL] PID" with 0, HUP, INT, QUIT, KILL, TERM, USR1 and USR2',
       2,
     )
   task.scope.lastCode = 0
   for (const target of targets) {
-    if (sendSignal(work, target, signal)) continue
-    printError(work, task, `kill: (${target}) - No such process`)
+    if (sendSignal(interpreter, target, signal)) continue
+    printError(interpreter, task, `kill: (${target}) - No such process`)
     task.scope.lastCode = 1
   }
   return undefined
 }
 
 /** Returns false if there is no such process. */
-function sendSignal(work: Interpreter, target: string, signal: string): boolean {
-  const task = work.tasks.get(resolveJob(work, target))
-  if (!task) return work.host.kill?.(Number(target), signal === PROBE ? 'SIG0' : `SIG${signal}`) ?? false
+function sendSignal(interpreter: Interpreter, target: string, signal: string): boolean {
+  const task = interpreter.tasks.get(resolveJob(interpreter, target))
+  if (!task) return interpreter.host.kill?.(Number(target), signal === PROBE ? 'SIG0' : `SIG${signal}`) ?? false
   if (!isRunning(task)) return false
-  if (signal !== PROBE) deliver(work, task, signal)
+  if (signal !== PROBE) deliver(interpreter, task, signal)
   return true
 }
 
-function deliver(work: Interpreter, task: Task, signal: string): void {
+function deliver(interpreter: Interpreter, task: Task, signal: string): void {
   const trap = signal === 'KILL' ? undefined : task.scope.traps[signal]
   if (trap !== undefined) {
     const parsed = parseScript(trap)
-    task.frames = task.frames.filter(({ is }) => is !== 'wait')
+    task.frames = task.frames.filter(({ kind }) => kind !== 'wait')
     if ('script' in parsed) pushTrap(task, parsed.script)
     return
   }
   const code = 128 + SIGNALS.get(signal)!
-  if (task.id === MAIN_TASK) return work.host.interactive ? undefined : endTask(work, task, code)
-  if (signal !== 'KILL' && task.scope.traps.EXIT) return endTask(work, task, code)
-  abandon(work, task, code)
+  if (task.id === MAIN_TASK) return interpreter.host.interactive ? undefined : endTask(interpreter, task, code)
+  if (signal !== 'KILL' && task.scope.traps.EXIT) return endTask(interpreter, task, code)
+  abandon(interpreter, task, code)
   task.code = code
-  if (task.job !== undefined) reap(work, task)
+  if (task.job !== undefined) reap(interpreter, task)
 }
 
 const TRAPS =
   /^(EXIT|ERR|HUP|INT|QUIT|ILL|TRAP|ABRT|BUS|FPE|KILL|USR[12]|SEGV|PIPE|ALRM|TERM|CHLD|CONT|STOP|TSTP|WINCH|\d\d?)$/
 
-export const trap: Builtin = withOptions('trap', 'p', (work, task, args, options) => {
+export const trap: Builtin = withOptions('trap', 'p', (interpreter, task, args, options) => {
   const { scope } = task
   if (args.length === 0 || options.has('p')) {
     for (const [name, script] of Object.entries(scope.traps))
       if (args.length === 0 || args.map(signalName).includes(name))
-        write(work, task, 1, `trap -- ${singleQuoted(script)} ${/^(EXIT|ERR)$/.test(name) ? '' : 'SIG'}${name}\n`)
+        write(
+          interpreter,
+          task,
+          1,
+          `trap -- ${singleQuoted(script)} ${/^(EXIT|ERR)$/.test(name) ? '' : 'SIG'}${name}\n`,
+        )
     return 0
   }
   const [script = '-', ...signals] = args.length === 1 ? ['-', ...args] : args
   for (const name of signals.map(signalName)) {
     if (name === 'DEBUG' || name === 'RETURN')
-      return failWith(work, task, `trap: kubefold does not model the ${name} trap`)
-    if (!TRAPS.test(name)) return failWith(work, task, `trap: ${name}: invalid signal specification`)
+      return failWith(interpreter, task, `trap: kubefold does not model the ${name} trap`)
+    if (!TRAPS.test(name)) return failWith(interpreter, task, `trap: ${name}: invalid signal specification`)
     const { [name]: _, ...others } = scope.traps
     scope.traps = script === '-' ? others : { ...others, [name]: script }
   }

@@ -137,7 +137,7 @@ export const grep = streaming(bufferedCommand(readsInput, run, DESCRIPTION) as C
     const options = streamOptions(host)
     return options?.maxCount === Infinity && ![...'nbcL'].some((letter) => options.flags.has(letter))
   },
-  hasEnough: (host, text) => {
+  needsNoMoreInput: (host, text) => {
     const options = streamOptions(host)
     if (!options) return false
     const isOneEnough = options.flags.has('q') || options.flags.has('l')

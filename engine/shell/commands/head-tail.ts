@@ -100,7 +100,7 @@ export const head = withCountShorthand(
       grammar: HEAD,
       run: printing(firstPart),
     }),
-    { hasEnough: headHasEnough },
+    { needsNoMoreInput: headHasEnough },
   ),
 )
 
@@ -141,7 +141,7 @@ const tailFollow: Command = {
     const follows = typeof args !== 'string' && (args.flags.has('f') || args.flags.has('F')) && args.operands.length > 0
     if (!follows || input.type === 'signal') return tailOnce.run(state, input, host)
     const wakeAt = host.now() + (args.operands.every((name) => name === DEV_NULL) ? NEVER : POLL_INTERVAL)
-    if (input.type !== 'woke') {
+    if (input.type !== 'timer') {
       const [, { stdout, stderr }] = tailOnce.run(undefined, input, host)
       const [lengths] = readAppended(host, [], args.operands)
       return [lengths, { ...(stdout && { stdout }), ...(stderr && { stderr }), wakeAt }]

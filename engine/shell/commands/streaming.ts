@@ -17,7 +17,7 @@ export interface StreamingOptions {
   /** The length of the input that can be processed without the rest, for commands that do not work by lines. */
   readonly readyLength?: (host: CommandHost, text: string) => number
   /** Whether more input would not change the result. `end` returns the result for the input so far. */
-  readonly hasEnough?: (host: CommandHost, text: string, end: () => CommandOutput) => boolean
+  readonly needsNoMoreInput?: (host: CommandHost, text: string, end: () => CommandOutput) => boolean
 }
 
 const NEVER = (): boolean => false
@@ -28,7 +28,7 @@ const bestCode = (previous: number | undefined, current: number): number => Math
 /** Adds streaming to a command that buffers all of its input. */
 export function streaming(
   command: Command,
-  { isLineByLine = NEVER, hasEnough = NEVER, readyLength }: StreamingOptions,
+  { isLineByLine = NEVER, needsNoMoreInput = NEVER, readyLength }: StreamingOptions,
 ): Command {
   const endWith = (text: string, host: CommandHost): CommandOutput =>
     command.run(text, { type: 'input', text: '', end: true }, host)[1]
@@ -46,7 +46,7 @@ export function streaming(
       ) as Partial<StreamState>
       const text = before + input.text
       const pending = code === undefined ? { text } : { text, code }
-      if (input.end || hasEnough(host, text, () => endWith(text, host))) return [null, atEnd(pending, host)]
+      if (input.end || needsNoMoreInput(host, text, () => endWith(text, host))) return [null, atEnd(pending, host)]
       const completeLength = isLineByLine(host) ? text.lastIndexOf('\n') + 1 : (readyLength?.(host, text) ?? 0)
       if (completeLength === 0) return [pending, { reads: true }]
       const { exit = 0, ...output } = endWith(text.slice(0, completeLength), host)

@@ -16,7 +16,7 @@ export const sleep: Command<null> = {
   description: 'Wait: sleep 5, sleep 0.5, sleep 2m.',
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    if (input.type === 'woke') return [null, { exit: 0 }]
+    if (input.type === 'timer') return [null, { exit: 0 }]
     const args = host.argv.slice(1)
     const intervals = args.map((arg) => (/^inf(?:inity)?$/i.test(arg) ? 1e12 : parseInterval(arg)))
     const invalid = args.find((_word, at) => intervals[at] === undefined)
@@ -41,7 +41,7 @@ export const watch: Command<WatchState> = {
   run: (state, input, host) => {
     if (input.type === 'signal') return [state ?? { interval: 2000 }, { exit: 130 }]
     if (input.type === 'start') return startWatch(host)
-    if (input.type === 'woke') return [state!, runWatched(host)]
+    if (input.type === 'timer') return [state!, runWatched(host)]
     const title = `Every ${(state!.interval / 1000).toFixed(1)}s: ${watchedCommand(host).join(' ')}`
     const screen = `\x1b[2J\x1b[H${title}\n\n${input.type === 'ended' ? input.output : ''}`
     return [state!, { stdout: screen, wakeAt: host.now() + state!.interval }]
@@ -118,7 +118,7 @@ export const timeout: Command<null> = {
     const [time = '', ...argv] = typeof args === 'string' ? [] : args.operands
     const interval = parseInterval(time)
     if (typeof args === 'string') return [null, { stderr: `${args}\n`, exit: 125 }]
-    if (input.type === 'woke') return [null, timedOut(args, input.traps ?? [])]
+    if (input.type === 'timer') return [null, timedOut(args, input.traps ?? [])]
     const problem = timeoutProblem(args)
     if (problem) return [null, { stderr: `timeout: ${problem}\n`, exit: 125 }]
     if (interval === undefined) return [null, { stderr: `timeout: invalid time interval '${time}'\n`, exit: 125 }]

@@ -18,11 +18,11 @@ export function appended(task: Task, target: string, text: string, expansion: Ex
 /** Splits the element `[key]=value` of an array literal. */
 function splitKeyed(word: Word): readonly [key: Word, value: Word] | undefined {
   const [first] = word
-  if (first?.is !== 'text' || first.quoted || !first.text.startsWith('[')) return undefined
+  if (first?.kind !== 'text' || first.quoted || !first.text.startsWith('[')) return undefined
   const parts = word.with(0, { ...first, text: first.text.slice(1) })
-  const at = parts.findIndex((part) => part.is === 'text' && !part.quoted && part.text.includes(']='))
+  const at = parts.findIndex((part) => part.kind === 'text' && !part.quoted && part.text.includes(']='))
   const part = parts[at]
-  if (part?.is !== 'text') return undefined
+  if (part?.kind !== 'text') return undefined
   const end = part.text.indexOf(']=')
   return [
     [...parts.slice(0, at), { ...part, text: part.text.slice(0, end) }],

@@ -18,7 +18,7 @@ import { expansionFor, runSubstitutions } from './variables.ts'
 const wordsAssigned = ({ index = [], value, list = [] }: Assignment): readonly Word[] => [index, value, ...list]
 
 const wordsNeeded = (node: Node): readonly Word[] => {
-  switch (node.is) {
+  switch (node.kind) {
     case 'function':
       return []
     case 'simple':
@@ -38,34 +38,34 @@ const wordsNeeded = (node: Node): readonly Word[] => {
 
 /** `[[ a && "$(b)" ]]` short-circuits, so b runs only if it is needed. */
 const wordsOfNode =
-  (work: Interpreter, task: Task, node: Node) =>
+  (interpreter: Interpreter, task: Task, node: Node) =>
   (outputs: readonly string[]): readonly Word[] =>
-    node.is === 'test' && substitutionsIn(node.words).length > 0
-      ? [...wordsTested(node.words, expansionFor(work, task, outputs)), ...wordsOf(node.redirects)]
+    node.kind === 'test' && substitutionsIn(node.words).length > 0
+      ? [...wordsTested(node.words, expansionFor(interpreter, task, outputs)), ...wordsOf(node.redirects)]
       : wordsNeeded(node)
 
-export const advanceNode: Advance<'node'> = (work, task, frame) => {
+export const advanceNode: Advance<'node'> = (interpreter, task, frame) => {
   const { child } = frame
-  const outputs = runSubstitutions(work, task, frame, wordsOfNode(work, task, frame.node))
+  const outputs = runSubstitutions(interpreter, task, frame, wordsOfNode(interpreter, task, frame.node))
   // Starting the next substitution counts as progress, so that its task is scheduled.
   if (!outputs) return frame.child !== child
-  startNode(work, task, frame.node, expansionFor(work, task, outputs))
+  startNode(interpreter, task, frame.node, expansionFor(interpreter, task, outputs))
   return true
 }
 
-function startNode(work: Interpreter, task: Task, node: Node, expansion: Expansion): void {
-  if (node.is === 'simple') return startSimple(work, task, node, expansion)
+function startNode(interpreter: Interpreter, task: Task, node: Node, expansion: Expansion): void {
+  if (node.kind === 'simple') return startSimple(interpreter, task, node, expansion)
   task.frames.pop()
-  if (node.is === 'function') {
+  if (node.kind === 'function') {
     charge(task.scope, Object.keys(task.scope.functions).length)
     task.scope.functions = { ...task.scope.functions, [node.name]: node.body }
     task.scope.lastCode = 0
     return
   }
-  const start = prepareCompound(task, node, expansion, work)
-  const channels = applyRedirects(work, task, node.redirects, expansion)
-  if (typeof channels === 'string') return void failWithError(work, task, channels)
-  if (node.redirects.length > 0) task.frames.push({ is: 'restore', channels: task.channels })
+  const start = prepareCompound(task, node, expansion, interpreter)
+  const channels = applyRedirects(interpreter, task, node.redirects, expansion)
+  if (typeof channels === 'string') return void failWithError(interpreter, task, channels)
+  if (node.redirects.length > 0) task.frames.push({ kind: 'restore', channels: task.channels })
   task.channels = channels
   start()
 }
@@ -75,42 +75,45 @@ const quoteForTrace = (word: string): string =>
   /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
 
 /** Prints the `set -x` trace, with one more `+` for each level of substitution. */
-function trace(work: Interpreter, task: Task, text: string): void {
-  if (task.scope.options.xtrace) write(work, task, 2, `${'+'.repeat(1 + (task.scope.depth ?? 0))} ${text}\n`)
+function trace(interpreter: Interpreter, task: Task, text: string): void {
+  if (task.scope.options.xtrace) write(interpreter, task, 2, `${'+'.repeat(1 + (task.scope.depth ?? 0))} ${text}\n`)
 }
 
-function failWithError(work: Interpreter, task: Task, text: string): void {
-  printError(work, task, text)
+function failWithError(interpreter: Interpreter, task: Task, text: string): void {
+  printError(interpreter, task, text)
   task.scope.lastCode = 1
 }
 
-type Compound = Exclude<Node, { is: 'simple' | 'function' }>
+type Compound = Exclude<Node, { kind: 'simple' | 'function' }>
 
 /** Expands the words of a compound command and returns a function that starts it. */
-function prepareCompound(task: Task, node: Compound, expansion: Expansion, work: Interpreter): () => void {
-  switch (node.is) {
+function prepareCompound(task: Task, node: Compound, expansion: Expansion, interpreter: Interpreter): () => void {
+  switch (node.kind) {
     case 'group':
       return () => void task.frames.push(scriptFrame(node.body))
     case 'subshell':
       return () =>
-        void task.frames.push({ is: 'subshell', child: spawn(work, task, [scriptFrame(node.body)], task.channels).id })
+        void task.frames.push({
+          kind: 'subshell',
+          child: spawn(interpreter, task, [scriptFrame(node.body)], task.channels).id,
+        })
     case 'if':
-      return () => void task.frames.push({ is: 'if', node, branch: 0, condition: false })
+      return () => void task.frames.push({ kind: 'if', node, branch: 0, condition: false })
     case 'while':
-      return () => void task.frames.push({ is: 'while', node, condition: false, code: 0 })
+      return () => void task.frames.push({ kind: 'while', node, condition: false, code: 0 })
     case 'for': {
       const values = node.words ? expandWords(node.words, expansion) : task.scope.positional
-      return () => void task.frames.push({ is: 'for', node, values, index: 0 })
+      return () => void task.frames.push({ kind: 'for', node, values, index: 0 })
     }
     case 'case': {
       const subject = expandText(node.subject, expansion)
       return () => startCase(task, node, subject, expansion)
     }
     case 'test': {
-      const { code, asked, groups } = evaluateConditional(node.words, expansion)
-      for (const question of asked) {
+      const { code, evaluated, groups } = evaluateConditional(node.words, expansion)
+      for (const question of evaluated) {
         charge(task.scope, question.length >> 5)
-        trace(work, task, `[[ ${question} ]]`)
+        trace(interpreter, task, `[[ ${question} ]]`)
       }
       return () => {
         if (groups) putList(task.scope, 'BASH_REMATCH', groups)
@@ -120,14 +123,14 @@ function prepareCompound(task: Task, node: Compound, expansion: Expansion, work:
     case 'arithmetic': {
       const value = tryEvaluate(expandText(node.text, expansion), expansion)
       return () => {
-        if (typeof value === 'string') failWithError(work, task, `((: ${value}`)
+        if (typeof value === 'string') failWithError(interpreter, task, `((: ${value}`)
         else task.scope.lastCode = value === 0n ? 1 : 0
       }
     }
   }
 }
 
-function startCase(task: Task, node: Extract<Node, { is: 'case' }>, subject: string, expansion: Expansion): void {
+function startCase(task: Task, node: Extract<Node, { kind: 'case' }>, subject: string, expansion: Expansion): void {
   const matches = (pattern: Word): boolean => {
     const { text, quoted } = expandPattern(pattern, expansion)
     charge(task.scope, subject.length >> 5)
@@ -145,9 +148,9 @@ function startCase(task: Task, node: Extract<Node, { is: 'case' }>, subject: str
   else task.frames.push(scriptFrame(bodies.flat()))
 }
 
-type Simple = Extract<Node, { is: 'simple' }>
+type Simple = Extract<Node, { kind: 'simple' }>
 
-const leadingText = ([part]: Word = []): string => (part?.is === 'text' && !part.quoted ? part.text : '')
+const leadingText = ([part]: Word = []): string => (part?.kind === 'text' && !part.quoted ? part.text : '')
 
 const isDeclaration = ({ words }: Simple): boolean => DECLARATION_BUILTINS.test(leadingText(words[0]))
 
@@ -159,12 +162,15 @@ function expandArguments(node: Simple, expansion: Expansion): readonly string[] 
     if (name === undefined) return expandWords([word], expansion)
     return [
       name +
-        expandText(word.with(0, { is: 'text', text: leadingText(word).slice(name.length), quoted: false }), expansion),
+        expandText(
+          word.with(0, { kind: 'text', text: leadingText(word).slice(name.length), quoted: false }),
+          expansion,
+        ),
     ]
   })
 }
 
-function startSimple(work: Interpreter, task: Task, node: Simple, expansion: Expansion): void {
+function startSimple(interpreter: Interpreter, task: Task, node: Simple, expansion: Expansion): void {
   const { scope } = task
   scope.line = node.line
   const assignments = node.assignments.map((assignment) => {
@@ -173,12 +179,12 @@ function startSimple(work: Interpreter, task: Task, node: Simple, expansion: Exp
     return prepared
   })
   const argv = expandArguments(node, expansion)
-  const channels = applyRedirects(work, task, node.redirects, expansion)
+  const channels = applyRedirects(interpreter, task, node.redirects, expansion)
   task.frames.pop()
-  if (typeof channels === 'string') return failWithError(work, task, channels)
+  if (typeof channels === 'string') return failWithError(interpreter, task, channels)
   if (scope.options.xtrace) {
-    for (const { name, value } of assignments) trace(work, task, `${name}=${quoteForTrace(value)}`)
-    if (argv.length > 0) trace(work, task, argv.map(quoteForTrace).join(' '))
+    for (const { name, value } of assignments) trace(interpreter, task, `${name}=${quoteForTrace(value)}`)
+    if (argv.length > 0) trace(interpreter, task, argv.map(quoteForTrace).join(' '))
   }
   if (argv.length === 0) {
     if (node.words.length > 0) for (const { assign } of assignments) assign()
@@ -188,10 +194,10 @@ function startSimple(work: Interpreter, task: Task, node: Simple, expansion: Exp
   scope.lastArgument = argv.at(-1)!
   // `exec` without a command keeps its redirections.
   if (node.redirects.length > 0 && !(argv.length === 1 && argv[0] === 'exec'))
-    task.frames.push({ is: 'restore', channels: task.channels })
+    task.frames.push({ kind: 'restore', channels: task.channels })
   task.channels = channels
   const scalars = assignments.filter((_, at) => !node.assignments[at]!.list)
-  startCommand(work, task, argv, Object.fromEntries(scalars.map(({ name, value }) => [name, value])))
+  startCommand(interpreter, task, argv, Object.fromEntries(scalars.map(({ name, value }) => [name, value])))
   if (isDeclaration(node) && scope.lastCode === 0)
     for (const prepared of assignments) if (!scalars.includes(prepared)) initializeArray(task, prepared)
 }

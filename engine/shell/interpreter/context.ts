@@ -72,7 +72,7 @@ export interface ShellOutput {
 export interface Interpreter {
   /** Builtins such as `exec` start commands, and commands include builtins, so this is passed instead of imported. */
   readonly startCommand: (
-    work: Interpreter,
+    interpreter: Interpreter,
     task: Task,
     argv: readonly string[],
     assignments: Readonly<Record<string, string>>,
@@ -86,8 +86,8 @@ export interface Interpreter {
   /** Set once the main task has called `exit`. */
   exitCode?: number
   nextId: number
-  typed: string
-  typedEnd: boolean
+  terminalInput: string
+  isInputClosed: boolean
   /** What is left of the time slice. A step costs one or more. */
   budget: number
   /** The work of programs in this time slice: their own steps, and the text that they read and write. */

@@ -7,7 +7,7 @@ import { reportFailures } from './report-failures.ts'
 import { type Advance, isRunning, jobsOf, leaveFrame, nodeFrame, popWith, reap, scriptFrame, spawn } from './tasks.ts'
 import { setVariable } from './variables.ts'
 
-export const advanceScript: Advance<'script'> = (work, task, frame) => {
+export const advanceScript: Advance<'script'> = (interpreter, task, frame) => {
   const item = frame.script[frame.item]
   if (!item) return endScript(task)
   const joined = item.pipelines[frame.pipeline]
@@ -16,11 +16,11 @@ export const advanceScript: Advance<'script'> = (work, task, frame) => {
     frame.pipeline = 0
     return true
   }
-  if (item.background) return startJob(work, task, frame)
+  if (item.background) return startJob(interpreter, task, frame)
   frame.pipeline++
   const { lastCode } = task.scope
   if ((joined.after === '&&' && lastCode !== 0) || (joined.after === '||' && lastCode === 0)) return true
-  task.frames.push({ is: 'pipeline', pipeline: joined.pipeline, children: null })
+  task.frames.push({ kind: 'pipeline', pipeline: joined.pipeline, children: null })
   return true
 }
 
@@ -32,13 +32,14 @@ function endScript(task: Task): boolean {
 /** Above this number of tasks, starting a job removes the finished ones. */
 const KEPT_JOBS = 100
 
-function startJob(work: Interpreter, task: Task, frame: Extract<Frame, { is: 'script' }>): boolean {
+function startJob(interpreter: Interpreter, task: Task, frame: Extract<Frame, { kind: 'script' }>): boolean {
   const item = frame.script[frame.item]!
   const channels = { ...task.channels, 0: { to: 'nothing' } as const }
-  if (work.tasks.size > KEPT_JOBS) for (const old of jobsOf(work)) if (!isRunning(old)) reap(work, old)
-  const job = spawn(work, task, [scriptFrame([{ ...item, background: false }])], channels, item.text)
-  if (work.host.interactive && task.id === MAIN_TASK)
-    write(work, task, 2, `[${jobsOf(work).length}] ${1000 + job.id}\n`)
+  if (interpreter.tasks.size > KEPT_JOBS)
+    for (const old of jobsOf(interpreter)) if (!isRunning(old)) reap(interpreter, old)
+  const job = spawn(interpreter, task, [scriptFrame([{ ...item, background: false }])], channels, item.text)
+  if (interpreter.host.interactive && task.id === MAIN_TASK)
+    write(interpreter, task, 2, `[${jobsOf(interpreter).length}] ${1000 + job.id}\n`)
   task.scope.lastJob = job.id
   task.scope.lastCode = 0
   frame.item++
@@ -49,21 +50,21 @@ function startJob(work: Interpreter, task: Task, frame: Extract<Frame, { is: 'sc
 /** Commands whose exit code is that of a command inside them, which `set -e` has already seen. */
 const COMPOUNDS: ReadonlySet<string> = new Set(['group', 'if', 'while', 'for', 'case'])
 
-export const advancePipeline: Advance<'pipeline'> = (work, task, frame) => {
+export const advancePipeline: Advance<'pipeline'> = (interpreter, task, frame) => {
   const { commands, negated } = frame.pipeline
-  if (frame.children === null) return startPipeline(work, task, frame)
-  const children = frame.children.map((id) => work.tasks.get(id)!)
+  if (frame.children === null) return startPipeline(interpreter, task, frame)
+  const children = frame.children.map((id) => interpreter.tasks.get(id)!)
   if (children.some(isRunning)) return false
   if (children.length > 0) task.scope.lastCode = pipelineCode(task, children)
-  for (const { id } of children) work.tasks.delete(id)
-  const isCompound = commands.length === 1 && COMPOUNDS.has(commands[0]!.is)
+  for (const { id } of children) interpreter.tasks.delete(id)
+  const isCompound = commands.length === 1 && COMPOUNDS.has(commands[0]!.kind)
   if (children.length > 0) task.scope.pipeStatus = children.map(({ code }) => code!)
   else if (!isCompound) task.scope.pipeStatus = [task.scope.lastCode]
   if (negated) task.scope.lastCode = task.scope.lastCode === 0 ? 1 : 0
   task.frames.pop()
-  if (negated) reportFailures(work, task, frame.pipeline, [task.scope.lastCode])
-  else if (!isCompound) reportFailures(work, task, frame.pipeline, task.scope.pipeStatus!)
-  if (task.scope.lastCode !== 0 && !negated && !isCompound) return failFast(work, task)
+  if (negated) reportFailures(interpreter, task, frame.pipeline, [task.scope.lastCode])
+  else if (!isCompound) reportFailures(interpreter, task, frame.pipeline, task.scope.pipeStatus!)
+  if (task.scope.lastCode !== 0 && !negated && !isCompound) return failFast(interpreter, task)
   return true
 }
 
@@ -72,7 +73,7 @@ function pipelineCode(task: Task, children: readonly Task[]): number {
   return (failed ?? children.at(-1)!).code!
 }
 
-function startPipeline(work: Interpreter, task: Task, frame: Extract<Frame, { is: 'pipeline' }>): boolean {
+function startPipeline(interpreter: Interpreter, task: Task, frame: Extract<Frame, { kind: 'pipeline' }>): boolean {
   const { commands } = frame.pipeline
   if (commands.length === 1) {
     frame.children = []
@@ -84,8 +85,8 @@ function startPipeline(work: Interpreter, task: Task, frame: Extract<Frame, { is
   frame.children = children
   for (const [index, command] of commands.entries()) {
     const last = index === commands.length - 1
-    const pipe: Channel = last ? task.channels[1]! : { to: 'pipe', pipe: work.nextId++ }
-    children.push(spawn(work, task, [nodeFrame(command)], { ...task.channels, 0: input, 1: pipe }).id)
+    const pipe: Channel = last ? task.channels[1]! : { to: 'pipe', pipe: interpreter.nextId++ }
+    children.push(spawn(interpreter, task, [nodeFrame(command)], { ...task.channels, 0: input, 1: pipe }).id)
     input = pipe.to === 'pipe' ? { ...pipe, isInput: true } : pipe
   }
   return true
@@ -116,11 +117,11 @@ export const advanceIf: Advance<'if'> = (_work, task, frame) => {
 
 export const advanceWhile: Advance<'while'> = (_work, task, frame) => {
   if (!frame.condition) {
-    if (frame.isAgain) frame.code = task.scope.lastCode
+    if (frame.hasIterated) frame.code = task.scope.lastCode
     frame.condition = true
-    const { condition, again = condition } = frame.node
-    task.frames.push(scriptFrame(frame.isAgain ? again : condition))
-    frame.isAgain = true
+    const { condition, nextCondition = condition } = frame.node
+    task.frames.push(scriptFrame(frame.hasIterated ? nextCondition : condition))
+    frame.hasIterated = true
     return true
   }
   frame.condition = false
@@ -129,31 +130,32 @@ export const advanceWhile: Advance<'while'> = (_work, task, frame) => {
   return true
 }
 
-export const advanceFor: Advance<'for'> = (work, task, frame) => {
+export const advanceFor: Advance<'for'> = (interpreter, task, frame) => {
   const value = frame.values[frame.index++]
   if (value === undefined) {
     if (frame.values.length === 0) task.scope.lastCode = 0
     task.frames.pop()
     return true
   }
-  setVariable(work, task, frame.node.name, value)
+  setVariable(interpreter, task, frame.node.name, value)
   task.frames.push(scriptFrame(frame.node.body))
   return true
 }
 
-export const advanceSubshell: Advance<'subshell'> = (work, task, frame) => {
-  const child = work.tasks.get(frame.child)!
+export const advanceSubshell: Advance<'subshell'> = (interpreter, task, frame) => {
+  const child = interpreter.tasks.get(frame.child)!
   if (isRunning(child)) return false
-  work.tasks.delete(child.id)
+  interpreter.tasks.delete(child.id)
   popWith(task, child.code!)
   return true
 }
 
-export const advanceWait: Advance<'wait'> = (work, task, { children, mode }) => {
-  const jobs = children.flatMap((id) => work.tasks.get(id) ?? [])
-  const ended = mode === 'any' ? children.filter((id) => work.tasks.get(id)?.code !== null).slice(0, 1) : children
+export const advanceWait: Advance<'wait'> = (interpreter, task, { children, mode }) => {
+  const jobs = children.flatMap((id) => interpreter.tasks.get(id) ?? [])
+  const ended =
+    mode === 'any' ? children.filter((id) => interpreter.tasks.get(id)?.code !== null).slice(0, 1) : children
   if (jobs.some(isRunning) && (mode !== 'any' || ended.length === 0)) return false
-  for (const job of jobs) if (job.job !== undefined && ended.includes(job.id)) reap(work, job)
+  for (const job of jobs) if (job.job !== undefined && ended.includes(job.id)) reap(interpreter, job)
   popWith(task, mode === 'all' ? 0 : (task.scope.jobCodes?.[ended.at(-1) ?? -1] ?? 127))
   return true
 }

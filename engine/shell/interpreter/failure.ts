@@ -26,13 +26,13 @@ function describe(thrown: unknown): readonly [message: string, code: number] {
 }
 
 /** Writes to stderr, or to the terminal if stderr is full. An internal error cannot be redirected. */
-function report(work: Interpreter, task: Task, text: string, code: number): void {
+function report(interpreter: Interpreter, task: Task, text: string, code: number): void {
   try {
-    if (code !== INTERNAL_ERROR_CODE) return void write(work, task, 2, text)
+    if (code !== INTERNAL_ERROR_CODE) return void write(interpreter, task, 2, text)
   } catch (thrown) {
     if (!isLimitError(thrown)) throw thrown
   }
-  work.printed.push({ stream: 'stderr', text })
+  interpreter.printed.push({ stream: 'stderr', text })
 }
 
 /** A program that reaches its own limit has done much work. Counting it ends a loop of such programs early. */
@@ -42,34 +42,35 @@ const COST_OF_LIMIT = SHELL_STEPS.max / 3
  * Stops a runaway as a whole, because killing one process of a fork bomb changes nothing. A script fails. At a
  * terminal, the command line and the jobs end if they ran in this time slice; at the process limit all jobs end.
  */
-export function stopRunaway(work: Interpreter, limit: Limit): void {
+export function stopRunaway(interpreter: Interpreter, limit: Limit): void {
   const advice = limit === SHELL_STEPS ? '. Add a sleep to a loop that should keep running' : ''
-  work.printed.push({ stream: 'stderr', text: `${work.name}: ${limitMessage(limit)}${advice}\n` })
+  interpreter.printed.push({ stream: 'stderr', text: `${interpreter.name}: ${limitMessage(limit)}${advice}\n` })
   const isInvolved = (id: number): boolean =>
-    !work.host.interactive || groupOf(work, id).some((member) => work.active.has(member))
-  for (const { id } of jobsOf(work)) if (limit === SHELL_PROCESSES || isInvolved(id)) endGroup(work, id)
-  if (isInvolved(MAIN_TASK)) abandon(work, work.tasks.get(MAIN_TASK)!, 1)
-  if (!work.host.interactive) work.exitCode = 1
+    !interpreter.host.interactive || groupOf(interpreter, id).some((member) => interpreter.active.has(member))
+  for (const { id } of jobsOf(interpreter)) if (limit === SHELL_PROCESSES || isInvolved(id)) endGroup(interpreter, id)
+  if (isInvolved(MAIN_TASK)) abandon(interpreter, interpreter.tasks.get(MAIN_TASK)!, 1)
+  if (!interpreter.host.interactive) interpreter.exitCode = 1
 }
 
 /**
  * A program fails alone. A failure of the shell itself ends the task, or the command line of an interactive shell.
  * A missing part or page is thrown on, because the caller loads it and repeats the fact.
  */
-export function failCommand(work: Interpreter, task: Task, frame: Frame, thrown: unknown): void {
+export function failCommand(interpreter: Interpreter, task: Task, frame: Frame, thrown: unknown): void {
   if (isMissingPart(thrown) || isImageError(thrown)) throw thrown
   const limit = isLimitError(thrown) ? thrown.limit : undefined
-  task.scope.unpaid = 0
-  if (limit === SHELL_PROCESSES || limit === SHELL_LEVELS || limit === SHELL_STEPS) return stopRunaway(work, limit)
-  if (limit) work.budget -= Math.ceil(COST_OF_LIMIT)
+  task.scope.extraCost = 0
+  if (limit === SHELL_PROCESSES || limit === SHELL_LEVELS || limit === SHELL_STEPS)
+    return stopRunaway(interpreter, limit)
+  if (limit) interpreter.budget -= Math.ceil(COST_OF_LIMIT)
   const [message, code] = describe(thrown)
-  if (frame.is === 'program') {
-    if (frame.child !== null) endGroup(work, frame.child)
-    report(work, task, `${frame.name}: ${message}\n`, code)
+  if (frame.kind === 'program') {
+    if (frame.child !== null) endGroup(interpreter, frame.child)
+    report(interpreter, task, `${frame.name}: ${message}\n`, code)
     popWith(task, code)
     return
   }
-  report(work, task, `${work.name}: ${message}\n`, code)
-  if (work.host.interactive && task.id === MAIN_TASK) abandon(work, task, code)
-  else endTask(work, task, code)
+  report(interpreter, task, `${interpreter.name}: ${message}\n`, code)
+  if (interpreter.host.interactive && task.id === MAIN_TASK) abandon(interpreter, task, code)
+  else endTask(interpreter, task, code)
 }

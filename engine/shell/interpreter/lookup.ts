@@ -14,7 +14,7 @@ import { nodeFrame } from './tasks.ts'
 import { exportedVariables } from './variables.ts'
 
 export function startCommand(
-  work: Interpreter,
+  interpreter: Interpreter,
   task: Task,
   argv: readonly string[],
   assignments: Readonly<Record<string, string>>,
@@ -23,17 +23,20 @@ export function startCommand(
   const [name = '', ...rest] = argv
   const body = ignoresFunctions || isExpandingAlias(task, name) ? undefined : own(task.scope.functions, name)
   const builtin = own(BUILTINS, BUILTINS_WITH_BINARIES.has(commandName(name)) ? commandName(name) : name)
-  if (!body && isInteractiveShell(work, task, argv)) return startInteractiveShell(work, task, argv, assignments)
+  if (!body && isInteractiveShell(interpreter, task, argv))
+    return startInteractiveShell(interpreter, task, argv, assignments)
   if (body || builtin) assignTemporarily(task, assignments)
   if (body) return callFunction(task, name, body, rest)
   if (builtin) {
-    const code = nested(work.stack, () => builtin(work, task, rest, assignments))
+    const code = nested(interpreter.stack, () => builtin(interpreter, task, rest, assignments))
     if (code !== undefined) task.scope.lastCode = code
     return
   }
-  if (!work.host.command(commandName(name))) {
-    const script = findScript(work, task, name)
-    return script ? startCommand(work, task, ['sh', script, ...rest], assignments, true) : notFound(work, task, name)
+  if (!interpreter.host.command(commandName(name))) {
+    const script = findScript(interpreter, task, name)
+    return script
+      ? startCommand(interpreter, task, ['sh', script, ...rest], assignments, true)
+      : notFound(interpreter, task, name)
   }
   startProgram(task, commandName(name), withDeviceAsInput(task, argv), assignments)
 }
@@ -42,8 +45,8 @@ type Assignments = Readonly<Record<string, string>>
 
 function startProgram(task: Task, name: string, argv: readonly string[], assignments: Assignments): void {
   const environment = { ...exportedVariables(task.scope), PWD: task.scope.directory, ...assignments }
-  const idle = { state: null, waits: 'start', wakeAt: 0, child: null, capture: null } as const
-  task.frames.push({ is: 'program', name, argv, environment, ...idle })
+  const idle = { state: null, waitsFor: 'start', wakeAt: 0, child: null, capture: null } as const
+  task.frames.push({ kind: 'program', name, argv, environment, ...idle })
 }
 
 /** Whether the command is a shell that reads its commands from a TTY, on a host that can run one. */
@@ -54,9 +57,14 @@ const isInteractiveShell = ({ host }: Interpreter, { channels }: Task, argv: rea
   parseInvocation(argv.slice(1)).from === 'input' &&
   host.command(INTERACTIVE_SHELL) !== undefined
 
-function startInteractiveShell(work: Interpreter, task: Task, argv: readonly string[], assignments: Assignments): void {
-  if (work.host.hasShell?.(commandName(argv[0]!))) startProgram(task, INTERACTIVE_SHELL, argv, assignments)
-  else notFound(work, task, argv[0]!)
+function startInteractiveShell(
+  interpreter: Interpreter,
+  task: Task,
+  argv: readonly string[],
+  assignments: Assignments,
+): void {
+  if (interpreter.host.hasShell?.(commandName(argv[0]!))) startProgram(task, INTERACTIVE_SHELL, argv, assignments)
+  else notFound(interpreter, task, argv[0]!)
 }
 
 const FILTERS = /^(awk|base64|cat|cut|fold|grep|head|hexdump|od|sed|strings|xxd)$/
@@ -65,7 +73,7 @@ const FILTERS = /^(awk|base64|cat|cut|fold|grep|head|hexdump|od|sed|strings|xxd)
 function withDeviceAsInput(task: Task, argv: readonly string[]): readonly string[] {
   const path = argv.find(isDevice)
   if (path === undefined || !FILTERS.test(commandName(argv[0]!))) return argv
-  task.frames.push({ is: 'restore', channels: task.channels })
+  task.frames.push({ kind: 'restore', channels: task.channels })
   task.channels = { ...task.channels, 0: { to: 'device', path } }
   return argv.map((arg) => (arg === path ? '-' : arg))
 }
@@ -75,11 +83,11 @@ function isExpandingAlias({ scope, frames }: Task, name: string): boolean {
   if (own(scope.aliases, name) === undefined) return false
   const stop = frames.findLast(
     (frame) =>
-      frame.is === 'call' &&
+      frame.kind === 'call' &&
       frame.name !== undefined &&
       (frame.name === name || own(scope.aliases, frame.name) === undefined),
   )
-  return stop?.is === 'call' && stop.name === name
+  return stop?.kind === 'call' && stop.name === name
 }
 
 /** The assignments before a function or a builtin last until it ends. */
@@ -87,7 +95,7 @@ function assignTemporarily({ scope, frames }: Task, assignments: Readonly<Record
   const entries = Object.entries(assignments).filter(([name]) => !variableOf(scope, name)?.array)
   if (entries.length === 0) return
   const locals = Object.fromEntries(entries.map(([name]) => [name, variableOf(scope, name) ?? null]))
-  frames.push({ is: 'call', positional: null, locals, isTemporary: true })
+  frames.push({ kind: 'call', positional: null, locals, isTemporary: true })
   for (const [name, value] of entries) putVariable(scope, name, { value, exported: true })
 }
 
@@ -106,10 +114,10 @@ const BUILTINS_WITH_BINARIES: ReadonlySet<string> = new Set([
 /** `/bin/sleep` and `sleep` are the same program. */
 const commandName = (name: string): string => name.replace(/^\/(usr\/)?(local\/)?s?bin\//, '')
 
-export const isThere = (work: Interpreter, task: Task, name: string): boolean =>
+export const commandExists = (interpreter: Interpreter, task: Task, name: string): boolean =>
   Object.hasOwn(BUILTINS, name) ||
-  work.host.command(commandName(name)) !== undefined ||
-  findScript(work, task, name) !== undefined
+  interpreter.host.command(commandName(name)) !== undefined ||
+  findScript(interpreter, task, name) !== undefined
 
 /** Finds an executable script by its path or on the PATH. */
 function findScript({ host: { files } }: Interpreter, { scope }: Task, name: string): string | undefined {
@@ -129,20 +137,20 @@ function findScript({ host: { files } }: Interpreter, { scope }: Task, name: str
     })
 }
 
-function notFound(work: Interpreter, task: Task, name: string): void {
+function notFound(interpreter: Interpreter, task: Task, name: string): void {
   const path = name.includes('/') ? absolutePath(task.scope.directory, name) : undefined
-  const stat = path === undefined ? undefined : work.host.files.stat(path)
-  const exists = stat || (path !== undefined && statFailure(work.host.files, path) === 'Permission denied')
+  const stat = path === undefined ? undefined : interpreter.host.files.stat(path)
+  const exists = stat || (path !== undefined && statFailure(interpreter.host.files, path) === 'Permission denied')
   const lost = name.includes('/') ? `${name}: No such file or directory` : `${name}: command not found`
   const unusable = `${name}: ${stat?.kind === 'directory' ? 'Is a directory' : 'Permission denied'}`
-  printError(work, task, exists ? unusable : (work.host.notFound?.(name) ?? lost))
-  const advice = work.host.hintFor?.(name)
-  if (advice !== undefined) write(work, task, 2, `${advice}\n`)
+  printError(interpreter, task, exists ? unusable : (interpreter.host.notFound?.(name) ?? lost))
+  const advice = interpreter.host.hintFor?.(name)
+  if (advice !== undefined) write(interpreter, task, 2, `${advice}\n`)
   task.scope.lastCode = exists ? 126 : 127
 }
 
 function callFunction(task: Task, name: string, body: Node, positional: readonly string[]): void {
-  task.frames.push({ is: 'call', positional: task.scope.positional, locals: {}, name })
+  task.frames.push({ kind: 'call', positional: task.scope.positional, locals: {}, name })
   task.scope.positional = positional
   task.frames.push(nodeFrame(body))
 }

@@ -21,80 +21,80 @@ const holds = (task: Task | undefined, pipe: number, writing: boolean): boolean 
   task !== undefined &&
   isRunning(task) &&
   (includes(task.channels, pipe, writing) ||
-    task.frames.some((frame) => frame.is === 'restore' && includes(frame.channels, pipe, writing)))
+    task.frames.some((frame) => frame.kind === 'restore' && includes(frame.channels, pipe, writing)))
 
-function isHeld(work: Interpreter, pipe: number, writing: boolean): boolean {
+function isHeld(interpreter: Interpreter, pipe: number, writing: boolean): boolean {
   const end = writing ? pipe : -pipe
-  if (holds(work.tasks.get(work.holders.get(end) ?? -1), pipe, writing)) return true
-  for (const task of work.tasks.values()) {
+  if (holds(interpreter.tasks.get(interpreter.holders.get(end) ?? -1), pipe, writing)) return true
+  for (const task of interpreter.tasks.values()) {
     if (!holds(task, pipe, writing)) continue
-    work.holders.set(end, task.id)
+    interpreter.holders.set(end, task.id)
     return true
   }
   return false
 }
 
-export const hasWriter = (work: Interpreter, pipe: number): boolean => isHeld(work, pipe, true)
+export const hasWriter = (interpreter: Interpreter, pipe: number): boolean => isHeld(interpreter, pipe, true)
 
-export const hasReader = (work: Interpreter, pipe: number): boolean => isHeld(work, pipe, false)
+export const hasReader = (interpreter: Interpreter, pipe: number): boolean => isHeld(interpreter, pipe, false)
 
 const PIPE_CAPACITY = 65_536
 
 /** Whether stdout is a pipe that its reader has to drain before a loop or a program continues. */
-export function isOutputFull(work: Interpreter, task: Task): boolean {
+export function isOutputFull(interpreter: Interpreter, task: Task): boolean {
   const channel = task.channels[1]
   if (channel?.to !== 'pipe' || isCapture(channel.pipe)) return false
-  return (work.pipes.get(channel.pipe)?.length ?? 0) > PIPE_CAPACITY && hasReader(work, channel.pipe)
+  return (interpreter.pipes.get(channel.pipe)?.length ?? 0) > PIPE_CAPACITY && hasReader(interpreter, channel.pipe)
 }
 
 const WRITE_LENGTH: Limit = { what: 'characters that a command writes to a terminal or a log at once', max: 16_000_000 }
 
 /** Writes to a task's file descriptor. Returns false on a broken pipe. */
-export function write(work: Interpreter, task: Task, descriptor: number, written: string): boolean {
+export function write(interpreter: Interpreter, task: Task, descriptor: number, written: string): boolean {
   if (written === '') return true
   const text = joinBytes(written)
   const channel = task.channels[descriptor] ?? { to: 'nothing' }
-  work.budget -= text.length >> 7
+  interpreter.budget -= text.length >> 7
   if (channel.to === 'terminal') {
     enforce(WRITE_LENGTH, text.length)
-    work.budget -= 20 + (text.length >> 2)
-    const isContinued = startsInsideCharacter(text) && work.printed.at(-1)?.stream === channel.stream
-    work.printed.push({
+    interpreter.budget -= 20 + (text.length >> 2)
+    const isContinued = startsInsideCharacter(text) && interpreter.printed.at(-1)?.stream === channel.stream
+    interpreter.printed.push({
       stream: channel.stream,
-      text: isContinued ? appendBytes(work.printed.pop()!.text, text) : text,
+      text: isContinued ? appendBytes(interpreter.printed.pop()!.text, text) : text,
     })
   }
-  const failed = channel.to === 'file' && appendFile(work, channel.path, text)
-  if (failed && descriptor !== 2) printError(work, task, `write error: ${failed.failure}`)
+  const failed = channel.to === 'file' && appendFile(interpreter, channel.path, text)
+  if (failed && descriptor !== 2) printError(interpreter, task, `write error: ${failed.failure}`)
   if (channel.to !== 'pipe') return true
-  if (!isCapture(channel.pipe) && !hasReader(work, channel.pipe)) return false
-  const pending = work.pipes.get(channel.pipe) ?? ''
+  if (!isCapture(channel.pipe) && !hasReader(interpreter, channel.pipe)) return false
+  const pending = interpreter.pipes.get(channel.pipe) ?? ''
   enforce(TEXT_LENGTH, pending.length + text.length)
-  work.pipes.set(channel.pipe, appendBytes(pending, text))
+  interpreter.pipes.set(channel.pipe, appendBytes(pending, text))
   return true
 }
 
 export const isCapture = (pipe: number): boolean => pipe >= FIRST_CAPTURE
 
-function appendFile(work: Interpreter, path: string, text: string): FileFailure | undefined {
-  const content = appendBytes(textBefore(work.host.files, path), text)
+function appendFile(interpreter: Interpreter, path: string, text: string): FileFailure | undefined {
+  const content = appendBytes(textBefore(interpreter.host.files, path), text)
   enforce(TEXT_LENGTH, content.length)
-  work.budget -= 10 + (content.length >> 10)
-  return work.host.files.write(path, content, path)
+  interpreter.budget -= 10 + (content.length >> 10)
+  return interpreter.host.files.write(path, content, path)
 }
 
-export const printError = (work: Interpreter, task: Task, text: string): void =>
-  void write(work, task, 2, `${work.name}: ${text}\n`)
+export const printError = (interpreter: Interpreter, task: Task, text: string): void =>
+  void write(interpreter, task, 2, `${interpreter.name}: ${text}\n`)
 
-export function textPipe(work: Interpreter, text: string): Channel {
-  const pipe = work.nextId++
-  work.pipes.set(pipe, text)
+export function textPipe(interpreter: Interpreter, text: string): Channel {
+  const pipe = interpreter.nextId++
+  interpreter.pipes.set(pipe, text)
   return { to: 'pipe', pipe, isInput: true }
 }
 
-function readChunk(work: Interpreter, path: string, length: number): string {
-  const seed = path === '/dev/zero' ? 0 : work.host.draw('random', work.host.now(), work.nextId++)
-  work.budget -= length >> 6
+function readChunk(interpreter: Interpreter, path: string, length: number): string {
+  const seed = path === '/dev/zero' ? 0 : interpreter.host.draw('random', interpreter.host.now(), interpreter.nextId++)
+  interpreter.budget -= length >> 6
   return deviceChunk(path, length, seed)
 }
 
@@ -103,44 +103,48 @@ const CHUNK_LENGTH = 57 * 1024
 
 /** Returns a task's pending input, whether it is at EOF, and a function that puts back the unread rest. */
 export function inputOf(
-  work: Interpreter,
+  interpreter: Interpreter,
   task: Task,
   descriptor = 0,
 ): { text: string; end: boolean; leave: (rest: string) => void } {
   const channel = task.channels[descriptor] ?? { to: 'nothing' }
-  if (channel.to === 'device') return { text: readChunk(work, channel.path, 4096), end: false, leave: () => {} }
+  if (channel.to === 'device') return { text: readChunk(interpreter, channel.path, 4096), end: false, leave: () => {} }
   if (channel.to === 'pipe') {
-    const leave = (rest: string) => void work.pipes.set(channel.pipe, rest)
-    return { text: work.pipes.get(channel.pipe) ?? '', end: !hasWriter(work, channel.pipe), leave }
+    const leave = (rest: string) => void interpreter.pipes.set(channel.pipe, rest)
+    return { text: interpreter.pipes.get(channel.pipe) ?? '', end: !hasWriter(interpreter, channel.pipe), leave }
   }
   const leave = (rest: string) => {
-    work.typed = rest
-    work.typedEnd = false
+    interpreter.terminalInput = rest
+    interpreter.isInputClosed = false
   }
   return channel.to === 'terminal'
-    ? { text: work.typed, end: work.typedEnd, leave }
+    ? { text: interpreter.terminalInput, end: interpreter.isInputClosed, leave }
     : { text: '', end: true, leave: () => {} }
 }
 
 /** Consumes the pending input of a program. Returns undefined if the read would block. */
-export function takeInput(work: Interpreter, task: Task, held: number): { text: string; end: boolean } | undefined {
+export function takeInput(
+  interpreter: Interpreter,
+  task: Task,
+  held: number,
+): { text: string; end: boolean } | undefined {
   const channel = task.channels[0] ?? { to: 'nothing' }
   // The chunks grow, so that a program which rereads its pending input each time stays linear.
   if (channel.to === 'device')
-    return { text: readChunk(work, channel.path, Math.max(CHUNK_LENGTH, held >> 2)), end: false }
+    return { text: readChunk(interpreter, channel.path, Math.max(CHUNK_LENGTH, held >> 2)), end: false }
   if (channel.to === 'pipe') {
-    const text = work.pipes.get(channel.pipe) ?? ''
-    const end = !hasWriter(work, channel.pipe)
+    const text = interpreter.pipes.get(channel.pipe) ?? ''
+    const end = !hasWriter(interpreter, channel.pipe)
     if (text === '' && !end) return undefined
-    work.pipes.set(channel.pipe, '')
+    interpreter.pipes.set(channel.pipe, '')
     return { text, end }
   }
   if (channel.to !== 'terminal') return { text: '', end: true }
-  const { typed, typedEnd } = work
-  if (typed === '' && !typedEnd) return undefined
-  work.typed = ''
-  work.typedEnd = false
-  return { text: typed, end: typedEnd }
+  const { terminalInput, isInputClosed } = interpreter
+  if (terminalInput === '' && !isInputClosed) return undefined
+  interpreter.terminalInput = ''
+  interpreter.isInputClosed = false
+  return { text: terminalInput, end: isInputClosed }
 }
 
 export const isTerminal = (channel: Channel | undefined): boolean => channel?.to === 'terminal'

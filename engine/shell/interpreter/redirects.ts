@@ -15,42 +15,48 @@ function duplicate(task: Task, { kind }: Redirect, target: string): Channel | st
   return typeof channel !== 'string' && channel.to === 'pipe' && kind === '<&' ? { ...channel, isInput: true } : channel
 }
 
-function openRedirect(work: Interpreter, task: Task, redirect: Redirect, target: string): Channel | string {
+function openRedirect(interpreter: Interpreter, task: Task, redirect: Redirect, target: string): Channel | string {
   const path = absolutePath(task.scope.directory, target)
-  if (redirect.kind === '<<') return textPipe(work, target)
-  if (redirect.kind === '<<<') return textPipe(work, `${target}\n`)
+  if (redirect.kind === '<<') return textPipe(interpreter, target)
+  if (redirect.kind === '<<<') return textPipe(interpreter, `${target}\n`)
   if (redirect.kind === '>&' || redirect.kind === '<&')
     return target === '-' ? { to: 'nothing' } : duplicate(task, redirect, target)
   if (isDevice(path)) return redirect.kind === '<' ? { to: 'device', path } : { to: 'nothing' }
   if (path === '/dev/stdin') return task.channels[0]!
-  if (redirect.kind === '>' && task.scope.options.noclobber && work.host.files.stat(path)?.kind === 'file')
+  if (redirect.kind === '>' && task.scope.options.noclobber && interpreter.host.files.stat(path)?.kind === 'file')
     return `${target}: cannot overwrite existing file`
-  if (path === '/dev/null') return redirect.kind === '<' ? textPipe(work, '') : { to: 'nothing' }
+  if (path === '/dev/null') return redirect.kind === '<' ? textPipe(interpreter, '') : { to: 'nothing' }
   if (path === '/dev/stdout' || path === '/dev/stderr') return task.channels[path === '/dev/stdout' ? 1 : 2]!
   return redirect.kind === '<'
-    ? openForReading(work, path, target)
-    : openForWriting(work, task, path, target, redirect.kind)
+    ? openForReading(interpreter, path, target)
+    : openForWriting(interpreter, task, path, target, redirect.kind)
 }
 
 const notOpened = ({ host }: Interpreter, target: string, { failure }: FileFailure, mode: 'read' | 'write'): string =>
   host.notOpened?.(target, failure, mode) ?? `${target}: ${failure}`
 
-function openForReading(work: Interpreter, path: string, target: string): Channel | string {
-  const text = work.host.files.read(path)
-  return isFileFailure(text) ? notOpened(work, target, text, 'read') : textPipe(work, text)
+function openForReading(interpreter: Interpreter, path: string, target: string): Channel | string {
+  const text = interpreter.host.files.read(path)
+  return isFileFailure(text) ? notOpened(interpreter, target, text, 'read') : textPipe(interpreter, text)
 }
 
-function openForWriting(work: Interpreter, task: Task, path: string, target: string, kind: string): Channel | string {
-  const files = withUmask(work.host.files, task.scope.umask)
-  work.budget -= 10
+function openForWriting(
+  interpreter: Interpreter,
+  task: Task,
+  path: string,
+  target: string,
+  kind: string,
+): Channel | string {
+  const files = withUmask(interpreter.host.files, task.scope.umask)
+  interpreter.budget -= 10
   const old = kind !== '>>' || !files.stat(path) ? '' : textBefore(files, path)
   const failed = files.write(path, old, kind === '>>' ? path : undefined)
-  return failed ? notOpened(work, target, failed, 'write') : { to: 'file', path }
+  return failed ? notOpened(interpreter, target, failed, 'write') : { to: 'file', path }
 }
 
 /** Applies redirections. Returns the new channels or an error message. */
 export function applyRedirects(
-  work: Interpreter,
+  interpreter: Interpreter,
   task: Task,
   redirects: readonly Redirect[],
   expansion: Expansion,
@@ -60,7 +66,12 @@ export function applyRedirects(
     const target = expandText(redirect.target, expansion)
     // `>& FILE` is `&> FILE`.
     const isBoth = redirect.kind === '>&' && redirect.descriptor === 1 && !/^(\d+|-)$/.test(target)
-    const channel = openRedirect(work, { ...task, channels }, isBoth ? { ...redirect, kind: '>' } : redirect, target)
+    const channel = openRedirect(
+      interpreter,
+      { ...task, channels },
+      isBoth ? { ...redirect, kind: '>' } : redirect,
+      target,
+    )
     if (typeof channel === 'string') return channel
     if (isBoth) channels = { ...channels, 2: channel }
     channels = { ...channels, [redirect.descriptor]: channel }

@@ -8,23 +8,30 @@ import { groupOf } from './tasks.ts'
 const SIGPIPE = 141
 
 const testsExitCode = (frame: Frame): boolean =>
-  frame.is === 'if' || frame.is === 'while' ? frame.condition : frame.is === 'pipeline' && frame.pipeline.negated
+  frame.kind === 'if' || frame.kind === 'while' ? frame.condition : frame.kind === 'pipeline' && frame.pipeline.negated
 
 /** Whether the task, or one that waits for it, is in the condition of `if`, `while` or `until`, or after `!`. */
-const isTested = (work: Interpreter, { id }: Task): boolean =>
-  [...work.tasks.values()].some((task) => task.frames.some(testsExitCode) && groupOf(work, task.id).includes(id))
+const isTested = (interpreter: Interpreter, { id }: Task): boolean =>
+  [...interpreter.tasks.values()].some(
+    (task) => task.frames.some(testsExitCode) && groupOf(interpreter, task.id).includes(id),
+  )
 
 function isComparison(node: Node): boolean {
-  if (node.is !== 'simple') return node.is === 'test' || node.is === 'arithmetic'
+  if (node.kind !== 'simple') return node.kind === 'test' || node.kind === 'arithmetic'
   const [name] = node.words[0] ?? []
-  return name?.is === 'text' && (name.text === '[' || name.text === 'test')
+  return name?.kind === 'text' && (name.text === '[' || name.text === 'test')
 }
 
 /** Call it after the pipeline's frame is popped. `codes` has an entry for each stage, or one for a negated pipeline. */
-export function reportFailures(work: Interpreter, task: Task, { commands }: Pipeline, codes: readonly number[]): void {
-  const { onFailure } = work.host
-  if (!onFailure || codes.every((code) => code === 0) || isTested(work, task)) return
-  const list = task.frames.findLast((frame) => frame.is === 'script')
+export function reportFailures(
+  interpreter: Interpreter,
+  task: Task,
+  { commands }: Pipeline,
+  codes: readonly number[],
+): void {
+  const { onFailure } = interpreter.host
+  if (!onFailure || codes.every((code) => code === 0) || isTested(interpreter, task)) return
+  const list = task.frames.findLast((frame) => frame.kind === 'script')
   const item = list?.script[list.item]
   const isFollowed = list !== undefined && list.pipeline < (item?.pipelines.length ?? 0)
   if (isFollowed && commands.every(isComparison)) return

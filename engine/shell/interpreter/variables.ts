@@ -26,12 +26,12 @@ function specialArray({ scope, frames }: Task, name: string): readonly string[] 
   if (name === 'PIPESTATUS') return (scope.pipeStatus ?? [scope.lastCode]).map(String)
   if (name === 'BASH_SOURCE') return [scope.name]
   if (name !== 'FUNCNAME') return undefined
-  return frames.flatMap((frame) => (frame.is === 'call' && frame.name ? [frame.name] : [])).reverse()
+  return frames.flatMap((frame) => (frame.kind === 'call' && frame.name ? [frame.name] : [])).reverse()
 }
 
 const OPTION_LETTERS = { a: 'allexport', e: 'errexit', f: 'noglob', u: 'nounset', x: 'xtrace' } as const
 
-export function getVariable(work: Interpreter, task: Task, name: string): string | undefined {
+export function getVariable(interpreter: Interpreter, task: Task, name: string): string | undefined {
   const { scope } = task
   switch (name) {
     case '?':
@@ -41,7 +41,7 @@ export function getVariable(work: Interpreter, task: Task, name: string): string
     case 'BASHPID':
       return String(1000 + task.id)
     case '!':
-      return String(1000 + (scope.lastJob ?? lastJob(work)))
+      return String(1000 + (scope.lastJob ?? lastJob(interpreter)))
     case '_':
       return scope.lastArgument
     case 'LINENO':
@@ -55,9 +55,11 @@ export function getVariable(work: Interpreter, task: Task, name: string): string
     case 'PWD':
       return scope.directory
     case 'RANDOM':
-      return String(Math.floor(work.host.draw('RANDOM', work.host.now(), STEP_BUDGET - work.steps++) * 32768))
+      return String(
+        Math.floor(interpreter.host.draw('RANDOM', interpreter.host.now(), STEP_BUDGET - interpreter.steps++) * 32768),
+      )
     case 'SECONDS':
-      return String(Math.floor(work.host.now() / 1000) + Number(valueOf(scope, name) ?? 0))
+      return String(Math.floor(interpreter.host.now() / 1000) + Number(valueOf(scope, name) ?? 0))
     case 'IFS':
       return variableOf(scope, name) ? valueOf(scope, name) : DEFAULT_IFS
     case 'OPTIND':
@@ -71,38 +73,38 @@ export function getVariable(work: Interpreter, task: Task, name: string): string
   }
 }
 
-const lastJob = (work: Interpreter): number =>
-  Math.max(0, ...[...work.tasks.values()].filter((task) => task.job).map(({ id }) => id))
+const lastJob = (interpreter: Interpreter): number =>
+  Math.max(0, ...[...interpreter.tasks.values()].filter((task) => task.job).map(({ id }) => id))
 
 export function assertWritable(scope: Scope, name: string): void {
   if (variableOf(scope, name)?.attributes?.includes('r')) throw { expansion: `${name}: readonly variable` }
 }
 
 /** Applies `declare -i`, `-l` and `-u`. */
-function withAttributes(work: Interpreter, task: Task, value: string, attributes: string): string {
-  if (attributes.includes('i')) return String(evaluate(value, expansionFor(work, task, [])))
+function withAttributes(interpreter: Interpreter, task: Task, value: string, attributes: string): string {
+  if (attributes.includes('i')) return String(evaluate(value, expansionFor(interpreter, task, [])))
   return attributes.includes('l') ? value.toLowerCase() : attributes.includes('u') ? value.toUpperCase() : value
 }
 
 /** Assigns to a variable, or to an element whose subscript has been evaluated. */
-export function setVariable(work: Interpreter, task: Task, target: string, text: string): void {
+export function setVariable(interpreter: Interpreter, task: Task, target: string, text: string): void {
   const { scope } = task
   const [name, key] = splitElement(target)
   assertWritable(scope, name)
   const { array, attributes, exported = scope.options.allexport } = variableOf(scope, name) ?? {}
-  const value = attributes ? nested(work.stack, () => withAttributes(work, task, text, attributes)) : text
+  const value = attributes ? nested(interpreter.stack, () => withAttributes(interpreter, task, text, attributes)) : text
   if (key !== undefined || array) return putElement(scope, name, key ?? '0', value)
   // SECONDS is stored as its difference from the clock.
-  const stored = name === 'SECONDS' ? String((Number(value) || 0) - Math.floor(work.host.now() / 1000)) : value
+  const stored = name === 'SECONDS' ? String((Number(value) || 0) - Math.floor(interpreter.host.now() / 1000)) : value
   if (name === 'OPTIND') delete scope.optionCursor
   putVariable(scope, name, { value: stored, ...(exported && { exported }), ...(attributes && { attributes }) })
 }
 
-export function expansionFor(work: Interpreter, task: Task, outputs: readonly string[]): Expansion {
+export function expansionFor(interpreter: Interpreter, task: Task, outputs: readonly string[]): Expansion {
   const { scope } = task
   const expansion: Expansion = {
-    get: (name) => getVariable(work, task, name),
-    set: (name, value) => setVariable(work, task, name, value),
+    get: (name) => getVariable(interpreter, task, name),
+    set: (name, value) => setVariable(interpreter, task, name, value),
     elements: (name): Elements =>
       specialArray(task, name)?.map((value, at) => [String(at), value]) ?? elementsOf(scope, name),
     size: (name) => specialArray(task, name)?.length ?? sizeOf(scope, name),
@@ -110,12 +112,12 @@ export function expansionFor(work: Interpreter, task: Task, outputs: readonly st
     charge: (steps) => {
       if (steps > 0) charge(scope, steps)
     },
-    stack: work.stack,
+    stack: interpreter.stack,
     options: scope.options,
     positional: scope.positional,
     outputs: [...outputs],
     processSubstitutionCount: 0,
-    files: work.host.files,
+    files: interpreter.host.files,
     directory: scope.directory,
   }
   return expansion
@@ -123,32 +125,32 @@ export function expansionFor(work: Interpreter, task: Task, outputs: readonly st
 
 /** Runs a frame's command substitutions in order. Returns their outputs once all have exited. */
 export function runSubstitutions(
-  work: Interpreter,
+  interpreter: Interpreter,
   task: Task,
-  frame: Extract<Frame, { is: 'node' }>,
+  frame: Extract<Frame, { kind: 'node' }>,
   wordsFor: (outputs: readonly string[]) => readonly Word[],
 ): readonly string[] | undefined {
   if (frame.child !== null) {
-    const child = work.tasks.get(frame.child)!
+    const child = interpreter.tasks.get(frame.child)!
     if (isRunning(child)) return undefined
     const pipe = FIRST_CAPTURE + child.id
-    frame.outputs = [...frame.outputs, work.pipes.get(pipe) ?? '']
+    frame.outputs = [...frame.outputs, interpreter.pipes.get(pipe) ?? '']
     task.scope.lastCode = child.code!
-    work.pipes.delete(pipe)
-    work.tasks.delete(child.id)
+    interpreter.pipes.delete(pipe)
+    interpreter.tasks.delete(child.id)
     frame.child = null
   }
   const words = wordsFor(frame.outputs)
   if (frame.outputs.length >= substitutionsIn(words).length) return frame.outputs
-  const scripts = substitutionsIn(words, expansionFor(work, task, []))
+  const scripts = substitutionsIn(words, expansionFor(interpreter, task, []))
   charge(task.scope, scripts.length >> 1)
-  const pipe = FIRST_CAPTURE + work.nextId
+  const pipe = FIRST_CAPTURE + interpreter.nextId
   const channels = { ...task.channels, 1: { to: 'pipe', pipe } as const }
-  const child = spawn(work, task, [scriptFrame(scripts[frame.outputs.length]!)], channels)
+  const child = spawn(interpreter, task, [scriptFrame(scripts[frame.outputs.length]!)], channels)
   child.scope.depth = (task.scope.depth ?? 0) + 1
   // Unlike ash and dash, bash turns off `set -e` in a command substitution.
   const { options } = child.scope
-  if (options.errexit && !options.inherit_errexit && !work.host.inheritsErrexit)
+  if (options.errexit && !options.inherit_errexit && !interpreter.host.inheritsErrexit)
     child.scope.options = { ...options, errexit: false }
   frame.child = child.id
   return undefined

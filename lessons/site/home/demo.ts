@@ -105,7 +105,7 @@ function disconnect(demo: Demo, name: string | undefined): Demo {
 function sendRequest(demo: Demo): Demo {
   const { world, served, failed, servedBy } = demo
   const { hops, verdict } = trace(machinesOf(world), {
-    from: { of: 'machine', node: CLIENT_NODE },
+    from: { kind: 'machine', node: CLIENT_NODE },
     protocol: 'tcp',
     address: serviceOf(world).address,
     port: 80,

@@ -49,7 +49,7 @@ export const initialSentState = (from: number): SentState => ({
 function openEditor(shell: Shell): Pick<Frame, 'editing' | 'editor'> {
   for (const task of Object.values(shell.tasks)) {
     const top = task.frames.at(-1)
-    if (task.code !== null || top?.is !== 'program' || !Object.hasOwn(EDITORS, top.name)) continue
+    if (task.code !== null || top?.kind !== 'program' || !Object.hasOwn(EDITORS, top.name)) continue
     const path = editedPath(top.argv)
     if (path !== undefined) return { editing: absolutePath(task.scope.directory, path), editor: top.name }
   }

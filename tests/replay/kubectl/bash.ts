@@ -65,8 +65,8 @@ export function runLine(
   const host = hostFor(context)
   let shell: Shell = {
     ...withScript(newShell({ name: 'bash', environment, directory: WORK_DIR }), parsed.script),
-    typed: stdin,
-    typedEnd: true,
+    terminalInput: stdin,
+    isInputClosed: true,
   }
   const until = context.now() + timeout
   let [out, err] = ['', '']

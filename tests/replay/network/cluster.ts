@@ -222,8 +222,8 @@ export function machinesOf({
   const isOpen = (pod: RecordedPod, protocol: Protocol, port: number) =>
     listenersOf(pod).some((open) => open.protocol === protocol && open.port === port)
   const listens = (location: NetworkLocation, protocol: Protocol, _address: string, port: number): boolean => {
-    if (location.of === 'outside') return protocol === 'tcp' && port === OUTSIDE_PORT
-    if (location.of === 'machine')
+    if (location.kind === 'outside') return protocol === 'tcp' && port === OUTSIDE_PORT
+    if (location.kind === 'machine')
       return (
         healthPorts.includes(port) ||
         pods.some(

@@ -206,8 +206,8 @@ function clientOutputs(connection: Connection, source: string, address: string, 
       : `curl: (7) Failed to connect to ${address} port ${port} after <n> ms: Couldn't connect to server`
   const { error, errorAfterMillis, answeredBy, arrivedAt, sourceSeen } = connection
   if (error === undefined) {
-    if (answeredBy!.of === 'outside') return ['answered outside']
-    const responder = answeredBy!.of === 'pod' ? answeredBy!.uid.slice(podUid('').length) : answeredBy!.node
+    if (answeredBy!.kind === 'outside') return ['answered outside']
+    const responder = answeredBy!.kind === 'pod' ? answeredBy!.uid.slice(podUid('').length) : answeredBy!.node
     return [`answered by ${responder} at ${arrivedAt!.address}:${arrivedAt!.port}, saw ${sourceSeen}`]
   }
   // ARP resolution fails three seconds after the first packet from any client, so a later client may see the error
@@ -217,10 +217,10 @@ function clientOutputs(connection: Connection, source: string, address: string, 
 }
 
 function locationOf(source: string, fixtures: Addresses): NetworkLocation {
-  if (source === 'outside') return { of: 'outside' }
-  if (!source.startsWith('pod:')) return { of: 'machine', node: source }
+  if (source === 'outside') return { kind: 'outside' }
+  if (!source.startsWith('pod:')) return { kind: 'machine', node: source }
   const name = source.slice('pod:'.length)
-  return { of: 'pod', node: fixtures[name]!.node, uid: podUid(name) }
+  return { kind: 'pod', node: fixtures[name]!.node, uid: podUid(name) }
 }
 
 /** Enumerates the connections for every possible random endpoint choice. */
@@ -261,7 +261,7 @@ function possibleTexts(
 ): readonly (readonly [Connection, readonly string[]])[] {
   const [, source, address, port] = KEY.exec(key)!
   const from = locationOf(source!, addresses)
-  const options = from.of === 'outside' ? { fromAddress: OUTSIDE_ADDRESS } : {}
+  const options = from.kind === 'outside' ? { fromAddress: OUTSIDE_ADDRESS } : {}
   return everyConnection((draw) =>
     connect(
       { ...machines, draw, ...(hasAffinity ? { hasAffinity } : {}) },
@@ -325,7 +325,7 @@ function* probesOf(
   for (const [key, recorded] of Object.entries(stage.traffic ?? {})) {
     if (key.startsWith('health check of ')) {
       const node = proxyNodes(fixtures)[key.slice('health check of '.length)]!
-      const reached = connect(machines, { of: 'outside' }, node.address, healthPort!, 'tcp', {
+      const reached = connect(machines, { kind: 'outside' }, node.address, healthPort!, 'tcp', {
         fromAddress: OUTSIDE_ADDRESS,
       })
       const actual = reached.error ?? healthCheckResponse(view, 'default/svc', node)

@@ -107,15 +107,15 @@ function machinesFor(fixtures: Fixtures, run: Run, extra: Partial<NetworkTopolog
     extra,
   })
   const dns: NetworkTopology['listens'] = (place, protocol, address, port) =>
-    (place.of === 'pod' && place.uid === podUid(COREDNS.name) && port === 53) ||
+    (place.kind === 'pod' && place.uid === podUid(COREDNS.name) && port === 53) ||
     machines.listens(place, protocol, address, port)
   return { ...machines, listens: dns }
 }
 
 function locationOf(name: string, run: Run): NetworkLocation {
-  if (name === 'outside') return { of: 'outside' }
+  if (name === 'outside') return { kind: 'outside' }
   const pod = run.pods[name]
-  return pod ? { of: 'pod', node: pod.node, uid: podUid(name) } : { of: 'machine', node: name }
+  return pod ? { kind: 'pod', node: pod.node, uid: podUid(name) } : { kind: 'machine', node: name }
 }
 
 function addressOf(to: string, fixtures: Fixtures, run: Run): string {
@@ -180,7 +180,7 @@ function expectedHop(hop: InterfaceHop | ArpHop, named: (name: string) => string
   if (udp) {
     const text = `${frame} ${packetText(packet)} flannel ${packetText(udp.packet)}`
     const ports = [...portsOf(packet), ...portsOf(udp.packet)]
-    return { at, text, ports, length: udp.packet.length, note: udp.packet.note, isArp: false }
+    return { at, text, ports, length: udp.packet.length, note: udp.packet.flagsOrType, isArp: false }
   }
   if (!vxlan)
     return {
@@ -188,7 +188,7 @@ function expectedHop(hop: InterfaceHop | ArpHop, named: (name: string) => string
       text: `${frame} ${packetText(packet)}`,
       ports: portsOf(packet),
       length: packet.length,
-      note: packet.note,
+      note: packet.flagsOrType,
       isArp: false,
     }
   const inner = `${vxlan.frame.source} > ${vxlan.frame.destination} ${packetText(vxlan.packet)}`
@@ -197,7 +197,7 @@ function expectedHop(hop: InterfaceHop | ArpHop, named: (name: string) => string
     text: `${frame} ${packetText(packet)} vxlan ${vxlan.vni} ${inner}`,
     ports: [...portsOf(packet), ...portsOf(vxlan.packet)],
     length: vxlan.packet.length,
-    note: vxlan.packet.note,
+    note: vxlan.packet.flagsOrType,
     isArp: false,
   }
 }
@@ -438,7 +438,7 @@ function resultDifference(traced: Trace, run: Run): string | undefined {
   const answered = /^host=(\S+) version=\S+ local=(\S+) remote=([\d.]+):/.exec(run.result)
   const { verdict, reached } = traced
   if (answered) {
-    if (verdict.outcome !== 'answered' || !reached) return `recorded an answer, ours: ${verdict.words}`
+    if (verdict.outcome !== 'answered' || !reached) return `recorded an answer, ours: ${verdict.explanation}`
     const { destination, destinationPort, source } = reached.packet
     const actual = `${destination}:${destinationPort} ${source}`
     return actual === `${answered[2]} ${answered[3]}`
@@ -448,9 +448,9 @@ function resultDifference(traced: Trace, run: Run): string | undefined {
   if (run.result.includes('Connection refused'))
     return ['closed', 'rejected'].includes(verdict.outcome)
       ? undefined
-      : `recorded connection refused, ours: ${verdict.words}`
+      : `recorded connection refused, ours: ${verdict.explanation}`
   if (run.result.includes('0% packet loss') && !run.result.includes('100% packet loss'))
-    return verdict.outcome === 'answered' ? undefined : `recorded an answer, ours: ${verdict.words}`
+    return verdict.outcome === 'answered' ? undefined : `recorded an answer, ours: ${verdict.explanation}`
   if (run.result.includes('100% packet loss') || run.result.includes('timed out'))
     return verdict.outcome === 'answered' ? 'recorded no answer, ours answers' : undefined
   return undefined
@@ -478,8 +478,8 @@ function walkDifference(fixtures: Fixtures, item: Item, run: Run): string | unde
       .map((hop) => expectedHop(hop, named))
       .filter(({ at }) => tapped(at))
   const directions: FlowDirection[] = [
-    { first: seen(cold.hops.slice(0, cold.turn)), later: seen(warm.hops.slice(0, warm.turn)), started: 0 },
-    { first: seen(cold.hops.slice(cold.turn)), later: seen(warm.hops.slice(warm.turn)), started: 0 },
+    { first: seen(cold.hops.slice(0, cold.replyStart)), later: seen(warm.hops.slice(0, warm.replyStart)), started: 0 },
+    { first: seen(cold.hops.slice(cold.replyStart)), later: seen(warm.hops.slice(warm.replyStart)), started: 0 },
   ]
   const fixed = new Set([0, 53, 80, 81, 5000, 5300, 8285, 8472, 30081, 30082])
   const isOld = ({ arp = '' }: RecordedHop) =>

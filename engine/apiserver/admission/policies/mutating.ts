@@ -40,10 +40,10 @@ function applyConfiguration(object: Draft, configuration: unknown, shape: Shape)
 /** A nested object's type name must match its path, such as `Object.spec.template`. */
 function checkTypeNames(value: Value, path: string): string | undefined {
   if (isList(value)) return value.map((item) => checkTypeNames(item, path)).find(Boolean)
-  if (!isTaggedValue(value) || !isMap(value.is as Value)) return undefined
+  if (!isTaggedValue(value) || !isMap(value.value as Value)) return undefined
   if (value.type !== path)
     return `type mismatch: unexpected type name "${value.type}", expected "${path}", which matches field name path from root Object type`
-  const fields = value.is as ReadonlyMap<Value, Value>
+  const fields = value.value as ReadonlyMap<Value, Value>
   return [...fields].map(([name, inner]) => checkTypeNames(inner, `${path}.${name}`)).find(Boolean)
 }
 

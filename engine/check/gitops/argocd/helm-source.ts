@@ -8,7 +8,7 @@ import { readValues } from '../../../helm/chart/chart.ts'
 import { mergeMaps } from '../../../helm/chart/coalesce.ts'
 import { parseInto, typedValue, type ValueParser } from '../../../helm/chart/strvals.ts'
 import { fromJson } from '../../../helm/functions/formats.ts'
-import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
+import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import type { ValueMap } from '../../../lang/go-template/values.ts'
 import { isMap } from '../../../std/json-value.ts'
 import type { Finding } from '../../manifests/finding.ts'
@@ -42,8 +42,10 @@ function layerOf(field: Field | Finding, text = ''): ValuesLayer | Finding {
   if (isFinding(field)) return field
   const { value = {}, placeOf } = field
   if (!isMap(value)) return errorAt(placeOf([]), RULE, 'Helm values must be a mapping', 'Write them as "key: value".')
-  const values = /\n---/.test(text) ? orFaultOrLimit(() => readValues(text, 'invalid values')) : fromJson(value)
-  return isFault(values) ? errorAt(placeOf([]), RULE, values.fault) : { values: values as ValueMap, placeOf }
+  const values = /\n---/.test(text)
+    ? catchTemplateOrLimitError(() => readValues(text, 'invalid values'))
+    : fromJson(value)
+  return isTemplateError(values) ? errorAt(placeOf([]), RULE, values.message) : { values: values as ValueMap, placeOf }
 }
 
 function inlineLayer(files: FileTree, helm: Field): ValuesLayer | Finding {
@@ -77,9 +79,11 @@ function parametersOf(source: Source, helm: Field): readonly (Parameter | Findin
 
 function parameterLayer(earlier: ValueMap, { entry, text, parse }: Parameter): ValuesLayer | Finding {
   const name = textAt(entry, 'name')
-  const values = orFaultOrLimit(() => valuesSetBy(earlier, (table) => parseInto(table, `${name}=${text}`, parse)))
-  if (isFault(values))
-    return errorAt(placeAt(entry, 'name'), RULE, `the Helm parameter "${name}" is invalid: ${values.fault}`)
+  const values = catchTemplateOrLimitError(() =>
+    valuesSetBy(earlier, (table) => parseInto(table, `${name}=${text}`, parse)),
+  )
+  if (isTemplateError(values))
+    return errorAt(placeAt(entry, 'name'), RULE, `the Helm parameter "${name}" is invalid: ${values.message}`)
   return { values, placeOf: () => placeAt(entry, 'value') }
 }
 

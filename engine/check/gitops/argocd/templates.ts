@@ -10,8 +10,8 @@ import { dateFunctions } from '../../../helm/functions/dates.ts'
 import { fromJson } from '../../../helm/functions/formats.ts'
 import { randomFunctions } from '../../../helm/functions/random.ts'
 import { functions } from '../../../lang/go-template/call.ts'
+import { catchTemplateError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import { addDefinitions, executeDefinition, parseFor, type TemplateSet } from '../../../lang/go-template/execute.ts'
-import { isFault, orFault } from '../../../lang/go-template/fault.ts'
 import { newMeter } from '../../../lang/go-template/meter.ts'
 import type { Value } from '../../../lang/go-template/values.ts'
 import { enforce, type Limit, newBudget, spend } from '../../../std/budget.ts'
@@ -85,9 +85,10 @@ export function rendererOf(spec: Field, title: string): Renderer {
   const budget = newBudget(OUTPUT)
   const render: Renderer = (field, parameters, findings) => {
     const renderText = (text: string): string => {
-      const result = text.includes('{{') ? orFault(() => replace(text, parameters)) : text
-      if (isFault(result)) findings.push(errorAt(placeAt(field), 'invalid-template', `${title}: ${result.fault}`))
-      const rendered = isFault(result) ? text : result
+      const result = text.includes('{{') ? catchTemplateError(() => replace(text, parameters)) : text
+      if (isTemplateError(result))
+        findings.push(errorAt(placeAt(field), 'invalid-template', `${title}: ${result.message}`))
+      const rendered = isTemplateError(result) ? text : result
       spend(budget, rendered.length)
       return rendered
     }

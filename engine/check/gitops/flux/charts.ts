@@ -4,7 +4,7 @@
  * Upstream: github.com/fluxcd/source-controller
  */
 import { readValues } from '../../../helm/chart/chart.ts'
-import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
+import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import { findingAt, namespaceOf, pathText } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { type FileTree, isFile, isFolder } from '../../sources/file-tree.ts'
@@ -63,9 +63,10 @@ function withValuesFiles(
       return []
     }
     const text = textOf(files, file)
-    const values = orFaultOrLimit(() => readValues(text, `failed to parse ${name}`))
-    if (!isFault(values)) return [{ file, values, placeOf: (at: readonly string[]) => placeInValues(file, text, at) }]
-    notes.findings.push(findingAt(owner, field, 'error', { rule: 'invalid-values', message: values.fault }))
+    const values = catchTemplateOrLimitError(() => readValues(text, `failed to parse ${name}`))
+    if (!isTemplateError(values))
+      return [{ file, values, placeOf: (at: readonly string[]) => placeInValues(file, text, at) }]
+    notes.findings.push(findingAt(owner, field, 'error', { rule: 'invalid-values', message: values.message }))
     return []
   })
   if (notes.findings.length > before) return undefined

@@ -7,7 +7,7 @@ import { readValues } from '../../../helm/chart/chart.ts'
 import { mergeMaps, type Table } from '../../../helm/chart/coalesce.ts'
 import { parseInto, parseLiteralInto, typedValue } from '../../../helm/chart/strvals.ts'
 import { fromJson } from '../../../helm/functions/formats.ts'
-import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
+import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import type { ValueMap } from '../../../lang/go-template/values.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import type { Place } from '../../manifests/finding.ts'
@@ -98,8 +98,8 @@ function unusable(reference: Reference, fault: string, secretFault: string, note
 function documentLayer(scope: Scope, { reference, key, holder, text }: Entry, notes: Notes): readonly ValuesLayer[] {
   if (!holder || text === undefined) return []
   const subject = `key "${key}" of ${subjectOf(reference)}`
-  const read = orFaultOrLimit(() => readValues(text, subject))
-  if (isFault(read)) return unusable(reference, read.fault, `${subject} is not a valid YAML mapping`, notes)
+  const read = catchTemplateOrLimitError(() => readValues(text, subject))
+  if (isTemplateError(read)) return unusable(reference, read.message, `${subject} is not a valid YAML mapping`, notes)
   const values = isEncrypted(read as JsonObject) ? (withoutEncryption(read as JsonObject) as ValueMap) : read
   return [{ values, placeOf: (path) => placeInHolder(scope, holder, key, text, path) }]
 }
@@ -125,9 +125,9 @@ function pathLayer(
       )
   }
   const merged = earlier.map(({ values }) => values).reduce<ValueMap>(mergeMaps, {})
-  const values = orFaultOrLimit(() => valuesSetBy(merged, setIn))
+  const values = catchTemplateOrLimitError(() => valuesSetBy(merged, setIn))
   const secretFault = `key "${key}" of ${subjectOf(reference)} and its targetPath are not valid for helm --set. Escape any commas in the value`
-  if (isFault(values)) return unusable(reference, values.fault, secretFault, notes)
+  if (isTemplateError(values)) return unusable(reference, values.message, secretFault, notes)
   return [{ values, placeOf: () => holder?.placeOf(['data', key]) ?? from.placeOf(path.map(String)) }]
 }
 

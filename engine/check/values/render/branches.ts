@@ -1,6 +1,6 @@
 /** Numbers the branches of a chart's templates. */
 import { type Chart, isLibrary } from '../../../helm/chart/chart.ts'
-import { isFault, recovering } from '../../../lang/go-template/fault.ts'
+import { isTemplateError, recovering } from '../../../lang/go-template/errors.ts'
 import { type Control, type Definition, type Node, parseDefinitions } from '../../../lang/go-template/parser.ts'
 import { lazy } from '../../../std/cache.ts'
 import type { Place } from '../../manifests/finding.ts'
@@ -29,7 +29,7 @@ const controlsIn = (nodes: readonly Node[]): readonly Control[] =>
 /** A template that cannot be parsed has no branches. Rendering reports it. */
 function offsetsIn([name, text]: Template): readonly number[] {
   const definitions = recovering(() => parseDefinitions({ name, text }, () => true))
-  return isFault(definitions) ? [] : definitions.flatMap(({ nodes }) => controlsIn(nodes)).map(({ at }) => at)
+  return isTemplateError(definitions) ? [] : definitions.flatMap(({ nodes }) => controlsIn(nodes)).map(({ at }) => at)
 }
 
 function placeAt(source: Source, chart: Chart, [reported, text]: Template, offset: number): Place {

@@ -5,8 +5,8 @@ import { coalesceValues, processDependencies } from '../../../helm/chart/depende
 import { newOutputCache, type OutputCache } from '../../../helm/chart/output-cache.ts'
 import { fromJson } from '../../../helm/functions/formats.ts'
 import { type DocumentCache, newDocumentCache } from '../../../helm/manifests.ts'
+import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import type { BranchObserver } from '../../../lang/go-template/execute.ts'
-import { isFault, orFaultOrLimit } from '../../../lang/go-template/fault.ts'
 import type { Value, ValueMap } from '../../../lang/go-template/values.ts'
 import { lazy } from '../../../std/cache.ts'
 import type { JsonValue } from '../../../std/json-value.ts'
@@ -95,10 +95,10 @@ export function chartRenderer(release: LoadedRelease): ChartRenderer {
   const series: Series = { ...branchTableOf(source, chart), outputs: newOutputCache(), documents: newDocumentCache() }
   const valuesOf = (one: Chart): ValueMap => coalesceValues(processDependencies(one, values), values)
   // All subcharts together may exceed a limit that the enabled ones do not.
-  const allValues = orFaultOrLimit(() => valuesOf(withAllSubcharts(chart)))
+  const allValues = catchTemplateOrLimitError(() => valuesOf(withAllSubcharts(chart)))
   return {
     chart,
-    values: isFault(allValues) ? valuesOf(chart) : allValues,
+    values: isTemplateError(allValues) ? valuesOf(chart) : allValues,
     branches: series.branches,
     placeOfValue: (path) => placeOfNearest(release.source.given(), path),
     render: (candidate) => renderCandidate(release, series, candidate),

@@ -3,7 +3,7 @@
  *
  * Upstream: text/template/exec.go
  */
-import { isFault, recovering } from '../../../lang/go-template/fault.ts'
+import { isTemplateError, recovering } from '../../../lang/go-template/errors.ts'
 import type { Source } from '../../../lang/go-template/lexer.ts'
 import {
   type Call,
@@ -79,7 +79,7 @@ const CHARACTERS_PER_STEP = 16
 export function parse(analysis: Analysis, source: Source): readonly Definition[] | undefined {
   spend(analysis.steps, 1 + Math.floor(source.text.length / CHARACTERS_PER_STEP))
   const parsed = recovering(() => parseDefinitions(source, () => true))
-  return isFault(parsed) ? undefined : parsed
+  return isTemplateError(parsed) ? undefined : parsed
 }
 
 function guarded<Result>(analysis: Analysis, truth: Truth, body: () => Result): Result {
@@ -183,7 +183,7 @@ function evaluateOperand(frame: Frame, operand: Operand, dot: Term, args: readon
     const term = keys.reduce((map, key) => select(analysis, map, key), start)
     return keys.length < names.length ? callMethod(analysis, term, names.at(-1)!, args) : term
   }
-  switch (operand.is) {
+  switch (operand.kind) {
     case 'dot':
       return dot
     case 'nil':
@@ -209,7 +209,7 @@ function evaluateOperand(frame: Frame, operand: Operand, dot: Term, args: readon
 function evaluateCall(frame: Frame, { operands: [first, ...others] }: Call, dot: Term, piped: Term | undefined): Term {
   spend(frame.analysis.steps, 1 + others.length)
   const args = [...others.map((one) => () => evaluateOperand(frame, one, dot)), ...(piped ? [() => piped] : [])]
-  if (first.is === 'function') return callFunction(frame, first.name, args)
+  if (first.kind === 'function') return callFunction(frame, first.name, args)
   const terms = args.map((evaluate) => evaluate())
   return evaluateOperand(frame, first, dot, terms)
 }
@@ -241,9 +241,9 @@ function write(frame: Frame, { options }: Term, outer?: Target): void {
 }
 
 function indentOf({ calls }: Pipeline): number | undefined {
-  const call = calls.findLast(({ operands: [first] }) => first.is === 'function' && /^n?indent$/.test(first.name))
+  const call = calls.findLast(({ operands: [first] }) => first.kind === 'function' && /^n?indent$/.test(first.name))
   const width = call?.operands[1]
-  return width?.is === 'number' ? Number(width.text) : undefined
+  return width?.kind === 'number' ? Number(width.text) : undefined
 }
 
 function runBlock(frame: Frame, truth: Truth, nodes: readonly Node[], dot: Term): void {
@@ -312,11 +312,11 @@ function runRange(frame: Frame, { pipeline, body, otherwise }: Control, dot: Ter
 
 function runControl(frame: Frame, control: Control, dot: Term): void {
   const count = frame.variables.length
-  if (control.is === 'range') runRange(frame, control, dot)
+  if (control.kind === 'range') runRange(frame, control, dot)
   else {
     const term = evaluateAndBind(frame, control.pipeline, dot)
     const truth = test(frame.analysis, term)
-    runBlock(frame, truth, control.body, control.is === 'with' ? term : dot)
+    runBlock(frame, truth, control.body, control.kind === 'with' ? term : dot)
     runBlock(frame, not(truth), control.otherwise, dot)
   }
   frame.variables.length = count
@@ -325,14 +325,14 @@ function runControl(frame: Frame, control: Control, dot: Term): void {
 function runNodes(frame: Frame, nodes: readonly Node[], dot: Term): void {
   const { analysis, cursor } = frame
   for (const node of nodes) {
-    if (node.is === 'text') {
+    if (node.kind === 'text') {
       spend(analysis.steps, Math.floor(node.text.length / CHARACTERS_PER_STEP))
       advance(cursor, node.text)
       if (node.text !== '') write(frame, literal(node.text))
-    } else if (node.is === 'action') {
+    } else if (node.kind === 'action') {
       const term = evaluateAndBind(frame, node.pipeline, dot)
       if (node.pipeline.declares.length === 0) write(frame, term, writeAction(cursor, indentOf(node.pipeline)))
-    } else if (node.is === 'template') {
+    } else if (node.kind === 'template') {
       const data = node.pipeline ? evaluateAndBind(frame, node.pipeline, dot) : NIL
       write(frame, include(analysis, literal(node.name), data), writeAction(cursor, undefined))
     } else if ('body' in node) runControl(frame, node, dot)

@@ -2,8 +2,8 @@
 import { type Chart, isLibrary } from '../../../helm/chart/chart.ts'
 import { missingDependencies } from '../../../helm/chart/dependencies.ts'
 import { inParsingOrder, isPartial } from '../../../helm/chart/render.ts'
+import { isTemplateError, recovering } from '../../../lang/go-template/errors.ts'
 import { addDefinitions } from '../../../lang/go-template/execute.ts'
-import { isFault, recovering } from '../../../lang/go-template/fault.ts'
 import type { Definition } from '../../../lang/go-template/parser.ts'
 import { newBudget } from '../../../std/budget.ts'
 import { memoize } from '../../../std/cache.ts'
@@ -97,7 +97,7 @@ export const analyzeChart: (chart: Chart) => ChartUses = memoize((chart: Chart):
     usesInTexts: (texts) => {
       const uses =
         analysis.tplScopes.length > 0 ? recovering(() => usesInTexts(analysis, analysis.tplScopes, texts)) : []
-      return isFault(uses) ? undefined : uses
+      return isTemplateError(uses) ? undefined : uses
     },
   }
 })

@@ -3,14 +3,14 @@ import { hasOwn } from '../../../std/own.ts'
 import { renameKeys } from '../rename-keys.ts'
 import { CONTROLLERS } from './controllers.ts'
 import { KUBELET } from './kubelet.ts'
-import { PROGRAMS } from './programs.ts'
+import { isShellSyntax, PROGRAMS } from './programs.ts'
 import { WORLD } from './world.ts'
 
 /** Keys that hold maps or documents whose keys a user chooses. */
 const USERS_DATA = new Set(['body', 'patch', 'values', 'variables', 'environment', 'env', 'labels', 'annotations'])
 
 const isUsersData = (node: Readonly<Record<string, unknown>>, holder: string): boolean =>
-  USERS_DATA.has(holder) || (hasOwn(node, 'apiVersion') && hasOwn(node, 'metadata'))
+  (USERS_DATA.has(holder) && !isShellSyntax(node)) || (hasOwn(node, 'apiVersion') && hasOwn(node, 'metadata'))
 
 export const toFormat6 = (world: unknown): unknown =>
   renameKeys(world, [...WORLD, ...CONTROLLERS, ...KUBELET, ...PROGRAMS], isUsersData)

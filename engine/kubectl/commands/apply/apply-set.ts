@@ -162,7 +162,7 @@ function updateParent(
   const query = { fieldManager: `${TOOL}-applyset`, ...(dryRun === 'server' && { dryRun: 'All' }) }
   const write = (force: string) => requestObject(invocation.session, { ...request, query: { ...query, force } })
   const first = write('false')
-  const isConflict = isKubectlError(first) && first.by === 'server' && first.status.reason === 'Conflict'
+  const isConflict = isKubectlError(first) && first.origin === 'server' && first.status.reason === 'Conflict'
   const written = isConflict ? write('true') : first
   return isKubectlError(written) ? kubectlError(`failed to update ApplySet: ${messageOf(written)}`) : undefined
 }

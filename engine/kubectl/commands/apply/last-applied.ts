@@ -195,7 +195,7 @@ export const editLastApplied: Command = {
     'windows-line-endings': { kind: 'bool', help: 'Use CRLF line endings.' },
   },
   run: edit,
-  follow: (invocation, progress, ended) =>
+  resume: (invocation, progress, ended) =>
     afterEditor(invocation, progress, ended, (edited) => saveAnnotations(invocation, edited)),
   complete: typeThenNames,
 }

@@ -21,8 +21,8 @@ export function runEditOnCreate(invocation: Invocation): CommandResult {
     labelSelector: flags.text('selector'),
   })
   if (isKubectlError(plan)) return plan
-  const error = plan.is === 'targets' ? combineErrors(plan.errors) : undefined
-  return error ?? editNext(invocation, plan.is === 'targets' ? plan.targets : [])
+  const error = plan.kind === 'targets' ? combineErrors(plan.errors) : undefined
+  return error ?? editNext(invocation, plan.kind === 'targets' ? plan.targets : [])
 }
 
 function editNext(invocation: Invocation, [first, ...left]: readonly Target[]): CommandResult {

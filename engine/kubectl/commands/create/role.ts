@@ -46,7 +46,7 @@ const verbsOf = (flags: Invocation['flags']): readonly string[] => {
 function resolve(session: Session, { resource, group, subresource }: RuleResource): RuleResource | KubectlError {
   const found = resourceFor(session, group ? `${resource}.${group}` : resource, 2)
   if (!isKubectlError(found)) return { resource: found.plural, group: found.group, subresource }
-  return found.by === 'kubectl' ? bareError(found.message) : found
+  return found.origin === 'kubectl' ? bareError(found.message) : found
 }
 
 function validateResources(

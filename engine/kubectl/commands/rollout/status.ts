@@ -107,34 +107,34 @@ interface WatchedWorkload extends ObjectWatchCursor {
 }
 
 interface StatusWatch {
-  readonly places: readonly WatchedWorkload[]
+  readonly workloads: readonly WatchedWorkload[]
   readonly until: Millis
-  readonly refusals: readonly KubectlError[]
+  readonly errors: readonly KubectlError[]
 }
 
 /** Prints a status line for each new watch event. Returns true when there is nothing more to wait for. */
-function pollStatus({ flags, session }: Invocation, place: WatchedWorkload): WatchedWorkload | KubectlError | true {
-  const batch = pollObjectWatch(session, place)
+function pollStatus({ flags, session }: Invocation, workload: WatchedWorkload): WatchedWorkload | KubectlError | true {
+  const batch = pollObjectWatch(session, workload)
   if (isKubectlError(batch)) return batch
   for (const { type, object } of batch.events) {
     if (type === 'DELETED') return kubectlError('object has been deleted')
-    const status = STATUS_VIEWERS[place.groupKind]!(object, flags.number('revision'))
+    const status = STATUS_VIEWERS[workload.groupKind]!(object, flags.number('revision'))
     if (isKubectlError(status)) return status
     writeStdout(session, status.text)
     if (status.done || !flags.on('watch')) return true
   }
-  return { ...place, ...batch.place }
+  return { ...workload, ...batch.cursor }
 }
 
-function continueWatch(invocation: Invocation, { places, until, refusals: errors }: StatusWatch): CommandResult {
-  const [place, ...rest] = places
-  if (!place) return combineErrors(errors)
-  const result = pollStatus(invocation, place)
-  if (result === true) return continueWatch(invocation, { places: rest, until, refusals: errors })
-  if (isKubectlError(result)) return continueWatch(invocation, { places: rest, until, refusals: [...errors, result] })
+function continueWatch(invocation: Invocation, { workloads, until, errors }: StatusWatch): CommandResult {
+  const [workload, ...rest] = workloads
+  if (!workload) return combineErrors(errors)
+  const result = pollStatus(invocation, workload)
+  if (result === true) return continueWatch(invocation, { workloads: rest, until, errors })
+  if (isKubectlError(result)) return continueWatch(invocation, { workloads: rest, until, errors: [...errors, result] })
   const { now } = invocation.session.client
   if (now >= until) return kubectlError('timed out waiting for the condition')
-  return continueWith({ following: { places: [result, ...rest], until, refusals: errors } }, Math.min(200, until - now))
+  return continueWith({ following: { workloads: [result, ...rest], until, errors } }, Math.min(200, until - now))
 }
 
 function run(invocation: Invocation): CommandResult {
@@ -150,9 +150,9 @@ function run(invocation: Invocation): CommandResult {
   if (unsupported) return kubectlError(`no status viewer has been implemented for ${groupKind(unsupported.resource)}`)
   const timeout = flags.number('timeout')
   return continueWatch(invocation, {
-    places: found.targets.map((target) => ({ ...objectCursorFor(target), groupKind: groupKind(target.resource) })),
+    workloads: found.targets.map((target) => ({ ...objectCursorFor(target), groupKind: groupKind(target.resource) })),
     until: timeout > 0 ? session.client.now + timeout : Number.MAX_SAFE_INTEGER,
-    refusals: found.errors,
+    errors: found.errors,
   })
 }
 
@@ -169,6 +169,6 @@ export const rolloutStatus: Command = {
     watch: { kind: 'bool', short: 'w', default: 'true', help: 'Watch until the rollout is complete.' },
   },
   run,
-  follow: (invocation, progress) => continueWatch(invocation, (progress as { following: StatusWatch }).following),
+  resume: (invocation, progress) => continueWatch(invocation, (progress as { following: StatusWatch }).following),
   complete: someTypesThenNames(['deployment', 'daemonset', 'statefulset'], true),
 }

@@ -29,7 +29,7 @@ function backendText(session: Session, namespace: string, backend: JsonObject): 
     labelSelector: `kubernetes.io/service-name=${name}`,
   })
   const service = getTyped(session, `/api/v1/namespaces/${namespace}/services/${name}`)
-  if (isKubectlError(service)) return `${title} (<error: ${service.by === 'server' ? service.message : ''}>)`
+  if (isKubectlError(service)) return `${title} (<error: ${service.origin === 'server' ? service.message : ''}>)`
   const port = listAt(service, 'spec', 'ports').find((entry) =>
     number ? textAt(entry, 'port') === number : textAt(entry, 'name') === portName,
   )

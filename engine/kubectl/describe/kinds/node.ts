@@ -200,7 +200,7 @@ export const describeNode: Describer = (request) => {
     fieldSelector: `spec.nodeName=${name},status.phase!=Succeeded,status.phase!=Failed`,
     limit: chunk,
   })
-  const isForbidden = isKubectlError(pods) && pods.by === 'server' && pods.status.reason === 'Forbidden'
+  const isForbidden = isKubectlError(pods) && pods.origin === 'server' && pods.status.reason === 'Forbidden'
   if (isKubectlError(pods) && !isForbidden) return pods
   const events = nodeEvents(request)
   const slices = getTyped(session, '/apis/resource.k8s.io/v1/resourceslices', {

@@ -30,7 +30,7 @@ export function podsStatusText(
 ): string {
   const path = `/api/v1/namespaces/${textAt(object, 'metadata', 'namespace')}/pods`
   const list = getTyped(session, path, { labelSelector, limit: chunk })
-  if (isKubectlError(list)) return `error in fetching pods: ${list.by === 'server' ? list.message : ''}`
+  if (isKubectlError(list)) return `error in fetching pods: ${list.origin === 'server' ? list.message : ''}`
   const pods = itemsIn(list).filter((pod) => isOwnedBy(pod, textAt(object, 'metadata', 'uid')))
   const count = (phase: string): number => pods.filter((pod) => textAt(pod, 'status', 'phase') === phase).length
   return `${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`

@@ -57,7 +57,7 @@ const printInitDefaults: Step = (ctx) => {
   const kinds = ctx.flags.list('component-configs')
   const unknown = kinds.find((kind) => !own(components, kind))
   if (unknown !== undefined)
-    return { fails: `--component-configs needs to contain some of [${Object.keys(components).sort().join(' ')}]` }
+    return { fatalError: `--component-configs needs to contain some of [${Object.keys(components).sort().join(' ')}]` }
   const cluster = clusterConfiguration({ version: `${seriesOf(kubeadmVersionOf(ctx))}.0` })
   return { out: [formatYaml(INIT_DEFAULTS), cluster, ...kinds.map((kind) => own(components, kind))].join('---\n') }
 }
@@ -79,21 +79,21 @@ const printJoinDefaults: Step = (ctx) => ({
 
 /** Unlike `init`, this rejects unknown fields and kinds. */
 const validate: Step = (ctx) => {
-  if (!ctx.flags.text('config')) return { fails: 'the --config flag is mandatory' }
+  if (!ctx.flags.text('config')) return { fatalError: 'the --config flag is mandatory' }
   const { documents, warnings, error } = readConfigFile(ctx)
   const options = clusterOptionsFrom(documents.ClusterConfiguration ?? {})
   const kubeadm = kubeadmVersionOf(ctx)
   const strict = error ?? warnings.find(([source]) => source === STRICT_DECODING)?.[1]
-  if (strict) return { fails: strict }
-  const fails =
+  if (strict) return { fatalError: strict }
+  const fatalError =
     versionError(resolveVersion(options.version ?? '', kubeadm), kubeadm) ?? joinErrors(clusterErrors(options))
-  return { err: formatWarnings(ctx, warnings), ...(fails ? { fails } : { out: 'ok\n' }) }
+  return { err: formatWarnings(ctx, warnings), ...(fatalError ? { fatalError } : { out: 'ok\n' }) }
 }
 
 const migrate: Step = (ctx) => {
-  if (!ctx.flags.text('old-config')) return { fails: 'the --old-config flag is mandatory' }
+  if (!ctx.flags.text('old-config')) return { fatalError: 'the --old-config flag is mandatory' }
   const { documents, error } = readConfigFile(ctx, 'old-config')
-  if (error) return { fails: error }
+  if (error) return { fatalError: error }
   const text = Object.entries(documents)
     .filter(([, document]) => document!.apiVersion === API_VERSION)
     .map(([kind, document]) =>

@@ -180,7 +180,7 @@ export const loadInitConfiguration =
   (warns: boolean): Step =>
   (ctx): StepResult => {
     const { documents, warnings, error } = readGiven(ctx, ['InitConfiguration', 'ClusterConfiguration'])
-    if (error) return { err: formatWarnings(ctx, warnings), fails: error }
+    if (error) return { err: formatWarnings(ctx, warnings), fatalError: error }
     const {
       JoinConfiguration: _join,
       KubeletConfiguration: kubelet = {},
@@ -191,9 +191,9 @@ export const loadInitConfiguration =
     const [cluster, ipv6] = withoutIpv6(withFlags(own.ClusterConfiguration ?? {}, CLUSTER_FIELDS, ctx.flags))
     const version = resolveVersion(stringAt(cluster, 'kubernetesVersion'), kubeadmVersionOf(ctx))
     const options = { ...clusterOptionsFrom(withSkippedAddOns(cluster, node)), version }
-    const fails =
+    const fatalError =
       versionError(version, kubeadmVersionOf(ctx)) ?? joinErrors(clusterErrors(options)) ?? unsupportedError(node)
-    if (fails) return { err: formatWarnings(ctx, warnings), fails }
+    if (fatalError) return { err: formatWarnings(ctx, warnings), fatalError }
     const all = {
       InitConfiguration: node,
       ClusterConfiguration: cluster,
@@ -203,21 +203,21 @@ export const loadInitConfiguration =
     const ignored = warns
       ? ipv6 + unmodelledWarnings(ctx, all, { ...CLUSTER_FIELDS, ...NODE_FIELDS.InitConfiguration })
       : ''
-    const keeps = {
+    const newData = {
       configuration: clusterConfiguration(options),
       node: formatYaml(node),
       kubelet: formatYaml(kubelet),
       proxy: formatYaml(proxy),
       flags: JSON.stringify(flagsFrom(node, NODE_FIELDS.InitConfiguration)),
     }
-    return { err: formatWarnings(ctx, warnings) + ignored, keeps }
+    return { err: formatWarnings(ctx, warnings) + ignored, newData }
   }
 
 export const loadJoinConfiguration: Step = (ctx) => {
   const { documents, warnings, error } = readGiven(ctx, ['JoinConfiguration'])
   const node = withFlags(documents.JoinConfiguration ?? {}, NODE_FIELDS.JoinConfiguration, ctx.flags)
-  const fails = error ?? unsupportedError(node)
-  if (fails) return { err: formatWarnings(ctx, warnings), fails }
+  const fatalError = error ?? unsupportedError(node)
+  if (fatalError) return { err: formatWarnings(ctx, warnings), fatalError }
   const others = Object.keys(documents)
     .filter((kind) => kind !== 'JoinConfiguration')
     .map(
@@ -232,6 +232,6 @@ export const loadJoinConfiguration: Step = (ctx) => {
     err:
       formatWarnings(ctx, [...warnings, ...others]) +
       unmodelledWarnings(ctx, { JoinConfiguration: node }, NODE_FIELDS.JoinConfiguration),
-    keeps: { node: formatYaml(node), flags: JSON.stringify(flags) },
+    newData: { node: formatYaml(node), flags: JSON.stringify(flags) },
   }
 }

@@ -19,14 +19,14 @@ import { kubeletsOf, serverVersionOf } from './versions.ts'
 
 const VERSION = /^v?\d+\.\d+\.\d+$/
 
-const requireVersion: Step = ({ words }) =>
-  words.length === 1 ? {} : { fails: 'missing one or more required arguments. Required arguments: [version]' }
+const requireVersion: Step = ({ args }) =>
+  args.length === 1 ? {} : { fatalError: 'missing one or more required arguments. Required arguments: [version]' }
 
 const validateTarget: Step = (ctx) => {
-  const [arg = ''] = ctx.words
+  const [arg = ''] = ctx.args
   if (!VERSION.test(arg))
     return {
-      fails: `error execution phase preflight: version "${arg}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
+      fatalError: `error execution phase preflight: version "${arg}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
     }
   const target = `v${arg.replace('v', '')}`
   const [cluster, kubeadm] = [serverVersionOf(ctx), kubeadmVersionOf(ctx)]
@@ -37,24 +37,27 @@ const validateTarget: Step = (ctx) => {
     '',
   ].join('\n')
   const versions = { target, cluster, kubeadm, kubelets: kubeletsOf(ctx) }
-  const { out = '', fails } = enforceVersionPolicies(versions, ctx.flags.on('force'))
-  return { out: chosen + out, keeps: { target }, ...(fails && { fails }) }
+  const { out = '', fatalError } = enforceVersionPolicies(versions, ctx.flags.on('force'))
+  return { out: chosen + out, newData: { target }, ...(fatalError && { fatalError }) }
 }
 
-const requireConfirmation: Step = ({ flags, words }) =>
+const requireConfirmation: Step = ({ flags, args }) =>
   flags.on('yes') || flags.on('force')
     ? {}
-    : { fails: `kubefold does not prompt for confirmation; run kubeadm upgrade apply ${words[0]} --yes` }
+    : { fatalError: `kubefold does not prompt for confirmation; run kubeadm upgrade apply ${args[0]} --yes` }
 
-const targetOf = ({ notes }: KubeadmContext): string => notes.target ?? ''
+const targetOf = ({ workflowData }: KubeadmContext): string => workflowData.target ?? ''
 
 const announceUpgrade: Step = (ctx) => ({
   out: `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${targetOf(ctx)}" (timeout: 5m0s)...\n`,
 })
 
 /** Updates only kubernetesVersion, preserving other edits to the ClusterConfiguration. */
-const newConfiguration = ({ notes }: KubeadmContext) => {
-  const text = (notes.configuration ?? '').replace(/^kubernetesVersion: .*$/m, `kubernetesVersion: ${notes.target}`)
+const newConfiguration = ({ workflowData }: KubeadmContext) => {
+  const text = (workflowData.configuration ?? '').replace(
+    /^kubernetesVersion: .*$/m,
+    `kubernetesVersion: ${workflowData.target}`,
+  )
   return [configMap('kube-system', 'kubeadm-config', { ClusterConfiguration: text })]
 }
 
@@ -97,7 +100,7 @@ export const APPLY_STEPS: readonly Step[] = [
 
 /** The target is the version in the ClusterConfiguration. */
 const targetClusterVersion: Step = (ctx) => ({
-  keeps: { target: clusterOptionsOf(ctx).version ?? '' },
+  newData: { target: clusterOptionsOf(ctx).version ?? '' },
 })
 
 const onControlPlane = (steps: readonly Step[], skipMessage: string): readonly Step[] => [

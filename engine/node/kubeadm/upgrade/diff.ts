@@ -15,15 +15,17 @@ const SEMANTIC_VERSION = /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/
 
 const requireManifests: Step = (ctx) => {
   const path = MANIFESTS.find((candidate) => textAt(ctx, candidate) === undefined)
-  return path ? { fails: `the manifest file "${path}" does not exist: stat ${path}: no such file or directory` } : {}
+  return path
+    ? { fatalError: `the manifest file "${path}" does not exist: stat ${path}: no such file or directory` }
+    : {}
 }
 
 /** Without an argument, the target is the version in the ClusterConfiguration. */
 const chooseTarget: Step = (ctx) => {
-  const target = ctx.words.length === 1 ? ctx.words[0]! : (clusterOptionsOf(ctx).version ?? '')
-  if (SEMANTIC_VERSION.test(target)) return { keeps: { target } }
+  const target = ctx.args.length === 1 ? ctx.args[0]! : (clusterOptionsOf(ctx).version ?? '')
+  if (SEMANTIC_VERSION.test(target)) return { newData: { target } }
   return {
-    fails: /^v?\d/.test(target) ? `illegal version string "${target}"` : `could not parse "${target}" as version`,
+    fatalError: /^v?\d/.test(target) ? `illegal version string "${target}"` : `could not parse "${target}" as version`,
   }
 }
 

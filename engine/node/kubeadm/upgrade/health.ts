@@ -43,13 +43,13 @@ const nodesOf = (ctx: KubeadmContext): readonly Node[] => listObjects<Node>(ctx,
 const createJob: Step = (ctx) => {
   const job = `${NAME}-${EPOCH + ctx.now}`
   const out = '[upgrade] Running cluster health checks\n'
-  if (nodesOf(ctx).every(({ spec }) => spec?.unschedulable)) return { out, keeps: { job: '' } }
+  if (nodesOf(ctx).every(({ spec }) => spec?.unschedulable)) return { out, newData: { job: '' } }
   const { code, message } = callAsAdmin(ctx, ['POST', JOBS, jobFor(job, kubeadmVersionOf(ctx))])
-  return { out, keeps: { job, ...(code !== 201 && { refused: message }) } }
+  return { out, newData: { job, ...(code !== 201 && { refused: message }) } }
 }
 
 const isDone = (ctx: KubeadmContext): boolean => {
-  const { body } = callAsAdmin(ctx, ['GET', `${JOBS}/${ctx.notes.job}`])
+  const { body } = callAsAdmin(ctx, ['GET', `${JOBS}/${ctx.workflowData.job}`])
   const { conditions = [] } = (body as Partial<Job>).status ?? {}
   return conditions.some(({ type, status }) => type === 'Complete' && status === 'True')
 }
@@ -57,7 +57,7 @@ const isDone = (ctx: KubeadmContext): boolean => {
 const JOB_TIMEOUT = seconds(60)
 
 const isReady = ({ status }: Node): boolean =>
-  (status?.conditions ?? []).some(({ type, status: is }) => type === 'Ready' && is === 'True')
+  (status?.conditions ?? []).some(({ type, status: value }) => type === 'Ready' && value === 'True')
 
 function notReadyError(ctx: KubeadmContext): string | undefined {
   const names = nodesOf(ctx)
@@ -75,8 +75,8 @@ function missingManifestsError({ files }: KubeadmContext): string | undefined {
 
 const checkFor = (problem: string | undefined) => () => (problem ? { errors: [problem] } : {})
 
-function jobError({ notes }: KubeadmContext, isInTime: boolean): string | undefined {
-  const { job, refused } = notes
+function jobError({ workflowData }: KubeadmContext, isInTime: boolean): string | undefined {
+  const { job, refused } = workflowData
   if (refused) return `could not create Job "${job}" in the namespace "kube-system": ${refused}`
   return isInTime
     ? undefined
@@ -86,9 +86,9 @@ function jobError({ notes }: KubeadmContext, isInTime: boolean): string | undefi
 const evaluateHealth =
   (prefix: string): Step =>
   (ctx): StepResult => {
-    const { job, refused } = ctx.notes
+    const { job, refused } = ctx.workflowData
     const isInTime = job === '' || refused !== undefined || isDone(ctx)
-    if (!isInTime && ctx.now - ctx.since < JOB_TIMEOUT) return { takes: seconds(1), again: true }
+    if (!isInTime && ctx.now - ctx.since < JOB_TIMEOUT) return { duration: seconds(1), retry: true }
     const checks: readonly Check[] = [
       ['CreateJob', checkFor(jobError(ctx, isInTime))],
       ['ControlPlaneNodesReady', checkFor(notReadyError(ctx))],

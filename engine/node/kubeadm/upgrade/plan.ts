@@ -96,9 +96,9 @@ const printPlan: Step = (ctx) => {
   const cluster = versionsOf(ctx, 'kube-apiserver').at(-1)?.version ?? ''
   const kubeadmVersion = kubeadmVersionOf(ctx)
   const [latest, warning] = latestFor(kubeadmVersion)
-  const [stable = latest] = ctx.words
+  const [stable = latest] = ctx.args
   const series = seriesOf(cluster)
-  const patch = ctx.words[0] ?? releasesIn(series)[0]!
+  const patch = ctx.args[0] ?? releasesIn(series)[0]!
   const upgrades = upgradesFor(cluster, stable, patch)
   const summary = [
     '[upgrade] Fetching available versions to upgrade to',
@@ -114,7 +114,7 @@ const printPlan: Step = (ctx) => {
   const plan = upgrades.map((upgrade) => formatUpgrade(ctx, cluster, upgrade)).join('')
   return {
     out: summary + (plan && plan + CONFIGURATIONS),
-    ...(warning && ctx.words.length === 0 && { err: klogLine('I', EPOCH + ctx.now, 'version.go:260', warning, 640) }),
+    ...(warning && ctx.args.length === 0 && { err: klogLine('I', EPOCH + ctx.now, 'version.go:260', warning, 640) }),
   }
 }
 

@@ -60,7 +60,7 @@ function skippableErrors({ target, kubeadm, kubelets }: Versions): readonly stri
 const formatErrors = (errors: readonly string[]): string => errors.map((error) => `\t- ${error}\n`).join('')
 
 export interface PolicyResult {
-  readonly fails?: string
+  readonly fatalError?: string
   readonly out?: string
 }
 
@@ -69,11 +69,11 @@ export function enforceVersionPolicies(versions: Versions, isForced: boolean): P
   const invalid = 'error execution phase preflight: the version argument is invalid due to these'
   if (fatal.length > 0)
     return {
-      fails: `${invalid} fatal errors:\n\n${formatErrors(fatal)}\nPlease fix the misalignments highlighted above and try upgrading again`,
+      fatalError: `${invalid} fatal errors:\n\n${formatErrors(fatal)}\nPlease fix the misalignments highlighted above and try upgrading again`,
     }
   if (others.length === 0) return {}
   if (!isForced)
-    return { fails: `${invalid} errors:\n\n${formatErrors(others)}\nCan be bypassed if you pass the --force flag` }
+    return { fatalError: `${invalid} errors:\n\n${formatErrors(others)}\nCan be bypassed if you pass the --force flag` }
   return {
     out: `[upgrade/preflight] Found ${others.length} potential version compatibility errors but skipping since the --force flag is set: \n\n${formatErrors(others)}`,
   }

@@ -31,13 +31,13 @@ export const configureKubelet: Step = (ctx) => {
   writeFiles(ctx, { [`${directory}/config.yaml`]: textAt(ctx, KUBELET_CONFIG) ?? '', [KUBELET_CONFIG]: own })
   return {
     err: klogLine('W', EPOCH + ctx.now, 'postupgrade.go:105', warning, 640),
-    keeps: { directory },
+    newData: { directory },
   }
 }
 
-export const reportKubeletConfig: Step = ({ notes }) => ({
+export const reportKubeletConfig: Step = ({ workflowData }) => ({
   out: [
-    `[upgrade] Backing up kubelet config file to ${notes.directory}/config.yaml`,
+    `[upgrade] Backing up kubelet config file to ${workflowData.directory}/config.yaml`,
     '[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"',
     `[kubelet-start] Writing kubelet configuration to file "${KUBELET_CONFIG}"`,
     '[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!',

@@ -37,7 +37,8 @@ const PREFIX = '[upgrade/staticpods]'
 
 export const manifestPathOf = (component: string): string => `/etc/kubernetes/manifests/${component}.yaml`
 
-const backupOf = ({ notes }: KubeadmContext, component: string): string => `${notes.backup}/${component}.yaml`
+const backupOf = ({ workflowData }: KubeadmContext, component: string): string =>
+  `${workflowData.backup}/${component}.yaml`
 
 /** `2026-01-05-09-10-00` */
 const timestampSuffix = (ctx: KubeadmContext): string => timestamp(ctx.now).slice(0, 19).replaceAll(/[T:]/g, '-')
@@ -55,7 +56,7 @@ const begin: Step = (ctx) => {
   const number = Math.floor(ctx.host.draw('manifests', ctx.now) * 4_000_000_000)
   return {
     out: `${PREFIX} Writing new Static Pod manifests to "/etc/kubernetes/tmp/kubeadm-upgraded-manifests${number}"\n`,
-    keeps: { backup: tempDirectory(ctx, 'kubeadm-backup-manifests'), replaced: '' },
+    newData: { backup: tempDirectory(ctx, 'kubeadm-backup-manifests'), replaced: '' },
   }
 }
 
@@ -74,7 +75,7 @@ const replace =
     const isTouched = hasChanged(ctx, component) || (component === 'etcd' && hasChanged(ctx, 'kube-apiserver'))
     if (!isTouched) {
       const out = `${preparing}${PREFIX} Current and new manifests of ${component} are equal, skipping upgrade\n`
-      return { out, keeps: { waits: '' } }
+      return { out, newData: { waits: '' } }
     }
     const names = ctx.flags.on('certificate-renewal') ? CERTIFICATES[component]! : []
     for (const name of names) renewNamed(ctx, name)
@@ -85,27 +86,27 @@ const replace =
     const hash = hasChanged(ctx, component) ? hashOf(ctx, component) : 'as before'
     writeFiles(ctx, { [backup]: textAt(ctx, path) ?? '', [path]: newManifests(ctx)[path]! })
     const waiting = `${PREFIX} Waiting for the kubelet to restart the component\n${PREFIX} This can take up to 5m0s\n`
-    const replaced = `${ctx.notes.replaced} ${component}`.trim()
-    return { out: preparing + renewed + moved + waiting, keeps: { waits: hash, replaced }, takes: seconds(1) }
+    const replaced = `${ctx.workflowData.replaced} ${component}`.trim()
+    return { out: preparing + renewed + moved + waiting, newData: { waits: hash, replaced }, duration: seconds(1) }
   }
 
 const RESTART_TIMEOUT = minutes(5)
 
 /** Restores the old manifests. etcd is rolled back only if it was the component that failed. */
 function rollBack(ctx: KubeadmContext, component: string): StepResult {
-  for (const replaced of (ctx.notes.replaced ?? '').split(' '))
+  for (const replaced of (ctx.workflowData.replaced ?? '').split(' '))
     if (replaced !== 'etcd' || component === 'etcd')
       writeFiles(ctx, { [manifestPathOf(replaced)]: textAt(ctx, backupOf(ctx, replaced)) ?? '' })
   const cause = `static Pod hash for component ${component} on Node ${machineName(ctx)} did not change after 5m0s: context deadline exceeded`
   return {
-    fails: `error execution phase control-plane: couldn't complete the static pod upgrade: couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${cause}`,
+    fatalError: `error execution phase control-plane: couldn't complete the static pod upgrade: couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${cause}`,
   }
 }
 
 const waitForComponent =
   (component: string): Step =>
   (ctx): StepResult => {
-    const { waits = '' } = ctx.notes
+    const { waits = '' } = ctx.workflowData
     if (waits === '') return {}
     const hash = hashOf(ctx, component)
     const pods = hash === '' || hash === waits ? [] : componentPods(ctx, component)
@@ -113,7 +114,7 @@ const waitForComponent =
       return {
         out: `[apiclient] Found ${pods.length} Pods for label selector component=${component}\n${PREFIX} Component "${component}" upgraded successfully!\n`,
       }
-    return ctx.now - ctx.since < RESTART_TIMEOUT ? { takes: seconds(1), again: true } : rollBack(ctx, component)
+    return ctx.now - ctx.since < RESTART_TIMEOUT ? { duration: seconds(1), retry: true } : rollBack(ctx, component)
   }
 
 const finish: Step = (ctx) => {

@@ -137,14 +137,14 @@ export function startProcess(context: ContainerContext): PodRecord {
     initialEnvironment: initialEnvironmentOf(context),
   }
   checkUsageAfterStart(ctx, mainProcess.program)
-  const { beginning, configDir } = ctx.deps.programs.get(mainProcess.program)
+  const { precomputedStart, configDir } = ctx.deps.programs.get(mainProcess.program)
   const { readOnlyRootFilesystem, capabilities } = container.securityContext ?? {}
   const isConfined = created.uid !== 0 || readOnlyRootFilesystem || capabilities?.drop
   const needsFullStart = isConfined || isControlCommand(mainProcess.argv) || isMounted(container, configDir)
-  if (beginning && !needsFullStart && arePortsFree(record, beginning[1].listens))
+  if (precomputedStart && !needsFullStart && arePortsFree(record, precomputedStart[1].listens))
     return persistChanges(
       context,
-      cacheStart(context, applyOutput(ctx, markRunning(context), mainProcess, ...beginning, false)),
+      cacheStart(context, applyOutput(ctx, markRunning(context), mainProcess, ...precomputedStart, false)),
     )
   const waiting = { ...markRunning(context), processes: withProcess(record.processes, mainProcess) }
   return deliverInput(ctx, persistChanges(context, waiting), created.id, { type: 'start' })
@@ -251,7 +251,7 @@ export function deliverWithOutput(
     },
     draw: ctx.at.draw,
     hostKeys: ctx.at.hostKeys,
-    isFirst: instance.purpose.kind === 'main',
+    isPid1: instance.purpose.kind === 'main',
     hasInput: instance.purpose.kind === 'main' ? container.stdin === true : instance.purpose.kind === 'session',
     isAtTerminal:
       instance.purpose.kind === 'main'
@@ -316,7 +316,7 @@ function writeToMainProcess(ctx: NodeContext, record: PodRecord, id: string, tex
 
 /** Keeps a pending timer, unless this input is that timer firing. */
 const withPendingTimer = (instance: Process, input: ProgramInput, output: ProgramOutput): ProgramOutput =>
-  output.wakeAt === undefined && instance.wakeAt !== undefined && input.type !== 'woke'
+  output.wakeAt === undefined && instance.wakeAt !== undefined && input.type !== 'timer'
     ? { ...output, wakeAt: instance.wakeAt }
     : output
 

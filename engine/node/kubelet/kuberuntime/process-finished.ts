@@ -26,7 +26,7 @@ export function onExecFinished(ctx: NodeContext, record: PodRecord, instance: Pr
 
 /** The Pod's status is computed again when a stand-in gains or loses a dependency. */
 function resumeProcess(ctx: NodeContext, record: PodRecord, { id, unmetNeed }: Process): PodRecord {
-  const next = deliverInput(ctx, record, id, { type: 'woke' })
+  const next = deliverInput(ctx, record, id, { type: 'timer' })
   const hasChanged = !unmetNeed !== !processById(next.processes, id)?.unmetNeed
   return hasChanged && ctx.machine.kubelet.running && next.worker.phase === 'syncing' ? requestSync(ctx, next) : next
 }

@@ -54,7 +54,7 @@ export function updateCalico(ctx: NodeContext, change: Partial<CalicoNetwork>): 
 }
 
 /** Sends a request as calico-node's ServiceAccount. */
-export function askAsCalico(ctx: NodeContext, request: ApiRequest): void {
+export function requestAsCalico(ctx: NodeContext, request: ApiRequest): void {
   const serviceAccount = ctx.machine.network.calico?.serviceAccount
   if (serviceAccount) ctx.effects.push({ kind: 'request', request: { ...request, serviceAccount } })
 }
@@ -67,7 +67,7 @@ export function recordAffinity(ctx: NodeContext, cidr: string): void {
   const name = `${node}-${cidr.replace(/[./]/g, '-')}`
   const spec = { cidr, deleted: 'false', node, state: 'confirmed' }
   const body = { apiVersion: CALICO_API, kind: 'BlockAffinity', metadata: { name }, spec }
-  askAsCalico(ctx, { verb: 'create', resource: 'blockaffinities.crd.projectcalico.org', name, body })
+  requestAsCalico(ctx, { verb: 'create', resource: 'blockaffinities.crd.projectcalico.org', name, body })
 }
 
 /** Claims a free block. The search starts at a hash of the node's name, so that nodes rarely compete. */

@@ -71,7 +71,7 @@ function dial(query: Query, host: NodeHost): HttpResponse {
 
 function runCommand(query: Query, host: NodeHost): HttpResponse {
   const command = query.get('shellCommand') || query.get('cmd') || ''
-  const shellHost = { ...host, argv: ['sh', '-c', command], isFirst: false, hasInput: false }
+  const shellHost = { ...host, argv: ['sh', '-c', command], isPid1: false, hasInput: false }
   const [, { printed = [], stderr = '', exit }] = shell.run(undefined, { type: 'start' }, shellHost)
   const output = printed.map(({ text }) => text).join('') + stderr
   const error = exit === undefined ? 'kubefold does not wait for this command' : exit > 0 ? `exit status ${exit}` : ''

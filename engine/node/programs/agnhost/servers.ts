@@ -66,7 +66,7 @@ export const livenessServer: Program<number> = {
 interface HealthServerState {
   readonly startedAt: Millis
   /** The status forced through /make-serving or /make-not-serving. */
-  readonly made?: ServingStatus
+  readonly forcedStatus?: ServingStatus
 }
 
 const STATUS_BY_PATH: Readonly<Record<string, ServingStatus>> = {
@@ -74,7 +74,7 @@ const STATUS_BY_PATH: Readonly<Record<string, ServingStatus>> = {
   '/make-not-serving': 'NOT_SERVING',
 }
 
-function healthOf({ startedAt, made: forced }: HealthServerState, host: ProgramHost): ServingStatus {
+function healthOf({ startedAt, forcedStatus: forced }: HealthServerState, host: ProgramHost): ServingStatus {
   const healthyFor = flagNumber(host, 'delay-unhealthy-sec', -1)
   const isOver = healthyFor >= 0 && host.now() - startedAt >= seconds(healthyFor)
   return forced === 'NOT_SERVING' || isOver ? 'NOT_SERVING' : 'SERVING'
@@ -93,7 +93,7 @@ export const grpcHealthChecking: Program<HealthServerState> = {
       return [state, { response: healthOfService(request, flagText(host, 'service') ?? '', healthOf(state, host)) }]
     const forced = own(STATUS_BY_PATH, pathOf(request))
     if (!forced) return [state, { response: textResponse('404 page not found\n', 404) }]
-    return [{ ...state, made: forced }, { response: textResponse(`${(host.now() - state.startedAt) / 1000}s`) }]
+    return [{ ...state, forcedStatus: forced }, { response: textResponse(`${(host.now() - state.startedAt) / 1000}s`) }]
   },
 }
 
@@ -197,7 +197,7 @@ export const guestbook: Program<Guestbook> = {
     if (input.type === 'start')
       return [EMPTY_BOOK, { listens: [flagNumber(host, 'http-port', 80)], wakeAt: host.now() + 1 }]
     if (input.type === 'signal') return [book, { exit: GO_EXITS.SIGTERM }]
-    if (input.type === 'woke') return register(book, host)
+    if (input.type === 'timer') return register(book, host)
     if (input.type !== 'http') return [book, {}]
     const [next, response] = handleGuestbook(book, input.request, host)
     return [next, { response }]

@@ -10,7 +10,7 @@ import { type Directive, errnoText, fail } from '../../../images/nginx/configura
 import { workerOf } from '../../../images/nginx/request-handler.ts'
 
 const everyDirective = (directives: readonly Directive[]): readonly Directive[] =>
-  directives.flatMap((directive) => [directive, ...everyDirective(directive.inside)])
+  directives.flatMap((directive) => [directive, ...everyDirective(directive.children)])
 
 const CONFIG_DIR = '/etc/nginx'
 

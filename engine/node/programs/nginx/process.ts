@@ -30,9 +30,9 @@ const emergLog = (host: NodeHost, text: string): string => `${errorLogLine(host,
 
 /** Collects the directives that name an upstream host. */
 const upstreamDirectives = (directive: Directive): readonly Directive[] => {
-  const { name, args, inside } = directive
+  const { name, args, children } = directive
   const namesUpstream = name === 'proxy_pass' || (name === 'server' && args.length > 0)
-  return [...(namesUpstream ? [directive] : []), ...inside.flatMap(upstreamDirectives)]
+  return [...(namesUpstream ? [directive] : []), ...children.flatMap(upstreamDirectives)]
 }
 
 /** nginx resolves upstream hosts at startup and fails if one does not resolve. */

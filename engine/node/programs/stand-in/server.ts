@@ -148,7 +148,7 @@ export const standInServer: NodeProgram<State> = {
   ignoresEnvironment: true,
   run: (state = SERVING, input, host) => {
     if (input.type === 'start') return start(host)
-    if (input.type === 'woke') return wake(state, host)
+    if (input.type === 'timer') return wake(state, host)
     if (input.type === 'signal' && STOP_SIGNALS.includes(input.signal)) return terminate(state, host)
     return [state, input.type === 'http' ? { response: respond(input.request, host) } : {}]
   },

@@ -10,7 +10,7 @@ import { absolutePath, type CommandHost } from '../../../shell/command.ts'
 import { sizeInBytes, sliceBytes } from '../../../shell/commands/bytes.ts'
 import { deviceChunk, isDevice } from '../../../shell/devices.ts'
 import { own } from '../../../std/own.ts'
-import { NO_SPACE, roomFor } from '../free-space.ts'
+import { freeSpaceFor, NO_SPACE } from '../free-space.ts'
 import type { NodeHost } from '../node-host.ts'
 import { isBusybox } from './kernel-view.ts'
 import { OOM_KILLED, type WriteResult } from './large-files.ts'
@@ -70,7 +70,7 @@ export function dd(host: NodeHost, { argv, directory, draw }: CommandHost): Writ
   if (!source) return { err: `dd: can't open '${operands.if}': No such file or directory\n`, code: 1 }
   const requested = Math.min(source.size, count * block)
   const to = absolutePath(directory, operands.of)
-  const room = to === '/dev/null' ? undefined : roomFor(host, to)
+  const room = to === '/dev/null' ? undefined : freeSpaceFor(host, to)
   const copied = room ? Math.min(requested, room.bytes, room.untilOomKill) : requested
   if (copied === Number.POSITIVE_INFINITY)
     return { err: `dd: kubefold does not model unbounded copies: specify count=\n`, code: 1 }

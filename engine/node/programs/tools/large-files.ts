@@ -18,7 +18,7 @@ import { parseArguments } from '../../../shell/commands/arguments.ts'
 import type { Millis } from '../../../std/time.ts'
 import { sizeOf } from '../../kubelet/eviction/local-storage.ts'
 import { requestUsageCheck } from '../../kubelet/eviction/state.ts'
-import { killForMemory, NO_SPACE, roomFor } from '../free-space.ts'
+import { freeSpaceFor, killForMemory, NO_SPACE } from '../free-space.ts'
 import type { NodeHost } from '../node-host.ts'
 
 export const OOM_KILLED = 'OOM-killed'
@@ -62,7 +62,7 @@ export function fallocate(host: NodeHost, { argv, directory }: CommandHost): Wri
   if (!(length > 0)) return failure('invalid length value specified')
   const path = absolutePath(directory, name)
   const existing = host.files().stat(path)
-  const { bytes, untilOomKill } = roomFor(host, path)
+  const { bytes, untilOomKill } = freeSpaceFor(host, path)
   const isInMemory = mountFor(host.files().mounts, path).fileSystem === 'tmpfs'
   const isRefused = isInMemory && length > bytes
   const size = Math.max(existing ? sizeOf(existing) : 0, isRefused ? 0 : Math.min(length, bytes, untilOomKill))

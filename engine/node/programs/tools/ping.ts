@@ -39,9 +39,9 @@ const probeFrom =
 const isFailure = (reply: Echo | FetchFailure): reply is FetchFailure => 'error' in reply
 
 /** The round-trip time in microseconds. It is longer between machines, and for the first packet because of ARP. */
-function roundTrip(draw: Draw, { isFar, address }: Echo, sequence: number, now: Millis): number {
+function roundTrip(draw: Draw, { isRemote, address }: Echo, sequence: number, now: Millis): number {
   const random = draw('round trip', address, sequence, now)
-  const base = isFar ? 280 + random * 240 : 48 + random * 60
+  const base = isRemote ? 280 + random * 240 : 48 + random * 60
   return Math.round(sequence === 0 ? base * 1.8 : base)
 }
 
@@ -49,12 +49,12 @@ const millis = (micros: number): string => (micros / 1000).toFixed(3)
 
 interface PingState {
   readonly address: string
-  readonly begun: Millis
+  readonly startedAt: Millis
   readonly sent: number
   /** The round-trip times of the replies. */
   readonly times: readonly number[]
   readonly errors?: number
-  readonly isOver: boolean
+  readonly isFinished: boolean
   /** The name did not resolve, and the error is reported after a delay. */
   readonly isUnknown?: boolean
 }
@@ -109,7 +109,7 @@ const ICMP_ERRORS: Readonly<Record<number, string>> = {
 function errorReport({ exceededMtu, icmpError }: Echo, sequence: number): CommandOutput | undefined {
   if (exceededMtu !== undefined) return { stderr: `ping: local error: message too long, mtu=${exceededMtu}\n` }
   if (!icmpError) return undefined
-  const text = ICMP_ERRORS[icmpTypeOf(icmpError.note)[1]] ?? `Frag needed and DF set (mtu = ${icmpError.mtu})`
+  const text = ICMP_ERRORS[icmpTypeOf(icmpError.flagsOrType)[1]] ?? `Frag needed and DF set (mtu = ${icmpError.mtu})`
   return { stdout: `From ${icmpError.from} icmp_seq=${sequence + 1} ${text}\n` }
 }
 
@@ -122,8 +122,8 @@ const IPUTILS: PingFormat = {
     return `${size + 8} bytes from ${address}: icmp_seq=${sequence + 1} ttl=${ttl} time=${shown} ms\n`
   },
   end: (name, pingState, now) => {
-    const { sent, times, begun, errors } = pingState
-    const totals = `${sent} packets transmitted, ${times.length} received, ${errors ? `+${errors} errors, ` : ''}${loss(pingState)}, time ${now - begun}ms\n`
+    const { sent, times, startedAt, errors } = pingState
+    const totals = `${sent} packets transmitted, ${times.length} received, ${errors ? `+${errors} errors, ` : ''}${loss(pingState)}, time ${now - startedAt}ms\n`
     const summary =
       times.length > 0 ? `rtt min/avg/max/mdev = ${minAvgMax(times)}/${millis(deviation(times))} ms\n` : '\n'
     return `\n--- ${name} ping statistics ---\n${totals}${summary}`
@@ -140,23 +140,23 @@ const numberOf = ({ values }: Arguments, letter: string, fallback: number): numb
 
 interface Ping {
   readonly sendProbe: SendProbe
-  readonly words: PingFormat
+  readonly format: PingFormat
   readonly name: string
   readonly options: Arguments
 }
 
 type PingStep = readonly [PingState | null, CommandOutput]
 
-const finish = ({ words: format, name }: Ping, pingState: PingState, now: Millis, prefix = ''): PingStep => [
+const finish = ({ format, name }: Ping, pingState: PingState, now: Millis, prefix = ''): PingStep => [
   null,
   { stdout: prefix + format.end(name, pingState, now), exit: pingState.times.length === 0 ? 1 : 0 },
 ]
 
 /** Sends one packet. A reply always arrives before the next packet is due. */
 function send(ping: Ping, before: PingState, { draw, now }: CommandHost, prefix = ''): PingStep {
-  const { sendProbe, words: format, options: args } = ping
+  const { sendProbe, format, options: args } = ping
   const size = numberOf(args, 's', 56)
-  const id = 1 + (before.begun % 65_535)
+  const id = 1 + (before.startedAt % 65_535)
   const message = { bytes: size, summary: `id ${id}, seq ${before.sent + (format.error ? 1 : 0)}` }
   const isWhole = /^(do|probe)$/.test(args.values.M ?? '')
   const reply = sendProbe(before.address, 'icmp', {
@@ -175,7 +175,7 @@ function send(ping: Ping, before: PingState, { draw, now }: CommandHost, prefix 
     ...before,
     sent: before.sent + 1,
     times,
-    isOver: isLast,
+    isFinished: isLast,
     ...(error && { errors: (before.errors ?? 0) + 1 }),
   }
   const out = prefix + (args.flags.has('q') ? '' : line)
@@ -185,27 +185,27 @@ function send(ping: Ping, before: PingState, { draw, now }: CommandHost, prefix 
   return [next, { ...(out && { stdout: out }), ...(error?.stderr && { stderr: error.stderr }), wakeAt }]
 }
 
-const UNKNOWN: PingState = { address: '', begun: 0, sent: 0, times: [], isOver: false, isUnknown: true }
+const UNKNOWN: PingState = { address: '', startedAt: 0, sent: 0, times: [], isFinished: false, isUnknown: true }
 
-const unknownHost = ({ words: format, name }: Ping): CommandOutput => ({
+const unknownHost = ({ format, name }: Ping): CommandOutput => ({
   stderr: format.unknown(name),
   exit: format.unknownCode,
 })
 
 function start(ping: Ping, command: CommandHost): PingStep {
-  const { sendProbe, words: format, name, options: args } = ping
+  const { sendProbe, format, name, options: args } = ping
   const found = sendProbe(name, 'icmp')
   if (isFailure(found))
     return found.after ? [UNKNOWN, { wakeAt: command.now() + found.after }] : [null, unknownHost(ping)]
   const { address } = found
-  const pingState: PingState = { address, begun: command.now(), sent: 0, times: [], isOver: false }
+  const pingState: PingState = { address, startedAt: command.now(), sent: 0, times: [], isFinished: false }
   return send(ping, pingState, command, format.first(name, address, numberOf(args, 's', 56)))
 }
 
 function resume(ping: Ping, pingState: PingState, command: CommandHost): PingStep {
   if (pingState.isUnknown) return [null, unknownHost(ping)]
-  const deadline = pingState.begun + seconds(numberOf(ping.options, 'w', Number.POSITIVE_INFINITY))
-  return pingState.isOver || command.now() >= deadline
+  const deadline = pingState.startedAt + seconds(numberOf(ping.options, 'w', Number.POSITIVE_INFINITY))
+  return pingState.isFinished || command.now() >= deadline
     ? finish(ping, pingState, command.now())
     : send(ping, pingState, command)
 }
@@ -235,7 +235,7 @@ const pingState = (sendProbe: SendProbe, format: PingFormat): Command<PingState 
     }
     const problem = optionProblem(args)
     if (problem) return [null, { stderr: `ping: ${problem}\n`, exit: format.unknownCode }]
-    const context: Ping = { sendProbe, words: format, name: args.operands[0], options: args }
+    const context: Ping = { sendProbe, format, name: args.operands[0], options: args }
     if (input.type === 'signal') return interrupted(context, state, command.now())
     return state ? resume(context, state, command) : start(context, command)
   },
@@ -261,7 +261,7 @@ function formatHop(ttl: number, reply: Echo, isNumeric: boolean, command: Comman
   if (responder === undefined) return undefined
   const times = [1, 2, 3].map((probe) => {
     const isNear = ttl === 1 && reply.routers.length > 0
-    return `  ${millis(roundTrip(command.draw, { ...reply, isFar: !isNear && reply.isFar }, probe, command.now() + ttl))} ms`
+    return `  ${millis(roundTrip(command.draw, { ...reply, isRemote: !isNear && reply.isRemote }, probe, command.now() + ttl))} ms`
   })
   return `${String(ttl).padStart(2)}  ${responder}${isNumeric ? '' : ` (${responder})`}${times.join('')}\n`
 }

@@ -46,7 +46,7 @@ const scannedAt = (call: Call, at: number): string => charged(call.machine, text
 
 function regexAt(call: Call, at: number): Regex {
   const pattern = call.args[at]!
-  return regexOf(call.machine, pattern.is === 'regexp' ? pattern.source : scannedAt(call, at))
+  return regexOf(call.machine, pattern.kind === 'regexp' ? pattern.source : scannedAt(call, at))
 }
 
 function substitute(call: Call, max: number): number {
@@ -74,10 +74,10 @@ function substitute(call: Call, max: number): number {
 function split(call: Call): number {
   const { machine, args } = call
   const [, target, separator] = args
-  if (target?.is !== 'variable') return fail('the second argument of split must be an array')
+  if (target?.kind !== 'variable') return fail('the second argument of split must be an array')
   const text = textAt(call, 0)
   const parts =
-    separator?.is === 'regexp'
+    separator?.kind === 'regexp'
       ? splitByRegex(text, regexAt(call, 2))
       : splitText(machine, text, separator ? textAt(call, 2) : setting(machine, 'FS'))
   const array = arrayOf(machine, target.name)
@@ -88,7 +88,7 @@ function split(call: Call): number {
 
 function length(call: Call): number {
   const [first] = call.args
-  const value = first?.is === 'variable' ? cellOf(call.machine, first.name).value : undefined
+  const value = first?.kind === 'variable' ? cellOf(call.machine, first.name).value : undefined
   return value instanceof Map ? value.size : textAt(call, 0).length
 }
 

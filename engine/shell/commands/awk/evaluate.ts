@@ -31,7 +31,7 @@ export interface Unwinding {
   readonly jump: Jump
 }
 
-type Node<Kind> = Extract<Expression | Statement, { is: Kind }>
+type Node<Kind> = Extract<Expression | Statement, { kind: Kind }>
 
 const textOf = (machine: Machine, expression: Expression): string => toText(machine, evaluate(machine, expression))
 
@@ -50,9 +50,9 @@ const fieldIndex = (machine: Machine, { index }: Node<'field'>): number =>
   Math.trunc(toNumber(evaluate(machine, index)))
 
 function placeOf(machine: Machine, target: Target): Place {
-  if (target.is === 'variable')
+  if (target.kind === 'variable')
     return { get: () => getVariable(machine, target.name), set: (value) => setVariable(machine, target.name, value) }
-  if (target.is === 'field') {
+  if (target.kind === 'field') {
     const index = fieldIndex(machine, target)
     return { get: () => getField(machine, index), set: (value) => setField(machine, index, value) }
   }
@@ -100,7 +100,7 @@ function evaluateBinary(machine: Machine, { operator, left, right }: Node<'binar
   if (operator === '||') return Number(holds(machine, left) || holds(machine, right))
   const value = evaluate(machine, left)
   if (operator === '~' || operator === '!~') {
-    const regex = regexOf(machine, right.is === 'regexp' ? right.source : textOf(machine, right))
+    const regex = regexOf(machine, right.kind === 'regexp' ? right.source : textOf(machine, right))
     return Number(regex.test(toText(machine, value)) === (operator === '~'))
   }
   const other = evaluate(machine, right)
@@ -140,7 +140,7 @@ function getline(machine: Machine, { target, from }: Node<'getline'>): number {
 
 /** Arrays are passed by reference, and scalars by value. */
 function parameterCell(machine: Machine, arg: Expression | undefined): Cell {
-  if (arg?.is !== 'variable' || arg.name === 'NF') return { value: arg && evaluate(machine, arg) }
+  if (arg?.kind !== 'variable' || arg.name === 'NF') return { value: arg && evaluate(machine, arg) }
   const origin = cellOf(machine, arg.name)
   return { value: origin.value, origin }
 }
@@ -166,16 +166,16 @@ function evaluateUnary(operator: string, value: Value): number {
 
 function evaluate(machine: Machine, expression: Expression): Value {
   spend(machine.budget)
-  if (expression.is === 'constant') return expression.value
-  if (expression.is === 'variable') return getVariable(machine, expression.name)
+  if (expression.kind === 'constant') return expression.value
+  if (expression.kind === 'variable') return getVariable(machine, expression.name)
   enforce(AWK_DEPTH, ++machine.depth)
   const value = evaluateCompound(machine, expression)
   machine.depth--
   return value
 }
 
-function evaluateCompound(machine: Machine, expression: Exclude<Expression, { is: 'constant' | 'variable' }>): Value {
-  switch (expression.is) {
+function evaluateCompound(machine: Machine, expression: Exclude<Expression, { kind: 'constant' | 'variable' }>): Value {
+  switch (expression.kind) {
     case 'binary':
       return evaluateBinary(machine, expression)
     case 'field':
@@ -203,10 +203,10 @@ function evaluateCompound(machine: Machine, expression: Exclude<Expression, { is
   }
 }
 
-function print(machine: Machine, { is, args, into }: Extract<Statement, { into: unknown }>): undefined {
+function print(machine: Machine, { kind, args, into }: Extract<Statement, { into: unknown }>): undefined {
   const values = args.length > 0 ? args.map((arg) => evaluate(machine, arg)) : [machine.record]
   const text =
-    is === 'printf'
+    kind === 'printf'
       ? formatValues(machine, values)
       : joinTexts(
           machine,
@@ -257,7 +257,7 @@ export function run(machine: Machine, statement: Statement): Jump | undefined {
 }
 
 function runStatement(machine: Machine, statement: Statement): Jump | undefined {
-  switch (statement.is) {
+  switch (statement.kind) {
     case 'expression':
       return void evaluate(machine, statement.value)
     case 'print':

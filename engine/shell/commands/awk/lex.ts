@@ -15,7 +15,7 @@ export const syntaxError = (line: number, problem: string): never =>
 
 export interface Token {
   /** A `call` is a name that is directly followed by `(`. */
-  readonly is: 'number' | 'text' | 'regexp' | 'name' | 'call' | 'keyword' | 'operator' | 'newline' | 'end'
+  readonly kind: 'number' | 'text' | 'regexp' | 'name' | 'call' | 'keyword' | 'operator' | 'newline' | 'end'
   readonly text: string
   readonly line: number
 }
@@ -47,8 +47,8 @@ export const decodeEscapes = (text: string): string =>
 /** A slash starts a regular expression unless the previous token ends an operand. */
 const mayDivide = (last: Token | undefined): boolean =>
   last !== undefined &&
-  (['number', 'name', 'text'].includes(last.is) ||
-    (last.is === 'operator' && [')', ']', '++', '--'].includes(last.text)))
+  (['number', 'name', 'text'].includes(last.kind) ||
+    (last.kind === 'operator' && [')', ']', '++', '--'].includes(last.text)))
 
 const BRACKET_EXPRESSION = /\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\\n]){0,200}?\]/y
 
@@ -70,7 +70,7 @@ function closingQuote(text: string, from: number, line: number): number {
 
 const IGNORED = /[ \t\r]+|\\\r?\n|#[^\n]*/y
 
-const TOKEN_PATTERNS: readonly (readonly [Token['is'], RegExp])[] = [
+const TOKEN_PATTERNS: readonly (readonly [Token['kind'], RegExp])[] = [
   ['newline', /\n/y],
   ['number', /0[xX][0-9a-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y],
   ['name', /[A-Za-z_]\w*/y],
@@ -82,15 +82,18 @@ function tokenAt(text: string, at: number, line: number, last: Token | undefined
   if (text[at] === '"' || (text[at] === '/' && !mayDivide(last))) {
     const inside = text.slice(at + 1, closingQuote(text, at, line))
     const isText = text[at] === '"'
-    return [{ is: isText ? 'text' : 'regexp', text: isText ? decodeEscapes(inside) : inside, line }, inside.length + 2]
+    return [
+      { kind: isText ? 'text' : 'regexp', text: isText ? decodeEscapes(inside) : inside, line },
+      inside.length + 2,
+    ]
   }
-  for (const [is, pattern] of TOKEN_PATTERNS) {
+  for (const [kind, pattern] of TOKEN_PATTERNS) {
     const found = matchAt(pattern, text, at)
     if (found === undefined) continue
-    if (is !== 'name') return [{ is, text: found.replace('**', '^'), line }, found.length]
+    if (kind !== 'name') return [{ kind, text: found.replace('**', '^'), line }, found.length]
     checkModelled(found)
-    const kind = KEYWORDS.has(found) ? 'keyword' : text[at + found.length] === '(' ? 'call' : 'name'
-    return [{ is: kind, text: found, line }, found.length]
+    const nameKind = KEYWORDS.has(found) ? 'keyword' : text[at + found.length] === '(' ? 'call' : 'name'
+    return [{ kind: nameKind, text: found, line }, found.length]
   }
   return syntaxError(line, `unexpected ${text[at]}`)
 }
@@ -108,6 +111,6 @@ export function tokenize(text: string): readonly Token[] {
     at += length
     if (text[at - 1] === '\n') line++
   }
-  tokens.push({ is: 'end', text: 'end of program', line })
+  tokens.push({ kind: 'end', text: 'end of program', line })
   return tokens
 }

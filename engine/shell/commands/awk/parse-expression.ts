@@ -15,7 +15,7 @@ export const peek = ({ tokens, at }: Cursor, ahead = 0): Token => tokens[at + ah
 
 export function isNext(cursor: Cursor, text: string, ahead = 0): boolean {
   const token = peek(cursor, ahead)
-  return token.text === text && token.is !== 'text' && token.is !== 'regexp'
+  return token.text === text && token.kind !== 'text' && token.kind !== 'regexp'
 }
 
 export function accept(cursor: Cursor, text: string): boolean {
@@ -25,8 +25,8 @@ export function accept(cursor: Cursor, text: string): boolean {
 }
 
 export function unexpected(cursor: Cursor, expected?: string): never {
-  const { is, text, line } = peek(cursor)
-  const found = is === 'newline' ? 'newline' : text
+  const { kind, text, line } = peek(cursor)
+  const found = kind === 'newline' ? 'newline' : text
   return syntaxError(line, expected ? `expected ${expected} and found ${found}` : `unexpected ${found}`)
 }
 
@@ -35,12 +35,12 @@ export function expect(cursor: Cursor, text: string): void {
 }
 
 export function skipNewlines(cursor: Cursor): void {
-  while (peek(cursor).is === 'newline') cursor.at++
+  while (peek(cursor).kind === 'newline') cursor.at++
 }
 
 export function parseName(cursor: Cursor): string {
-  const { is, text } = peek(cursor)
-  if ((is !== 'name' && is !== 'call') || isBuiltin(text)) unexpected(cursor, 'a name')
+  const { kind, text } = peek(cursor)
+  if ((kind !== 'name' && kind !== 'call') || isBuiltin(text)) unexpected(cursor, 'a name')
   cursor.at++
   return text
 }
@@ -61,7 +61,7 @@ function parseTernary(cursor: Cursor): Expression {
   const yes = parseExpression(cursor)
   expect(cursor, ':')
   skipNewlines(cursor)
-  return { is: 'choice', condition, yes, no: parseExpression(cursor) }
+  return { kind: 'choice', condition, yes, no: parseExpression(cursor) }
 }
 
 /** Binary operators, from the lowest to the highest precedence. */
@@ -83,9 +83,9 @@ export const CONCATENATION: number = PRECEDENCE.get(' ')!
 
 /** The next binary operator. Adjacent operands, as in `$1 " " $2`, are concatenated. */
 function nextOperator(cursor: Cursor): string {
-  const { is, text } = peek(cursor)
-  if (['number', 'text', 'call', 'name'].includes(is)) return ' '
-  if (is === 'regexp' || (cursor.isPrinting && (text === '>' || text === '|'))) return ''
+  const { kind, text } = peek(cursor)
+  if (['number', 'text', 'call', 'name'].includes(kind)) return ' '
+  if (kind === 'regexp' || (cursor.isPrinting && (text === '>' || text === '|'))) return ''
   return ['$', '!', '(', '++', '--'].includes(text) ? ' ' : text
 }
 
@@ -97,19 +97,19 @@ export function parseBinary(cursor: Cursor, minPrecedence: number): Expression {
     if (precedence < minPrecedence) return left
     if (operator !== ' ') cursor.at++
     if (operator === '&&' || operator === '||') skipNewlines(cursor)
-    if (operator === 'in') left = { is: 'in', index: [left], name: parseName(cursor) }
+    if (operator === 'in') left = { kind: 'in', index: [left], name: parseName(cursor) }
     else if (operator === '|') {
       expect(cursor, 'getline')
-      left = { is: 'getline', target: parseGetlineTarget(cursor), from: { operator, name: left } }
-    } else left = { is: 'binary', operator, left, right: nested(cursor, () => parseBinary(cursor, precedence + 1)) }
+      left = { kind: 'getline', target: parseGetlineTarget(cursor), from: { operator, name: left } }
+    } else left = { kind: 'binary', operator, left, right: nested(cursor, () => parseBinary(cursor, precedence + 1)) }
   }
 }
 
 function parseUnary(cursor: Cursor): Expression {
   for (const operator of ['!', '-', '+'])
-    if (accept(cursor, operator)) return { is: 'unary', operator, of: nested(cursor, parseUnary) }
+    if (accept(cursor, operator)) return { kind: 'unary', operator, of: nested(cursor, parseUnary) }
   const left = parsePostfix(cursor)
-  return accept(cursor, '^') ? { is: 'binary', operator: '^', left, right: nested(cursor, parseUnary) } : left
+  return accept(cursor, '^') ? { kind: 'binary', operator: '^', left, right: nested(cursor, parseUnary) } : left
 }
 
 function parseTarget(cursor: Cursor): Target {
@@ -126,11 +126,11 @@ function parsePostfix(cursor: Cursor): Expression {
   const target = parseOperand(cursor)
   if (!isTarget(target)) return target
   const by = acceptIncrement(cursor)
-  if (by !== 0) return { is: 'increment', target, by, isPrefix: false }
+  if (by !== 0) return { kind: 'increment', target, by, isPrefix: false }
   const operator = ASSIGNMENTS.find((candidate) => accept(cursor, candidate))
   if (operator === undefined) return target
   skipNewlines(cursor)
-  return { is: 'assign', target, operator: operator.slice(0, -1), value: parseExpression(cursor) }
+  return { kind: 'assign', target, operator: operator.slice(0, -1), value: parseExpression(cursor) }
 }
 
 /** Parses expressions that are separated by commas, and the closing bracket. */
@@ -156,42 +156,42 @@ function parseGroup(cursor: Cursor): Expression {
   const index = parseList(cursor, ')')
   if (index.length === 1) return index[0]!
   expect(cursor, 'in')
-  return { is: 'in', index, name: parseName(cursor) }
+  return { kind: 'in', index, name: parseName(cursor) }
 }
 
 const parseGetlineTarget = (cursor: Cursor): Target | undefined =>
-  peek(cursor).is === 'name' || isNext(cursor, '$') ? parseTarget(cursor) : undefined
+  peek(cursor).kind === 'name' || isNext(cursor, '$') ? parseTarget(cursor) : undefined
 
 function parseGetline(cursor: Cursor): Expression {
   const target = parseGetlineTarget(cursor)
   const name = accept(cursor, '<') ? nested(cursor, parseOperand) : undefined
-  return { is: 'getline', target, from: name && { operator: '<', name } }
+  return { kind: 'getline', target, from: name && { operator: '<', name } }
 }
 
-function parseNamed(cursor: Cursor, { is, text: name, line }: Token): Expression {
+function parseNamed(cursor: Cursor, { kind, text: name, line }: Token): Expression {
   if (isBuiltin(name)) {
     const args = accept(cursor, '(') ? parseList(cursor, ')') : name === 'length' ? [] : unexpected(cursor, '(')
     const [min, max] = ARITIES[name]
     if (name === 'match' && args.length === 3)
       syntaxError(line, 'the third argument of match is a gawk extension that kubefold does not model')
     if (args.length < min || args.length > max) syntaxError(line, `${name} does not take ${args.length} arguments`)
-    return { is: 'builtin', name, args }
+    return { kind: 'builtin', name, args }
   }
-  if (is === 'call' && accept(cursor, '(')) return { is: 'call', name, args: parseList(cursor, ')') }
-  return accept(cursor, '[') ? { is: 'element', name, index: parseList(cursor, ']') } : { is: 'variable', name }
+  if (kind === 'call' && accept(cursor, '(')) return { kind: 'call', name, args: parseList(cursor, ')') }
+  return accept(cursor, '[') ? { kind: 'element', name, index: parseList(cursor, ']') } : { kind: 'variable', name }
 }
 
 function parseOperand(cursor: Cursor): Expression {
   const by = acceptIncrement(cursor)
-  if (by !== 0) return { is: 'increment', target: parseTarget(cursor), by, isPrefix: true }
+  if (by !== 0) return { kind: 'increment', target: parseTarget(cursor), by, isPrefix: true }
   if (accept(cursor, '$'))
-    return { is: 'field', index: nested(cursor, isNext(cursor, '-') ? parseUnary : parseOperand) }
+    return { kind: 'field', index: nested(cursor, isNext(cursor, '-') ? parseUnary : parseOperand) }
   if (accept(cursor, '(')) return parseGroup(cursor)
   if (accept(cursor, 'getline')) return parseGetline(cursor)
   const token = peek(cursor)
-  if (!['number', 'text', 'regexp', 'name', 'call'].includes(token.is)) unexpected(cursor)
+  if (!['number', 'text', 'regexp', 'name', 'call'].includes(token.kind)) unexpected(cursor)
   cursor.at++
-  if (token.is === 'number') return { is: 'constant', value: Number(token.text) }
-  if (token.is === 'text') return { is: 'constant', value: token.text }
-  return token.is === 'regexp' ? { is: 'regexp', source: token.text } : parseNamed(cursor, token)
+  if (token.kind === 'number') return { kind: 'constant', value: Number(token.text) }
+  if (token.kind === 'text') return { kind: 'constant', value: token.text }
+  return token.kind === 'regexp' ? { kind: 'regexp', source: token.text } : parseNamed(cursor, token)
 }

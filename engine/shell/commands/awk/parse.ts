@@ -27,11 +27,11 @@ import {
 } from './syntax.ts'
 
 function skipTerminators(cursor: Cursor): void {
-  while (peek(cursor).is === 'newline' || isNext(cursor, ';')) cursor.at++
+  while (peek(cursor).kind === 'newline' || isNext(cursor, ';')) cursor.at++
 }
 
 const endsStatement = (cursor: Cursor): boolean =>
-  ['\n', ';', '}'].some((end) => isNext(cursor, end)) || peek(cursor).is === 'end'
+  ['\n', ';', '}'].some((end) => isNext(cursor, end)) || peek(cursor).kind === 'end'
 
 const REDIRECTIONS = ['>', '>>', '|'] as const
 
@@ -50,24 +50,24 @@ function parsePrintArguments(cursor: Cursor): readonly Expression[] {
   return parseExpressions(cursor)
 }
 
-function parsePrint(cursor: Cursor, is: 'print' | 'printf'): Statement {
+function parsePrint(cursor: Cursor, kind: 'print' | 'printf'): Statement {
   cursor.isPrinting = true
   const args = parsePrintArguments(cursor)
-  if (is === 'printf' && args.length === 0) unexpected(cursor, 'a format')
+  if (kind === 'printf' && args.length === 0) unexpected(cursor, 'a format')
   const operator = REDIRECTIONS.find((candidate) => accept(cursor, candidate))
   const into = operator && { operator, name: parseBinary(cursor, CONCATENATION) }
   cursor.isPrinting = false
-  return { is, args, into }
+  return { kind, args, into }
 }
 
 function parseBlock(cursor: Cursor): Statement {
   expect(cursor, '{')
   const body: Statement[] = []
   for (skipTerminators(cursor); !accept(cursor, '}'); skipTerminators(cursor)) {
-    if (peek(cursor).is === 'end') syntaxError(peek(cursor).line, 'missing }')
+    if (peek(cursor).kind === 'end') syntaxError(peek(cursor).line, 'missing }')
     body.push(parseStatement(cursor))
   }
-  return { is: 'block', body }
+  return { kind: 'block', body }
 }
 
 function parseCondition(cursor: Cursor): Expression {
@@ -81,17 +81,17 @@ function parseIf(cursor: Cursor): Statement {
   const condition = parseCondition(cursor)
   const yes = parseStatement(cursor)
   skipTerminators(cursor)
-  return { is: 'if', condition, yes, no: accept(cursor, 'else') ? parseStatement(cursor) : undefined }
+  return { kind: 'if', condition, yes, no: accept(cursor, 'else') ? parseStatement(cursor) : undefined }
 }
 
 function parseFor(cursor: Cursor): Statement {
   expect(cursor, '(')
   if (isNext(cursor, 'in', 1) && isNext(cursor, ')', 3)) {
-    const variable = { is: 'variable', name: parseName(cursor) } as const
+    const variable = { kind: 'variable', name: parseName(cursor) } as const
     expect(cursor, 'in')
     const name = parseName(cursor)
     expect(cursor, ')')
-    return { is: 'each', variable, name, body: parseStatement(cursor) }
+    return { kind: 'each', variable, name, body: parseStatement(cursor) }
   }
   const clause = <Node>(parse: (cursor: Cursor) => Node, end: string): Node | undefined => {
     skipNewlines(cursor)
@@ -102,14 +102,14 @@ function parseFor(cursor: Cursor): Statement {
   const first = clause(parseSimpleStatement, ';')
   const condition = clause(parseExpression, ';')
   const next = clause(parseSimpleStatement, ')')
-  return { is: 'loop', first, condition, next, body: parseStatement(cursor) }
+  return { kind: 'loop', first, condition, next, body: parseStatement(cursor) }
 }
 
 function parseDo(cursor: Cursor): Statement {
   const body = parseStatement(cursor)
   skipTerminators(cursor)
   expect(cursor, 'while')
-  return { is: 'loop', condition: parseCondition(cursor), body, atLeastOnce: true }
+  return { kind: 'loop', condition: parseCondition(cursor), body, atLeastOnce: true }
 }
 
 const JUMPS: readonly Jump[] = ['next', 'nextfile', 'exit', 'break', 'continue', 'return']
@@ -118,23 +118,23 @@ function parseSimpleStatement(cursor: Cursor): Statement {
   if (accept(cursor, 'print')) return parsePrint(cursor, 'print')
   if (accept(cursor, 'printf')) return parsePrint(cursor, 'printf')
   if (accept(cursor, 'delete'))
-    return { is: 'delete', name: parseName(cursor), index: accept(cursor, '[') ? parseList(cursor, ']') : undefined }
+    return { kind: 'delete', name: parseName(cursor), index: accept(cursor, '[') ? parseList(cursor, ']') : undefined }
   const to = JUMPS.find((keyword) => accept(cursor, keyword))
-  if (to === undefined) return { is: 'expression', value: parseExpression(cursor) }
+  if (to === undefined) return { kind: 'expression', value: parseExpression(cursor) }
   const hasValue = (to === 'exit' || to === 'return') && !endsStatement(cursor)
-  return { is: 'jump', to, value: hasValue ? parseExpression(cursor) : undefined }
+  return { kind: 'jump', to, value: hasValue ? parseExpression(cursor) : undefined }
 }
 
 const parseStatement = (cursor: Cursor): Statement => nested(cursor, parseAnyStatement)
 
 function parseAnyStatement(cursor: Cursor): Statement {
   skipNewlines(cursor)
-  if (accept(cursor, ';')) return { is: 'block', body: [] }
+  if (accept(cursor, ';')) return { kind: 'block', body: [] }
   if (isNext(cursor, '{')) return parseBlock(cursor)
   if (accept(cursor, 'if')) return parseIf(cursor)
   if (accept(cursor, 'for')) return parseFor(cursor)
   if (accept(cursor, 'do')) return parseDo(cursor)
-  if (accept(cursor, 'while')) return { is: 'loop', condition: parseCondition(cursor), body: parseStatement(cursor) }
+  if (accept(cursor, 'while')) return { kind: 'loop', condition: parseCondition(cursor), body: parseStatement(cursor) }
   const statement = parseSimpleStatement(cursor)
   return endsStatement(cursor) ? statement : unexpected(cursor)
 }
@@ -156,13 +156,13 @@ function parseRule(cursor: Cursor): Rule {
   const until = pattern && accept(cursor, ',') ? parseExpression(cursor) : undefined
   if (isNext(cursor, '{')) return { pattern, until, action: parseBlock(cursor) }
   if (!endsStatement(cursor)) unexpected(cursor)
-  return { pattern, until, action: { is: 'print', args: [], into: undefined } }
+  return { pattern, until, action: { kind: 'print', args: [], into: undefined } }
 }
 
 const GAWK_FUNCTIONS = /^(gensub|asorti?|patsplit|mktime|strtonum|typeof|isarray|and|x?or|compl|[lr]shift)$/
 
 function checkCalls({ tokens }: Cursor, functions: Program['functions']): void {
-  const name = tokens.find(({ is, text }) => is === 'call' && !isBuiltin(text) && !functions.has(text))?.text
+  const name = tokens.find(({ kind, text }) => kind === 'call' && !isBuiltin(text) && !functions.has(text))?.text
   if (name === undefined) return
   if (GAWK_FUNCTIONS.test(name)) fail(`${name} is a gawk extension that kubefold does not model`)
   fail(`calling undefined function ${name}`)
@@ -173,7 +173,7 @@ export function parseProgram(text: string): Program {
   const cursor: Cursor = { tokens: tokenize(text), at: 0, depth: 0, isPrinting: false }
   const [begin, end, rules]: [Statement[], Statement[], Rule[]] = [[], [], []]
   const functions = new Map<string, UserFunction>()
-  for (skipTerminators(cursor); peek(cursor).is !== 'end'; skipTerminators(cursor)) {
+  for (skipTerminators(cursor); peek(cursor).kind !== 'end'; skipTerminators(cursor)) {
     if (accept(cursor, 'BEGIN')) begin.push(parseBlock(cursor))
     else if (accept(cursor, 'END')) end.push(parseBlock(cursor))
     else if (accept(cursor, 'function') || accept(cursor, 'func'))

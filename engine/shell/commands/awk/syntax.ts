@@ -1,24 +1,24 @@
 /** The syntax tree of an awk program. */
 
 export type Target =
-  | { readonly is: 'variable'; readonly name: string }
-  | { readonly is: 'field'; readonly index: Expression }
-  | { readonly is: 'element'; readonly name: string; readonly index: readonly Expression[] }
+  | { readonly kind: 'variable'; readonly name: string }
+  | { readonly kind: 'field'; readonly index: Expression }
+  | { readonly kind: 'element'; readonly name: string; readonly index: readonly Expression[] }
 
 export type Expression =
   | Target
-  | { readonly is: 'constant'; readonly value: number | string }
-  | { readonly is: 'regexp'; readonly source: string }
+  | { readonly kind: 'constant'; readonly value: number | string }
+  | { readonly kind: 'regexp'; readonly source: string }
   /** `operator` is empty for a plain assignment. */
-  | { readonly is: 'assign'; readonly target: Target; readonly operator: string; readonly value: Expression }
-  | { readonly is: 'increment'; readonly target: Target; readonly by: number; readonly isPrefix: boolean }
-  | { readonly is: 'unary'; readonly operator: string; readonly of: Expression }
+  | { readonly kind: 'assign'; readonly target: Target; readonly operator: string; readonly value: Expression }
+  | { readonly kind: 'increment'; readonly target: Target; readonly by: number; readonly isPrefix: boolean }
+  | { readonly kind: 'unary'; readonly operator: string; readonly of: Expression }
   /** The operator of a concatenation is a space. */
-  | { readonly is: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression }
-  | { readonly is: 'choice'; readonly condition: Expression; readonly yes: Expression; readonly no: Expression }
-  | { readonly is: 'in'; readonly index: readonly Expression[]; readonly name: string }
-  | { readonly is: 'builtin' | 'call'; readonly name: string; readonly args: readonly Expression[] }
-  | { readonly is: 'getline'; readonly target: Target | undefined; readonly from: Redirection | undefined }
+  | { readonly kind: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression }
+  | { readonly kind: 'choice'; readonly condition: Expression; readonly yes: Expression; readonly no: Expression }
+  | { readonly kind: 'in'; readonly index: readonly Expression[]; readonly name: string }
+  | { readonly kind: 'builtin' | 'call'; readonly name: string; readonly args: readonly Expression[] }
+  | { readonly kind: 'getline'; readonly target: Target | undefined; readonly from: Redirection | undefined }
 
 export interface Redirection {
   readonly operator: '<' | '>' | '>>' | '|'
@@ -29,22 +29,22 @@ export interface Redirection {
 export type Jump = 'next' | 'nextfile' | 'exit' | 'break' | 'continue' | 'return'
 
 export type Statement =
-  | { readonly is: 'expression'; readonly value: Expression }
-  | { readonly is: 'print' | 'printf'; readonly args: readonly Expression[]; readonly into: Redirection | undefined }
-  | { readonly is: 'block'; readonly body: readonly Statement[] }
-  | { readonly is: 'if'; readonly condition: Expression; readonly yes: Statement; readonly no: Statement | undefined }
+  | { readonly kind: 'expression'; readonly value: Expression }
+  | { readonly kind: 'print' | 'printf'; readonly args: readonly Expression[]; readonly into: Redirection | undefined }
+  | { readonly kind: 'block'; readonly body: readonly Statement[] }
+  | { readonly kind: 'if'; readonly condition: Expression; readonly yes: Statement; readonly no: Statement | undefined }
   /** `while`, `do` and `for (;;)`. */
   | {
-      readonly is: 'loop'
+      readonly kind: 'loop'
       readonly condition: Expression | undefined
       readonly body: Statement
       readonly first?: Statement | undefined
       readonly next?: Statement | undefined
       readonly atLeastOnce?: boolean
     }
-  | { readonly is: 'each'; readonly variable: Target; readonly name: string; readonly body: Statement }
-  | { readonly is: 'delete'; readonly name: string; readonly index: readonly Expression[] | undefined }
-  | { readonly is: 'jump'; readonly to: Jump; readonly value: Expression | undefined }
+  | { readonly kind: 'each'; readonly variable: Target; readonly name: string; readonly body: Statement }
+  | { readonly kind: 'delete'; readonly name: string; readonly index: readonly Expression[] | undefined }
+  | { readonly kind: 'jump'; readonly to: Jump; readonly value: Expression | undefined }
 
 export interface Rule {
   readonly pattern: Expression | undefined
@@ -98,7 +98,7 @@ export type BuiltinName = keyof typeof ARITIES
 export const isBuiltin = (name: string): name is BuiltinName => Object.hasOwn(ARITIES, name)
 
 export const isTarget = (expression: Expression): expression is Target =>
-  expression.is === 'variable' || expression.is === 'field' || expression.is === 'element'
+  expression.kind === 'variable' || expression.kind === 'field' || expression.kind === 'element'
 
 /** `$0` */
-export const RECORD: Target = { is: 'field', index: { is: 'constant', value: 0 } }
+export const RECORD: Target = { kind: 'field', index: { kind: 'constant', value: 0 } }

@@ -38,7 +38,7 @@ function update(paths: Filter, scope: Scope, input: Item, next: Next, change: Ch
   })
 }
 
-export function assign(filter: Extract<Filter, { is: 'assign' }>, scope: Scope, input: Item, next: Next): Step {
+export function assign(filter: Extract<Filter, { kind: 'assign' }>, scope: Scope, input: Item, next: Next): Step {
   const { operator, left, right } = filter
   if (operator === '|=')
     return update(left, scope, input, next, (old, set) => eachValue(right, scope, itemOf(old), set))

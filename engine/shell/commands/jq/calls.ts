@@ -20,7 +20,7 @@ import type { NativeFunction } from './native.ts'
 import { prelude } from './prelude.ts'
 import type { Filter } from './syntax.ts'
 
-type Call = Extract<Filter, { is: 'call' }>
+type Call = Extract<Filter, { kind: 'call' }>
 
 /** The builtins that a program may call, as `name/arity`. Names that start with `_` are for the prelude only. */
 const builtinNames = (): readonly string[] =>

@@ -32,7 +32,7 @@ import { destructure } from './patterns.ts'
 import { describeValue } from './stringify.ts'
 import type { Filter } from './syntax.ts'
 
-type Rule<Is extends Filter['is']> = (filter: Filter & { is: Is }, scope: Scope, input: Item, next: Next) => Step
+type Rule<Is extends Filter['kind']> = (filter: Filter & { kind: Is }, scope: Scope, input: Item, next: Next) => Step
 
 /** With `?`, only the last access is optional: errors in the term and in the key still propagate. */
 function access(item: Item, key: Json, isOptional: boolean, { machine }: Scope, next: Next): Step {
@@ -47,10 +47,10 @@ function access(item: Item, key: Json, isOptional: boolean, { machine }: Scope, 
 
 const index: Rule<'index'> = ({ of, key, isOptional = false }, scope, input, next) => {
   const withKey = (value: Json): Step =>
-    of.is === 'identity'
+    of.kind === 'identity'
       ? access(input, value, isOptional, scope, next)
       : evaluate(of, scope, input, (item) => access(item, value, isOptional, scope, next))
-  return key.is === 'value' ? withKey(key.value) : eachValue(key, scope, input, withKey)
+  return key.kind === 'value' ? withKey(key.value) : eachValue(key, scope, input, withKey)
 }
 
 const slice: Rule<'slice'> = ({ of, from, to, isOptional = false }, scope, input, next) =>
@@ -106,10 +106,10 @@ const alternative: Rule<'alternative'> = ({ left, right }, scope, input, next) =
   })
 }
 
-const logical: Rule<'and' | 'or'> = ({ is, left, right }, scope, input, next) =>
+const logical: Rule<'and' | 'or'> = ({ kind, left, right }, scope, input, next) =>
   eachValue(left, scope, input, (value) =>
-    isTruthy(value) === (is === 'or')
-      ? emitValue(next, is === 'or', input)
+    isTruthy(value) === (kind === 'or')
+      ? emitValue(next, kind === 'or', input)
       : eachValue(right, scope, input, (other) => emitValue(next, isTruthy(other), input)),
   )
 
@@ -124,7 +124,7 @@ const tryCatch: Rule<'try'> = ({ body, handler }, scope, input, next) =>
     (error) => handler && evaluate(handler, scope, computed(error, input), next),
   )
 
-const fold: Rule<'reduce' | 'foreach'> = ({ is, source, patterns, start, update, extract }, scope, input, next) =>
+const fold: Rule<'reduce' | 'foreach'> = ({ kind, source, patterns, start, update, extract }, scope, input, next) =>
   evaluate(start, scope, input, (first) => {
     let state = first
     const advance = (inner: Scope, onOutput: Next): Step => {
@@ -132,15 +132,15 @@ const fold: Rule<'reduce' | 'foreach'> = ({ is, source, patterns, start, update,
       state = computed(null, input)
       return evaluate(update, inner, before, (after) => {
         state = after
-        if (is === 'reduce') return undefined
+        if (kind === 'reduce') return undefined
         return extract ? evaluate(extract, inner, after, onOutput) : emit(onOutput, after)
       })
     }
-    if (is === 'reduce') fork(scope.machine, () => emit(next, state))
+    if (kind === 'reduce') fork(scope.machine, () => emit(next, state))
     return eachValue(source, scope, input, (value) => destructure(patterns, value, scope, next, advance))
   })
 
-const RULES: { readonly [Is in Filter['is']]: Rule<Is> } = {
+const RULES: { readonly [Is in Filter['kind']]: Rule<Is> } = {
   identity: (_filter, _scope, input, next) => next(input),
   everything: (_filter, { machine }, input, next) => descendants(machine, input, next),
   value: ({ value }, _scope, input, next) => next(computed(value, input)),
@@ -198,7 +198,7 @@ const RULES: { readonly [Is in Filter['is']]: Rule<Is> } = {
 
 function evaluate(filter: Filter, scope: Scope, input: Item, next: Next): Step {
   spend(scope.machine.budget)
-  return () => (RULES[filter.is] as Rule<Filter['is']>)(filter, scope, input, next)
+  return () => (RULES[filter.kind] as Rule<Filter['kind']>)(filter, scope, input, next)
 }
 
 export interface Program {

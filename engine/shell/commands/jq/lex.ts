@@ -4,11 +4,11 @@ import type { Json } from './json.ts'
 import { parseNumber } from './numbers.ts'
 
 export type Token =
-  | { readonly is: 'number'; readonly value: Json; readonly at: number }
-  | { readonly is: 'text'; readonly parts: readonly TextPart[]; readonly format?: string; readonly at: number }
-  | { readonly is: 'field' | 'name' | 'keyword' | 'variable' | 'format'; readonly text: string; readonly at: number }
-  | { readonly is: 'operator' | 'wrong'; readonly text: string; readonly at: number }
-  | { readonly is: 'end'; readonly at: number }
+  | { readonly kind: 'number'; readonly value: Json; readonly at: number }
+  | { readonly kind: 'text'; readonly parts: readonly TextPart[]; readonly format?: string; readonly at: number }
+  | { readonly kind: 'field' | 'name' | 'keyword' | 'variable' | 'format'; readonly text: string; readonly at: number }
+  | { readonly kind: 'operator' | 'wrong'; readonly text: string; readonly at: number }
+  | { readonly kind: 'end'; readonly at: number }
 
 /** A literal part of a string, or the tokens between `\(` and `)`. */
 export type TextPart = string | readonly Token[]
@@ -97,14 +97,14 @@ function readString(source: string, from: number, depth: number): Scanned<readon
 }
 
 function readWord(source: string, at: number): Scanned<Token> | undefined {
-  for (const [is, pattern] of TOKEN_PATTERNS) {
+  for (const [kind, pattern] of TOKEN_PATTERNS) {
     pattern.lastIndex = at
     const text = pattern.exec(source)?.[0]
     if (text === undefined) continue
     const to = at + text.length
-    if (is === 'number') return { value: { is, value: parseNumber(text)!, at }, to }
-    if (is === 'name') return { value: { is: KEYWORDS.has(text) ? 'keyword' : 'name', text, at }, to }
-    return { value: { is, text: text.slice(1), at }, to }
+    if (kind === 'number') return { value: { kind, value: parseNumber(text)!, at }, to }
+    if (kind === 'name') return { value: { kind: KEYWORDS.has(text) ? 'keyword' : 'name', text, at }, to }
+    return { value: { kind, text: text.slice(1), at }, to }
   }
   return undefined
 }
@@ -112,17 +112,17 @@ function readWord(source: string, at: number): Scanned<Token> | undefined {
 function readToken(source: string, at: number, open: string[], depth: number): Scanned<Token> {
   if (source.charAt(at) === '"') {
     const { value, to } = readString(source, at, depth)
-    return { value: { is: 'text', parts: value, at }, to }
+    return { value: { kind: 'text', parts: value, at }, to }
   }
   const word = readWord(source, at)
   if (word) return word
   const text = OPERATORS.find((operator) => source.startsWith(operator, at))
   const closes = text !== undefined && ')]}'.includes(text)
   if (text === undefined || (closes && open.pop() !== text))
-    return { value: { is: 'wrong', text: source.charAt(at), at }, to: at + 1 }
+    return { value: { kind: 'wrong', text: source.charAt(at), at }, to: at + 1 }
   const closer = CLOSERS[text]
   if (closer) open.push(closer)
-  return { value: { is: 'operator', text, at }, to: at + text.length }
+  return { value: { kind: 'operator', text, at }, to: at + text.length }
 }
 
 const BLANK = /\s+|#[^\n]*/y
@@ -140,15 +140,15 @@ export function tokenize(source: string, from = 0, depth = 0): Scanned<readonly 
       continue
     }
     if (at >= source.length || (depth > 0 && open.length === 0 && source.charAt(at) === ')'))
-      return { value: [...tokens, { is: 'end', at: last }], to: at + 1 }
+      return { value: [...tokens, { kind: 'end', at: last }], to: at + 1 }
     const { value, to } = readToken(source, at, open, depth)
     tokens.push(value)
-    last = value.is === 'text' ? to - 1 : value.at
+    last = value.kind === 'text' ? to - 1 : value.at
     at = to
   }
 }
 
-const TERMINALS: Partial<Record<Token['is'], string>> = {
+const TERMINALS: Partial<Record<Token['kind'], string>> = {
   number: 'LITERAL',
   text: 'QQSTRING_START',
   field: 'FIELD',
@@ -161,9 +161,9 @@ const TERMINALS: Partial<Record<Token['is'], string>> = {
 
 /** The name of a token in Bison's error messages. */
 function terminalOf(token: Token): string {
-  const terminal = TERMINALS[token.is]
+  const terminal = TERMINALS[token.kind]
   if (terminal !== undefined || !('text' in token)) return terminal ?? ''
-  return token.is === 'operator' && token.text.length === 1 ? `'${token.text}'` : token.text
+  return token.kind === 'operator' && token.text.length === 1 ? `'${token.text}'` : token.text
 }
 
 export const unexpected = (token: Token, expecting?: string): JqSyntaxError =>

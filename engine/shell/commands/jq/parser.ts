@@ -12,11 +12,11 @@ interface Parser {
   at: number
 }
 
-const IDENTITY: Filter = { is: 'identity' }
+const IDENTITY: Filter = { kind: 'identity' }
 
-const NULL: Filter = { is: 'value', value: null }
+const NULL: Filter = { kind: 'value', value: null }
 
-const textValue = (value: string): Filter => ({ is: 'value', value })
+const textValue = (value: string): Filter => ({ kind: 'value', value })
 
 const peek = (parser: Parser, ahead = 0): Token => parser.tokens[Math.min(parser.at + ahead, parser.tokens.length - 1)]!
 
@@ -27,7 +27,7 @@ const advance = (parser: Parser): Token => {
 }
 
 const isToken = (token: Token, text: string): boolean =>
-  (token.is === 'operator' || token.is === 'keyword') && token.text === text
+  (token.kind === 'operator' || token.kind === 'keyword') && token.text === text
 
 function accept(parser: Parser, text: string): boolean {
   if (!isToken(peek(parser), text)) return false
@@ -41,7 +41,7 @@ function expect(parser: Parser, text: string, expecting?: string): void {
 
 function parseName(parser: Parser, kind: 'name' | 'variable', expecting?: string): string {
   const token = advance(parser)
-  if (token.is !== kind) throw unexpected(token, expecting)
+  if (token.kind !== kind) throw unexpected(token, expecting)
   return token.text
 }
 
@@ -65,7 +65,7 @@ function parseStages(parser: Parser): Filter {
   const last = stages.pop() as Filter
   return stages.reduceRight<Filter>(
     (rest, stage) =>
-      'is' in stage ? { is: 'pipe', left: stage, right: rest } : { is: 'define', definition: stage, rest },
+      'kind' in stage ? { kind: 'pipe', left: stage, right: rest } : { kind: 'define', definition: stage, rest },
     last,
   )
 }
@@ -78,8 +78,8 @@ function parseDefinition(parser: Parser): Definition {
   if (accept(parser, '('))
     do {
       const token = advance(parser)
-      if (token.is === 'variable') parameters.push(`$${token.text}`)
-      else if (token.is === 'name') parameters.push(token.text)
+      if (token.kind === 'variable') parameters.push(`$${token.text}`)
+      else if (token.kind === 'name') parameters.push(token.text)
       else throw unexpected(token)
     } while (accept(parser, ';'))
   if (parameters.length > 0) expect(parser, ')')
@@ -91,7 +91,7 @@ function parseDefinition(parser: Parser): Definition {
 
 function parseComma(parser: Parser): Filter {
   let left = parseOperators(parser, 0)
-  while (accept(parser, ',')) left = { is: 'comma', left, right: parseOperators(parser, 0) }
+  while (accept(parser, ',')) left = { kind: 'comma', left, right: parseOperators(parser, 0) }
   return left
 }
 
@@ -103,14 +103,14 @@ interface Level {
 
 /** Binary operators, from the lowest to the highest precedence. */
 const PRECEDENCE_LEVELS: readonly Level[] = [
-  { operators: ['//'], joins: 'right', make: (_, left, right) => ({ is: 'alternative', left, right }) },
+  { operators: ['//'], joins: 'right', make: (_, left, right) => ({ kind: 'alternative', left, right }) },
   {
     operators: ['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='],
     joins: 'never',
-    make: (operator, left, right) => ({ is: 'assign', operator, left, right }),
+    make: (operator, left, right) => ({ kind: 'assign', operator, left, right }),
   },
-  { operators: ['or'], joins: 'left', make: (_, left, right) => ({ is: 'or', left, right }) },
-  { operators: ['and'], joins: 'left', make: (_, left, right) => ({ is: 'and', left, right }) },
+  { operators: ['or'], joins: 'left', make: (_, left, right) => ({ kind: 'or', left, right }) },
+  { operators: ['and'], joins: 'left', make: (_, left, right) => ({ kind: 'and', left, right }) },
   ...(
     [
       [['==', '!=', '<', '<=', '>', '>='], 'never'],
@@ -121,7 +121,7 @@ const PRECEDENCE_LEVELS: readonly Level[] = [
     ([operators, joins]): Level => ({
       operators,
       joins,
-      make: (operator, left, right) => ({ is: 'binary', operator, left, right }),
+      make: (operator, left, right) => ({ kind: 'binary', operator, left, right }),
     }),
   ),
 ]
@@ -146,16 +146,16 @@ function parseUnary(parser: Parser): Filter {
   if (accept(parser, 'label')) {
     const name = parseLabelName(parser)
     expect(parser, '|', "'|'")
-    return { is: 'label', name, body: parsePipe(parser) }
+    return { kind: 'label', name, body: parsePipe(parser) }
   }
   // Negation has the precedence of subtraction, so its operand is a product.
   if (accept(parser, '-'))
-    return { is: 'negative', of: nested(parser, () => parseOperators(parser, PRECEDENCE_LEVELS.length - 1)) }
+    return { kind: 'negative', of: nested(parser, () => parseOperators(parser, PRECEDENCE_LEVELS.length - 1)) }
   const term = parsePostfix(parser)
   if (!accept(parser, 'as')) return term
   const patterns = parsePatterns(parser)
   expect(parser, '|', "'|'")
-  return { is: 'bind', source: term, patterns, body: parsePipe(parser) }
+  return { kind: 'bind', source: term, patterns, body: parsePipe(parser) }
 }
 
 function parsePatterns(parser: Parser): readonly Pattern[] {
@@ -167,22 +167,22 @@ function parsePatterns(parser: Parser): readonly Pattern[] {
 
 function parsePattern(parser: Parser): Pattern {
   const token = advance(parser)
-  if (token.is === 'variable') return { is: 'variable', name: `$${token.text}` }
+  if (token.kind === 'variable') return { kind: 'variable', name: `$${token.text}` }
   const isArray = isToken(token, '[')
   if (!isArray && !isToken(token, '{')) throw unexpected(token, "BINDING or '[' or '{'")
   const parts: PatternPart[] = []
   do
-    if (isArray) parts.push({ key: { is: 'value', value: parts.length }, value: nested(parser, parsePattern) })
+    if (isArray) parts.push({ key: { kind: 'value', value: parts.length }, value: nested(parser, parsePattern) })
     else parts.push(...nested(parser, parsePatternField))
   while (accept(parser, ','))
   expect(parser, isArray ? ']' : '}')
-  return { is: 'container', parts }
+  return { kind: 'container', parts }
 }
 
 /** `$name: pattern` binds the variable and also destructures the same field. */
 function parsePatternField(parser: Parser): readonly PatternPart[] {
   const token = peek(parser)
-  if (token.is !== 'variable') {
+  if (token.kind !== 'variable') {
     const key = parseKey(parser)
     expect(parser, ':')
     return [{ key, value: parsePattern(parser) }]
@@ -193,22 +193,22 @@ function parsePatternField(parser: Parser): readonly PatternPart[] {
 
 /** `?` after an access makes only that access optional. After any other term it is `try`. */
 function optional(term: Filter, previous: Token): Filter {
-  const isAccess = term.is === 'index' || term.is === 'slice' || term.is === 'iterate'
+  const isAccess = term.kind === 'index' || term.kind === 'slice' || term.kind === 'iterate'
   return isAccess && !term.isOptional && !isToken(previous, ')')
     ? { ...term, isOptional: true }
-    : { is: 'try', body: term }
+    : { kind: 'try', body: term }
 }
 
 function parsePostfix(parser: Parser): Filter {
   let term = parseTerm(parser)
   for (;;) {
     const token = peek(parser)
-    if (token.is === 'field') {
+    if (token.kind === 'field') {
       parser.at++
-      term = { is: 'index', of: term, key: textValue(token.text) }
-    } else if (isToken(token, '.') && peek(parser, 1).is === 'text') {
+      term = { kind: 'index', of: term, key: textValue(token.text) }
+    } else if (isToken(token, '.') && peek(parser, 1).kind === 'text') {
       parser.at++
-      term = { is: 'index', of: term, key: parseTerm(parser) }
+      term = { kind: 'index', of: term, key: parseTerm(parser) }
     } else if (isToken(token, '[') || (isToken(token, '.') && isToken(peek(parser, 1), '['))) {
       parser.at += isToken(token, '.') ? 2 : 1
       term = parseBrackets(parser, term)
@@ -221,34 +221,34 @@ function parsePostfix(parser: Parser): Filter {
 
 /** Parses the rest of an index, slice or iteration after `[`: `]`, `2]`, `1:]`, `:2]`. */
 function parseBrackets(parser: Parser, of: Filter): Filter {
-  if (accept(parser, ']')) return { is: 'iterate', of }
+  if (accept(parser, ']')) return { kind: 'iterate', of }
   if (accept(parser, ':')) {
     const to = parsePipe(parser)
     expect(parser, ']')
-    return { is: 'slice', of, from: NULL, to }
+    return { kind: 'slice', of, from: NULL, to }
   }
   const key = parsePipe(parser)
   if (!accept(parser, ':')) {
     expect(parser, ']')
-    return { is: 'index', of, key }
+    return { kind: 'index', of, key }
   }
-  if (accept(parser, ']')) return { is: 'slice', of, from: key, to: NULL }
+  if (accept(parser, ']')) return { kind: 'slice', of, from: key, to: NULL }
   const to = parsePipe(parser)
   expect(parser, ']')
-  return { is: 'slice', of, from: key, to }
+  return { kind: 'slice', of, from: key, to }
 }
 
 function parseTerm(parser: Parser): Filter {
   const token = advance(parser)
-  switch (token.is) {
+  switch (token.kind) {
     case 'number':
-      return { is: 'value', value: token.value }
+      return { kind: 'value', value: token.value }
     case 'text':
       return textFilter(parser, token.parts, 'text')
     case 'format':
       return parseFormat(parser, token.text)
     case 'field':
-      return { is: 'index', of: IDENTITY, key: textValue(token.text) }
+      return { kind: 'index', of: IDENTITY, key: textValue(token.text) }
     case 'variable':
       return variableFilter(parser, token)
     case 'name':
@@ -258,59 +258,59 @@ function parseTerm(parser: Parser): Filter {
     case 'operator':
       return parseBracketed(parser, token)
     default:
-      throw unexpected(token, parser.at === 1 && token.is === 'wrong' ? 'end of file' : undefined)
+      throw unexpected(token, parser.at === 1 && token.kind === 'wrong' ? 'end of file' : undefined)
   }
 }
 
 function parseFormat(parser: Parser, name: string): Filter {
   const next = peek(parser)
-  if (next.is !== 'text') return { is: 'format', name }
+  if (next.kind !== 'text') return { kind: 'format', name }
   parser.at++
   return textFilter(parser, next.parts, name)
 }
 
-function textFilter(parser: Parser, parts: Extract<Token, { is: 'text' }>['parts'], format: string): Filter {
+function textFilter(parser: Parser, parts: Extract<Token, { kind: 'text' }>['parts'], format: string): Filter {
   if (parts.length === 1) return textValue(parts[0] as string)
   const parsePart = (tokens: readonly Token[]): Filter => parseToEnd({ ...parser, tokens, at: 0 })
-  return { is: 'text', format, parts: parts.map((part) => (typeof part === 'string' ? part : parsePart(part))) }
+  return { kind: 'text', format, parts: parts.map((part) => (typeof part === 'string' ? part : parsePart(part))) }
 }
 
 function variableFilter({ source }: Parser, { text, at }: Extract<Token, { text: string }>): Filter {
-  if (text !== '__loc__') return { is: 'variable', name: `$${text}`, at }
-  return { is: 'value', value: objectOf({ file: '<top-level>', line: source.slice(0, at).split('\n').length }) }
+  if (text !== '__loc__') return { kind: 'variable', name: `$${text}`, at }
+  return { kind: 'value', value: objectOf({ file: '<top-level>', line: source.slice(0, at).split('\n').length }) }
 }
 
 const CONSTANTS: Readonly<Record<string, Json>> = { null: null, true: true, false: false }
 
 function parseCall(parser: Parser, name: string, at: number): Filter {
-  if (Object.hasOwn(CONSTANTS, name)) return { is: 'value', value: CONSTANTS[name]! }
+  if (Object.hasOwn(CONSTANTS, name)) return { kind: 'value', value: CONSTANTS[name]! }
   const args: Filter[] = []
   if (accept(parser, '(')) {
     do args.push(parsePipe(parser))
     while (accept(parser, ';'))
     expect(parser, ')', "';' or ')'")
   }
-  return { is: 'call', name: `${name}/${args.length}`, args, at }
+  return { kind: 'call', name: `${name}/${args.length}`, args, at }
 }
 
 function parseKeyword(parser: Parser, token: Extract<Token, { text: string }>): Filter {
   if (token.text === 'if') return parseIf(parser)
-  if (token.text === 'break') return { is: 'break', name: parseLabelName(parser), at: token.at }
+  if (token.text === 'break') return { kind: 'break', name: parseLabelName(parser), at: token.at }
   if (['import', 'include', 'module'].includes(token.text)) throw notModelled(`the module directive "${token.text}"`)
   if (token.text === 'reduce' || token.text === 'foreach') return parseFold(parser, token.text)
   if (token.text !== 'try') throw unexpected(token, parser.at === 1 ? 'end of file' : undefined)
   const body = nested(parser, parseUnary)
-  return accept(parser, 'catch') ? { is: 'try', body, handler: nested(parser, parseUnary) } : { is: 'try', body }
+  return accept(parser, 'catch') ? { kind: 'try', body, handler: nested(parser, parseUnary) } : { kind: 'try', body }
 }
 
 function parseIf(parser: Parser): Filter {
   const condition = parsePipe(parser)
   expect(parser, 'then')
   const then = parsePipe(parser)
-  if (accept(parser, 'elif')) return { is: 'if', condition, then, otherwise: nested(parser, parseIf) }
+  if (accept(parser, 'elif')) return { kind: 'if', condition, then, otherwise: nested(parser, parseIf) }
   const otherwise = accept(parser, 'else') ? parsePipe(parser) : IDENTITY
   expect(parser, 'end')
-  return { is: 'if', condition, then, otherwise }
+  return { kind: 'if', condition, then, otherwise }
 }
 
 function parseFold(parser: Parser, word: 'reduce' | 'foreach'): Filter {
@@ -323,16 +323,16 @@ function parseFold(parser: Parser, word: 'reduce' | 'foreach'): Filter {
   const update = parsePipe(parser)
   const extract = word === 'foreach' && accept(parser, ';') ? parsePipe(parser) : undefined
   expect(parser, ')')
-  return { is: word, source, patterns, start, update, ...(extract && { extract }) }
+  return { kind: word, source, patterns, start, update, ...(extract && { extract }) }
 }
 
 function parseBracketed(parser: Parser, token: Extract<Token, { text: string }>): Filter {
   switch (token.text) {
     case '..':
-      return { is: 'everything' }
+      return { kind: 'everything' }
     case '.': {
       const next = peek(parser)
-      return next.is === 'text' ? { is: 'index', of: IDENTITY, key: parseTerm(parser) } : IDENTITY
+      return next.kind === 'text' ? { kind: 'index', of: IDENTITY, key: parseTerm(parser) } : IDENTITY
     }
     case '(': {
       const inner = parsePipe(parser)
@@ -340,10 +340,10 @@ function parseBracketed(parser: Parser, token: Extract<Token, { text: string }>)
       return inner
     }
     case '[': {
-      if (accept(parser, ']')) return { is: 'list' }
+      if (accept(parser, ']')) return { kind: 'list' }
       const of = parsePipe(parser)
       expect(parser, ']')
-      return { is: 'list', of }
+      return { kind: 'list', of }
     }
     case '{':
       return parseObject(parser)
@@ -358,13 +358,13 @@ function parseObject(parser: Parser): Filter {
     entries.push(nested(parser, parseEntry))
     if (!isToken(peek(parser), '}')) expect(parser, ',', "'}'")
   }
-  return { is: 'object', entries }
+  return { kind: 'object', entries }
 }
 
 /** `a: 1`, `"a b": 1`, `(.key): 1`, `a`, `$a`, `@base64 "x": 1`. */
 function parseEntry(parser: Parser): Entry {
   const token = peek(parser)
-  if (token.is === 'variable') {
+  if (token.kind === 'variable') {
     parser.at++
     const variable = variableFilter(parser, token)
     if (accept(parser, ':')) return { key: variable, value: parseEntryValue(parser) }
@@ -373,25 +373,25 @@ function parseEntry(parser: Parser): Entry {
   const key = parseKey(parser)
   if (accept(parser, ':')) return { key, value: parseEntryValue(parser) }
   if (isToken(token, '(')) throw unexpected(peek(parser))
-  return { key, value: { is: 'index', of: IDENTITY, key } }
+  return { key, value: { kind: 'index', of: IDENTITY, key } }
 }
 
 /** An object value may contain `|`, but a comma ends it unless it is in parentheses. */
 function parseEntryValue(parser: Parser): Filter {
   const left = parseOperators(parser, 0)
-  return accept(parser, '|') ? { is: 'pipe', left, right: nested(parser, parseEntryValue) } : left
+  return accept(parser, '|') ? { kind: 'pipe', left, right: nested(parser, parseEntryValue) } : left
 }
 
 /** A constant key that is not a string is a compile error. */
 function parseKey(parser: Parser): Filter {
   const token = advance(parser)
-  if (token.is === 'name' || token.is === 'keyword') return textValue(token.text)
-  if (token.is === 'text') return textFilter(parser, token.parts, 'text')
-  if (token.is === 'format') return parseFormat(parser, token.text)
+  if (token.kind === 'name' || token.kind === 'keyword') return textValue(token.text)
+  if (token.kind === 'text') return textFilter(parser, token.parts, 'text')
+  if (token.kind === 'format') return parseFormat(parser, token.text)
   if (!isToken(token, '(')) throw unexpected(token)
   const key = parsePipe(parser)
   expect(parser, ')')
-  if (key.is === 'value' && typeof key.value !== 'string')
+  if (key.kind === 'value' && typeof key.value !== 'string')
     throw syntaxError(`Cannot use ${describeValue(key.value)} as object key`, token.at)
   return key
 }
@@ -399,7 +399,7 @@ function parseKey(parser: Parser): Filter {
 function parseToEnd(parser: Parser): Filter {
   const filter = parsePipe(parser)
   const next = peek(parser)
-  if (next.is !== 'end') throw unexpected(next, 'end of file')
+  if (next.kind !== 'end') throw unexpected(next, 'end of file')
   return filter
 }
 

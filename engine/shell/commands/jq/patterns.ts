@@ -6,10 +6,10 @@ import { elementOf } from './paths.ts'
 import type { Pattern } from './syntax.ts'
 
 export const variablesOf = (pattern: Pattern): readonly string[] =>
-  pattern.is === 'variable' ? [pattern.name] : pattern.parts.flatMap(({ value }) => variablesOf(value))
+  pattern.kind === 'variable' ? [pattern.name] : pattern.parts.flatMap(({ value }) => variablesOf(value))
 
 function bind(pattern: Pattern, value: Json, scope: Scope, next: (scope: Scope) => Step): Step {
-  if (pattern.is === 'variable') return next(withBinding(scope, pattern.name, { value }))
+  if (pattern.kind === 'variable') return next(withBinding(scope, pattern.name, { value }))
   const bindFrom = (at: number, inner: Scope): Step => {
     const part = pattern.parts[at]
     if (!part) return next(inner)

@@ -9,17 +9,17 @@ export interface UndefinedName {
 }
 
 /** A filter to check, or names whose scope begins (+1) or ends (-1). */
-type Task = Filter | undefined | { readonly is: 'scope'; readonly names: readonly string[]; readonly change: 1 | -1 }
+type Task = Filter | undefined | { readonly kind: 'scope'; readonly names: readonly string[]; readonly change: 1 | -1 }
 
 const within = (names: readonly string[], tasks: readonly Task[]): readonly Task[] => [
-  { is: 'scope', names, change: 1 },
+  { kind: 'scope', names, change: 1 },
   ...tasks,
-  { is: 'scope', names, change: -1 },
+  { kind: 'scope', names, change: -1 },
 ]
 
 /** A computed key sees only the variables of the enclosing scope. */
 const keysOf = (pattern: Pattern): readonly Filter[] =>
-  pattern.is === 'variable' ? [] : pattern.parts.flatMap(({ key, value }) => [key, ...keysOf(value)])
+  pattern.kind === 'variable' ? [] : pattern.parts.flatMap(({ key, value }) => [key, ...keysOf(value)])
 
 const withPatterns = (patterns: readonly Pattern[], tasks: readonly Task[]): readonly Task[] => [
   ...patterns.flatMap(keysOf),
@@ -27,7 +27,7 @@ const withPatterns = (patterns: readonly Pattern[], tasks: readonly Task[]): rea
 ]
 
 function childrenOf(filter: Filter): readonly Task[] {
-  switch (filter.is) {
+  switch (filter.kind) {
     case 'define': {
       const { name, parameters, body } = filter.definition
       const names = parameters.flatMap((parameter) => [parameter, `${parameter.replace('$', '')}/0`])
@@ -59,7 +59,7 @@ export function undefinedNames(filter: Filter, isGlobal: (name: string) => boole
   const definitionCounts = new Map<string, number>()
   for (const tasks: Task[] = [filter]; tasks.length > 0; ) {
     const task = tasks.pop()
-    if (task?.is === 'scope')
+    if (task?.kind === 'scope')
       for (const name of task.names) definitionCounts.set(name, (definitionCounts.get(name) ?? 0) + task.change)
     else if (task) {
       if ('at' in task && !definitionCounts.get(task.name) && !isGlobal(task.name)) found.push(task)

@@ -175,5 +175,8 @@ function quitsEarly(host: CommandHost, text: string): boolean {
 
 export const sed = streaming(
   bufferedCommand(readsInput, run, 'Edit a stream of lines: sed s/a/b/, sed -n 2,5p, sed /x/d.') as Command,
-  { isLineByLine: (host) => streamInvocation(host)?.commands.every(isStateless) ?? false, hasEnough: quitsEarly },
+  {
+    isLineByLine: (host) => streamInvocation(host)?.commands.every(isStateless) ?? false,
+    needsNoMoreInput: quitsEarly,
+  },
 )

@@ -147,7 +147,7 @@ function cellOf(from: Group, to: Group, port: string): Cell | undefined {
     destinationPort: Number(number),
     ttl: 64,
     length: 60,
-    note: '',
+    flagsOrType: '',
   }
   const connection = { packet, source: source.pod, target: target.pod }
   const [egress, ingress] = [sideOf('Egress', source, connection), sideOf('Ingress', target, connection)]

@@ -109,14 +109,14 @@ const defaultSource = (pods: readonly Pod[]): Pod | undefined =>
   pods.find((pod) => workloadOf(pod) === pod.metadata.name && !pod.spec.containers.some(({ ports }) => ports)) ??
   pods[0]
 
-function pathOf({ hops, turn, reached, verdict }: Trace, sent: Step['header']) {
+function pathOf({ hops, replyStart, reached, verdict }: Trace, sent: Step['header']) {
   const arrived = reached && headerOf(reached.packet)
   const answer = arrived && { ...arrived, source: arrived.destination, destination: arrived.source }
   return {
     outcome: verdict.outcome,
-    explanation: verdict.words,
-    request: stepsOf(hops.slice(0, turn), sent, arrived),
-    reply: answer ? stepsOf(hops.slice(turn), answer) : [],
+    explanation: verdict.explanation,
+    request: stepsOf(hops.slice(0, replyStart), sent, arrived),
+    reply: answer ? stepsOf(hops.slice(replyStart), answer) : [],
     hasArrived: arrived !== undefined,
   }
 }

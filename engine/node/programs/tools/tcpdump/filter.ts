@@ -110,7 +110,8 @@ function headerFilter(parser: Parser, field: string): Filter {
   const operator = take(parser, /^(==?|!=)$/)
   if (!operator) return fail(parser)
   const wanted = constant(parser)
-  const fieldOf = ({ note }: Packet): number => (protocol === 'tcp' ? tcpFlagsOf(note) : icmpTypeOf(note)[0])
+  const fieldOf = ({ flagsOrType }: Packet): number =>
+    protocol === 'tcp' ? tcpFlagsOf(flagsOrType) : icmpTypeOf(flagsOrType)[0]
   return (packet) => packet?.protocol === protocol && ((fieldOf(packet) & mask) === wanted) !== (operator === '!=')
 }
 

@@ -36,7 +36,7 @@ const initialSequence = (clientPort: number, side: string): number =>
   Math.floor(draw(0, 'sequence', clientPort, side) * 4e9)
 
 function tcpFields({
-  note,
+  flagsOrType,
   sourcePort,
   destinationPort,
   mss = 1460,
@@ -45,35 +45,36 @@ function tcpFields({
 }: Packet): string {
   const options = `options [mss ${mss},sackOK,nop,wscale 7]`
   const acknowledged = initialSequence(destinationPort, 'client') + 1
-  if (note === 'S') return `Flags [S], seq ${initialSequence(sourcePort, 'client')}, win 64240, ${options}, length 0`
-  if (note === '.R') return `Flags [R.], seq 0, ack ${acknowledged}, win 0, length 0`
-  if (note === 'S.')
+  if (flagsOrType === 'S')
+    return `Flags [S], seq ${initialSequence(sourcePort, 'client')}, win 64240, ${options}, length 0`
+  if (flagsOrType === '.R') return `Flags [R.], seq 0, ack ${acknowledged}, win 0, length 0`
+  if (flagsOrType === 'S.')
     return `Flags [S.], seq ${initialSequence(destinationPort, 'server')}, ack ${acknowledged}, win 65160, ${options}, length 0`
   const bytes = length - 52
-  const range = bytes > 0 ? ` seq ${next}:${next + bytes},` : note === 'F.' ? ` seq ${next},` : ''
-  return `Flags [${note}],${range} ack ${ack}, win 502, length ${bytes}`
+  const range = bytes > 0 ? ` seq ${next}:${next + bytes},` : flagsOrType === 'F.' ? ` seq ${next},` : ''
+  return `Flags [${flagsOrType}],${range} ack ${ack}, win 502, length ${bytes}`
 }
 
 function details(packet: Packet): string {
-  const { protocol, sourcePort, destinationPort, length, note, summary } = packet
-  if (protocol === 'sctp') return `sctp (1) [${note}] `
+  const { protocol, sourcePort, destinationPort, length, flagsOrType, summary } = packet
+  if (protocol === 'sctp') return `sctp (1) [${flagsOrType}] `
   if (protocol === 'udp') return summary ?? `UDP, length ${length - 28}`
   const isHttp = [sourcePort, destinationPort].some((port) => port === 80 || port === 8080)
   return `${tcpFields(packet)}${isHttp && summary ? `: ${summary}` : ''}`
 }
 
 function icmpText(packet: Packet): string {
-  const { source, sourcePort, note, summary = '' } = packet
-  if (note === 'udp port unreachable') return `${source} udp port ${sourcePort} unreachable`
+  const { source, sourcePort, flagsOrType, summary = '' } = packet
+  if (flagsOrType === 'udp port unreachable') return `${source} udp port ${sourcePort} unreachable`
   return isIcmpError(packet)
-    ? (ICMP_ERRORS[icmpTypeOf(note)[1]] ?? '%').replace('%', summary)
-    : [note, summary].filter(Boolean).join(', ')
+    ? (ICMP_ERRORS[icmpTypeOf(flagsOrType)[1]] ?? '%').replace('%', summary)
+    : [flagsOrType, summary].filter(Boolean).join(', ')
 }
 
 function packetText(packet: Packet, { isNumeric }: Format, text?: string): string {
-  const { protocol, source, sourcePort, destination, destinationPort, length, note } = packet
+  const { protocol, source, sourcePort, destination, destinationPort, length, flagsOrType } = packet
   if (protocol === 'ipip') return `IP ${source} > ${destination}: ${text}`
-  if (protocol === 'icmp' || note === 'udp port unreachable')
+  if (protocol === 'icmp' || flagsOrType === 'udp port unreachable')
     return `IP ${source} > ${destination}: ICMP ${icmpText(packet)}, length ${length - 20}`
   const portText = (port: number) => (!isNumeric && (port === OTV_PORT ? 'otv' : PORT_NAMES[port])) || port
   return `IP ${source}.${portText(sourcePort)} > ${destination}.${portText(destinationPort)}: ${text ?? details(packet)}`
