@@ -30,7 +30,7 @@ function renameEntry(node: Fields, holder: string, key: string, renamings: reado
   const value = node[key]
   const applying = renamings.filter((renaming) => matches(renaming, node, holder))
   const newKey = applying.map(({ keys = {} }) => own(keys, key)).find(Boolean)
-  const tables = applying.flatMap(({ values = {} }) => own(values, key) ?? [])
+  const tables = applying.map(({ values = {} }) => own(values, key)).filter((table) => table !== undefined)
   const renameString = (item: unknown): unknown =>
     tables.map((table) => typeof item === 'string' && own(table, item)).find(Boolean) || item
   const isRenamedList = Array.isArray(value) && tables.length > 0 && value.some((item) => renameString(item) !== item)

@@ -158,8 +158,8 @@ function reconcile(view: View, key: Key, saved: unknown): readonly Command[] {
   return [saveState(nextState), ...commands, ...releaseOrphanPods(view, key, job), ...requeue]
 }
 
-function keysOfPod({ before, after: nextState }: Change): readonly Key[] {
-  const pod = (nextState ?? before)!
+function keysOfPod({ before, after }: Change): readonly Key[] {
+  const pod = (after ?? before)!
   const owner = controllerOf(pod) ?? (before && controllerOf(before))
   const name = owner ? owner.kind === 'Job' && owner.name : isTracked(pod as Pod) && pod.metadata.labels?.[JOB_NAME]
   return name ? [keyFor(pod.metadata.namespace, name)] : []
