@@ -4,41 +4,89 @@
  *
  * Upstream: staging/src/k8s.io/component-helpers/resource/helpers.go
  */
-import { own } from '../std/own.ts'
 import { addAmounts, compareAmounts, type QuantityString } from './quantity-strings.ts'
-import type { Container, Pod } from './types.generated.ts'
+import type { Container, Pod, PodSpec } from './types.generated.ts'
 
 export type ResourceAmounts = Readonly<Record<string, QuantityString>>
 
-type RequirementKind = 'requests' | 'limits'
+export type RequirementKind = 'requests' | 'limits'
 
-const NOTHING: ResourceAmounts = {}
-
-const amountsOf = ({ resources }: Pick<Container, 'resources'>, kind: RequirementKind): ResourceAmounts =>
-  (resources?.[kind] as ResourceAmounts | undefined) ?? NOTHING
-
-export const addResourceLists = (one: ResourceAmounts, other: ResourceAmounts): ResourceAmounts => {
-  const sum: Record<string, QuantityString> = { ...one }
-  for (const [name, amount] of Object.entries(other))
-    sum[name] = own(sum, name) === undefined ? amount : addAmounts(sum[name]!, amount)
-  return sum
+/** How a component represents quantities: as text for the API, or as numbers for speed. */
+export interface Arithmetic<Amount> {
+  readonly parse: (text: QuantityString, resource: string) => Amount
+  readonly add: (a: Amount, b: Amount) => Amount
+  readonly compare: (a: Amount, b: Amount) => number
 }
 
-const maxResourceList = (one: ResourceAmounts, other: ResourceAmounts): ResourceAmounts => {
-  const max: Record<string, QuantityString> = { ...one }
-  for (const [name, amount] of Object.entries(other))
-    if (own(max, name) === undefined || compareAmounts(max[name]!, amount) < 0) max[name] = amount
-  return max
+/** What counts besides the containers' own values. Components differ in this, as they do upstream. */
+export interface PodResourcesOptions {
+  /** Stands in for the resources that a container does not name. */
+  readonly containerDefaults?: ResourceAmounts | undefined
+  /** Replaces the containers' total. */
+  readonly podLevel?: ResourceAmounts | undefined
+  readonly overhead?: ResourceAmounts | undefined
 }
 
-export function effectivePodResources({ spec }: Pod, kind: RequirementKind): ResourceAmounts {
-  let [sidecars, peak] = [NOTHING, NOTHING]
-  for (const container of spec?.initContainers ?? []) {
-    const concurrent = addResourceLists(sidecars, amountsOf(container, kind))
-    peak = maxResourceList(peak, concurrent)
-    if (container.restartPolicy === 'Always') sidecars = concurrent
+type Totals<Amount> = Map<string, Amount>
+
+/** Adds each quantity of `amounts` to `totals`, in place. */
+export function addToTotals<Amount>(
+  totals: Totals<Amount>,
+  amounts: ResourceAmounts,
+  { parse, add }: Arithmetic<Amount>,
+): void {
+  for (const [resource, text] of Object.entries(amounts)) {
+    const amount = parse(text, resource)
+    const sum = totals.get(resource)
+    totals.set(resource, sum === undefined ? amount : add(sum, amount))
   }
-  const running = (spec?.containers ?? []).reduce((sum, one) => addResourceLists(sum, amountsOf(one, kind)), sidecars)
-  const total = { ...maxResourceList(running, peak), ...amountsOf(spec ?? {}, kind) }
-  return spec?.overhead ? addResourceLists(total, spec.overhead as ResourceAmounts) : total
+}
+
+function raiseTotals<Amount>(totals: Totals<Amount>, other: Totals<Amount>, { compare }: Arithmetic<Amount>): void {
+  for (const [resource, amount] of other) {
+    const highest = totals.get(resource)
+    if (highest === undefined || compare(amount, highest) > 0) totals.set(resource, amount)
+  }
+}
+
+/** Computes a Pod's requests or limits, by resource name. The spec need not be valid yet. */
+export function podResourceTotals<Amount>(
+  spec: Partial<PodSpec>,
+  kind: RequirementKind,
+  arithmetic: Arithmetic<Amount>,
+  { containerDefaults, podLevel, overhead }: PodResourcesOptions = {},
+): Totals<Amount> {
+  const amountsOf = ({ resources }: Container): ResourceAmounts => ({ ...containerDefaults, ...resources?.[kind] })
+  const totals: Totals<Amount> = new Map()
+  for (const container of spec.containers ?? []) addToTotals(totals, amountsOf(container), arithmetic)
+
+  // An init container runs together with the sidecars that start before it.
+  let sidecars: Totals<Amount> = new Map()
+  const initPeak: Totals<Amount> = new Map()
+  for (const container of spec.initContainers ?? []) {
+    const amounts = amountsOf(container)
+    const concurrent = new Map(sidecars)
+    addToTotals(concurrent, amounts, arithmetic)
+    raiseTotals(initPeak, concurrent, arithmetic)
+    if (container.restartPolicy !== 'Always') continue
+    sidecars = concurrent
+    addToTotals(totals, amounts, arithmetic)
+  }
+  raiseTotals(totals, initPeak, arithmetic)
+
+  for (const [resource, text] of Object.entries(podLevel ?? {})) totals.set(resource, arithmetic.parse(text, resource))
+  if (overhead) addToTotals(totals, overhead, arithmetic)
+  return totals
+}
+
+const QUANTITY_STRINGS: Arithmetic<QuantityString> = { parse: (text) => text, add: addAmounts, compare: compareAmounts }
+
+/** What the containers need together, without Pod-level resources and overhead. */
+export const aggregateContainerResources = (spec: PodSpec, kind: RequirementKind): ResourceAmounts =>
+  Object.fromEntries(podResourceTotals(spec, kind, QUANTITY_STRINGS))
+
+/** What the whole Pod needs, as quotas and LimitRanges count it. */
+export function effectivePodResources({ spec }: Pod, kind: RequirementKind): ResourceAmounts {
+  const options = { podLevel: spec?.resources?.[kind], overhead: spec?.overhead }
+  return Object.fromEntries(podResourceTotals(spec ?? {}, kind, QUANTITY_STRINGS, options))
 }

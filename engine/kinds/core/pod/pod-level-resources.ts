@@ -4,10 +4,10 @@
  * Upstream: pkg/apis/core/v1/defaults.go (SetDefaults_Pod)
  */
 
+import { aggregateContainerResources } from '../../../api/pod-resources.ts'
 import type { PodSpec } from '../../../api/types.generated.ts'
 import { isHugePages } from '../../../api/validate/resource-names.ts'
 import { own } from '../../../std/own.ts'
-import { aggregateContainerResources } from './validate-resources.ts'
 
 type ResourceList = Readonly<Record<string, string>>
 

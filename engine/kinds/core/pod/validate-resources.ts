@@ -5,8 +5,9 @@
  */
 
 import type { FieldError } from '../../../api/field-error.ts'
-import { addAmounts, compareAmounts, isMultipleOfAmount } from '../../../api/quantity-strings.ts'
-import type { Container, CoreV1ResourceClaim, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
+import { aggregateContainerResources } from '../../../api/pod-resources.ts'
+import { compareAmounts, isMultipleOfAmount } from '../../../api/quantity-strings.ts'
+import type { CoreV1ResourceClaim, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
 import { type Check, join, like, NO_ERRORS } from '../../../api/validate/check.ts'
 import { duplicate, forbidden, invalid, notFound, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
@@ -121,46 +122,6 @@ const podLevelName: Check<string> = (name, path) => {
   const errors = resourceName(name, path)
   if (errors.length > 0) return errors
   return isCompute(name) || isHugePages(name) ? NO_ERRORS : [notSupported(path, name, POD_LEVEL)]
-}
-
-const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always'
-
-function maxResources(a: ResourceList, b: ResourceList): ResourceList {
-  const merged: Record<string, string> = { ...a }
-  for (const [name, amount] of Object.entries(b)) {
-    const before = own(merged, name)
-    if (before === undefined || compareAmounts(amount, before) > 0) merged[name] = amount
-  }
-  return merged
-}
-
-function addResources(a: ResourceList, b: ResourceList): ResourceList {
-  const merged: Record<string, string> = { ...a }
-  for (const [name, amount] of Object.entries(b))
-    merged[name] = own(merged, name) === undefined ? amount : addAmounts(merged[name]!, amount)
-  return merged
-}
-
-/**
- * The Pod's effective resources: the maximum of all long-running containers together, and of each init container plus
- * the sidecars before it.
- */
-export function aggregateContainerResources(
-  { containers, initContainers = [] }: PodSpec,
-  list: 'requests' | 'limits',
-): ResourceList {
-  let sidecars: ResourceList = {}
-  let starting: ResourceList = {}
-  for (const container of initContainers) {
-    const amounts = container.resources?.[list] ?? {}
-    if (isSidecar(container)) sidecars = addResources(sidecars, amounts)
-    starting = maxResources(starting, isSidecar(container) ? sidecars : addResources(sidecars, amounts))
-  }
-  const running = (containers ?? []).reduce(
-    (total, { resources }) => addResources(total, resources?.[list] ?? {}),
-    sidecars,
-  )
-  return maxResources(running, starting)
 }
 
 /** A Pod-level value must cover the aggregate of the containers. */

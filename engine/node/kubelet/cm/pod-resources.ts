@@ -1,14 +1,12 @@
 /**
- * Computes a Pod's total requests and limits: the sum over its containers and sidecars or the peak during
- * initialization, whichever is higher. Pod-level resources override it.
- *
- * Upstream: staging/src/k8s.io/component-helpers/resource/helpers.go
+ * A Pod's total requests and limits, as the kubelet counts and reports them: without overhead.
  */
 
+import { type Arithmetic, podResourceTotals } from '../../../api/pod-resources.ts'
 import { amountOf, quantityOf } from '../../../api/quantity-units.ts'
 import type { Container, Pod, PodStatus } from '../../../api/types.generated.ts'
 import { boundedWeakCache } from '../../../std/cache.ts'
-import { containersOf, initContainersOf, isSidecar } from '../kuberuntime/container-kind.ts'
+import { containersOf, initContainersOf } from '../kuberuntime/container-kind.ts'
 
 export type ResourceList = Readonly<Record<string, string>>
 
@@ -19,36 +17,10 @@ const resourceListOf = (container: Container, field: ResourceField): ResourceLis
 
 const EMPTY_LIST: ResourceList = {}
 
-function add(into: Map<string, number>, amounts: ResourceList): void {
-  for (const [resource, amount] of Object.entries(amounts))
-    into.set(resource, (into.get(resource) ?? 0) + amountOf(amount))
-}
+const NUMBERS: Arithmetic<number> = { parse: amountOf, add: (a, b) => a + b, compare: (a, b) => a - b }
 
-function maxInto(into: Map<string, number>, other: ReadonlyMap<string, number>): void {
-  for (const [resource, amount] of other) into.set(resource, Math.max(into.get(resource) ?? 0, amount))
-}
-
-function total(pod: Pod, field: ResourceField): Map<string, number> {
-  const sum = new Map<string, number>()
-  for (const container of containersOf(pod)) add(sum, resourceListOf(container, field))
-  const sidecars = new Map<string, number>()
-  const initPeak = new Map<string, number>()
-  for (const container of initContainersOf(pod)) {
-    if (isSidecar(container)) {
-      add(sum, resourceListOf(container, field))
-      add(sidecars, resourceListOf(container, field))
-      maxInto(initPeak, sidecars)
-    } else {
-      const needed = new Map(sidecars)
-      add(needed, resourceListOf(container, field))
-      maxInto(initPeak, needed)
-    }
-  }
-  maxInto(sum, initPeak)
-  const podLevel = pod.spec.resources?.[field] as ResourceList | undefined
-  for (const [resource, amount] of Object.entries(podLevel ?? EMPTY_LIST)) sum.set(resource, amountOf(amount))
-  return sum
-}
+const total = ({ spec }: Pod, field: ResourceField): ReadonlyMap<string, number> =>
+  podResourceTotals(spec, field, NUMBERS, { podLevel: spec.resources?.[field] })
 
 /** Formats the totals. A single container's quantities keep their original spelling. */
 function formatTotals(pod: Pod, field: ResourceField): ResourceList {
