@@ -31,9 +31,12 @@ const LAYERS = [
   'index.ts',
 ]
 
-const sources = readdirSync(join(ROOT, 'engine'), { recursive: true, encoding: 'utf8' })
-  .map((name) => `engine/${name.split(sep).join('/')}`)
-  .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts'))
+const sourcesIn = (folder: string) =>
+  readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+    .map((name) => `${folder}/${name.split(sep).join('/')}`)
+    .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts'))
+
+const sources = sourcesIn('engine')
 
 /** `all` includes type-only imports. `values` are evaluated when the module loads, and `lazy` are reached through a part. */
 function importsOf(path: string) {
@@ -113,4 +116,11 @@ test.each(['cluster', 'scheduler', 'metrics', 'std'])('engine/%s has no import c
   const files = sources.filter((path) => path.startsWith(`engine/${folder}/`))
   expect(files.length).toBeGreaterThan(10)
   expect(cyclesAmong(files, 'all')).toEqual([])
+})
+
+test('the command, and the code that it shares with the course, import nothing from the course', () => {
+  const files = ['cli', 'ui'].flatMap(sourcesIn)
+  const imports = files.flatMap((path) => importsOf(path).all.map((target) => `${path} imports ${target}`))
+  expect(imports.length).toBeGreaterThan(500)
+  expect(imports.filter((line) => line.includes(' imports lessons/'))).toEqual([])
 })

@@ -2,7 +2,7 @@
 import { coverageGaps } from '../../engine/check/properties/coverage.ts'
 import { type Counterexample, formatCounterexample } from '../../engine/check/properties/search.ts'
 import { shellWord } from '../../engine/std/shell-word.ts'
-import { linkFor } from '../../lessons/site/page/link.ts'
+import { linkFor } from '../../ui/share-link.ts'
 import { EXIT, type ParsedArgs } from '../command.ts'
 import { presetOf, seedOf } from '../world-flags.ts'
 import { coverageJson, coverageText, noViolationText } from './coverage.ts'

@@ -5,9 +5,9 @@
  */
 
 import { createInterface, type Interface } from 'node:readline'
+import { complete } from '../../engine/cluster/terminal/completion.ts'
 import { promptOf } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
-import { complete } from '../../lessons/site/worker/complete.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { askedIn, isQuiet, lastCode, printedReader, type Reader, TERMINAL } from './printed.ts'
 

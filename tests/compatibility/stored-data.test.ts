@@ -9,7 +9,7 @@ import { terminalOf } from '../../engine/cluster/world.ts'
 import { clusterFrom, loadWorld, minutes, type World } from '../../engine/index.ts'
 import { isValidFact } from '../../engine/library/facts.ts'
 import { sortedValues } from '../../engine/std/sorted.ts'
-import { sessionInUrl } from '../../lessons/site/page/link.ts'
+import { sessionInUrl } from '../../ui/share-link.ts'
 
 const fixture = (name: string) => readFileSync(new URL(`./testdata/${name}`, import.meta.url))
 

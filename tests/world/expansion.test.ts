@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { readManifests } from '../../engine/check/manifests/manifest.ts'
 import { cluster } from '../../engine/index.ts'
 import { expandVariables } from '../../engine/node/podman/dockerfile.ts'
-import { sessionInUrl } from '../../lessons/site/page/link.ts'
+import { sessionInUrl } from '../../ui/share-link.ts'
 
 const times = (count, item) => Array.from({ length: count }, (_, index) => item(index))
 const script = (text) => ({ command: ['sh', '-c', text] })

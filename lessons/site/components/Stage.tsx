@@ -3,6 +3,7 @@
  * simulated world, which runs in the web worker.
  */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
+import { sessionInUrl } from '../../../ui/share-link.ts'
 import { closeClusters, openClusters } from '../page/clusters.ts'
 import {
   dismissNotice,
@@ -21,7 +22,6 @@ import {
   showUpperPane,
   startOver,
 } from '../page/connection.ts'
-import { sessionInUrl } from '../page/link.ts'
 import { copyLink } from '../page/share.ts'
 import { type Language, STRINGS, type StringKey, type Strings } from '../page/strings.ts'
 import { type HiddenTabs, useHiddenTabs } from '../page/use-hidden-tabs.ts'

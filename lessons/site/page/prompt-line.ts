@@ -3,7 +3,8 @@
  * engine.
  */
 import type { Terminal } from '@xterm/xterm'
-import type { Completions, OutputChunk } from '../worker/messages.ts'
+import type { Completions } from '../../../engine/cluster/terminal/completion.ts'
+import type { OutputChunk } from '../worker/messages.ts'
 import { cursorAfter } from './cell-width.ts'
 import { parseInput } from './keys.ts'
 import {

@@ -1,6 +1,6 @@
 /** Copies the link that replays a session, and tells the user what it contains. */
 import type { Shared } from '../../../engine/cluster/history.ts'
-import { linkFor } from './link.ts'
+import { linkFor } from '../../../ui/share-link.ts'
 import type { Strings } from './strings.ts'
 
 const embeddedFiles = ({ actions }: Shared): readonly string[] => [

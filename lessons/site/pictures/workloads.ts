@@ -2,8 +2,8 @@
 import { type KubeObject, keyOf, type ResourceName } from '../../../engine/api/object.ts'
 import type { Pod } from '../../../engine/api/types.generated.ts'
 import { listObjects, objectsByIndex, type Store } from '../../../engine/etcd/store.ts'
+import { shortKey } from '../../../ui/format.ts'
 import type { PictureOptions, Subject } from './picture.ts'
-import { shortKey } from './shared/format.ts'
 
 export interface Candidate extends Subject {
   readonly resource: ResourceName

@@ -1,8 +1,9 @@
 /** Renders one object as YAML or as `kubectl describe` output, without affecting the user's world. */
+
+import { captureOutput } from '../../../engine/cluster/terminal/completion.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import type { JsonValue } from '../../../engine/std/json-value.ts'
 import { formatYaml } from '../../../engine/std/yaml.ts'
-import { captureOutput } from './complete.ts'
 import type { InspectionFormat } from './messages.ts'
 import { objectAt } from './scene.ts'
 

@@ -2,8 +2,10 @@
  * The message protocol between the page and the engine worker. The page only sends commands and displays frames; all
  * cluster state lives in the worker.
  */
+
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import type { Shared, Unreadable } from '../../../engine/cluster/history.ts'
+import type { Completions } from '../../../engine/cluster/terminal/completion.ts'
 import type { PictureName } from '../pictures/names.ts'
 import type { PictureOptions, PictureResult } from '../pictures/picture.ts'
 import type { Graded, LoadedExercise } from './exercise.ts'
@@ -42,14 +44,6 @@ export type Query =
   | { readonly type: 'picture'; readonly name: PictureName; readonly options: PictureOptions }
   /** With `settled`, a copy of the cluster first gets time to settle, as at the end of an exam. */
   | { readonly type: 'grade'; readonly exercise: string; readonly settled?: boolean }
-
-export interface Completions {
-  /** The offset of the word being completed. */
-  readonly from: number
-  readonly candidates: readonly string[]
-  /** The word is incomplete, such as `pod/` or a directory, so no space is appended. */
-  readonly open: boolean
-}
 
 export interface QueryResults {
   readonly completion: Completions

@@ -9,7 +9,7 @@ import { exerciseOf } from './exercise-store.ts'
 import type { Invariant } from './invariants.ts'
 import type { FileProblem } from './problems.ts'
 
-export { complete } from './complete.ts'
+export { complete } from '../../../engine/cluster/terminal/completion.ts'
 export { exerciseWorld, withManifests } from './exercise.ts'
 export { inspect } from './inspect.ts'
 

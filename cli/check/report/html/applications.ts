@@ -8,7 +8,7 @@ import {
   environmentsOf,
 } from '../../../../engine/check/results/environments.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
-import type { Tone } from '../../../../lessons/site/pictures/shared/object-card.ts'
+import type { Tone } from '../../../../ui/object-card.ts'
 import { outcomeCounts } from '../coverage-wording.ts'
 import { applicationText, counted } from '../wording.ts'
 import { badge, el, folded, panel, placeOf, type Section, table } from './elements.ts'

@@ -1,9 +1,9 @@
 /** The reachability matrix. Selecting a cell shows the egress and ingress decisions behind it. */
 import { useState } from 'preact/hooks'
+import { Scroll, Table } from '../../../../ui/table.ts'
 import { Choice } from '../Choice.tsx'
 import { Banner, type Tone } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { Scroll, Table } from '../shared/table.ts'
 import type { Cell, Peer, Reachability, Side } from './data.ts'
 import { type PolicyStrings, STRINGS } from './strings.ts'
 import '../verdict-grid.css'

@@ -1,9 +1,9 @@
 /** The packet path: a box for each machine, with the steps on a rail that runs down one box and up the next. */
 import { useEffect, useState } from 'preact/hooks'
+import { Table } from '../../../../ui/table.ts'
 import { Choice } from '../Choice.tsx'
 import { Banner } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { Table } from '../shared/table.ts'
 import type { PacketPath } from './data.ts'
 import { changesOf, StepDetail } from './StepDetail.tsx'
 import type { Header, Step } from './steps.ts'

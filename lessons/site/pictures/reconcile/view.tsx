@@ -1,11 +1,12 @@
 /** Desired against observed Pods, with the controller's actions. For an autoscaler, also its metric and its formula. */
+
+import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../ui/chart.ts'
+import { clockTime, durationText, timeTicks } from '../../../../ui/format.ts'
+import { Table } from '../../../../ui/table.ts'
 import type { Language } from '../../page/strings.ts'
 import { Cursor, pointerHandlers } from '../chart.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import { Stepper, useLatestStep } from '../Stepper.tsx'
-import { CountAxis, Legend, type Span, stepArea, stepLine } from '../shared/chart.ts'
-import { clockTime, durationText, timeTicks } from '../shared/format.ts'
-import { Table } from '../shared/table.ts'
 import type { ReconcileData, ReconcileState } from './data.ts'
 import { Formula } from './Formula.tsx'
 import { RECONCILE_STRINGS } from './strings.ts'

@@ -1,5 +1,5 @@
 /** The text of the rollout chart. */
-import { durationText } from '../shared/format.ts'
+import { durationText } from '../../../../ui/format.ts'
 import type { RolloutData, RolloutState, Traffic } from './data.ts'
 
 export const percent = (share: number): string => `${Math.round(share * 100)}%`

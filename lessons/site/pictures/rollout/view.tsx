@@ -1,11 +1,12 @@
 /** The rollout chart: old and new Pods stacked between the Deployment's limits, and failing requests below. */
+
+import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../ui/chart.ts'
+import { durationText, timeTicks } from '../../../../ui/format.ts'
+import { Table } from '../../../../ui/table.ts'
 import type { Language } from '../../page/strings.ts'
 import { Cursor, pointerHandlers } from '../chart.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import { Stepper, useLatestStep } from '../Stepper.tsx'
-import { CountAxis, Legend, type Span, stepArea, stepLine } from '../shared/chart.ts'
-import { durationText, timeTicks } from '../shared/format.ts'
-import { Table } from '../shared/table.ts'
 import type { RolloutData, RolloutState } from './data.ts'
 import { percent, ROLLOUT_STRINGS, totalOf } from './strings.ts'
 import './rollout.css'

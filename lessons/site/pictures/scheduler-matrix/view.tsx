@@ -1,7 +1,8 @@
 /** The scheduler matrix: a column for each node, and a row for each Filter and Score plugin. */
+
+import { Scroll, Table } from '../../../../ui/table.ts'
 import { Banner } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { Scroll, Table } from '../shared/table.ts'
 import type { SchedulerMatrix } from './data.ts'
 import { type SchedulerStrings, STRINGS } from './strings.ts'
 import './scheduler-matrix.css'

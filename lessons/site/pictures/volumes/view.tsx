@@ -1,7 +1,8 @@
 /** Volumes as chains of cards: Pod, PersistentVolumeClaim, PersistentVolume and the storage behind it. */
+
+import { Table } from '../../../../ui/table.ts'
 import { Arrow, ObjectCard, type Tone } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { Table } from '../shared/table.ts'
 import type { Backing, Chain, Claim, Consumer, InlineVolume, Volumes } from './data.ts'
 import { STRINGS, type VolumeStrings } from './strings.ts'
 import './volumes.css'

@@ -3,19 +3,28 @@
  * __complete` in a discarded copy of the world.
  */
 
-import { act } from '../../../engine/cluster/run.ts'
-import { borrowFiles } from '../../../engine/cluster/terminal/terminal.ts'
-import { terminalOf, type World, withTerminal } from '../../../engine/cluster/world.ts'
-import { isFileError } from '../../../engine/images/file-tree.ts'
-import { NO_SPACE } from '../../../engine/kubectl/completion.ts'
-import { BUILTINS } from '../../../engine/shell/builtins.ts'
-import { absolutePath } from '../../../engine/shell/command.ts'
-import { EDITORS } from '../../../engine/shell/commands/editors.ts'
-import { COMMANDS } from '../../../engine/shell/commands/index.ts'
-import { directoryOf, isIdle } from '../../../engine/shell/state.ts'
-import { lastKey, sortedValues } from '../../../engine/std/sorted.ts'
-import type { Completions, TerminalName } from './messages.ts'
-import { TERMINAL, terminalIn } from './session.ts'
+import { isFileError } from '../../images/file-tree.ts'
+import { NO_SPACE } from '../../kubectl/completion.ts'
+import { BUILTINS } from '../../shell/builtins.ts'
+import { absolutePath } from '../../shell/command.ts'
+import { EDITORS } from '../../shell/commands/editors.ts'
+import { COMMANDS } from '../../shell/commands/index.ts'
+import { directoryOf, isIdle } from '../../shell/state.ts'
+import { lastKey, sortedValues } from '../../std/sorted.ts'
+import { act } from '../run.ts'
+import { terminalOf, type World, withTerminal } from '../world.ts'
+import { SECOND_TERMINAL, secondTerminalOf } from './second-terminal.ts'
+import { borrowFiles } from './terminal.ts'
+
+export interface Completions {
+  /** The offset of the word being completed. */
+  readonly from: number
+  readonly candidates: readonly string[]
+  /** The word is incomplete, such as `pod/` or a directory, so no space is appended. */
+  readonly open: boolean
+}
+
+const TERMINAL = 'main'
 
 /** Matches up to the last command separator. */
 const SEPARATOR = /^(.*)(?:\||&&|;|\$\(|`)\s*/s
@@ -101,9 +110,10 @@ function candidatesFor(world: World, words: readonly string[]): Candidates {
 }
 
 /** Returns the completions for the end of the line. */
-export function complete(present: World, line: string, terminal: TerminalName = TERMINAL): Completions {
-  // In the discarded copy, the shell that asks takes the place of the main one.
-  const world = withTerminal(present, TERMINAL, { ...terminalIn(present, terminal), wakeAt: 0 })
+export function complete(present: World, line: string, name: string = TERMINAL): Completions {
+  const terminal = name === SECOND_TERMINAL ? secondTerminalOf(present) : terminalOf(present, name)
+  // In the discarded copy, the completing shell takes the place of the main one.
+  const world = withTerminal(present, TERMINAL, { ...terminal, wakeAt: 0 })
   const { words, from } = wordsAt(line)
   if (!isIdle(terminalOf(world, TERMINAL).shell)) return { from, candidates: [], open: false }
   const candidates = candidatesFor(world, words)
