@@ -4,10 +4,12 @@
  * Upstream: staging/src/k8s.io/component-helpers/scheduling/corev1/helpers.go
  * Left out: the Gt and Lt operators, which the API server rejects by default.
  */
-import type { Taint as NodeTaint, Toleration } from '../api/types.generated.ts'
+import type { Taint as NodeTaint, Toleration as PodToleration } from '../api/types.generated.ts'
 
 /** A taint of a node or of a device, which have different effects. */
 type Taint = Pick<NodeTaint, 'key' | 'value'> & { readonly effect: string }
+
+type Toleration = Omit<PodToleration, 'effect'> & { readonly effect?: string }
 
 export function tolerates({ key, operator, value, effect }: Toleration, taint: Taint): boolean {
   if (effect && effect !== taint.effect) return false
