@@ -13,7 +13,7 @@ export function presetTarget(args: ParsedArgs): Target {
   const task = { ...presetTask(preset), properties, seed }
   return {
     ...searcherFor(task),
-    coverage: ({ seen }) => coverageOf(properties, seen, task.begin(0)),
+    coverage: ({ covered }) => coverageOf(properties, covered, task.begin(0)),
     shared: (found) => sharedRun(preset, found, task.recovery ?? []),
   }
 }

@@ -1,6 +1,6 @@
 /** The built-in properties, as `--only` selects them and `--list` prints them. */
 import { ALL_PROPERTIES } from '../../engine/check/properties/all.ts'
-import { descriptionOfProperty, type Property } from '../../engine/check/properties/property.ts'
+import { descriptionOfProperty, type Property } from '../../engine/search/property.ts'
 import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
 
 /** The properties that `--only` selects. The `sometimes` properties measure coverage, and are always included. */

@@ -1,9 +1,10 @@
 /** `waitFor`, and the explanation of its timeout. */
+
 import { controllerOf, keyOf } from '../api/object.ts'
 import { judge } from '../check/manifests/readiness.ts'
-import { run } from '../cluster/run.ts'
 import type { World } from '../cluster/world.ts'
 import { listObjects } from '../etcd/store.ts'
+import { poll } from '../search/runner.ts'
 import { formatDuration } from '../std/duration.ts'
 import { type Millis, seconds } from '../std/time.ts'
 import { DURATION, fail, isRecord, millisOf, requireOptions, requireType, type, valueText } from './arguments.ts'
@@ -56,10 +57,7 @@ function timeoutMessage(world: World, timeout: Millis, value: unknown): string {
 /** Runs to the end of the first step in which something is written, but for at most a second. */
 function untilChange(before: World, deadline: Millis): World {
   const limit = Math.min(before.now + seconds(1), deadline)
-  let world = before
-  while (world.now < limit && world.server.store.revision === before.server.store.revision)
-    world = run(world, Math.min(world.now + STEP, limit))
-  return world
+  return poll(before, STEP, limit, ({ server }) => server.store.revision !== before.server.store.revision)
 }
 
 const FUNCTION = type('a function', (value) => typeof value === 'function')

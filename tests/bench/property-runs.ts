@@ -5,14 +5,17 @@
  *
  * node tests/bench/property-runs.ts SECONDS
  */
+
 import { tuneV8 } from '../../cli/tune-v8.ts'
 import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
-import { actMonitored, runMonitored, startMonitoring } from '../../engine/check/properties/monitor.ts'
-import { indexProperties } from '../../engine/check/properties/property.ts'
+import { FAULT_EFFECTS } from '../../engine/check/properties/fired-faults.ts'
 import type { Fact } from '../../engine/cluster/fact.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run, settle } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'
+import { indexProperties } from '../../engine/search/property.ts'
+import { startRun } from '../../engine/search/property-run.ts'
+import { advance, perform } from '../../engine/search/runner.ts'
 import '../../engine/parts/index.ts'
 import { minutes } from '../../engine/std/time.ts'
 import { cpuMillis, create, deployment, printMetrics, service } from './scene.ts'
@@ -43,10 +46,11 @@ const prepared = createInitialWorld()
 
 /** Executes one run and returns the number of facts processed. */
 function runOnce(seed: number): number {
-  const start = startMonitoring({ ...prepared, seed })
-  const faulted = actMonitored(list, start, FAULTS[seed % FAULTS.length]!)
-  const { facts, broken } = runMonitored(list, faulted, Number.MAX_SAFE_INTEGER, FACTS_PER_RUN - 1)
-  if (broken.length > 0) throw new Error(`seed ${seed}: ${JSON.stringify(broken[0])}`)
+  const checked = startRun(list, { ...prepared, seed }, FAULT_EFFECTS)
+  perform(checked, FAULTS[seed % FAULTS.length]!)
+  advance(checked, Number.MAX_SAFE_INTEGER, () => checked.facts >= FACTS_PER_RUN)
+  const { facts, violations } = checked
+  if (violations.length > 0) throw new Error(`seed ${seed}: ${JSON.stringify(violations[0])}`)
   return facts
 }
 

@@ -1,10 +1,10 @@
 /** Looks for one seeded bug with the search that `kubefold explore` does. Import it after `seedBugs`. */
 import '../../engine/parts/index.ts'
-import { generate } from '../../engine/check/properties/plan.ts'
-import { indexProperties } from '../../engine/check/properties/property.ts'
+import { generate } from '../../engine/check/properties/random-plans.ts'
 import { type Plan, runPlan, type SearchTask, searcherFor } from '../../engine/check/properties/search.ts'
 import { presetTask } from '../../engine/check/properties/workloads/preset-task.ts'
 import { workloadsOf } from '../../engine/check/properties/workloads/worlds.ts'
+import { indexProperties } from '../../engine/search/property.ts'
 import { type SeededBug, withBug } from './seed.ts'
 
 export interface Finding {
@@ -54,8 +54,8 @@ export function hunt(
       continue
     }
     const { seed, plan } = withBug(name, () => searcherFor({ ...task, maxShrinks: MAX_SHRINKS }).shrink(run))
-    const { broken } = runPlan(indexProperties(task.properties), task.begin(seed), plan, task.recovery)
-    return { run, violated, plan, violatedWithoutBug: broken.map(({ sentence }) => sentence) }
+    const { violations } = runPlan(indexProperties(task.properties), task.begin(seed), plan, task.recovery)
+    return { run, violated, plan, violatedWithoutBug: violations.map(({ description }) => description) }
   }
   return undefined
 }

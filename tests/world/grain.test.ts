@@ -2,14 +2,16 @@
  * Large clusters quantize time so that similar work is batched. Batching must preserve all invariants and client rate
  * limits.
  */
+
 import { expect, test } from 'vitest'
 import type { Pod } from '../../engine/api/types.generated.ts'
 import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
-import { pendingLiveness, runMonitored, startMonitoring } from '../../engine/check/properties/monitor.ts'
-import { eachStep, indexProperties } from '../../engine/check/properties/property.ts'
 import { timeQuantumOf } from '../../engine/client/time-quantum.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
+import { eachStep, indexProperties } from '../../engine/search/property.ts'
+import { pendingViolations, startRun } from '../../engine/search/property-run.ts'
+import { advance } from '../../engine/search/runner.ts'
 import '../../engine/parts/index.ts'
 import { type Millis, seconds } from '../../engine/std/time.ts'
 import { create, deployment, service } from '../bench/scene.ts'
@@ -26,7 +28,7 @@ function rollOut() {
   const recorder = eachStep('records Pod creation and binding times', {
     because: 'the tests assert on them',
     of: 'pods',
-    broken: ({ before, after }, { now }) => {
+    check: ({ before, after }, { now }) => {
       if (!before) created.push(now)
       else if (!(before as Pod).spec.nodeName && (after as Pod).spec.nodeName) bound.push(now)
       return undefined
@@ -43,8 +45,10 @@ function rollOut() {
     'default',
     deployment('web', PODS),
   )
-  const { world, broken } = runMonitored(list, startMonitoring(withDeployment), withDeployment.now + seconds(60))
-  return { made: created, bound, wrong: [...broken, ...pendingLiveness(list, world)] }
+  const checked = startRun(list, withDeployment)
+  advance(checked, withDeployment.now + seconds(60))
+  const pending = list.eventually.flatMap((property) => pendingViolations(property, checked.world))
+  return { made: created, bound, wrong: [...checked.violations, ...pending] }
 }
 
 const { made: created, bound, wrong: violations } = rollOut()

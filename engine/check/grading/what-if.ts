@@ -2,9 +2,11 @@
  * Checks that run a command and advance time in a copy of the world, leaving the user's unchanged. They can test, for
  * example, whether a rollout causes downtime or an app survives a node failure.
  */
+
 import { act, run, runUntil } from '../../cluster/run.ts'
 import { HOME, isAtPrompt, newTerminal } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../../cluster/world.ts'
+import { poll } from '../../search/runner.ts'
 import { getSorted, setSorted, sortedValues } from '../../std/sorted.ts'
 import { seconds } from '../../std/time.ts'
 import type { Check, Task } from './exercise.ts'
@@ -51,12 +53,8 @@ export function checkEventually(world: World, task: Task, evaluate: Evaluate): C
 
 /** The check must hold at every sample. */
 export function checkThroughout(world: World, task: Task, evaluate: Evaluate): CheckFailure | undefined {
-  let copy = afterTrigger(world, task)
-  for (const end = endOf(world, task); copy.now < end; copy = run(copy, copy.now + SAMPLE_INTERVAL)) {
-    const failure = evaluate(copy)
-    if (failure) return failure
-  }
-  return evaluate(copy)
+  const end = world.now + SAMPLE_INTERVAL * Math.ceil((endOf(world, task) - world.now) / SAMPLE_INTERVAL)
+  return evaluate(poll(afterTrigger(world, task), SAMPLE_INTERVAL, end, (sample) => evaluate(sample) !== undefined))
 }
 
 const DEFAULT_TIMEOUT = seconds(30)

@@ -3,6 +3,7 @@
 import type { KubeObject } from '../../api/object.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
+import { eachStep, eventually, type Property, sometimes } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
 import { cronJobProperties } from './cronjob.ts'
 import { daemonSetProperties } from './daemonset.ts'
@@ -18,7 +19,6 @@ import { podProperties } from './pod.ts'
 import { podDisruptionBudgetProperties } from './poddisruptionbudget.ts'
 import { hasNodes } from './preconditions.ts'
 import { preemptionProperties } from './preemption.ts'
-import { eachStep, eventually, type Property, sometimes } from './property.ts'
 import { replicaSetProperties } from './replicaset.ts'
 import { resourceQuotaProperties } from './resourcequota.ts'
 import { serviceProperties } from './service.ts'
@@ -37,7 +37,7 @@ const clusterProperties: readonly Property[] = [
   eachStep('each write has the revision after the one before', {
     because: 'watches resume from a revision, so a gap would be a lost event',
     exercised: ({ after }) => after !== undefined,
-    broken: ({ revision, after }) =>
+    check: ({ revision, after }) =>
       after && after.metadata.resourceVersion !== String(revision)
         ? `it was written at revision ${revision} but has resourceVersion ${after.metadata.resourceVersion}`
         : undefined,
@@ -45,7 +45,7 @@ const clusterProperties: readonly Property[] = [
   eachStep('an object keeps its uid, its name and its time of creation', {
     because: 'clients must be able to distinguish an object from a recreated one with the same name',
     exercised: ({ before, after }) => before !== undefined && after !== undefined,
-    broken: ({ before, after }) =>
+    check: ({ before, after }) =>
       before &&
       after &&
       (before.metadata.uid !== after.metadata.uid ||
@@ -56,7 +56,7 @@ const clusterProperties: readonly Property[] = [
   eachStep('metadata.generation never decreases', {
     because: 'observedGeneration is compared with it',
     exercised: ({ before, after }) => after !== undefined && (before?.metadata.generation ?? 0) > 0,
-    broken: ({ before, after }) =>
+    check: ({ before, after }) =>
       before && after && (after.metadata.generation ?? 0) < (before.metadata.generation ?? 0)
         ? `it was ${before.metadata.generation} and is ${after.metadata.generation}`
         : undefined,
@@ -64,7 +64,7 @@ const clusterProperties: readonly Property[] = [
   eachStep('a deletionTimestamp is never removed', {
     because: 'finalizers may already have run, and cleanup cannot be undone',
     exercised: ({ before, after }) => after !== undefined && before?.metadata.deletionTimestamp !== undefined,
-    broken: ({ before, after }) =>
+    check: ({ before, after }) =>
       after && before?.metadata.deletionTimestamp !== undefined && after.metadata.deletionTimestamp === undefined
         ? 'its deletionTimestamp is gone'
         : undefined,
@@ -72,7 +72,7 @@ const clusterProperties: readonly Property[] = [
   eachStep('no object is created in a namespace that does not exist', {
     because: 'the namespace controller would never delete it',
     exercised: ({ before, after }) => !before && after?.metadata.namespace !== undefined,
-    broken: ({ before, after }, world) => {
+    check: ({ before, after }, world) => {
       const namespace = !before && after?.metadata.namespace
       return namespace && !getObject(storeOf(world), 'namespaces', namespace)
         ? `there is no namespace ${namespace}`
@@ -85,29 +85,29 @@ const clusterProperties: readonly Property[] = [
     within: minutes(8),
     of: 'nodes',
     exercised: ({ after }) => isNotReady(after),
-    broken: (world) =>
+    check: (world) =>
       listObjects(storeOf(world), 'nodes')
         .filter(
           (node) =>
             !(node as WithStatus).status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'),
         )
-        .map((node) => ({ object: `Node ${node.metadata.name}`, says: 'it is not Ready' })),
+        .map((node) => ({ object: `Node ${node.metadata.name}`, message: 'it is not Ready' })),
   }),
   eventually('no namespace stays Terminating', {
     because: 'its finalizer is removed once its contents are deleted',
     within: minutes(8),
     of: 'namespaces',
     exercised: ({ after }) => after?.metadata.deletionTimestamp !== undefined,
-    broken: (world) =>
+    check: (world) =>
       listObjects(storeOf(world), 'namespaces')
         .filter((namespace) => namespace.metadata.deletionTimestamp !== undefined)
-        .map((namespace) => ({ object: `Namespace ${namespace.metadata.name}`, says: 'it is still Terminating' })),
+        .map((namespace) => ({ object: `Namespace ${namespace.metadata.name}`, message: 'it is still Terminating' })),
   }),
   sometimes('a node was not ready', {
     because: 'the search must cover node failures',
     appliesTo: hasNodes,
     of: 'nodes',
-    seen: ({ after }) => isNotReady(after),
+    isReached: ({ after }) => isNotReady(after),
   }),
 ]
 

@@ -1,8 +1,8 @@
 /** What a search covered: in how many runs each property had something to judge, and each fault had an effect. */
 import type { World } from '../../cluster/world.ts'
+import { descriptionOfProperty, type Property } from '../../search/property.ts'
 import { own } from '../../std/own.ts'
-import { FAULT_TYPES } from './fired-faults.ts'
-import { descriptionOfProperty, type Property } from './property.ts'
+import { FAULT_EFFECTS } from './fired-faults.ts'
 
 export interface CoverageCount {
   readonly name: string
@@ -18,21 +18,21 @@ export interface Coverage {
   readonly faults: readonly CoverageCount[]
 }
 
-/** `seen` is that of a search report, and `world` is an initial world of the search. */
+/** `covered` is that of a search report, and `world` is an initial world of the search. */
 export function coverageOf(
   properties: readonly Property[],
-  seen: Readonly<Record<string, number>>,
+  covered: Readonly<Record<string, number>>,
   world: World,
 ): Coverage {
   const count = (name: string, { appliesTo }: Pick<Property, 'appliesTo'>): CoverageCount => {
-    const runs = own(seen, name) ?? 0
+    const runs = own(covered, name) ?? 0
     return { name, runs, applicable: runs > 0 || (appliesTo?.(world) ?? true) }
   }
   const countProperty = (property: Property): CoverageCount => count(descriptionOfProperty(property), property)
   return {
     properties: properties.filter((property) => !('sometimes' in property)).map(countProperty),
     situations: properties.filter((property) => 'sometimes' in property).map(countProperty),
-    faults: FAULT_TYPES.map((fault) => count(fault.name, fault)),
+    faults: FAULT_EFFECTS.map((fault) => count(fault.name, fault)),
   }
 }
 

@@ -5,8 +5,8 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { nextTime } from '../../controllers/cronjob/next-time.ts'
 import { isFinishedJob, isTrue, JOBS } from '../../controllers/job/job.ts'
 import { type LoggedChange, objectsByIndex } from '../../etcd/store.ts'
+import { eachStep, eventually, type Property } from '../../search/property.ts'
 import { instantOf, minutes, seconds } from '../../std/time.ts'
-import { eachStep, eventually, type Property } from './property.ts'
 import { forEach } from './violations.ts'
 
 const CRON_JOBS = 'cronjobs.batch'
@@ -42,7 +42,7 @@ export const cronJobProperties: readonly Property[] = [
     because: 'the Job may depend on data that exists only from that time',
     of: JOBS,
     exercised: (change) => scheduledTimeOf(change) !== undefined,
-    broken: (change, { now }) => {
+    check: (change, { now }) => {
       const scheduled = scheduledTimeOf(change)
       return scheduled !== undefined && instantOf(scheduled)! > now ? `it is scheduled for ${scheduled}` : undefined
     },
@@ -51,7 +51,7 @@ export const cronJobProperties: readonly Property[] = [
     because: 'the controller would run a past schedule again',
     of: CRON_JOBS,
     exercised: ({ before, after }) => after !== undefined && lastScheduleOf(before) !== '',
-    broken: ({ before, after }) =>
+    check: ({ before, after }) =>
       after && lastScheduleOf(after) < lastScheduleOf(before)
         ? `it was ${lastScheduleOf(before)} and is ${lastScheduleOf(after) || 'unset'}`
         : undefined,
@@ -61,13 +61,13 @@ export const cronJobProperties: readonly Property[] = [
     within: minutes(8),
     of: JOBS,
     exercised: (change) => scheduledTimeOf(change) !== undefined,
-    broken: forEach(CRON_JOBS, missedSchedule),
+    check: forEach(CRON_JOBS, missedSchedule),
   }),
   eventually('a CronJob lists only running Jobs as active, and keeps to its history limit', {
     because: 'with concurrencyPolicy Forbid, a stale entry blocks every later Job',
     within: minutes(8),
     of: CRON_JOBS,
     exercised: ({ before }) => ((before as CronJob | undefined)?.status?.active ?? []).length > 0,
-    broken: forEach(CRON_JOBS, staleHistory),
+    check: forEach(CRON_JOBS, staleHistory),
   }),
 ]

@@ -4,9 +4,9 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { nodeShouldRunDaemonPod, targetNodeName } from '../../controllers/daemon/daemon-pod.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
+import { eventually, type Property, type Violation } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
 import { changesOwnedCount, hasNodes } from './preconditions.ts'
-import { eventually, type Property, type Violation } from './property.ts'
 
 function findViolations(world: World, set: DaemonSet): readonly Violation[] {
   const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid)
@@ -17,7 +17,7 @@ function findViolations(world: World, set: DaemonSet): readonly Violation[] {
     const { shouldRun, shouldContinueRunning } = nodeShouldRunDaemonPod(set, node)
     const desired = shouldRun ? 1 : shouldContinueRunning ? count : 0
     const object = `DaemonSet ${set.metadata.namespace}/${set.metadata.name}`
-    return count === desired ? [] : [{ object, says: `it has ${count} Pods on ${name}, instead of ${desired}` }]
+    return count === desired ? [] : [{ object, message: `it has ${count} Pods on ${name}, instead of ${desired}` }]
   })
 }
 
@@ -28,7 +28,7 @@ export const daemonSetProperties: readonly Property[] = [
     within: minutes(8),
     of: 'pods',
     exercised: (change) => changesOwnedCount('DaemonSet', change),
-    broken: (world) =>
+    check: (world) =>
       listObjects(storeOf(world), 'daemonsets.apps')
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
         .flatMap((set) => findViolations(world, set)),

@@ -3,9 +3,9 @@
 import type { Deployment } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
+import { always, eventually, type Property, sometimes } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
 import { hasNodes, hasObservedGeneration, hasReplicas } from './preconditions.ts'
-import { always, eventually, type Property, sometimes } from './property.ts'
 import { exceedsReplicas, observesFutureGeneration } from './workload-status.ts'
 
 const isPaused = ({ spec }: Deployment): boolean => spec.paused === true
@@ -27,13 +27,13 @@ export const deploymentProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'deployments.apps',
     exercised: hasReplicas('available'),
-    broken: exceedsReplicas('available'),
+    check: exceedsReplicas('available'),
   }),
   always('a Deployment has not observed a generation that does not exist yet', {
     because: 'kubectl rollout status trusts it',
     of: 'deployments.apps',
     exercised: hasObservedGeneration,
-    broken: observesFutureGeneration,
+    check: observesFutureGeneration,
   }),
   eventually('every Deployment completes its rollout: all Pods are updated and available', {
     because: 'once faults stop, the cluster must converge on the desired state',
@@ -44,24 +44,24 @@ export const deploymentProperties: readonly Property[] = [
       after !== undefined &&
       !isPaused(after as Deployment) &&
       incompleteRolloutReason(after as Deployment) !== undefined,
-    broken: (world) =>
+    check: (world) =>
       (listObjects(storeOf(world), 'deployments.apps') as Deployment[])
         .filter(
           (deployment) =>
             hasNodes(world) && !isPaused(deployment) && deployment.metadata.deletionTimestamp === undefined,
         )
         .flatMap((deployment) => {
-          const says = incompleteRolloutReason(deployment)
-          return says === undefined
+          const message = incompleteRolloutReason(deployment)
+          return message === undefined
             ? []
-            : [{ object: `Deployment ${deployment.metadata.namespace}/${deployment.metadata.name}`, says }]
+            : [{ object: `Deployment ${deployment.metadata.namespace}/${deployment.metadata.name}`, message }]
         }),
   }),
   sometimes('a Deployment had two templates running at once', {
     because: 'a rolling update is the hard part of a Deployment',
     appliesTo: hasNodes,
     of: 'deployments.apps',
-    seen: ({ after }) => {
+    isReached: ({ after }) => {
       const { status } = (after ?? {}) as Partial<Deployment>
       return (status?.updatedReplicas ?? 0) > 0 && (status?.replicas ?? 0) > (status?.updatedReplicas ?? 0)
     },

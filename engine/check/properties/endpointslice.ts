@@ -5,10 +5,10 @@ import type { EndpointSlice, Service } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { always, eventually, type Property, type Violation } from '../../search/property.ts'
 import { own } from '../../std/own.ts'
 import { minutes } from '../../std/time.ts'
 import { hasNodes } from './preconditions.ts'
-import { always, eventually, type Property, type Violation } from './property.ts'
 
 const readyAddresses = (slices: readonly EndpointSlice[]): readonly string[] =>
   slices.flatMap(({ endpoints }) =>
@@ -35,7 +35,7 @@ function findViolations(world: World, service: Service): readonly Violation[] {
   )
   return has === wants
     ? []
-    : [{ object: `Service ${key}`, says: `its EndpointSlices list [${has}], its ready Pods are [${wants}]` }]
+    : [{ object: `Service ${key}`, message: `its EndpointSlices list [${has}], its ready Pods are [${wants}]` }]
 }
 
 export const endpointSliceProperties: readonly Property[] = [
@@ -44,7 +44,7 @@ export const endpointSliceProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'endpointslices.discovery.k8s.io',
     exercised: (object) => ((object as EndpointSlice).endpoints ?? []).length > 1,
-    broken: (object) => {
+    check: (object) => {
       const endpoints = (object as EndpointSlice).endpoints ?? []
       if (endpoints.length > 100) return `it has ${endpoints.length}`
       const uids = new Set<string>()
@@ -61,7 +61,7 @@ export const endpointSliceProperties: readonly Property[] = [
     within: minutes(8),
     of: 'endpointslices.discovery.k8s.io',
     exercised: ({ before, after }) => readyCount(before) !== readyCount(after),
-    broken: (world) =>
+    check: (world) =>
       (listObjects(storeOf(world), 'services') as Service[])
         .filter(({ spec }) => Object.keys(spec.selector ?? {}).length > 0 && spec.type !== 'ExternalName')
         .flatMap((service) => findViolations(world, service)),
@@ -72,7 +72,7 @@ export const endpointSliceProperties: readonly Property[] = [
     of: 'services',
     exercised: ({ key, after }, world) =>
       !after && objectsByIndex(storeOf(world), 'endpointslices.discovery.k8s.io', 'service', key).length > 0,
-    broken: (world) =>
+    check: (world) =>
       listObjects(storeOf(world), 'endpointslices.discovery.k8s.io')
         .filter(({ metadata }) => {
           const name = metadata.labels?.['kubernetes.io/service-name']
@@ -80,7 +80,7 @@ export const endpointSliceProperties: readonly Property[] = [
         })
         .map(({ metadata }) => ({
           object: `EndpointSlice ${metadata.namespace}/${metadata.name}`,
-          says: 'its Service is gone',
+          message: 'its Service is gone',
         })),
   }),
 ]

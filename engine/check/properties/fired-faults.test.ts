@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
 import type { Fact } from '../../cluster/fact.ts'
+import { indexProperties } from '../../search/property.ts'
 import { seconds } from '../../std/time.ts'
 import { PROPERTIES } from './cluster.ts'
-import { indexProperties } from './property.ts'
 import { runPlan } from './search.ts'
 import { WORKLOADS } from './workloads/catalog.ts'
 import { initialHistory, worldSeed } from './workloads/worlds.ts'
@@ -17,7 +17,7 @@ const kubectl = (args: string): Fact => ({ type: 'line/entered', terminal: 'main
 function coveredBy(...facts: readonly Fact[]): readonly string[] {
   const web = WORKLOADS.filter(({ name }) => name === 'web')
   const plan = [...facts, kubectl('version')].map((fact) => ({ after: seconds(5), fact }))
-  return [...runPlan(index, initialHistory('cloud', worldSeed(0, web)).world, plan).seen]
+  return [...runPlan(index, initialHistory('cloud', worldSeed(0, web)).world, plan).covered]
 }
 
 const client = 'replicaset-controller'

@@ -3,23 +3,15 @@
  * stalled watch may have no event to hold back.
  */
 
-import type { Fact } from '../../cluster/fact.ts'
 import { dispatchWatchEvents } from '../../cluster/watch-dispatch.ts'
 import { NO_FAULTS, storeOf, type World } from '../../cluster/world.ts'
 import { withoutApiFaults } from '../../controllers/cloud/provider.ts'
+import type { FaultEffect } from '../../search/property.ts'
 import { getSorted, hasSorted, sortedEntries, sortedKeys, sortedValues } from '../../std/sorted.ts'
-import { MEMBER_FAULT_TYPES } from './control-plane/fired-faults.ts'
+import { MEMBER_FAULT_EFFECTS } from './control-plane/fired-faults.ts'
 import { hasNodes, inCloud } from './preconditions.ts'
 
-export interface FaultType {
-  readonly name: string
-  /** Whether the fault can occur in a cluster, given its initial world. By default it can. */
-  readonly appliesTo?: (world: World) => boolean
-  /** Whether the fault had an effect in the step from `before` to `after`. */
-  readonly fired: (before: World, after: World, fact: Fact) => boolean
-}
-
-type Fired = FaultType['fired']
+type Fired = FaultEffect['fired']
 
 const wentDown = (before: World, after: World, name: string): boolean =>
   !hasSorted(before.faults.down, name) && hasSorted(after.faults.down, name)
@@ -107,7 +99,7 @@ const loadBalancerDelayed: Fired = ({ cloud: before }, { cloud, now }) =>
       readyAt > now + withoutApiFaults(cloud).provisioningTime,
   )
 
-export const FAULT_TYPES: readonly FaultType[] = [
+export const FAULT_EFFECTS: readonly FaultEffect[] = [
   { name: 'a controller crashed', fired: controllerCrashed },
   { name: 'a controller crashed between two writes of one reconcile', fired: crashedBetweenWrites },
   {
@@ -136,12 +128,5 @@ export const FAULT_TYPES: readonly FaultType[] = [
   },
   { name: 'a request to the cloud provider failed', appliesTo: inCloud, fired: cloudRequestFailed },
   { name: 'a load balancer was provisioned late', appliesTo: inCloud, fired: loadBalancerDelayed },
-  ...MEMBER_FAULT_TYPES,
+  ...MEMBER_FAULT_EFFECTS,
 ]
-
-/** The names of the faults that fired in one step, except those already `seen`. */
-export function firedFaults(before: World, after: World, fact: Fact, seen: ReadonlySet<string>): readonly string[] {
-  const names: string[] = []
-  for (const { name, fired } of FAULT_TYPES) if (!seen.has(name) && fired(before, after, fact)) names.push(name)
-  return names
-}

@@ -3,10 +3,10 @@ import { isDeleting, type KubeObject, keyFor, type OwnerReference } from '../../
 import type { Fact } from '../../cluster/fact.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, type LoggedChange, listObjects } from '../../etcd/store.ts'
+import { eachStep, eventually, type Property, type Violation } from '../../search/property.ts'
 import { own } from '../../std/own.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
-import { eachStep, eventually, type Property, type Violation } from './property.ts'
 import { violationBy } from './violations.ts'
 
 /** Owners of other kinds are not judged. */
@@ -55,7 +55,7 @@ export const garbageCollectionProperties: readonly Property[] = [
   eachStep('the garbage collector never deletes an object whose owner is alive', {
     because: 'its cache may be stale, so it must confirm with the API server that the owner is gone',
     exercised: isCollection,
-    broken: (change, world, fact) => {
+    check: (change, world, fact) => {
       if (!isCollection(change, world, fact)) return undefined
       const object = change.before!
       const owners = (object.metadata.ownerReferences ?? []).map((one) => ownerOf(world, object, one))
@@ -67,7 +67,7 @@ export const garbageCollectionProperties: readonly Property[] = [
     because: 'dependents that are left behind keep using resources',
     within: minutes(8),
     exercised: ({ before, after }) => !after && before!.kind !== 'Pod' && own(OWNERS, before!.kind) !== undefined,
-    broken: (world) =>
+    check: (world) =>
       OWNERS_AND_DEPENDENTS.flatMap((resource) =>
         listObjects(storeOf(world), resource).flatMap((object) => uncollected(world, object)),
       ),
@@ -76,6 +76,6 @@ export const garbageCollectionProperties: readonly Property[] = [
     because: 'its objects would reappear in a new namespace of the same name',
     of: 'namespaces',
     exercised: ({ after }) => !after,
-    broken: ({ key, after }, world) => (after ? undefined : leftIn(world, key)),
+    check: ({ key, after }, world) => (after ? undefined : leftIn(world, key)),
   }),
 ]

@@ -3,8 +3,8 @@ import { keyFor } from '../../api/object.ts'
 import type { HorizontalPodAutoscaler } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, type LoggedChange } from '../../etcd/store.ts'
+import { eachStep, eventually, type Property } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
-import { eachStep, eventually, type Property } from './property.ts'
 import { forEach } from './violations.ts'
 
 const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
@@ -32,7 +32,7 @@ export const autoscalerProperties: readonly Property[] = [
     because: 'the bounds protect availability and cost, whatever the metrics say',
     of: AUTOSCALERS,
     exercised: hasScaled,
-    broken: (change) => {
+    check: (change) => {
       const scaler = change.after as HorizontalPodAutoscaler
       return hasScaled(change) ? outOfBounds(scaler, scaler.status!.desiredReplicas) : undefined
     },
@@ -42,6 +42,6 @@ export const autoscalerProperties: readonly Property[] = [
     within: minutes(8),
     of: AUTOSCALERS,
     exercised: hasScaled,
-    broken: forEach(AUTOSCALERS, targetOutOfBounds),
+    check: forEach(AUTOSCALERS, targetOutOfBounds),
   }),
 ]

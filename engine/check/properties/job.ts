@@ -5,9 +5,9 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { isFinishedJob, isTracked } from '../../controllers/job/job.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
+import { always, eachStep, eventually, type Property } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
 import { hasNodes } from './preconditions.ts'
-import { always, eachStep, eventually, type Property } from './property.ts'
 import { forEach, violationBy } from './violations.ts'
 
 function unfinished(job: Job, world: World): string | undefined {
@@ -24,7 +24,7 @@ export const jobProperties: readonly Property[] = [
     of: 'jobs.batch',
     exercised: (object) =>
       (object as Job).spec.completions !== undefined && ((object as Job).status?.succeeded ?? 0) > 0,
-    broken: (object) => {
+    check: (object) => {
       const { spec, status } = object as Job
       const done = status?.succeeded ?? 0
       return spec.completions !== undefined && done > spec.completions
@@ -37,7 +37,7 @@ export const jobProperties: readonly Property[] = [
     of: 'jobs.batch',
     exercised: ({ before, after }) =>
       after !== undefined && isFinishedJob(after as Job) && !(before && isFinishedJob(before as Job)),
-    broken: ({ before, after }, world) => {
+    check: ({ before, after }, world) => {
       const [was, is] = [before as Job | undefined, after as Job | undefined]
       if (!is || !isFinishedJob(is) || (was && isFinishedJob(was))) return undefined
       const pods = objectsByIndex(storeOf(world), 'pods', 'owner', is.metadata.uid) as readonly Pod[]
@@ -51,7 +51,7 @@ export const jobProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'jobs.batch',
     exercised: ({ after }) => after !== undefined && !isFinishedJob(after as Job),
-    broken: forEach('jobs.batch', unfinished),
+    check: forEach('jobs.batch', unfinished),
   }),
   eventually('no terminated Pod keeps the finalizer of its Job', {
     because: 'the Pod and its namespace could never be deleted',
@@ -59,7 +59,7 @@ export const jobProperties: readonly Property[] = [
     within: minutes(8),
     of: 'pods',
     exercised: ({ after }) => after !== undefined && isUncounted(after as Pod),
-    broken: (world) =>
+    check: (world) =>
       listObjects(storeOf(world), 'pods')
         .filter(isUncounted)
         .flatMap((pod) => violationBy(pod, 'it has terminated and is still tracked')),

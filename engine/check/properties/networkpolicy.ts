@@ -11,9 +11,9 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { isPodActive, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { connect } from '../../node/network/trace.ts'
+import { eventually, type Property } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
 import { hasNodes } from './preconditions.ts'
-import { eventually, type Property } from './property.ts'
 import { forEach } from './violations.ts'
 
 const POLICIES = 'networkpolicies.networking.k8s.io'
@@ -69,6 +69,6 @@ export const networkPolicyProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: POLICIES,
     exercised: ({ after }, world) => after !== undefined && isEnforced(world),
-    broken: forEach(POLICIES, wrongConnection),
+    check: forEach(POLICIES, wrongConnection),
   }),
 ]

@@ -9,10 +9,10 @@ import { containersIn, recordsIn, type StoredPod } from '../../node/kubelet/comp
 import { isFinished } from '../../node/kubelet/pod-record.ts'
 import type { Machine } from '../../node/machine-state.ts'
 import { connect } from '../../node/network/trace.ts'
+import { always, eventually, type Property, sometimes, type Violation } from '../../search/property.ts'
 import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
 import { hasNodes, isRunningPodDeleted } from './preconditions.ts'
-import { always, eventually, type Property, sometimes, type Violation } from './property.ts'
 
 /** Reads compact Pod state without expanding it. */
 const runningNames = (podState: StoredPod): readonly string[] =>
@@ -35,7 +35,7 @@ function orphanedPods(world: World, machine: Machine): readonly Violation[] {
     .filter((record) => !boundUids.has(record.pod.metadata.uid) && runningNames(record).length > 0)
     .map(({ pod }) => ({
       object: `Machine ${name}`,
-      says: `it still runs ${pod.metadata.namespace}/${pod.metadata.name}`,
+      message: `it still runs ${pod.metadata.namespace}/${pod.metadata.name}`,
     }))
 }
 
@@ -44,7 +44,7 @@ function allocationMismatch(machine: Machine): readonly Violation[] {
   const active = recordsIn(machine).filter((record) => !isFinished(record)).length
   return held.pods === active
     ? []
-    : [{ object: `Machine ${name}`, says: `it has ${active} Pods but has allocated ${held.pods} Pod slots` }]
+    : [{ object: `Machine ${name}`, message: `it has ${active} Pods but has allocated ${held.pods} Pod slots` }]
 }
 
 const isRoutedBySelector = ({ spec }: Service): boolean =>
@@ -77,7 +77,7 @@ function unreachableFromNodes(world: World, service: Service): readonly Violatio
       const { verdict } = connect(machines, { kind: 'machine', node: name }, service.spec.clusterIP!, port)
       return verdict.outcome === 'answered'
         ? []
-        : [{ object, says: `${name} cannot connect to it: ${verdict.explanation}` }]
+        : [{ object, message: `${name} cannot connect to it: ${verdict.explanation}` }]
     })
 }
 
@@ -90,7 +90,7 @@ export const machineProperties: readonly Property[] = [
       ((object as Pod).status?.containerStatuses ?? []).some(
         ({ state, restartCount }) => state?.running && restartCount > 0,
       ),
-    broken: (object, world) => {
+    check: (object, world) => {
       const twice = runningTwice(world, object as Pod)
       return twice && `container ${twice} runs twice`
     },
@@ -101,7 +101,7 @@ export const machineProperties: readonly Property[] = [
     within: minutes(8),
     of: 'pods',
     exercised: isRunningPodDeleted,
-    broken: (world) => sortedValues(world.machines).flatMap((machine) => orphanedPods(world, machine)),
+    check: (world) => sortedValues(world.machines).flatMap((machine) => orphanedPods(world, machine)),
   }),
   eventually('a kubelet allocates resources only for its active Pods', {
     because: 'leaked allocations block later Pods',
@@ -109,7 +109,7 @@ export const machineProperties: readonly Property[] = [
     within: minutes(8),
     of: 'pods',
     exercised: ({ before, after }) => !after && (before as Pod).spec.nodeName !== undefined,
-    broken: (world) => sortedValues(world.machines).flatMap(allocationMismatch),
+    check: (world) => sortedValues(world.machines).flatMap(allocationMismatch),
   }),
   eventually('a Service with ready Pods is reachable from every node', {
     because: 'EndpointSlices, kube-proxy rules and routes must converge',
@@ -120,20 +120,20 @@ export const machineProperties: readonly Property[] = [
       const service = after && serviceOf(world, after)
       return service !== undefined && isRoutedBySelector(service) && hasReadyPods(world, service)
     },
-    broken: (world) =>
+    check: (world) =>
       listObjects(storeOf(world), 'services').flatMap((service) => unreachableFromNodes(world, service)),
   }),
   sometimes('a container was lost with its machine', {
     because: 'the search must cover power loss',
     appliesTo: hasNodes,
     of: 'pods',
-    seen: ({ after }) =>
+    isReached: ({ after }) =>
       ((after as Pod | undefined)?.status?.containerStatuses ?? []).some(
         ({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.reason === 'Unknown',
       ),
   }),
   sometimes('something was written while a component was down', {
     because: 'a restarted component must catch up on the changes it missed',
-    seen: (_change, { faults }) => faults.down.size > 0,
+    isReached: (_change, { faults }) => faults.down.size > 0,
   }),
 ]

@@ -6,7 +6,7 @@ import { cluster } from '../../index.ts'
 import { persistentVolumeProperties } from './persistentvolume.ts'
 
 const oneWriter = persistentVolumeProperties.find((one) => 'always' in one && one.always.includes('ReadWriteOnce')) as {
-  readonly broken: (object: KubeObject, world: World) => string | undefined
+  readonly check: (object: KubeObject, world: World) => string | undefined
 }
 
 const VOLUME = {
@@ -33,7 +33,7 @@ test('a ReadWriteOnce volume attached to two nodes is detected', () => {
     run(`echo '${JSON.stringify(object)}' | kubectl create -f -`)
   const violations = (): readonly unknown[] =>
     listObjects(world().server.store, 'volumeattachments.storage.k8s.io').flatMap(
-      (object) => oneWriter.broken(object, world()) ?? [],
+      (object) => oneWriter.check(object, world()) ?? [],
     )
   const attach = (node: string) =>
     run(`kubectl patch volumeattachment to-${node} --subresource=status --type=merge -p '{"status":{"attached":true}}'`)

@@ -3,9 +3,9 @@
 import type { PersistentVolume, PersistentVolumeClaim, VolumeAttachment } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, objectsByIndex } from '../../etcd/store.ts'
+import { always, eventually, type Property } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
 import { hasNodes } from './preconditions.ts'
-import { always, eventually, type Property } from './property.ts'
 import { forEach } from './violations.ts'
 
 const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
@@ -31,7 +31,7 @@ export const persistentVolumeProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'persistentvolumeclaims',
     exercised: (object) => (object as PersistentVolumeClaim).status?.phase === 'Bound',
-    broken: (object, world) => {
+    check: (object, world) => {
       const { metadata, spec, status } = object as PersistentVolumeClaim
       if (!spec?.volumeName || status?.phase !== 'Bound') return undefined
       const volume = getObject(storeOf(world), 'persistentvolumes', spec.volumeName) as PersistentVolume | undefined
@@ -46,7 +46,7 @@ export const persistentVolumeProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: ATTACHMENTS,
     exercised: (object, world) => isExclusiveAttachment(object as VolumeAttachment, world),
-    broken: (object, world) => {
+    check: (object, world) => {
       if (!isExclusiveAttachment(object as VolumeAttachment, world)) return undefined
       const { metadata, spec } = object as VolumeAttachment
       const name = spec.source.persistentVolumeName
@@ -61,6 +61,6 @@ export const persistentVolumeProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'persistentvolumes',
     exercised: ({ after }) => (after as PersistentVolume | undefined)?.status?.phase === 'Released',
-    broken: forEach('persistentvolumes', leaked),
+    check: forEach('persistentvolumes', leaked),
   }),
 ]

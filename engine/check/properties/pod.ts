@@ -5,13 +5,13 @@ import type { Node, Pod } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex, type Store } from '../../etcd/store.ts'
 import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
+import { always, eachStep, eventually, type Property, sometimes } from '../../search/property.ts'
 import { cacheSlot, memoize } from '../../std/cache.ts'
 import { own } from '../../std/own.ts'
 import { milliValueOfQuantity, parseQuantity } from '../../std/quantity.ts'
 import { hasSorted } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
 import { hasNodes } from './preconditions.ts'
-import { always, eachStep, eventually, type Property, sometimes } from './property.ts'
 
 const asPod = (object: KubeObject | undefined): Pod | undefined => object as Pod | undefined
 
@@ -95,24 +95,24 @@ export const podProperties: readonly Property[] = [
     because: 'requests are guaranteed, so the scheduler must not overcommit them',
     appliesTo: hasNodes,
     of: 'pods',
-    predicates: specOf,
+    dependsOn: specOf,
     exercised: (pod) => isBound(pod) && requestedCpu((pod as Pod).spec) > 0,
-    broken: (pod, world) => overcommitted(pod as Pod, world),
+    check: (pod, world) => overcommitted(pod as Pod, world),
   }),
   always('no node runs more Pods than it allows', {
     because: 'each Pod needs an IP address and one of the maxPods slots of the kubelet',
     appliesTo: hasNodes,
     of: 'pods',
-    predicates: specOf,
+    dependsOn: specOf,
     exercised: isBound,
-    broken: (pod, world) => exceedsMaxPods(pod as Pod, world),
+    check: (pod, world) => exceedsMaxPods(pod as Pod, world),
   }),
   eachStep('a Pod stays on the node it was bound to', {
     because: 'Pods are never moved, only replaced',
     appliesTo: hasNodes,
     of: 'pods',
     exercised: ({ before, after }) => after !== undefined && isBound(before),
-    broken: ({ before, after }) => {
+    check: ({ before, after }) => {
       const [from, to] = [asPod(before)?.spec.nodeName, asPod(after)?.spec.nodeName]
       return from && after && from !== to ? `it moved from ${from} to ${to ?? 'nowhere'}` : undefined
     },
@@ -122,7 +122,7 @@ export const podProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'pods',
     exercised: ({ before, after }) => before !== undefined && after !== undefined && isPodTerminal(before as Pod),
-    broken: ({ before, after }) =>
+    check: ({ before, after }) =>
       before && after && isPodTerminal(before as Pod) && !isPodTerminal(after as Pod)
         ? `it was ${asPod(before)!.status!.phase} and is ${asPod(after)!.status?.phase}`
         : undefined,
@@ -133,7 +133,7 @@ export const podProperties: readonly Property[] = [
     of: 'pods',
     exercised: ({ before, after }) =>
       after !== undefined && restartsOf(asPod(before)).some(({ restartCount }) => restartCount > 0),
-    broken({ before, after }) {
+    check({ before, after }) {
       const old = restartsOf(asPod(before))
       for (const { name, restartCount } of restartsOf(asPod(after))) {
         const previous = old.find((status) => status.name === name)?.restartCount ?? 0
@@ -147,7 +147,7 @@ export const podProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'pods',
     exercised: (pod) => asPod(pod)?.status?.containerStatuses?.some(({ state }) => state?.running) ?? false,
-    broken: (object) => {
+    check: (object) => {
       const { spec, status } = object as Pod
       if (!status?.containerStatuses?.some(({ state }) => state?.running)) return undefined
       if (!spec.nodeName) return 'it runs on no node'
@@ -159,7 +159,7 @@ export const podProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'pods',
     exercised: (pod) => isPodReady(pod as Pod),
-    broken: (object) => {
+    check: (object) => {
       const pod = object as Pod
       return isPodReady(pod) && pod.status?.phase !== 'Running' ? `it is Ready and ${pod.status?.phase}` : undefined
     },
@@ -168,7 +168,7 @@ export const podProperties: readonly Property[] = [
     because: 'Unknown has not been reported by a kubelet for years',
     of: 'pods',
     exercised: (pod) => asPod(pod)?.status?.phase !== undefined,
-    broken: (object) => {
+    check: (object) => {
       const phase = (object as Pod).status?.phase
       return phase === undefined || PHASES.includes(phase) ? undefined : `its phase is ${phase}`
     },
@@ -177,10 +177,10 @@ export const podProperties: readonly Property[] = [
     because: 'IPAM releases an address before it reuses it',
     appliesTo: hasNodes,
     of: 'pods',
-    predicates: (pod) => asPod(pod)?.status?.podIP,
+    dependsOn: (pod) => asPod(pod)?.status?.podIP,
     exercised: (pod, world) =>
       hasPodNetworkIp(pod as Pod) && podsOn(world, (pod as Pod).spec.nodeName ?? '').filter(hasPodNetworkIp).length > 1,
-    broken: (object, world) => {
+    check: (object, world) => {
       const pod = object as Pod
       const duplicate = isPodTerminal(pod) ? undefined : podWithSameIp(pod, world)
       return duplicate && `it has ${pod.status!.podIP}, and so has ${duplicate.metadata.name}`
@@ -192,18 +192,19 @@ export const podProperties: readonly Property[] = [
     of: 'pods',
     exercised: ({ after }) =>
       after?.metadata.deletionTimestamp !== undefined && (after.metadata.finalizers ?? []).length === 0,
-    broken: (world) =>
+    check: (world) =>
       listObjects(storeOf(world), 'pods')
         .filter((pod) => pod.metadata.deletionTimestamp !== undefined && (pod.metadata.finalizers ?? []).length === 0)
         .map((pod) => ({
           object: `Pod ${pod.metadata.namespace}/${pod.metadata.name}`,
-          says: 'it is still Terminating',
+          message: 'it is still Terminating',
         })),
   }),
   sometimes('a Pod was deleted while it ran', {
     because: 'the search must cover graceful termination',
     appliesTo: hasNodes,
     of: 'pods',
-    seen: ({ after }) => after?.metadata.deletionTimestamp !== undefined && asPod(after)?.status?.phase === 'Running',
+    isReached: ({ after }) =>
+      after?.metadata.deletionTimestamp !== undefined && asPod(after)?.status?.phase === 'Running',
   }),
 ]

@@ -5,8 +5,8 @@ import type { PodDisruptionBudget } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { isPodActive, isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { always, eventually, type Property } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
-import { always, eventually, type Property } from './property.ts'
 import { forEach } from './violations.ts'
 
 /** When the controller cannot find the scale of a Pod's owner, it allows no disruption and stops counting. */
@@ -24,7 +24,7 @@ export const podDisruptionBudgetProperties: readonly Property[] = [
     because: 'a node drain evicts that many Pods',
     of: 'poddisruptionbudgets.policy',
     exercised: (object) => ((object as PodDisruptionBudget).status?.expectedPods ?? 0) > 0,
-    broken: (object) => {
+    check: (object) => {
       const {
         disruptionsAllowed = 0,
         currentHealthy = 0,
@@ -40,6 +40,6 @@ export const podDisruptionBudgetProperties: readonly Property[] = [
     within: minutes(8),
     of: 'poddisruptionbudgets.policy',
     exercised: ({ after }) => after !== undefined,
-    broken: forEach('poddisruptionbudgets.policy', wrongCount),
+    check: forEach('poddisruptionbudgets.policy', wrongCount),
   }),
 ]

@@ -2,10 +2,10 @@
 import type { Node, Pod } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { changesSince, compactedTo, type LoggedChange, listObjects } from '../../etcd/store.ts'
+import { eachStep, eventually, type Property } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
 import { milli, podsOn, requestedCpu } from './pod.ts'
 import { hasNodes } from './preconditions.ts'
-import { eachStep, eventually, type Property } from './property.ts'
 import { forEach } from './violations.ts'
 
 const priorityOf = ({ spec }: Pod): number => spec.priority ?? 0
@@ -59,7 +59,7 @@ export const preemptionProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'pods',
     exercised: isPreemption,
-    broken: (change, world) =>
+    check: (change, world) =>
       isPreemption(change) && !recentlyPending(world).some((pod) => priorityOf(pod) > priorityOf(change.after as Pod))
         ? 'no Pod of higher priority was waiting for a node'
         : undefined,
@@ -70,6 +70,6 @@ export const preemptionProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'pods',
     exercised: isPreemption,
-    broken: forEach('pods', needlesslyPending),
+    check: forEach('pods', needlesslyPending),
   }),
 ]

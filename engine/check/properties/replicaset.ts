@@ -4,9 +4,9 @@ import type { Pod, ReplicaSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { changesSince, compactedTo, getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
+import { always, eachStep, eventually, type Property, sometimes, type Violation } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
 import { changesOwnedCount, hasNodes, hasObservedGeneration, hasReplicas } from './preconditions.ts'
-import { always, eachStep, eventually, type Property, sometimes, type Violation } from './property.ts'
 import { isPodQuotaExhausted } from './resourcequota.ts'
 import { exceedsReplicas, observesFutureGeneration } from './workload-status.ts'
 
@@ -18,7 +18,7 @@ function findViolations(world: World, replicaSet: ReplicaSet): readonly Violatio
   const count = podsOf(world, replicaSet).filter(isPodActive).length
   const object = `ReplicaSet ${replicaSet.metadata.namespace}/${replicaSet.metadata.name}`
   if (count < wanted && isPodQuotaExhausted(world, replicaSet.metadata.namespace)) return []
-  return count === wanted ? [] : [{ object, says: `it wants ${wanted} Pods and has ${count}` }]
+  return count === wanted ? [] : [{ object, message: `it wants ${wanted} Pods and has ${count}` }]
 }
 
 /** The highest replica count in the retained history, because a plan may date from before a scale-down. */
@@ -35,7 +35,7 @@ export const replicaSetProperties: readonly Property[] = [
     because: 'a controller that reads its own writes does not create duplicates',
     of: 'pods',
     exercised: (change) => !change.before && changesOwnedCount('ReplicaSet', change),
-    broken: ({ before, after }, world) => {
+    check: ({ before, after }, world) => {
       const owner =
         !before && after?.metadata.ownerReferences?.find(({ controller, kind }) => controller && kind === 'ReplicaSet')
       if (!owner || !after) return undefined
@@ -52,20 +52,20 @@ export const replicaSetProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'replicasets.apps',
     exercised: hasReplicas('ready'),
-    broken: exceedsReplicas('ready'),
+    check: exceedsReplicas('ready'),
   }),
   always('a ReplicaSet has not observed a generation that does not exist yet', {
     because: 'observedGeneration identifies the spec that the status describes',
     of: 'replicasets.apps',
     exercised: hasObservedGeneration,
-    broken: observesFutureGeneration,
+    check: observesFutureGeneration,
   }),
   eventually('every ReplicaSet has its desired number of Pods, as far as its quota allows', {
     because: 'once faults stop, the cluster must converge on the desired state',
     within: minutes(8),
     of: 'pods',
     exercised: (change) => changesOwnedCount('ReplicaSet', change),
-    broken: (world) =>
+    check: (world) =>
       (listObjects(storeOf(world), 'replicasets.apps') as ReplicaSet[])
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
         .flatMap((replicaSet) => findViolations(world, replicaSet)),
@@ -73,6 +73,6 @@ export const replicaSetProperties: readonly Property[] = [
   sometimes('a lost Pod was replaced', {
     because: 'the search must cover Pod replacement',
     of: 'pods',
-    seen: ({ before, after }, world) => !before && after !== undefined && world.now > minutes(1),
+    isReached: ({ before, after }, world) => !before && after !== undefined && world.now > minutes(1),
   }),
 ]

@@ -3,8 +3,8 @@ import type { ResourceQuota } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { type LoggedChange, listObjects } from '../../etcd/store.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
+import { eachStep, eventually, type Property } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
-import { eachStep, eventually, type Property } from './property.ts'
 import { forEach } from './violations.ts'
 
 const limitsAllPods = ({ spec }: ResourceQuota): boolean =>
@@ -46,7 +46,7 @@ export const resourceQuotaProperties: readonly Property[] = [
     because: 'admission charges the quota before the Pod is stored',
     of: 'pods',
     exercised: (change, world) => quotasCharged(change, world).length > 0,
-    broken: (change, world) => {
+    check: (change, world) => {
       const exceeded = quotasCharged(change, world).find((quota) => isExceeded(quota, change, world))
       return exceeded && `quota ${exceeded.metadata.name} allows only ${exceeded.status!.hard!['pods']} Pods`
     },
@@ -56,6 +56,6 @@ export const resourceQuotaProperties: readonly Property[] = [
     within: minutes(8),
     of: 'resourcequotas',
     exercised: ({ after }) => after !== undefined && limitsAllPods(after as ResourceQuota),
-    broken: forEach('resourcequotas', wrongStatus),
+    check: forEach('resourcequotas', wrongStatus),
   }),
 ]

@@ -9,11 +9,11 @@ import type { Controller, View } from '../../client/controller.ts'
 import { newCluster, nodes } from '../../cluster/presets/cluster.ts'
 import { act, run, settle } from '../../cluster/run.ts'
 import type { World } from '../../cluster/world.ts'
+import { descriptionOfProperty, indexProperties } from '../../search/property.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import { actionsFor, healAllFaults, sceneOf } from './arbitraries.ts'
 import { PROPERTIES } from './cluster.ts'
-import { descriptionOfProperty, indexProperties } from './property.ts'
-import { formatCounterexample, runPlan, search } from './search.ts'
+import { formatCounterexample, reported, runPlan, search } from './search.ts'
 import '../../parts/index.ts'
 
 const broken = vi.hoisted(() => ({ forgets: false }))
@@ -90,7 +90,7 @@ test('a controller that ignores its own writes is caught, and the counterexample
     found!.plan,
     healAllFaults(sceneOf(world, ['web'])),
   )
-  expect(replayed.broken).toEqual(found!.broken)
+  expect(replayed.violations.map(reported)).toEqual(found!.broken)
 })
 
 test('the correct controller passes', () => {

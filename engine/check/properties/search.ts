@@ -7,21 +7,16 @@
 
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
+import { timedFrom } from '../../search/plan.ts'
+import type { Property, PropertyIndex, PropertyViolation } from '../../search/property.ts'
+import { indexProperties } from '../../search/property.ts'
+import { type PropertyRun, recover, startRun } from '../../search/property-run.ts'
+import { followPlan, perform } from '../../search/runner.ts'
 import { simplify } from '../../search/shrink.ts'
-import { type Millis, minutes } from '../../std/time.ts'
-import {
-  actMonitored,
-  type MonitoredRun,
-  pendingLiveness,
-  runMonitored,
-  startMonitoring,
-  withExercised,
-} from './monitor.ts'
-import { actionsOfRun, generate, type Plan, type PlanSpace, planOf, shrinkPlan } from './plan.ts'
-import type { Property, PropertyIndex, PropertyViolation } from './property.ts'
-import { indexProperties } from './property.ts'
+import { FAULT_EFFECTS } from './fired-faults.ts'
+import { actionsOfRun, generate, type Plan, type PlanSpace, planOf, shrinkPlan } from './random-plans.ts'
 
-export type { Plan, PlannedAction } from './plan.ts'
+export type { Plan, PlannedAction } from './random-plans.ts'
 
 export interface SearchTask extends PlanSpace {
   /** Builds the initial world for a seed. */
@@ -36,12 +31,22 @@ export interface SearchTask extends PlanSpace {
   readonly onRun?: (runs: number) => void
 }
 
+/** A violation with the field names of the JSON output. */
+export interface ReportedViolation extends Omit<PropertyViolation, 'message' | 'description'> {
+  readonly says: string
+  readonly sentence: string
+}
+
+export function reported({ object, message, description, because, at }: PropertyViolation): ReportedViolation {
+  return { object, says: message, sentence: description, because, at }
+}
+
 export interface Counterexample {
   /** The number of the run that failed, from 0. */
   readonly run?: number
   readonly seed: number
   readonly plan: Plan
-  readonly broken: readonly PropertyViolation[]
+  readonly broken: readonly ReportedViolation[]
   /** The number of shrink steps. */
   readonly shrinks: number
 }
@@ -51,93 +56,45 @@ export interface SearchTotals {
   readonly runs: number
   readonly facts: number
   /** In how many runs each property was exercised or reached, and each fault fired. See coverage.ts. */
-  readonly seen: Readonly<Record<string, number>>
+  readonly covered: Readonly<Record<string, number>>
 }
 
 export interface SearchReport extends SearchTotals {
   readonly found: Counterexample | undefined
 }
 
-const HEAL_ALL: readonly Fact[] = [{ type: 'faults/healed' }]
-
-/** The recovery deadline: the longest `within`. */
-const recoveryDeadlineOf = (index: PropertyIndex): Millis =>
-  Math.max(minutes(1), ...index.eventually.map(({ within }) => within))
-
 /** One run: the actions, then recovery and the liveness properties. */
-export function runPlan(
-  index: PropertyIndex,
-  world: World,
-  plan: Plan,
-  recovery: readonly Fact[] = HEAL_ALL,
-): MonitoredRun {
-  let monitored = startMonitoring(world)
-  for (const { after, fact } of plan) {
-    monitored = runMonitored(index, monitored, monitored.world.now + after)
-    if (monitored.broken.length > 0) return monitored
-    monitored = actMonitored(index, monitored, fact)
-  }
-  return recover(
-    index,
-    recovery.reduce((reached, fact) => actMonitored(index, reached, fact), monitored),
-  )
+export function runPlan(index: PropertyIndex, world: World, plan: Plan, recovery?: readonly Fact[]): PropertyRun {
+  const run = startRun(index, world, FAULT_EFFECTS)
+  followPlan(run, timedFrom(world.now, plan), ({ fact }) => perform(run, fact))
+  recover(run, recovery)
+  return run
 }
 
 const NO_EXCEPTIONS = {
   object: 'the engine',
-  sentence: 'the engine handles every action without throwing',
+  description: 'the engine handles every action without throwing',
   because: 'an exception is a bug in the engine, and this plan reproduces it',
 }
 
 /** An exception is reported as a violation. */
-function runPlanCatching(index: PropertyIndex, world: World, plan: Plan, recovery?: readonly Fact[]): MonitoredRun {
+function runPlanCatching(index: PropertyIndex, world: World, plan: Plan, recovery?: readonly Fact[]): PropertyRun {
   try {
     return runPlan(index, world, plan, recovery)
   } catch (thrown) {
-    const says = thrown instanceof Error ? thrown.message : String(thrown)
-    return { ...startMonitoring(world), broken: [{ ...NO_EXCEPTIONS, says, at: world.now }] }
+    const message = thrown instanceof Error ? thrown.message : String(thrown)
+    return { ...startRun(index, world), violations: [{ ...NO_EXCEPTIONS, message, at: world.now }] }
   }
-}
-
-/** Polls, because the cluster may recover long before the deadline. */
-function recover(index: PropertyIndex, monitored: MonitoredRun): MonitoredRun {
-  const end = monitored.world.now + recoveryDeadlineOf(index)
-  const strict = index.eventually.filter(({ hasOwnDeadline }) => hasOwnDeadline)
-  const deadlines = new Map(strict.map(({ eventually, within }) => [eventually, monitored.world.now + within]))
-  let state = monitored
-  for (
-    let pending = pendingLiveness(index, state.world);
-    state.broken.length === 0;
-    pending = pendingLiveness(index, state.world)
-  ) {
-    if (pending.length === 0) return state
-    state = withExercised(state, pending)
-    const { now } = state.world
-    const late = pending.filter(({ sentence }) => now >= (deadlines.get(sentence) ?? end))
-    if (late.length > 0) return { ...state, broken: late }
-    const next = Math.min(end, ...[...deadlines.values()].filter((deadline) => deadline > now))
-    state = waitFor(index, state, pending[0]!.sentence, next)
-  }
-  return state
-}
-
-/** Polls only one property that is false, because the others cannot end the run until it holds. */
-function waitFor(index: PropertyIndex, monitored: MonitoredRun, sentence: string, end: Millis): MonitoredRun {
-  const awaited = index.eventually.find(({ eventually }) => eventually === sentence)!
-  let state = monitored
-  do state = runMonitored(index, state, Math.min(end, state.world.now + 1000))
-  while (state.broken.length === 0 && state.world.now < end && awaited.broken(state.world).length > 0)
-  return state
 }
 
 const MAX_SHRINKS = 200
 
-export const NO_TOTALS: SearchTotals = { runs: 0, facts: 0, seen: {} }
+export const NO_TOTALS: SearchTotals = { runs: 0, facts: 0, covered: {} }
 
-const totalsOf = ({ facts, seen }: MonitoredRun): SearchTotals => ({
+const totalsOf = ({ facts, covered }: PropertyRun): SearchTotals => ({
   runs: 1,
   facts,
-  seen: Object.fromEntries([...seen].map((sentence) => [sentence, 1])),
+  covered: Object.fromEntries([...covered].map((name) => [name, 1])),
 })
 
 /** Adds two numbers, or two records of the same shape key by key. */
@@ -163,23 +120,23 @@ export function searcherFor(task: Omit<SearchTask, 'runs'>): Searcher {
     run(run) {
       const { seed, steps } = generate(task, run)
       const last = execute(seed, planOf(steps))
-      return { totals: totalsOf(last), hasFailed: last.broken.length > 0 }
+      return { totals: totalsOf(last), hasFailed: last.violations.length > 0 }
     },
     shrink(run, onAttempt) {
       const { seed, steps } = generate(task, run)
       let shrinks = 0
-      let { broken } = execute(seed, planOf(steps))
+      let { violations } = execute(seed, planOf(steps))
       const fails = (plan: Plan, world = seed): boolean => {
         const last = execute(world, plan)
         onAttempt?.()
-        if (last.broken[0]?.sentence !== broken[0]!.sentence) return false
-        broken = last.broken
+        if (last.violations[0]?.description !== violations[0]!.description) return false
+        violations = last.violations
         if (world === seed) shrinks++
         return true
       }
       const plan = shrinkPlan(steps, actionsOfRun(task, run, seed), fails, task.maxShrinks ?? MAX_SHRINKS)
       const simplestSeed = simplify(seed, (world) => fails(plan, world), task.swarm?.simpler ?? (() => []))
-      return { run, seed: simplestSeed, plan, broken, shrinks }
+      return { run, seed: simplestSeed, plan, broken: violations.map(reported), shrinks }
     },
   }
 }

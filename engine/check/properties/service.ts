@@ -2,10 +2,10 @@
 import type { Service } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
+import { eventually, type Property } from '../../search/property.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
 import { inCloud } from './preconditions.ts'
-import { eventually, type Property } from './property.ts'
 
 const loadBalancerServices = (world: World): readonly Service[] =>
   (listObjects(storeOf(world), 'services') as readonly unknown[] as readonly Service[]).filter(
@@ -19,12 +19,12 @@ export const serviceProperties: readonly Property[] = [
     appliesTo: inCloud,
     of: 'services',
     exercised: ({ after }, world) => inCloud(world) && (after as Service | undefined)?.spec?.type === 'LoadBalancer',
-    broken: (world) =>
+    check: (world) =>
       (world.cloud ? loadBalancerServices(world) : [])
         .filter(({ status }) => (status?.loadBalancer?.ingress ?? []).length === 0)
         .map(({ metadata }) => ({
           object: `Service ${metadata.namespace}/${metadata.name}`,
-          says: 'it has no external address',
+          message: 'it has no external address',
         })),
   }),
   eventually('no load balancer outlives its Service', {
@@ -36,12 +36,12 @@ export const serviceProperties: readonly Property[] = [
       cloud !== undefined &&
       (!after || after.metadata.deletionTimestamp !== undefined) &&
       sortedValues(cloud.balancers).some(({ service }) => service === key),
-    broken: (world) =>
+    check: (world) =>
       (world.cloud ? sortedValues(world.cloud.balancers) : [])
         .filter(({ service }) => !getObject(storeOf(world), 'services', service))
         .map(({ service, address }) => ({
           object: `Service ${service}`,
-          says: `it was deleted, but load balancer ${address} still exists`,
+          message: `it was deleted, but load balancer ${address} still exists`,
         })),
   }),
 ]

@@ -5,9 +5,9 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { isOrdinalInRange, ordinalOf } from '../../controllers/statefulset/identity.ts'
 import { isAvailablePod } from '../../controllers/statefulset/sync-state.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
+import { eventually, type Property, type Violation } from '../../search/property.ts'
 import { minutes } from '../../std/time.ts'
 import { changesOwnedCount, hasNodes } from './preconditions.ts'
-import { eventually, type Property, type Violation } from './property.ts'
 import { forEach } from './violations.ts'
 
 /** An unready Pod blocks the creation of later ones, so the check applies only when all Pods are available. */
@@ -22,7 +22,7 @@ function findViolations(world: World, set: StatefulSet): readonly Violation[] {
     return []
   const names = pods.map(({ metadata }) => metadata.name).join(', ') || 'none'
   const object = `StatefulSet ${set.metadata.namespace}/${set.metadata.name}`
-  return [{ object, says: `${wanted} replicas are desired and no Pod is unavailable, but its Pods are: ${names}` }]
+  return [{ object, message: `${wanted} replicas are desired and no Pod is unavailable, but its Pods are: ${names}` }]
 }
 
 function unavailable(set: StatefulSet, world: World): string | undefined {
@@ -40,7 +40,7 @@ export const statefulSetProperties: readonly Property[] = [
     within: minutes(8),
     of: 'pods',
     exercised: (change) => changesOwnedCount('StatefulSet', change),
-    broken: (world) =>
+    check: (world) =>
       listObjects(storeOf(world), 'statefulsets.apps')
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
         .flatMap((set) => findViolations(world, set)),
@@ -51,6 +51,6 @@ export const statefulSetProperties: readonly Property[] = [
     appliesTo: hasNodes,
     of: 'pods',
     exercised: (change) => changesOwnedCount('StatefulSet', change),
-    broken: forEach('statefulsets.apps', unavailable),
+    check: forEach('statefulsets.apps', unavailable),
   }),
 ]

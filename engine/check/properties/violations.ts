@@ -2,10 +2,10 @@
 import { isDeleting, type KubeObject, keyOf, type ResourceName } from '../../api/object.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
-import { nameOfObject, type Violation } from './property.ts'
+import { nameOfObject, type Violation } from '../../search/property.ts'
 
-export const violationBy = (object: KubeObject, says: string | undefined): readonly Violation[] =>
-  says === undefined ? [] : [{ object: nameOfObject(object.kind, keyOf(object)), says }]
+export const violationBy = (object: KubeObject, message: string | undefined): readonly Violation[] =>
+  message === undefined ? [] : [{ object: nameOfObject(object.kind, keyOf(object)), message }]
 
 /** Checks each object of the resource that is not being deleted. */
 export const forEach =

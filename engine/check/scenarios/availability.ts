@@ -1,11 +1,11 @@
 /** Turns the outages that a monitor recorded into a verdict and root causes. */
 import { isDeleting } from '../../api/object.ts'
 import { dependenciesOf, probeKillCause, readinessCause, shutdownCause } from './container-causes.ts'
-import { type Monitor, type Outage, seriesOf, TICK, type Track } from './monitor.ts'
+import { type Baseline, type Cause, type Observation, type Problem, placeIn } from './experiment.ts'
 import { abridged, durationText, outageEntries, timelineOf } from './timeline.ts'
-import { type Baseline, type Cause, type Observation, type Problem, placeIn } from './trial.ts'
+import { type Monitor, type Outage, seriesOf, TICK, type Track } from './tracks.ts'
 
-export interface Trial {
+export interface Experiment {
   readonly baseline: Baseline
   readonly monitor: Monitor
   /** What the scenario did, for the first line of a timeline. */
@@ -22,7 +22,12 @@ const has = ({ symptoms }: Outage, type: TimedSymptom['type']): boolean => sympt
 const isSignificant = (monitor: Monitor, outage: Outage): boolean =>
   lengthOf(monitor, outage) > TICK || has(outage, 'no-replica')
 
-function causeOf({ baseline, monitor }: Trial, track: Track, outage: Outage, symptom: TimedSymptom): Cause | undefined {
+function causeOf(
+  { baseline, monitor }: Experiment,
+  track: Track,
+  outage: Outage,
+  symptom: TimedSymptom,
+): Cause | undefined {
   if (symptom.type === 'no-replica') return undefined
   const { port } = symptom.backend
   if (symptom.type === 'not-listening')
@@ -48,11 +53,11 @@ export interface AvailabilityRules {
 }
 
 export function judgeAvailability(
-  trial: Trial,
+  experiment: Experiment,
   track: Track,
   { whyNoReplica, isInvoluntary }: AvailabilityRules,
 ): Omit<Observation, 'finishes'> {
-  const { baseline, monitor, trigger } = trial
+  const { baseline, monitor, trigger } = experiment
   const outages = track.outages.filter((one) => (isInvoluntary ? has(one, 'no-replica') : isSignificant(monitor, one)))
   const needs = dependenciesOf(baseline, track.workload)
   const fallback = needs.length === 0 ? unexplainedCause(track) : undefined
@@ -60,7 +65,7 @@ export function judgeAvailability(
   for (const outage of outages)
     for (const symptom of outage.symptoms.filter(({ type }) => !isInvoluntary || type === 'no-replica')) {
       const cause =
-        symptom.type === 'no-replica' ? (whyNoReplica() ?? fallback) : causeOf(trial, track, outage, symptom)
+        symptom.type === 'no-replica' ? (whyNoReplica() ?? fallback) : causeOf(experiment, track, outage, symptom)
       if (!cause || problems.has(cause.id)) continue
       const timeline = timelineOf(monitor, trigger, outageEntries(monitor, track, outage, symptom))
       problems.set(cause.id, { cause, timeline })
@@ -78,7 +83,7 @@ export function judgeAvailability(
 }
 
 /** A problem for an operation that has stopped making progress. */
-export function stallProblem({ monitor, trigger }: Trial, track: Track, cause: Cause, state: string): Problem {
+export function stallProblem({ monitor, trigger }: Experiment, track: Track, cause: Cause, state: string): Problem {
   const { now } = monitor.world
   const text = `${state}; nothing has changed for ${durationText(now - track.progressAt)}`
   return { cause, timeline: timelineOf(monitor, trigger, [...abridged(track.entries), { at: now, text }]) }

@@ -1,13 +1,15 @@
 /** Lets a deployed application reach its steady state, and decides which workloads can be judged. */
+
 import { run } from '../../cluster/run.ts'
 import type { World } from '../../cluster/world.ts'
+import { poll } from '../../search/runner.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import type { Deployed } from '../cluster/deploy.ts'
 import { probeKillCause } from './container-causes.ts'
-import { type Subject, startMonitor, type Track } from './monitor.ts'
+import type { Baseline, Cause } from './experiment.ts'
 import { isWorking, routesOf } from './routes.ts'
 import { stallCause } from './stall-causes.ts'
-import type { Baseline, Cause } from './trial.ts'
+import { type Subject, startMonitor, type Track } from './tracks.ts'
 import {
   autoscalerOf,
   desiredReplicas,
@@ -60,12 +62,9 @@ function readyAmong(world: World, workloads: readonly Workload[]): readonly Work
   })
 }
 
-/** Tests the condition once per simulated second. `runUntil` in cluster/run.ts would test it after every fact. */
-function pollUntil(begin: World, limit: Millis, isDone: (world: World) => boolean): World {
-  let world = begin
-  while (world.now < begin.now + limit && !isDone(world)) world = run(world, world.now + seconds(1))
-  return world
-}
+/** Tests the condition once per simulated second, for `limit` rounded up to seconds. */
+const pollUntil = (begin: World, limit: Millis, isDone: (world: World) => boolean): World =>
+  poll(begin, seconds(1), begin.now + seconds(Math.ceil(limit / seconds(1))), isDone)
 
 function isWithinAutoscalerRange(world: World, workload: Workload): boolean {
   const { minReplicas = 1, maxReplicas = Number.POSITIVE_INFINITY } = autoscalerOf(world, workload)?.spec ?? {}

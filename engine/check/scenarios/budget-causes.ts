@@ -3,9 +3,9 @@ import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
+import { type Cause, counted, placeIn, placeInObject } from './experiment.ts'
 import { confinementCause, type Domain } from './placement-causes.ts'
 import { type Stall, stallCause } from './stall-causes.ts'
-import { type Cause, counted, placeIn, placeInObject } from './trial.ts'
 
 const budgetsOf = (world: World, { metadata }: Pod): readonly PodDisruptionBudget[] =>
   (

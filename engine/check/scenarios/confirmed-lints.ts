@@ -1,7 +1,7 @@
 /** Several lints predict what a scenario can show. When it does, its finding replaces theirs, so that a root cause appears once. */
 import { own } from '../../std/own.ts'
 import { type Finding, type Place, placeText } from '../manifests/finding.ts'
-import type { Cause } from './trial.ts'
+import type { Cause } from './experiment.ts'
 import type { Workload } from './workload.ts'
 
 export interface ConfirmedLint {

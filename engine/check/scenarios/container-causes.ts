@@ -6,9 +6,9 @@ import { ruleFor } from '../../images/registry/image-rules.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { seconds } from '../../std/time.ts'
 import { findEvent } from './cluster-state.ts'
-import type { Track } from './monitor.ts'
+import { type Baseline, type Cause, placeIn } from './experiment.ts'
 import { durationText } from './timeline.ts'
-import { type Baseline, type Cause, placeIn } from './trial.ts'
+import type { Track } from './tracks.ts'
 import { POD_SPEC, type Workload } from './workload.ts'
 
 interface Located {

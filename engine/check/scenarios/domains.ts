@@ -1,8 +1,8 @@
 /** Chooses the nodes and zones that a scenario drains or fails. */
 import { groupBy } from '../../std/group-by.ts'
 import { nodesOf, zoneOf } from './cluster-state.ts'
+import type { Baseline } from './experiment.ts'
 import type { Domain } from './placement-causes.ts'
-import type { Baseline } from './trial.ts'
 import { nodeOf, podsByWorkload } from './workload.ts'
 
 /** Up to this many domains are all tried. Of more, each workload's worst case is. */

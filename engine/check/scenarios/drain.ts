@@ -6,9 +6,20 @@
 import { controllerOf, isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { seconds } from '../../std/time.ts'
-import { judgeAvailability, stallProblem, type Trial } from './availability.ts'
+import { type Experiment, judgeAvailability, stallProblem } from './availability.ts'
 import { blockedEvictionCause } from './budget-causes.ts'
 import { nodeDomains } from './domains.ts'
+import {
+  type Baseline,
+  counted,
+  type Observation,
+  type Problem,
+  type Progress,
+  type ScenarioRun,
+} from './experiment.ts'
+import { type Domain, redundancyCause } from './placement-causes.ts'
+import { evict, setUnschedulable } from './requests.ts'
+import { stallCause } from './stall-causes.ts'
 import {
   intervene,
   isRecovered,
@@ -17,11 +28,7 @@ import {
   runToCompletion,
   startMonitor,
   type Track,
-} from './monitor.ts'
-import { type Domain, redundancyCause } from './placement-causes.ts'
-import { evict, setUnschedulable } from './requests.ts'
-import { stallCause } from './stall-causes.ts'
-import { type Baseline, counted, type Observation, type Problem, type Progress, type ScenarioRun } from './trial.ts'
+} from './tracks.ts'
 import { allPods, nodeOf } from './workload.ts'
 
 /** How long kubectl waits before it repeats a refused eviction. */
@@ -57,26 +64,31 @@ function evictAll({ stallTimeout }: Baseline, monitor: Monitor, node: string): R
   return failures
 }
 
-function blockedProblems(trial: Trial, track: Track, domain: Domain, refusal: string | undefined): readonly Problem[] {
-  const { baseline, monitor } = trial
+function blockedProblems(
+  experiment: Experiment,
+  track: Track,
+  domain: Domain,
+  refusal: string | undefined,
+): readonly Problem[] {
+  const { baseline, monitor } = experiment
   const pods = remaining(track, domain.name)
   const cause = blockedEvictionCause({ baseline, world: monitor.world, track, isRollout: false }, pods[0]!, domain)
   if (!cause) return []
   const text = `the eviction of Pod ${pods[0]!.metadata.name} is refused: ${refusal}`
   const refused = { ...track, entries: [...track.entries, { at: monitor.startedAt, text }] }
-  return [stallProblem(trial, refused, cause, `the drain still waits for ${counted(pods.length, 'Pod')}`)]
+  return [stallProblem(experiment, refused, cause, `the drain still waits for ${counted(pods.length, 'Pod')}`)]
 }
 
 function drainNode(baseline: Baseline, domain: Domain): readonly Observation[] {
   const node = domain.name
   const subjects = baseline.subjects.filter(({ workload }) => workload.kind !== 'DaemonSet')
   const monitor = startMonitor(setUnschedulable(baseline.world, node, true), subjects)
-  const trial = { baseline, monitor, trigger: `kubectl drain ${node}` }
+  const experiment = { baseline, monitor, trigger: `kubectl drain ${node}` }
   const failures = evictAll(baseline, monitor, node)
   const blocked = new Map(
     monitor.tracks.flatMap((track) => {
       const [pod] = remaining(track, node)
-      return pod ? [[track, blockedProblems(trial, track, domain, failures.get(pod.metadata.uid))] as const] : []
+      return pod ? [[track, blockedProblems(experiment, track, domain, failures.get(pod.metadata.uid))] as const] : []
     }),
   )
   // Replacements that can run elsewhere are scheduled before the node returns.
@@ -84,8 +96,10 @@ function drainNode(baseline: Baseline, domain: Domain): readonly Observation[] {
   intervene(monitor, setUnschedulable(monitor.world, node, false))
   runToCompletion(monitor, baseline.stallTimeout, (track) => isRecovered(monitor, track))
   return monitor.tracks.map((track) => {
-    const verdict = judgeAvailability(trial, track, { whyNoReplica: () => redundancyCause(baseline, track, domain) })
-    const problems = blocked.get(track) ?? recoveryProblems(trial, track)
+    const verdict = judgeAvailability(experiment, track, {
+      whyNoReplica: () => redundancyCause(baseline, track, domain),
+    })
+    const problems = blocked.get(track) ?? recoveryProblems(experiment, track)
     const finishes = !blocked.has(track) && problems.length === 0
     if (blocked.get(track)?.length === 0)
       return { ...verdict, finishes: undefined, note: 'shares a blocked PodDisruptionBudget' }
@@ -93,11 +107,11 @@ function drainNode(baseline: Baseline, domain: Domain): readonly Observation[] {
   })
 }
 
-function recoveryProblems(trial: Trial, track: Track): readonly Problem[] {
-  const { baseline, monitor } = trial
+function recoveryProblems(experiment: Experiment, track: Track): readonly Problem[] {
+  const { baseline, monitor } = experiment
   if (isRecovered(monitor, track)) return []
   const cause = stallCause({ baseline, world: monitor.world, track, isRollout: false })
-  return [stallProblem(trial, track, cause, 'the node is uncordoned, but replicas are still missing')]
+  return [stallProblem(experiment, track, cause, 'the node is uncordoned, but replicas are still missing')]
 }
 
 export const drain = (baseline: Baseline, onProgress: Progress): ScenarioRun =>

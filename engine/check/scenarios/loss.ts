@@ -3,21 +3,13 @@
 import { act } from '../../cluster/run.ts'
 import { weakCache } from '../../std/cache.ts'
 import { minutes } from '../../std/time.ts'
-import { judgeAvailability, stallProblem, type Trial } from './availability.ts'
+import { type Experiment, judgeAvailability, stallProblem } from './availability.ts'
 import { nodesOf } from './cluster-state.ts'
 import { allZones, nodeDomains, zoneDomains } from './domains.ts'
-import {
-  intervene,
-  isRecovered,
-  liveReplicas,
-  type Monitor,
-  runMonitored,
-  startMonitor,
-  type Track,
-} from './monitor.ts'
+import type { Baseline, Observation, Progress, ScenarioRun } from './experiment.ts'
 import { type Domain, redundancyCause } from './placement-causes.ts'
 import { stallCause } from './stall-causes.ts'
-import type { Baseline, Observation, Progress, ScenarioRun } from './trial.ts'
+import { intervene, isRecovered, liveReplicas, type Monitor, runMonitored, startMonitor, type Track } from './tracks.ts'
 import { desiredReplicas, nodeOf } from './workload.ts'
 
 /** The node is marked NotReady after 50 s, and its Pods are evicted 5 minutes later. A volume is force-detached after 6 more. */
@@ -30,21 +22,21 @@ const isHit = ({ initialPods }: Track, { nodes }: Domain): boolean =>
 const waitsForNode = (track: Track, domain: Domain): boolean =>
   track.workload.kind === 'StatefulSet' && isHit(track, domain)
 
-function judge(trial: Trial, track: Track, domain: Domain): Observation {
-  const { baseline, monitor } = trial
+function judge(experiment: Experiment, track: Track, domain: Domain): Observation {
+  const { baseline, monitor } = experiment
   const whyNoReplica = () => redundancyCause(baseline, track, domain)
-  const verdict = judgeAvailability(trial, track, { whyNoReplica, isInvoluntary: true })
+  const verdict = judgeAvailability(experiment, track, { whyNoReplica, isInvoluntary: true })
   if (waitsForNode(track, domain))
     return { note: 'its Pod is replaced only when the node returns or is deleted', ...verdict, finishes: undefined }
   if (isRecovered(monitor, track)) return { ...verdict, finishes: true }
   if (!isHit(track, domain)) return { ...verdict, finishes: undefined }
   if (verdict.problems.length > 0) return { ...verdict, finishes: false }
-  return { ...verdict, finishes: false, ...degraded(trial, track) }
+  return { ...verdict, finishes: false, ...degraded(experiment, track) }
 }
 
 /** Running with fewer replicas until the node returns is no error, and with inferred nodes it is not even known. */
-function degraded(trial: Trial, track: Track): Partial<Observation> {
-  const { baseline, monitor } = trial
+function degraded(experiment: Experiment, track: Track): Partial<Observation> {
+  const { baseline, monitor } = experiment
   const { world } = monitor
   const cause = stallCause({ baseline, world, track, isRollout: false })
   // A real quota controller releases the share of a Pod on a lost node at its next resync, which is not modelled.
@@ -52,7 +44,7 @@ function degraded(trial: Trial, track: Track): Partial<Observation> {
     return { finishes: undefined, note: 'the replacement waits for the ResourceQuota to be recounted' }
   if (baseline.hasInferredNodes && cause.id.startsWith('replacement')) return { problems: [], note: cause.summary }
   const state = `${liveReplicas(world, track).length} of ${desiredReplicas(world, track.workload)} replicas are ready`
-  return { problems: [stallProblem(trial, track, { ...cause, severity: 'warning' }, state)] }
+  return { problems: [stallProblem(experiment, track, { ...cause, severity: 'warning' }, state)] }
 }
 
 function simulate(baseline: Baseline, domain: Domain): Monitor {

@@ -2,9 +2,6 @@
 import type { World } from '../../cluster/world.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import { judgeAvailability } from './availability.ts'
-import { intervene, isRecovered, type Monitor, runMonitored, startMonitor } from './monitor.ts'
-import { applyAgain, scale } from './requests.ts'
-import { timelineOf } from './timeline.ts'
 import {
   type Baseline,
   type Cause,
@@ -13,7 +10,10 @@ import {
   type Progress,
   placeIn,
   type ScenarioRun,
-} from './trial.ts'
+} from './experiment.ts'
+import { applyAgain, scale } from './requests.ts'
+import { timelineOf } from './timeline.ts'
+import { intervene, isRecovered, type Monitor, runMonitored, startMonitor } from './tracks.ts'
 import { autoscalerOf, declaredReplicas, desiredReplicas, type Workload } from './workload.ts'
 
 /** Long enough for a controller to notice a change. */
@@ -72,13 +72,13 @@ export function reApply(baseline: Baseline, onProgress: Progress): ScenarioRun {
   const monitor = startMonitor(scaled, baseline.subjects)
   intervene(monitor, applied)
   settle(monitor)
-  const trial = { baseline, monitor, trigger: 'the unchanged manifests are applied again' }
+  const experiment = { baseline, monitor, trigger: 'the unchanged manifests are applied again' }
   return monitor.tracks.map((track): Observation => {
     const { workload } = track
-    const verdict = judgeAvailability(trial, track, { whyNoReplica: () => undefined })
+    const verdict = judgeAvailability(experiment, track, { whyNoReplica: () => undefined })
     const [from, to] = [desiredReplicas(scaled, workload), desiredReplicas(applied, workload)]
     if (from === to) return { ...verdict, finishes: true }
-    const reset = { at: monitor.startedAt, text: `${trial.trigger}: spec.replicas goes back to ${to}` }
+    const reset = { at: monitor.startedAt, text: `${experiment.trigger}: spec.replicas goes back to ${to}` }
     const trigger = `the HorizontalPodAutoscaler has scaled the ${workload.kind} to ${counted(from, 'replica')}`
     const timeline = timelineOf(monitor, trigger, [reset, ...track.entries.slice(0, 2)])
     const problem = { cause: resetCause(scaled, workload, from, to), timeline }

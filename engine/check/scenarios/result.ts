@@ -34,6 +34,6 @@ export interface ScenarioResult {
   /** Why the scenario did not run. */
   readonly skipped?: string
   readonly workloads: readonly WorkloadOutcome[]
-  /** For each workload, the trial with its longest outage. */
+  /** For each workload, the experiment with its longest outage. */
   readonly availability?: readonly ReplicaSeries[]
 }

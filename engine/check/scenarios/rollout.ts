@@ -2,13 +2,13 @@
 import type { World } from '../../cluster/world.ts'
 import { maxUnavailable } from '../../controllers/deployment/deployment.ts'
 import { hookEvents } from '../sources/hooks.ts'
-import { isReplaced, judgeAvailability, stallProblem, type Trial } from './availability.ts'
+import { type Experiment, isReplaced, judgeAvailability, stallProblem } from './availability.ts'
 import { eligibleNodes, isExclusive, isReachableFrom, mountsOf } from './cluster-state.ts'
-import { intervene, isRecovered, runToCompletion, type Subject, startMonitor, type Track } from './monitor.ts'
+import { type Baseline, type Cause, type Observation, type Progress, placeIn, type ScenarioRun } from './experiment.ts'
 import { acceptsDowntime, isRecreated, singleReplicaCause } from './placement-causes.ts'
 import { restart, setUnschedulable } from './requests.ts'
 import { maxUnavailableText, stallCause } from './stall-causes.ts'
-import { type Baseline, type Cause, type Observation, type Progress, placeIn, type ScenarioRun } from './trial.ts'
+import { intervene, isRecovered, runToCompletion, type Subject, startMonitor, type Track } from './tracks.ts'
 import { desiredReplicas, isReadyReplica, nodeOf, objectOf, podsByWorkload, type Workload } from './workload.ts'
 
 /** Why a change to the Pod template does not replace all Pods. */
@@ -51,15 +51,15 @@ function strategyCause(baseline: Baseline, track: Track): Cause | undefined {
   }
 }
 
-function judge(trial: Trial, track: Track, isDone: boolean): Observation {
-  const { baseline, monitor } = trial
-  const verdict = judgeAvailability(trial, track, { whyNoReplica: () => strategyCause(baseline, track) })
+function judge(experiment: Experiment, track: Track, isDone: boolean): Observation {
+  const { baseline, monitor } = experiment
+  const verdict = judgeAvailability(experiment, track, { whyNoReplica: () => strategyCause(baseline, track) })
   if (isDone) return { ...verdict, finishes: true }
   const old = new Set(track.initialPods.map(({ metadata }) => metadata.uid))
   const updated = track.pods.filter((pod) => !old.has(pod.metadata.uid) && isReadyReplica(pod)).length
   const state = `the rollout is stuck with ${updated} of ${desiredReplicas(monitor.world, track.workload)} replicas updated`
   const cause = stallCause({ baseline, world: monitor.world, track, isRollout: true })
-  return { ...verdict, finishes: false, problems: [stallProblem(trial, track, cause, state), ...verdict.problems] }
+  return { ...verdict, finishes: false, problems: [stallProblem(experiment, track, cause, state), ...verdict.problems] }
 }
 
 function restartAll(

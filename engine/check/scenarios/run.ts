@@ -6,6 +6,7 @@ import type { Finding } from '../manifests/finding.ts'
 import { type Excluded, establishBaseline } from './baseline.ts'
 import { type ConfirmedLint, lintsConfirmedBy, lintsPredicting } from './confirmed-lints.ts'
 import { drain } from './drain.ts'
+import type { Baseline, Observation, Problem, Progress, ScenarioRun } from './experiment.ts'
 import { nodeLoss, zoneLoss } from './loss.ts'
 import { reApply } from './re-apply.ts'
 import {
@@ -16,7 +17,6 @@ import {
   type WorkloadOutcome,
 } from './result.ts'
 import { rollout } from './rollout.ts'
-import type { Baseline, Observation, Problem, Progress, ScenarioRun } from './trial.ts'
 import { autoscalerOf, type Workload, workloadsOf } from './workload.ts'
 
 export interface ScenarioReport {
@@ -38,7 +38,7 @@ const SCENARIOS: Readonly<Record<OwnScenario, (baseline: Baseline, onProgress: P
   're-apply': reApply,
 }
 
-/** False if any trial failed; undefined if any other could not tell. */
+/** False if any experiment failed; undefined if any other could not tell. */
 const worstOf = (values: readonly (boolean | undefined)[]): boolean | undefined =>
   values.includes(false) ? false : values.length === 0 || values.includes(undefined) ? undefined : true
 
@@ -57,7 +57,7 @@ function outcomeOf(workload: Workload, observations: readonly Observation[], exc
   }
 }
 
-/** The trial with the longest outage, or else the one in which the fewest replicas were left. */
+/** The experiment with the longest outage, or else the one in which the fewest replicas were left. */
 function worstSeries(observations: readonly Observation[]): readonly ReplicaSeries[] {
   const fewest = ({ points }: ReplicaSeries): number =>
     points.reduce((least, { available }) => Math.min(least, available), Number.POSITIVE_INFINITY)

@@ -7,9 +7,9 @@ import { getObject } from '../../etcd/store.ts'
 import { conditionOf, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { findEvent, isExclusive, mountsOf } from './cluster-state.ts'
 import { probeKillCause } from './container-causes.ts'
-import type { Track } from './monitor.ts'
+import { type Baseline, type Cause, counted, placeIn, placeInObject } from './experiment.ts'
 import { nodesGuess } from './placement-causes.ts'
-import { type Baseline, type Cause, counted, placeIn, placeInObject } from './trial.ts'
+import type { Track } from './tracks.ts'
 import { desiredReplicas, objectOf, POD_SPEC, type Workload } from './workload.ts'
 
 export interface Stall {

@@ -3,8 +3,8 @@ import { byTime } from '../../search/plan.ts'
 import { type Folding, foldEntries, formatTimeline } from '../../search/timeline.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { type Entry, type Monitor, type Outage, type Symptom, TICK, type Track } from './monitor.ts'
 import { serviceTitle } from './routes.ts'
+import { type Entry, type Monitor, type Outage, type Symptom, TICK, type Track } from './tracks.ts'
 
 const MAX_ENTRIES = 6
 

@@ -55,7 +55,7 @@ type Property =
 export type Expectation = Property & {
   readonly name?: string
   /** The expectation as it was written. */
-  readonly says: string
+  readonly text: string
   readonly because?: string
   /** One of `GATES`, or the name of a step. */
   readonly gate: string
@@ -219,7 +219,7 @@ function readExpectation(reader: Reader, spec: SpecFields, index: number): Expec
   const property = readProperty(reader, fields, form, path)
   const defaultGate = property && 'for' in property ? GATES.end : GATES.deployed
   const gate = after === undefined ? defaultGate : readGate(reader, after, path, spec)
-  const description = { says: textOf(fields, form), ...(name && { name }), ...(because && { because }) }
+  const description = { text: textOf(fields, form), ...(name && { name }), ...(because && { because }) }
   return property && { ...property, ...description, gate, path: [...path, form] }
 }
 

@@ -4,9 +4,9 @@ import { hasDuration } from '../../search/faults/catalogue.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import { type CheckFile, conditionsOf, durationOf, type Expectation, type Step } from './check-file.ts'
-import { isGoodState } from './monitor.ts'
+import { isGoodState } from './expectations.ts'
 import type { Counterexample } from './result.ts'
-import { continueRun, mergeSteps, type Run, runOnce, sharedOf, type Violation } from './run.ts'
+import { type CheckRun, continueRun, mergeSteps, runOnce, sharedOf, type Violation } from './run.ts'
 import { type FailedRun, failureKey } from './search.ts'
 import { causalEntries, type RecordedEntry, recorder, timelineLines } from './timeline.ts'
 
@@ -33,19 +33,19 @@ export const stepsText = (steps: readonly Step[]): readonly string[] =>
   })
 
 /** The Check's own steps and those that the search added. */
-export const allStepsOf = ({ check, injected }: Run): readonly Step[] => mergeSteps(check.steps, injected)
+export const allStepsOf = ({ check, injected }: CheckRun): readonly Step[] => mergeSteps(check.steps, injected)
 
 interface Replay {
-  readonly run: Run
+  readonly run: CheckRun
   readonly entries: readonly RecordedEntry[]
 }
 
-function replay(check: CheckFile, { initial }: Run): Replay {
+function replay(check: CheckFile, { initial }: CheckRun): Replay {
   const entries: RecordedEntry[] = []
   return { run: runOnce(check, initial, [], recorder(entries, initial.world.now)), entries }
 }
 
-function outageOf(run: Run, { monitor: { expectation }, snapshot }: Violation): Counterexample['outage'] {
+function outageOf(run: CheckRun, { monitor: { expectation }, snapshot }: Violation): Counterexample['outage'] {
   if (expectation.is === 'converges' || expectation.is === 'steady') return undefined
   const hasEnded = continueRun(run, MAX_OUTAGE, (state) => isGoodState(expectation, state))
   return { duration: run.world.now - snapshot.world.now, hasEnded }

@@ -4,12 +4,13 @@
  */
 import type { Fact } from '../../cluster/fact.ts'
 import type { Shared, UserAction } from '../../cluster/history.ts'
-import { act, stepWithFact } from '../../cluster/run.ts'
 import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { type Fault, type FaultKind, injectionFacts, recoveryFacts, targetsOf } from '../../search/faults/catalogue.ts'
-import { nextDue } from '../../std/agenda.ts'
+import { deadlineOf } from '../../search/monitor.ts'
+import { byTime, type Timed } from '../../search/plan.ts'
+import { advance, followPlan, type Observer, perform, type Run } from '../../search/runner.ts'
 import type { Millis } from '../../std/time.ts'
 import { type CheckFile, durationOf, GATES, type Step } from './check-file.ts'
 import {
@@ -28,7 +29,7 @@ import {
   unmatchedCommand,
   unmodelledCommand,
 } from './commands.ts'
-import { deadlineOf, type Monitor, newMonitor, observe } from './monitor.ts'
+import { type ExpectationMonitor, monitorOf, observeExpectation } from './expectations.ts'
 import type { Snapshot } from './objects.ts'
 import {
   nextOverloadTime,
@@ -49,7 +50,7 @@ export interface InitialState extends Snapshot {
 /** A step that the search adds. If a fault has `pick`, that number selects its target when it is injected. */
 export type SearchedStep = Step & { readonly pick?: number }
 
-export interface RunObserver {
+export interface RunListener {
   /** Called after each fact. */
   readonly onFact?: (before: World, after: World, fact: Fact) => void
   readonly onStep?: (step: Step, now: Millis) => void
@@ -58,7 +59,7 @@ export interface RunObserver {
 }
 
 export interface Violation {
-  readonly monitor: Monitor
+  readonly monitor: ExpectationMonitor
   readonly problem: Problem
   readonly snapshot: Snapshot
 }
@@ -79,13 +80,12 @@ interface Command {
   readonly step?: CommandStep
 }
 
-/** The mutable state of a run. */
-export interface Run {
+export interface CheckRun extends Run {
   readonly check: CheckFile
   readonly initial: InitialState
-  readonly observer: RunObserver
-  readonly monitors: readonly Monitor[]
-  readonly deeds: UserAction[]
+  readonly listener: RunListener
+  readonly monitors: readonly ExpectationMonitor[]
+  readonly actions: UserAction[]
   /** The faults and start-up times of the search that took effect, with their targets. */
   readonly injected: Step[]
   readonly problems: StepProblem[]
@@ -94,26 +94,24 @@ export interface Run {
   readonly overloads: OverloadEvents
   active: (Command & { readonly outputStart: number }) | undefined
   schedule: Scheduled[]
-  world: World
   images: ImageSettings
   violation: Violation | undefined
   /** Replaces the monitors when a run is continued after its violation. */
   stopWhen?: (snapshot: Snapshot) => boolean
-  isStopped: boolean
 }
 
-const snapshotOf = ({ world, initial }: Run): Snapshot => ({
+const snapshotOf = ({ world, initial }: CheckRun): Snapshot => ({
   world,
   applied: initial.applied,
   unjudged: initial.unjudged,
 })
 
-function observeAll(run: Run, isSettled = false): void {
+function observeAll(run: CheckRun, isSettled = false): void {
   if (run.isStopped) return
   const snapshot = snapshotOf(run)
   if (run.stopWhen) run.isStopped = run.stopWhen(snapshot)
   for (const monitor of run.stopWhen ? [] : run.monitors) {
-    const problem = observe(monitor, snapshot, isSettled)
+    const problem = observeExpectation(monitor, snapshot, isSettled)
     if (!problem) continue
     run.violation = { monitor, problem, snapshot }
     run.isStopped = true
@@ -121,26 +119,26 @@ function observeAll(run: Run, isSettled = false): void {
   }
 }
 
-function openGate(run: Run, gate: string | undefined): void {
+function openGate(run: CheckRun, gate: string | undefined): void {
   const closed = run.monitors.filter(({ expectation, openedAt }) => expectation.gate === gate && openedAt === undefined)
   for (const monitor of closed) monitor.openedAt = run.world.now
   if (closed.length > 0) observeAll(run)
 }
 
-function moveTo(run: Run, world: World, fact: Fact): void {
-  run.observer.onFact?.(run.world, world, fact)
-  if (run.check.overload && world.machines !== run.world.machines)
-    trackOverload(run.overloads, run.check.overload, world)
-  run.world = world
+function onFact(run: CheckRun, before: World, fact: Fact): void {
+  const { world, check } = run
+  run.listener.onFact?.(before, world, fact)
+  if (check.overload && world.machines !== before.machines) trackOverload(run.overloads, check.overload, world)
   observeAll(run)
 }
 
-function perform(run: Run, fact: Fact): void {
-  run.deeds.push({ at: run.world.now, factCount: run.world.factCount, fact })
-  moveTo(run, act(run.world, fact), fact)
+/** Records the fact for the link that replays the run. */
+function performAction(run: CheckRun, fact: Fact): void {
+  run.actions.push({ at: run.world.now, factCount: run.world.factCount, fact })
+  perform(run, fact)
 }
 
-function finishCommand(run: Run, step: CommandStep, outputStart: number): void {
+function finishCommand(run: CheckRun, step: CommandStep, outputStart: number): void {
   const [code, output] = [exitCodeOf(run.world), outputSince(run.world, outputStart)]
   const unmodelled = unmodelledCommand(step, output)
   const unmatched = run.injected.length === 0 && unmatchedCommand(step, output)
@@ -151,50 +149,45 @@ function finishCommand(run: Run, step: CommandStep, outputStart: number): void {
 }
 
 /** Finishes the active command if the prompt is back, and starts the next ones. */
-function runCommands(run: Run): void {
+function runCommands(run: CheckRun): void {
   while ((run.active || run.queue.length > 0) && isAtPrompt(terminalOf(run.world, TERMINAL), run.world.now)) {
     if (run.active?.step) finishCommand(run, run.active.step, run.active.outputStart)
     const next = run.isStopped ? undefined : run.queue.shift()
     run.active = next && { ...next, outputStart: outputEnd(run.world) }
     if (!next) return
-    if (next.step) run.observer.onStep?.(next.step, run.world.now)
-    perform(run, { type: 'line/entered', terminal: TERMINAL, line: next.line })
+    if (next.step) run.listener.onStep?.(next.step, run.world.now)
+    performAction(run, { type: 'line/entered', terminal: TERMINAL, line: next.line })
   }
 }
 
-function performAll(run: Run, facts: readonly Fact[]): void {
+function performAll(run: CheckRun, facts: readonly Fact[]): void {
   for (const fact of facts) {
     if (fact.type === 'line/entered') run.queue.push({ line: fact.line })
-    else perform(run, fact)
+    else performAction(run, fact)
   }
 }
 
-function nextDeadline({ monitors, stopWhen }: Run): Millis {
+function nextDeadline({ monitors, stopWhen }: CheckRun): Millis {
   let earliest = Number.POSITIVE_INFINITY
-  for (const monitor of stopWhen ? [] : monitors) earliest = Math.min(earliest, deadlineOf(monitor) ?? earliest)
+  for (const monitor of stopWhen ? [] : monitors) earliest = Math.min(earliest, deadlineOf(monitor))
   return earliest
 }
 
-function performOverloads(run: Run): void {
+function performOverloads(run: CheckRun): void {
   const event = run.isStopped ? undefined : takeOverloadEvent(run.overloads, run.world.now)
   if (!event) return
-  run.observer.onOverload?.(event)
+  run.listener.onOverload?.(event)
   performAll(run, event.is === 'crash' ? injectionFacts(run.world, event.fault) : recoveryFacts(event.fault))
 }
 
-/** Simulates up to `until`, or until `isDone`. The clock also stops at each deadline of an expectation. */
-function advance(run: Run, until: Millis, isDone?: () => boolean): void {
-  for (runCommands(run); !run.isStopped && !isDone?.(); runCommands(run)) {
-    const limit = Math.min(until, nextDeadline(run), nextOverloadTime(run.overloads))
-    if ((nextDue(run.world.agenda) ?? Number.POSITIVE_INFINITY) <= limit) {
-      moveTo(run, ...stepWithFact(run.world)!)
-      continue
-    }
-    run.world = { ...run.world, now: Math.max(run.world.now, limit) }
+const OBSERVER: Observer<CheckRun> = {
+  beforeStep: runCommands,
+  onFact,
+  nextPause: (run) => Math.min(nextDeadline(run), nextOverloadTime(run.overloads)),
+  onPause: (run) => {
     observeAll(run, true)
     performOverloads(run)
-    if (limit === until) return
-  }
+  },
 }
 
 function pickTarget(world: World, kind: FaultKind, pick: number): string | undefined {
@@ -202,10 +195,7 @@ function pickTarget(world: World, kind: FaultKind, pick: number): string | undef
   return targets[pick % targets.length]
 }
 
-const byTime = <Item extends { readonly at: Millis }>(items: readonly Item[]): Item[] =>
-  items.toSorted((one, other) => one.at - other.at)
-
-function inject(run: Run, { pick, ...step }: Extract<SearchedStep, Fault>): void {
+function inject(run: CheckRun, { pick, ...step }: Extract<SearchedStep, Fault>): void {
   const target = pick === undefined ? findTarget(run.world, step) : pickTarget(run.world, step.fault, pick)
   if (target === undefined) {
     if (step.path && !step.mayFail)
@@ -214,24 +204,24 @@ function inject(run: Run, { pick, ...step }: Extract<SearchedStep, Fault>): void
   }
   const fault = { ...step, target }
   if (!step.path) run.injected.push(fault)
-  run.observer.onStep?.(fault, run.world.now)
+  run.listener.onStep?.(fault, run.world.now)
   run.schedule = byTime([...run.schedule, { at: step.at + step.duration, repair: fault, name: step.name }])
   performAll(run, injectionFacts(run.world, fault))
 }
 
-function setStartup(run: Run, step: Extract<Step, { readonly image: string }>): void {
+function setStartup(run: CheckRun, step: Extract<Step, { readonly image: string }>): void {
   const { unknownImages, rules } = run.images
   const timed = rules.map((rule) => (rule.match === step.image ? { ...rule, startup: step.startup } : rule))
   run.images = { unknownImages, rules: timed }
   if (!step.path) run.injected.push(step)
-  run.observer.onStep?.(step, run.world.now)
-  perform(run, { type: 'images/configured', settings: run.images })
+  run.listener.onStep?.(step, run.world.now)
+  performAction(run, { type: 'images/configured', settings: run.images })
   openGate(run, step.name)
 }
 
-function start(run: Run, item: Scheduled): void {
+function start(run: CheckRun, item: Scheduled): void {
   if ('repair' in item) {
-    run.observer.onRecovery?.(item.repair, run.world.now)
+    run.listener.onRecovery?.(item.repair, run.world.now)
     performAll(run, recoveryFacts(item.repair))
     openGate(run, item.name)
   } else if ('run' in item.step) run.queue.push({ line: lineFor(item.step), step: item.step })
@@ -239,18 +229,18 @@ function start(run: Run, item: Scheduled): void {
   else setStartup(run, item.step)
 }
 
-function followSchedule(run: Run): void {
-  const hasFaults = () => run.schedule.some((item) => 'repair' in item || 'fault' in item.step)
+/** The time of each item of the schedule, which grows as faults are injected. */
+function* dueTimes(run: CheckRun): Generator<Timed> {
   for (;;) {
-    if (!hasFaults()) openGate(run, GATES.lastFault)
+    if (!run.schedule.some((item) => 'repair' in item || 'fault' in item.step)) openGate(run, GATES.lastFault)
     if (run.schedule.length === 0) return
-    advance(run, run.initial.world.now + run.schedule[0]!.at)
-    if (run.isStopped) return
-    start(run, run.schedule.shift()!)
+    yield { at: run.initial.world.now + run.schedule[0]!.at }
   }
 }
 
-function awaitCommands(run: Run): void {
+const followSchedule = (run: CheckRun): void => followPlan(run, dueTimes(run), () => start(run, run.schedule.shift()!))
+
+function awaitCommands(run: CheckRun): void {
   advance(run, run.world.now + COMMAND_TIMEOUT, () => !run.active && runningDrain(run.world) === undefined)
   if (run.isStopped) return
   const { active, queue, world } = run
@@ -266,13 +256,19 @@ function awaitCommands(run: Run): void {
 export const mergeSteps = (steps: readonly Step[], added: readonly SearchedStep[]): readonly SearchedStep[] =>
   byTime([...added.filter((step) => 'image' in step), ...steps, ...added.filter((step) => 'fault' in step)])
 
-function newRun(check: CheckFile, initial: InitialState, added: readonly SearchedStep[], observer: RunObserver): Run {
+function newRun(
+  check: CheckFile,
+  initial: InitialState,
+  added: readonly SearchedStep[],
+  listener: RunListener,
+): CheckRun {
   return {
     check,
     initial,
-    observer,
-    monitors: check.expect.map(newMonitor),
-    deeds: [],
+    listener,
+    observer: OBSERVER,
+    monitors: check.expect.map(monitorOf),
+    actions: [],
     injected: [],
     problems: [],
     queue: [],
@@ -291,14 +287,14 @@ export function runOnce(
   check: CheckFile,
   initial: InitialState,
   added: readonly SearchedStep[],
-  observer: RunObserver = {},
-): Run {
-  const run = newRun(check, initial, added, observer)
+  listener: RunListener = {},
+): CheckRun {
+  const run = newRun(check, initial, added, listener)
   if (check.overload) trackOverload(run.overloads, check.overload, run.world)
   openGate(run, GATES.deployed)
   followSchedule(run)
   advance(run, initial.world.now + durationOf(check))
-  if (!run.isStopped) perform(run, { type: 'faults/healed' })
+  if (!run.isStopped) performAction(run, { type: 'faults/healed' })
   awaitCommands(run)
   if (!run.isStopped) openGate(run, GATES.end)
   while (!run.isStopped && Number.isFinite(nextDeadline(run)))
@@ -309,7 +305,7 @@ export function runOnce(
 }
 
 /** Continues a run after its violation until `stopWhen` is true, for at most `limit`. Returns whether it became true. */
-export function continueRun(run: Run, limit: Millis, stopWhen: (snapshot: Snapshot) => boolean): boolean {
+export function continueRun(run: CheckRun, limit: Millis, stopWhen: (snapshot: Snapshot) => boolean): boolean {
   const end = run.world.now + limit
   Object.assign(run, { stopWhen, isStopped: false })
   followSchedule(run)
@@ -318,7 +314,7 @@ export function continueRun(run: Run, limit: Millis, stopWhen: (snapshot: Snapsh
 }
 
 /** The run so far, as the site can replay it. */
-export const sharedOf = ({ initial: { shared }, deeds: actions, world }: Run): Shared => ({
+export const sharedOf = ({ initial: { shared }, actions, world }: CheckRun): Shared => ({
   ...shared,
   actions: [...shared.actions, ...actions],
   until: world.now,

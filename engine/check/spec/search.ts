@@ -8,7 +8,7 @@ import { type CheckFile, conditionsOf, type Expectation } from './check-file.ts'
 import { type Plan, type Plans, plansFor, shrinkPlan, stepsOf, type Write } from './plans.ts'
 import type { Problem } from './problem.ts'
 import type { Reference } from './references.ts'
-import { type InitialState, type Run, type RunObserver, runOnce, type StepProblem } from './run.ts'
+import { type CheckRun, type InitialState, type RunListener, runOnce, type StepProblem } from './run.ts'
 
 /** Who does the runs with faults, and when they end. */
 export interface Scheduling {
@@ -31,7 +31,7 @@ export interface SearchTask extends Scheduling {
 
 export interface FailedRun {
   readonly seed: number
-  readonly run: Run
+  readonly run: CheckRun
 }
 
 /** What the runs have shown. The search fills it in. */
@@ -52,17 +52,17 @@ export interface SearchResult {
 const MAX_SEEDS = 4
 
 /** A step that failed, or a fault step without a target. */
-export const stepError = ({ problems }: Run): StepProblem | undefined =>
+export const stepError = ({ problems }: CheckRun): StepProblem | undefined =>
   problems.find(({ kind }) => kind === 'failed' || kind === 'no target')
 
 /** The violation of a run, unless it may be due to something that the simulation left out. */
-export function trustedViolation({ violation, problems }: Run): Run['violation'] {
+export function trustedViolation({ violation, problems }: CheckRun): CheckRun['violation'] {
   const isDistorted = problems.some(({ kind }) => kind === 'unmodelled' || kind === 'blocked')
   return isDistorted || violation?.monitor.unmodelled ? undefined : violation
 }
 
 /** Equal for two runs of a Check that fail in the same way, and undefined for a run that does not fail. */
-export const failureKey = (run: Run): string | undefined =>
+export const failureKey = (run: CheckRun): string | undefined =>
   (stepError(run)?.path ?? trustedViolation(run)?.monitor.expectation.path)?.join('.')
 
 function writerOf({ server }: World, fact: Fact): string | undefined {
@@ -71,7 +71,7 @@ function writerOf({ server }: World, fact: Fact): string | undefined {
   return pod && `${pod.metadata.namespace}/${pod.metadata.name}`
 }
 
-function record(result: SearchResult, seed: number, run: Run): void {
+function record(result: SearchResult, seed: number, run: CheckRun): void {
   const problem = run.problems.find(({ kind }) => kind !== 'failed' && kind !== 'no target')
   if (problem) result.incomplete ??= { seed, run, problem }
   for (const step of run.injected) if ('fault' in step) result.injected.add(step.fault)
@@ -81,13 +81,13 @@ function record(result: SearchResult, seed: number, run: Run): void {
   }
 }
 
-function observeRun(task: SearchTask, result: SearchResult, plan: Plan, writes?: Write[]): Run {
+function observeRun(task: SearchTask, result: SearchResult, plan: Plan, writes?: Write[]): CheckRun {
   const initial = task.initialState(plan.seed)!
   const match = (world: World) => {
     for (const reference of result.unmatched)
       if (reference.matches({ ...initial, world })) result.unmatched.delete(reference)
   }
-  const onFact: RunObserver['onFact'] = (before, after, fact) => {
+  const onFact: RunListener['onFact'] = (before, after, fact) => {
     if (before.server.store === after.server.store) return
     if (before.server.store.collections !== after.server.store.collections) match(after)
     const writer = writes && before.server.store.revision !== after.server.store.revision && writerOf(after, fact)
@@ -104,20 +104,20 @@ function countRun(task: SearchTask, result: SearchResult): void {
   task.onRun?.(result.runs)
 }
 
-function execute(task: SearchTask, result: SearchResult, plan: Plan, writes?: Write[]): Run {
+function execute(task: SearchTask, result: SearchResult, plan: Plan, writes?: Write[]): CheckRun {
   const run = observeRun(task, result, plan, writes)
   countRun(task, result)
   return run
 }
 
-function shrunk(task: SearchTask, result: SearchResult, plan: Plan, first: Run): SearchResult {
+function shrunk(task: SearchTask, result: SearchResult, plan: Plan, first: CheckRun): SearchResult {
   const fails = (candidate: Plan): boolean => failureKey(execute(task, result, candidate)) === failureKey(first)
   const smallest = shrinkPlan(task.check, first.initial, plan, fails)
   const run = smallest === plan ? first : runOnce(task.check, first.initial, stepsOf(task.check, smallest))
   return { ...result, failure: { seed: plan.seed, run } }
 }
 
-const lacksTarget = (run: Run): boolean => stepError(run)?.kind === 'no target'
+const lacksTarget = (run: CheckRun): boolean => stepError(run)?.kind === 'no target'
 
 const referencesOf = ({ expect }: CheckFile): readonly Reference[] =>
   expect.flatMap(conditionsOf).flatMap(({ references }) => references)
@@ -140,7 +140,7 @@ interface RunSummary {
   readonly injected: readonly FaultKind[]
 }
 
-function summaryOf(check: CheckFile, run: Run, shown: SearchResult): RunSummary {
+function summaryOf(check: CheckFile, run: CheckRun, shown: SearchResult): RunSummary {
   const references = referencesOf(check)
   return {
     hasFailed: failureKey(run) !== undefined && !lacksTarget(run),
@@ -164,7 +164,7 @@ function addSummary(check: CheckFile, result: SearchResult, summary: RunSummary)
 /** A run that the report describes is repeated here if another thread or shard did it. */
 function searchWithFaults(task: SearchTask, result: SearchResult, plans: Plans): SearchResult {
   const { check, executor = IN_ORDER, id = BATCH_IDS.firstSearch, timeShares = 1, stopAfter = task.runs } = task
-  let latest: { readonly index: number; readonly run: Run; readonly shown: SearchResult } | undefined
+  let latest: { readonly index: number; readonly run: CheckRun; readonly shown: SearchResult } | undefined
   const runAt = (index: number) => {
     if (latest?.index === index) return latest
     const shown = { ...emptyResult(check), unmatched: new Set(result.unmatched) }

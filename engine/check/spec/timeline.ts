@@ -15,7 +15,7 @@ import { describeChange } from './changes.ts'
 import type { Step } from './check-file.ts'
 import { allWorkloads, visibleObjects } from './objects.ts'
 import type { TimelineEntry } from './result.ts'
-import type { RunObserver } from './run.ts'
+import type { RunListener } from './run.ts'
 
 export interface RecordedEntry extends TimelineEntry {
   /** Undefined for steps and faults. */
@@ -45,7 +45,7 @@ function stepEntry(step: Step): Omit<TimelineEntry, 'at'> {
 }
 
 /** An observer that appends to `entries`. Times are counted from `start`. */
-export const recorder = (entries: RecordedEntry[], start: Millis): RunObserver => ({
+export const recorder = (entries: RecordedEntry[], start: Millis): RunListener => ({
   onStep: (step, now) => entries.push({ at: now - start, ...stepEntry(step) }),
   onRecovery: ({ fault, target }, now) =>
     hasDuration(fault) && entries.push({ at: now - start, actor: 'fault', message: `${fault} on ${target} ends` }),

@@ -24,8 +24,8 @@ export interface Judging {
   readonly isVerdictsOnly: boolean
 }
 
-export function verdictOf({ name, says, because }: Expectation, verdict: Verdict, reason?: string): ExpectationResult {
-  return { ...(name && { name }), says, ...(because && { because }), verdict, ...(reason && { reason }) }
+export function verdictOf({ name, text, because }: Expectation, verdict: Verdict, reason?: string): ExpectationResult {
+  return { ...(name && { name }), says: text, ...(because && { because }), verdict, ...(reason && { reason }) }
 }
 
 const titleOf = ({ name }: Expectation): string => (name === undefined ? 'expectation' : `expectation "${name}"`)
@@ -63,7 +63,7 @@ function verdictsAfterFailure({ check }: Judging, { run }: FailedRun, stopped: s
 function judgeFailedStep(judging: Judging, failure: FailedRun, error: Problem): Verdicts {
   const violation = trustedViolation(failure.run)
   const after = violation
-    ? [`In the same run, \`${violation.monitor.expectation.says}\` is broken: ${violation.problem.message}`]
+    ? [`In the same run, \`${violation.monitor.expectation.text}\` is broken: ${violation.problem.message}`]
     : []
   const problem = withReproduction({ ...error, details: [...(error.details ?? []), ...after] }, failure)
   return {
@@ -90,7 +90,7 @@ function judgeViolation(judging: Judging, failure: FailedRun): Verdicts {
     ...[unmatched, ineffective].flatMap((note) => (note ? [`Note: ${note.message}.`] : [])),
     ...counterexampleLines(reproduced),
   ]
-  const message = `${titleOf(expectation)} is broken: ${expectation.says}`
+  const message = `${titleOf(expectation)} is broken: ${expectation.text}`
   return {
     expectations,
     findings: [judging.report('check/broken', { message, details, path: expectation.path, ...(fix && { fix }) })],

@@ -1,11 +1,6 @@
-/** Faults of nodes, Pods and built-in components in the random runs of `explore`. */
+/** Chooses the faults of nodes, Pods and built-in components in the random runs of `explore`. */
 import fc from 'fast-check'
-import { run } from '../../cluster/run.ts'
-import type { World } from '../../cluster/world.ts'
 import { draw, pick } from '../../std/draw.ts'
-import { millisOf } from '../arguments.ts'
-import { faultText, injectFault, resolveFault } from '../properties/inject.ts'
-import { note, type Recording } from './recorder.ts'
 import type { ClusterFault, ExploreOptions } from './types.ts'
 
 /** Most of the work that a step causes is done within a few seconds. */
@@ -24,18 +19,4 @@ export function randomClusterFaults(
     after: Math.floor(drawn('delay', ordinal) ** 2 * MAX_DELAY),
     ...fault,
   }))
-}
-
-/** Injects the faults in order, and returns the world in which the last of them has ended. */
-export function runClusterFaults(before: World, recording: Recording, faults: readonly ClusterFault[]): World {
-  let [world, end] = [before, before.now]
-  for (const { step: _step, after = 0, ...given } of faults) {
-    world = run(world, world.now + millisOf('"after"', after))
-    const fault = resolveFault('explore', world, given)
-    if (!fault) continue
-    note(recording, world.now, 'FAULT', faultText(fault))
-    end = Math.max(end, world.now + fault.duration)
-    world = injectFault(world, given)
-  }
-  return faults.length > 0 ? run(world, Math.max(end, world.now)) : world
 }

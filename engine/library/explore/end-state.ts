@@ -131,14 +131,14 @@ function fieldDifferences(actual: unknown, expected: unknown, path: string): rea
 function groupDifferences(title: string, actual: readonly string[], expected: readonly string[]): readonly Problem[] {
   const [kind] = title.split(' ')
   if (actual.length !== expected.length) {
-    const says =
+    const difference =
       actual.length === 0
         ? 'is missing, but exists'
         : expected.length === 0
           ? 'exists, but not'
           : `has ${actual.length} objects, but ${expected.length}`
     const symptom = `${kind} ${actual.length > expected.length ? 'extra' : 'missing'}`
-    return [{ text: `${title} ${says} in the fault-free run`, symptom }]
+    return [{ text: `${title} ${difference} in the fault-free run`, symptom }]
   }
   const unmatched = expected.filter((text) => !actual.includes(text))
   const [one, other] =
@@ -146,8 +146,8 @@ function groupDifferences(title: string, actual: readonly string[], expected: re
       ? [actual.find((text) => !expected.includes(text)) ?? actual[0]!, unmatched[0]!]
       : [actual.find((text, index) => text !== expected[index]), expected.find((text, index) => text !== actual[index])]
   if (one === undefined || other === undefined) return []
-  return fieldDifferences(JSON.parse(one), JSON.parse(other), '').map(([path, says]) => ({
-    text: `${title}: ${path} ${says}`,
+  return fieldDifferences(JSON.parse(one), JSON.parse(other), '').map(([path, difference]) => ({
+    text: `${title}: ${path} ${difference}`,
     symptom: `${kind} ${path}`,
   }))
 }

@@ -4,7 +4,7 @@
  */
 
 import { type Executor, IN_ORDER } from '../../check/executor.ts'
-import { descriptionOfProperty, indexProperties } from '../../check/properties/property.ts'
+import { descriptionOfProperty, indexProperties } from '../../search/property.ts'
 import { simplify } from '../../search/shrink.ts'
 import { draw, pick } from '../../std/draw.ts'
 import { fail } from '../arguments.ts'
@@ -16,7 +16,7 @@ import { FAULT_TYPES, faultPoints, sample } from './fault-points.ts'
 import { MAX_FAILURES, type RankedFailure, type SearchPart } from './merge.ts'
 import { requireExploreOptions, stepsOf, validPlan } from './options.ts'
 import { reportText, timelineOf } from './report.ts'
-import { callStep, type Run, runPlan, type Scenario, settled } from './run-plan.ts'
+import { callStep, type ExploreRun, runPlan, type Scenario, settled } from './run-plan.ts'
 import type {
   ClusterFault,
   ControllerFault,
@@ -39,7 +39,7 @@ function scenarioOf(options: ExploreOptions): Scenario {
 }
 
 /** A controller that never runs would pass every comparison. */
-function requireActivity({ world, recording }: Run, { controllers }: ExploreOptions): void {
+function requireActivity({ world, recording }: ExploreRun, { controllers }: ExploreOptions): void {
   for (const definition of controllers) {
     const call = `explore: controller "${definition.name}"`
     for (const { resource } of sourcesOf(definition)) resolveResource(call, world, resource)
@@ -57,8 +57,8 @@ const planOf = (
 const faultCount = ({ faults, clusterFaults = [] }: ExplorePlan): number => faults.length + clusterFaults.length
 
 /** Fault-free runs are remembered by their steps. */
-function runnerOf(scenario: Scenario): (plan: ExplorePlan) => Run {
-  const baselines = new Map<string, Run>()
+function runnerOf(scenario: Scenario): (plan: ExplorePlan) => ExploreRun {
+  const baselines = new Map<string, ExploreRun>()
   return (plan) => {
     const key = JSON.stringify(plan.steps)
     const baseline = baselines.get(key) ?? runPlan(scenario, { steps: plan.steps, faults: [] })
@@ -67,7 +67,7 @@ function runnerOf(scenario: Scenario): (plan: ExplorePlan) => Run {
   }
 }
 
-const symptomOf = ({ verdict }: Run): string | undefined => verdict?.problems[0]?.symptom
+const symptomOf = ({ verdict }: ExploreRun): string | undefined => verdict?.problems[0]?.symptom
 
 /** The plans with one fault or one step less, later steps first. */
 function smallerPlans(plan: ExplorePlan): readonly ExplorePlan[] {
@@ -84,7 +84,7 @@ function smallerPlans(plan: ExplorePlan): readonly ExplorePlan[] {
   ]
 }
 
-function shrink(failed: Run, execute: (plan: ExplorePlan) => Run): Run {
+function shrink(failed: ExploreRun, execute: (plan: ExplorePlan) => ExploreRun): ExploreRun {
   let smallest = failed
   const fails = (plan: ExplorePlan): boolean => {
     const run = execute(plan)
@@ -96,7 +96,7 @@ function shrink(failed: Run, execute: (plan: ExplorePlan) => Run): Run {
   return smallest
 }
 
-const failureOf = ({ verdict, plan, recording }: Run, { start }: Scenario): ExploreFailure => ({
+const failureOf = ({ verdict, plan, recording }: ExploreRun, { start }: Scenario): ExploreFailure => ({
   kind: verdict!.kind,
   problems: verdict!.problems.map(({ text }) => text),
   plan,
@@ -106,15 +106,15 @@ const failureOf = ({ verdict, plan, recording }: Run, { start }: Scenario): Expl
 /** What the report needs of a run. It is plain data, so another thread can compute it. */
 interface Outcome {
   readonly fired: readonly ControllerFault[]
-  readonly seen: readonly string[]
+  readonly covered: readonly string[]
   readonly comparisons: number
   readonly hasFailed: boolean
   readonly symptom: string | undefined
 }
 
-const outcomeOf = ({ plan, recording, checkpoints, verdict }: Run): Outcome => ({
+const outcomeOf = ({ plan, recording, checkpoints, verdict }: ExploreRun): Outcome => ({
   fired: [...recording.fired],
-  seen: [...recording.monitored.seen],
+  covered: [...recording.properties.covered],
   comparisons: faultCount(plan) > 0 ? checkpoints.size : 0,
   hasFailed: verdict !== undefined,
   symptom: verdict?.problems[0]?.symptom,
@@ -213,7 +213,7 @@ function reportOf({ outcomes, failures, points, isExhaustive }: Findings, option
     faults: faults.filter((count) => count.points > 0),
     invariants: (options.invariants ?? []).map(descriptionOfProperty).map((description) => ({
       description,
-      exercised: outcomes.filter(({ seen }) => seen.includes(description)).length,
+      exercised: outcomes.filter(({ covered }) => covered.includes(description)).length,
     })),
     failures: failures.map(({ failure }) => failure),
   }

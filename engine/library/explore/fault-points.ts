@@ -3,7 +3,7 @@ import { evenlySpaced } from '../../search/plan.ts'
 import { watchedResources } from '../controller/cache.ts'
 import type { ControllerDefinition } from '../controller/types.ts'
 import { changesOf, type StepLog } from './recorder.ts'
-import type { Run } from './run-plan.ts'
+import type { ExploreRun } from './run-plan.ts'
 import type { ControllerFault } from './types.ts'
 
 export const FAULT_TYPES = ['crash', 'staleCache', 'downtime', 'missedEvents', 'restartOnOldCache'] as const
@@ -12,7 +12,7 @@ export const FAULT_TYPES = ['crash', 'staleCache', 'downtime', 'missedEvents', '
 const eventNumbers = (log: StepLog, resources: readonly string[]): readonly number[] =>
   changesOf(log, resources).flatMap(({ batch }, index, all) => (batch === all[index - 1]?.batch ? [] : [index + 1]))
 
-function pointsOf({ recording, world }: Run, definition: ControllerDefinition): readonly ControllerFault[] {
+function pointsOf({ recording, world }: ExploreRun, definition: ControllerDefinition): readonly ControllerFault[] {
   const controller = definition.name
   const watched = watchedResources(world, definition)
   const cached = [...new Set([...watched, ...(recording.cachedReads.get(controller) ?? [])])]
@@ -43,8 +43,10 @@ function pointsOf({ recording, world }: Run, definition: ControllerDefinition): 
   })
 }
 
-export const faultPoints = (baseline: Run, controllers: readonly ControllerDefinition[]): readonly ControllerFault[] =>
-  controllers.flatMap((definition) => pointsOf(baseline, definition))
+export const faultPoints = (
+  baseline: ExploreRun,
+  controllers: readonly ControllerDefinition[],
+): readonly ControllerFault[] => controllers.flatMap((definition) => pointsOf(baseline, definition))
 
 /** At most `limit` points, simplest type first. Each type gets an equal share, which is spread evenly over its points. */
 export function sample(points: readonly ControllerFault[], limit: number): readonly ControllerFault[] {

@@ -1,12 +1,13 @@
 /** Observes one run: records writes and watch events, checks the invariants, and injects the faults that wait for an event. */
 
 import type { ResourceName } from '../../api/object.ts'
-import { checkStep, type MonitoredRun, startMonitoring } from '../../check/properties/monitor.ts'
-import type { PropertyIndex } from '../../check/properties/property.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import { act } from '../../cluster/run.ts'
 import { scheduleFact, type World } from '../../cluster/world.ts'
 import type { LoggedChange } from '../../etcd/store.ts'
+import type { PropertyIndex } from '../../search/property.ts'
+import { type PropertyRun, startRun } from '../../search/property-run.ts'
+import { moveTo } from '../../search/runner.ts'
 import type { TimelineEntry } from '../../search/timeline.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
@@ -46,17 +47,22 @@ export interface Recording {
   /** The faults that have not been injected yet. */
   readonly pending: Set<ControllerFault>
   readonly fired: Set<ControllerFault>
-  monitored: MonitoredRun
+  /** Checks the invariants. It is fed from inside the reducer, because a step advances the world itself. */
+  properties: PropertyRun
 }
 
-export const newRecording = (world: World, faults: readonly ControllerFault[]): Recording => ({
+export const newRecording = (
+  invariants: PropertyIndex,
+  world: World,
+  faults: readonly ControllerFault[],
+): Recording => ({
   ...{ lines: [], steps: [], deletions: [], cachedReads: new Map() },
-  ...{ pending: new Set(faults), fired: new Set(), monitored: startMonitoring(world) },
+  ...{ pending: new Set(faults), fired: new Set(), properties: startRun(invariants, world) },
 })
 
 /** The timeline ends at the first violation of an invariant. */
 export function note(recording: Recording, at: Millis, actor: string, text: string): void {
-  if (recording.monitored.broken.length === 0) recording.lines.push({ at, actor, text })
+  if (!recording.properties.isStopped) recording.lines.push({ at, actor, text })
 }
 
 export function fire(recording: Recording, fault: ControllerFault, at: Millis, text: string): void {
@@ -132,16 +138,11 @@ function injectAtEvent(recording: Recording, world: World, fault: ControllerFaul
 /** The properties that users can build do not depend on the fact that caused a write. */
 const ANY_FACT: Fact = { type: 'changes/delivered', client: 'kubefold' }
 
-export const observersOf = (
-  recording: Recording,
-  controllers: readonly ControllerDefinition[],
-  invariants: PropertyIndex,
-): Observers => ({
+export const observersOf = (recording: Recording, controllers: readonly ControllerDefinition[]): Observers => ({
   onReconciled: (session) => onReconciled(recording, session),
   onChanges: (after, changes) => {
     const step = recording.steps.at(-1)
-    if (recording.monitored.broken.length === 0)
-      recording.monitored = checkStep(invariants, recording.monitored, after, ANY_FACT)
+    if (!recording.properties.isStopped) moveTo(recording.properties, after, ANY_FACT)
     if (!step) return after
     const batch = step.changes.length
     for (const change of changes) step.changes.push({ change, batch })

@@ -1,10 +1,12 @@
 /** Runs the steps of one plan with its faults, and judges the run after each step at which no fault is in progress. */
-import { pendingLiveness, withExercised } from '../../check/properties/monitor.ts'
-import type { PropertyIndex, PropertyViolation } from '../../check/properties/property.ts'
+
 import { cancelPendingCrash } from '../../cluster/faults/machine-faults.ts'
 import { act, run, settle } from '../../cluster/run.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
+import type { PropertyIndex, PropertyViolation } from '../../search/property.ts'
+import { awaitLiveness } from '../../search/property-run.ts'
+import type { Run } from '../../search/runner.ts'
 import { hasSorted } from '../../std/sorted.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import { fail, isRecord } from '../arguments.ts'
@@ -12,7 +14,7 @@ import { clusterFrom } from '../cluster.ts'
 import { watchedResources } from '../controller/cache.ts'
 import { reconcileErrors, withControllers } from '../controller/install.ts'
 import { isControllerError, messageOf } from '../controller/runner.ts'
-import { runClusterFaults } from './cluster-faults.ts'
+import { followSteps } from '../properties/follow-steps.ts'
 import { type Comparison, type Deletion, extraDeletions, type Problem, stateDifferences } from './end-state.ts'
 import {
   CACHE_LAG,
@@ -46,12 +48,11 @@ export interface Verdict {
   readonly problems: readonly Problem[]
 }
 
-export interface Run {
+export interface ExploreRun extends Run {
   readonly plan: ExplorePlan
   readonly recording: Recording
   /** The state after each step that was judged. */
   readonly checkpoints: Map<string, Checkpoint>
-  world: World
   verdict?: Verdict | undefined
 }
 
@@ -73,14 +74,14 @@ export function callStep(subject: string, world: World, step: Step): World {
 
 type Outage = Extract<ControllerFault, { untilStep: string }>
 
-const outagesOf = ({ recording, world }: Run): readonly Outage[] =>
+const outagesOf = ({ recording, world }: ExploreRun): readonly Outage[] =>
   [...recording.fired]
     .filter((fault) => 'untilStep' in fault)
     .filter(({ type, controller }) =>
       hasSorted(world.faults[type === 'downtime' ? 'down' : 'stalledWatches'], controller),
     )
 
-function endOutages(current: Run, outages: readonly Outage[]): void {
+function endOutages(current: ExploreRun, outages: readonly Outage[]): void {
   for (const { type, controller: client } of outages) {
     note(current.recording, current.world.now, client, type === 'downtime' ? 'starts again' : 'relists')
     const facts = type === 'downtime' ? [{ type: 'component/started', client } as const] : relistFacts(client)
@@ -89,7 +90,7 @@ function endOutages(current: Run, outages: readonly Outage[]): void {
   if (outages.length > 0) current.world = settled(current.world)
 }
 
-function injectBeforeStep(current: Run, step: string): void {
+function injectBeforeStep(current: ExploreRun, step: string): void {
   for (const fault of current.recording.pending) {
     if (fault.step !== step) continue
     const crash = { type: 'component/crashed', client: fault.controller } as const
@@ -101,7 +102,7 @@ function injectBeforeStep(current: Run, step: string): void {
   }
 }
 
-function restartOnOldCaches(current: Run, { controllers }: ExploreOptions, step: string): void {
+function restartOnOldCaches(current: ExploreRun, { controllers }: ExploreOptions, step: string): void {
   const { recording } = current
   for (const fault of recording.pending) {
     const client = fault.controller
@@ -126,7 +127,7 @@ function restartOnOldCaches(current: Run, { controllers }: ExploreOptions, step:
 }
 
 /** Like `kubectl delete`, the scenario waits for finalizers before it goes on. */
-const isDeletionPending = ({ recording, world }: Run): boolean =>
+const isDeletionPending = ({ recording, world }: ExploreRun): boolean =>
   recording.steps
     .at(-1)!
     .changes.some(
@@ -135,9 +136,11 @@ const isDeletionPending = ({ recording, world }: Run): boolean =>
     )
 
 /** A step may need what a controller has yet to do. If it throws during an outage, it is repeated after the outage. */
-function performStep(current: Run, name: string, step: Step): void {
+function performStep(current: ExploreRun, name: string, step: Step): void {
   const { recording } = current
-  const [lines, deletions, { monitored }] = [recording.lines.length, recording.deletions.length, recording]
+  const [lines, deletions] = [recording.lines.length, recording.deletions.length]
+  const { violations, covered } = recording.properties
+  const properties = { ...recording.properties, violations: [...violations], covered: new Set(covered) }
   const attempt = (): void => {
     recording.steps.push({ name, changes: [], writes: new Map() })
     injectBeforeStep(current, name)
@@ -154,17 +157,18 @@ function performStep(current: Run, name: string, step: Step): void {
     recording.lines.length = lines
     recording.deletions.length = deletions
     recording.steps.pop()
-    recording.monitored = monitored
+    recording.properties = properties
     current.world = before
     endOutages(current, outagesOf(current))
     attempt()
   }
 }
 
-function runStep(current: Run, options: ExploreOptions, name: string): void {
+function runStep(current: ExploreRun, options: ExploreOptions, name: string): void {
   performStep(current, name, options.steps[name]!)
-  const clusterFaults = current.plan.clusterFaults?.filter(({ step }) => step === name) ?? []
-  current.world = runClusterFaults(current.world, current.recording, clusterFaults)
+  const clusterFaults = current.plan.clusterFaults?.flatMap(({ step, ...fault }) => (step === name ? fault : [])) ?? []
+  const noteFault = (text: string): void => note(current.recording, current.world.now, 'FAULT', text)
+  if (clusterFaults.length > 0) followSteps(current, clusterFaults, () => 'explore', noteFault)
   current.world = options.controllers.reduce(
     (world, one) => cancelPendingCrash(world, one.name),
     settled(current.world),
@@ -179,18 +183,23 @@ function runStep(current: Run, options: ExploreOptions, name: string): void {
 
 function violated([violation]: readonly PropertyViolation[]): Verdict | undefined {
   if (!violation) return undefined
-  const { sentence, object, says } = violation
-  const text = [`"${sentence}" is violated`, object, says].filter(Boolean).join(': ')
-  return { kind: 'invariant', problems: [{ text, symptom: sentence }] }
+  const { description, object, message } = violation
+  const text = [`"${description}" is violated`, object, message].filter(Boolean).join(': ')
+  return { kind: 'invariant', problems: [{ text, symptom: description }] }
 }
 
-function comparisonOf({ recording }: Run, { mask }: ExploreOptions): Comparison {
+function comparisonOf({ recording }: ExploreRun, { mask }: ExploreOptions): Comparison {
   const writes = recording.steps.flatMap((step) => [...step.writes.values()].flat())
   const changed = writes.filter(({ verb }) => verb !== 'delete' && verb !== 'evict')
   return { mask, written: new Set(changed.map(({ resource }) => resource)) }
 }
 
-function compare(current: Run, baseline: Run, options: ExploreOptions, step: string): Verdict | undefined {
+function compare(
+  current: ExploreRun,
+  baseline: ExploreRun,
+  options: ExploreOptions,
+  step: string,
+): Verdict | undefined {
   const [expected, comparison] = [baseline.checkpoints.get(step)!, comparisonOf(baseline, options)]
   const differences = (other: World): readonly Problem[] => [
     ...stateDifferences(storeOf(current.world), storeOf(other), comparison),
@@ -204,7 +213,7 @@ function compare(current: Run, baseline: Run, options: ExploreOptions, step: str
   return problems.length > 0 ? { kind: 'endState', problems } : undefined
 }
 
-function judgeEnd(current: Run, { invariants }: Scenario): Verdict | undefined {
+function judgeEnd(current: ExploreRun, { invariants }: Scenario): Verdict | undefined {
   const { recording } = current
   if (reconcileErrors(current.world).length > 0) current.world = run(current.world, current.world.now + CATCH_UP)
   const errors = reconcileErrors(current.world)
@@ -212,45 +221,42 @@ function judgeEnd(current: Run, { invariants }: Scenario): Verdict | undefined {
     return { kind: 'error', problems: errors.map((text) => ({ text, symptom: 'reconcile error' })) }
   const from = current.world.now
   for (const property of invariants.eventually.toSorted((a, b) => a.within - b.within)) {
-    const pending = () => pendingLiveness({ ...invariants, eventually: [property] }, current.world)
-    recording.monitored = withExercised(recording.monitored, pending())
-    while (pending().length > 0 && current.world.now < from + property.within)
-      current.world = run(current.world, Math.min(current.world.now + seconds(1), from + property.within))
-    if (pending().length > 0) return violated(pending())
+    const late = awaitLiveness(current, [property], from, recording.properties.covered)
+    if (late.length > 0) return violated(late)
   }
-  return violated(recording.monitored.broken)
+  return violated(recording.properties.violations)
 }
 
-function runSteps(current: Run, scenario: Scenario, baseline: Run | undefined): Verdict | undefined {
+function runSteps(current: ExploreRun, scenario: Scenario, baseline: ExploreRun | undefined): Verdict | undefined {
   const { recording } = current
   for (const name of current.plan.steps) {
     runStep(current, scenario.options, name)
-    if (recording.monitored.broken.length > 0) return violated(recording.monitored.broken)
+    if (recording.properties.violations.length > 0) return violated(recording.properties.violations)
     if (outagesOf(current).length > 0 || (baseline && recording.fired.size === 0 && !current.plan.clusterFaults))
       continue
     const verdict = baseline && compare(current, baseline, scenario.options, name)
     current.checkpoints.set(name, { world: current.world, deletions: [...recording.deletions] })
     // The runs agree so far, so only later deletions can make a difference.
     if (baseline) recording.deletions = [...baseline.checkpoints.get(name)!.deletions]
-    if (verdict) return violated(recording.monitored.broken) ?? verdict
+    if (verdict) return violated(recording.properties.violations) ?? verdict
   }
   return judgeEnd(current, scenario)
 }
 
 /** `baseline` is the fault-free run of the same steps. */
-export function runPlan(scenario: Scenario, plan: ExplorePlan, baseline?: Run): Run {
+export function runPlan(scenario: Scenario, plan: ExplorePlan, baseline?: ExploreRun): ExploreRun {
   const { start, options, invariants } = scenario
-  const recording = newRecording(start, plan.faults)
-  const observers = observersOf(recording, options.controllers, invariants)
+  const recording = newRecording(invariants, start, plan.faults)
+  const observers = observersOf(recording, options.controllers)
   const world = withControllers('explore', start, options.controllers, observers)
-  const current: Run = { plan, recording, world, checkpoints: new Map() }
+  const current: ExploreRun = { plan, recording, world, checkpoints: new Map(), isStopped: false, observer: {} }
   try {
     current.verdict = runSteps(current, scenario, baseline)
   } catch (error) {
     const subject = isControllerError(error) ? '' : `the step "${recording.steps.at(-1)?.name}" failed: `
     const text = subject + messageOf(error)
     const problems = [{ text, symptom: subject || text.split(': ').slice(1).join() }]
-    current.verdict = violated(recording.monitored.broken) ?? { kind: 'error', problems }
+    current.verdict = violated(recording.properties.violations) ?? { kind: 'error', problems }
   }
   return current
 }

@@ -1,9 +1,9 @@
 /** Builds properties from a user's predicates over API objects. */
 import { keyOf } from '../../api/object.ts'
 import { ALL_PROPERTIES } from '../../check/properties/all.ts'
-import { descriptionOfProperty, nameOfObject, type Violation } from '../../check/properties/property.ts'
 import type { World } from '../../cluster/world.ts'
 import type { LoggedChange } from '../../etcd/store.ts'
+import { descriptionOfProperty, nameOfObject, type Violation } from '../../search/property.ts'
 import {
   DURATION,
   type Fields,
@@ -90,23 +90,23 @@ const judgeState = (definition: Definition, expected: boolean): ((world: World) 
   memoizeByReads((view, world) => {
     if (definition.of) sourceOf(definition.call, world, definition.of)
     const verdicts = subjectsOf(definition, view).flatMap(([object, args]) => {
-      const says = judge(definition, expected, args)
-      return says === undefined ? [] : [{ object, says }]
+      const message = judge(definition, expected, args)
+      return message === undefined ? [] : [{ object, message }]
     })
-    return { isExercised: verdicts.length > 0, violations: verdicts.filter(({ says }) => says !== '') }
+    return { isExercised: verdicts.length > 0, violations: verdicts.filter(({ message }) => message !== '') }
   })
 
 /** A predicate may read any resource, so the state is judged after every write. */
 function invariant(definition: Definition, expected: boolean): Property {
   const { description, because } = definition
   const judged = judgeState(definition, expected)
-  const broken = ({ key, before, after }: LoggedChange, world: World): string | undefined => {
+  const check = ({ key, before, after }: LoggedChange, world: World): string | undefined => {
     const [first] = judged(world).violations
-    if (!first || first.object === nameOfObject((after ?? before)!.kind, key)) return first?.says
-    return `after this write, for ${first.object}: ${first.says}`
+    if (!first || first.object === nameOfObject((after ?? before)!.kind, key)) return first?.message
+    return `after this write, for ${first.object}: ${first.message}`
   }
   const exercised = (_change: LoggedChange, world: World): boolean => judged(world).isExercised
-  return { description, eachStep: description, because, broken, exercised, judgeState: judged } as Property
+  return { description, eachStep: description, because, check, exercised, judgeState: judged } as Property
 }
 
 /** The judgement of a state by `always` or `never`, which needs no write. Undefined for other properties. */
@@ -140,7 +140,7 @@ export const eventually: PropertyBuilder<'eventually'> = (description: string, o
     within: millisOf(definition.call, definition.within ?? '5m'),
     hasOwnDeadline: true,
     exercised: (_change: LoggedChange, world: World) => judged(world).isExercised,
-    broken: (world: World) => judged(world).violations,
+    check: (world: World) => judged(world).violations,
   }
 }
 
@@ -161,7 +161,7 @@ export const sometimes: PropertyBuilder<'sometimes'> = (description: string, opt
     description,
     sometimes: description,
     because: definition.because,
-    seen: (_change: LoggedChange, world: World) => isReached(world),
+    isReached: (_change: LoggedChange, world: World) => isReached(world),
   }
 }
 
@@ -184,7 +184,7 @@ export const eachWrite: WritePropertyBuilder = (description: string, options: un
   return {
     ...{ description, eachStep: description, because: definition.because },
     exercised: (change: LoggedChange, world: World) => verdictOf(change, world) !== undefined,
-    broken: (change: LoggedChange, world: World) => verdictOf(change, world) || undefined,
+    check: (change: LoggedChange, world: World) => verdictOf(change, world) || undefined,
   }
 }
 

@@ -1,5 +1,5 @@
 /** The public types of the property builders. */
-import type { Property as EngineProperty } from '../../check/properties/property.ts'
+import type { Property as EngineProperty } from '../../search/property.ts'
 import type { KubernetesObject, ObjectOf, ResourceName } from '../resource-types.ts'
 import type { Cluster, Duration } from '../types.ts'
 

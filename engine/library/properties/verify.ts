@@ -1,34 +1,18 @@
 /** `verify`: one run of a plan, with properties checked throughout. */
-import { actMonitored, type MonitoredRun, runMonitored, startMonitoring } from '../../check/properties/monitor.ts'
-import {
-  descriptionOfProperty,
-  indexProperties,
-  type PropertyIndex,
-  type PropertyViolation,
-} from '../../check/properties/property.ts'
-import { runPlan } from '../../check/properties/search.ts'
+
 import type { World } from '../../cluster/world.ts'
-import { injectionFacts } from '../../search/faults/catalogue.ts'
+import { descriptionOfProperty, indexProperties, type PropertyViolation } from '../../search/property.ts'
+import { type PropertyRun, recover, reportViolation, startRun } from '../../search/property-run.ts'
+import { advance } from '../../search/runner.ts'
+import { formatTimeline, type TimelineEntry } from '../../search/timeline.ts'
 import { formatDuration } from '../../std/duration.ts'
 import type { Millis } from '../../std/time.ts'
-import {
-  ARRAY,
-  DURATION,
-  fail,
-  isRecord,
-  millisOf,
-  NAME,
-  OBJECT,
-  optional,
-  requireFields,
-  requireType,
-  type,
-} from '../arguments.ts'
+import { ARRAY, DURATION, fail, isRecord, millisOf, optional, requireFields, requireType, type } from '../arguments.ts'
 import { clusterFrom } from '../cluster.ts'
 import type { Cluster, Duration } from '../types.ts'
 import { judgementOf } from './builders.ts'
 import type { PlanStep } from './fault-types.ts'
-import { faultText, resolveFault, scheduleRecovery } from './inject.ts'
+import { followSteps } from './follow-steps.ts'
 import type { Property } from './types.ts'
 
 export interface VerifyOptions {
@@ -63,67 +47,22 @@ export function requireProperties(call: string, properties: readonly Property[])
   if (repeated) fail(`${call}: two properties have the description "${repeated}". Change one.`)
 }
 
-function begin(world: World, properties: readonly Property[]): MonitoredRun {
-  const judged = properties.map((property) => ({ property, ...judgementOf(property, world) }))
-  return {
-    ...startMonitoring(world),
-    seen: new Set(judged.flatMap(({ property, isExercised }) => (isExercised ? [property.description] : []))),
-    broken: judged.flatMap(({ property: { description: sentence, because }, violations = [] }) =>
-      violations.map((violation) => ({ ...violation, sentence, because, at: world.now })),
-    ),
+/** `always` and `never` are checked in the initial state too, before any write. */
+function begin(world: World, properties: readonly Property[]): PropertyRun {
+  const run = startRun(indexProperties(properties), world)
+  for (const property of properties) {
+    const { isExercised, violations = [] } = judgementOf(property, world) ?? {}
+    if (isExercised) run.covered.add(property.description)
+    for (const violation of violations) reportViolation(run, property, violation)
   }
+  return run
 }
 
-interface Progress {
-  readonly run: MonitoredRun
-  readonly timeline: readonly (readonly [at: Millis, text: string])[]
-  /** When the last fault ends. */
-  readonly faultsEnd: Millis
-}
-
-function takeStep(index: PropertyIndex, progress: Progress, step: PlanStep, position: number): Progress {
-  if (progress.run.broken.length > 0) return progress
-  const call = `verify: plan[${position}]`
-  requireType(call, step, OBJECT)
-  const { after = 0, ...action } = step
-  const run = runMonitored(index, progress.run, progress.run.world.now + millisOf(`${call}: field "after"`, after))
-  if (run.broken.length > 0) return { ...progress, run }
-  const { now } = run.world
-  if ('run' in action) {
-    requireFields(call, 'field', action, { run: NAME })
-    const entered = actMonitored(index, run, { type: 'line/entered', terminal: 'main', line: action.run })
-    return { ...progress, run: entered, timeline: [...progress.timeline, [now, `$ ${action.run}`]] }
-  }
-  const fault = resolveFault(call, run.world, action)
-  if (!fault) return { ...progress, run }
-  const injected = injectionFacts(run.world, fault).reduce((next, fact) => actMonitored(index, next, fact), run)
-  return {
-    run: { ...injected, world: scheduleRecovery(injected.world, fault) },
-    timeline: [...progress.timeline, [now, faultText(fault)]],
-    faultsEnd: Math.max(progress.faultsEnd, now + fault.duration),
-  }
-}
-
-/** Recovery is judged when the faults end, and again after `observe`, because the effect of the last step may be late. */
-function finish(index: PropertyIndex, { run, faultsEnd }: Progress, observe: Millis): MonitoredRun {
-  if (run.broken.length > 0) return run
-  const calm = runMonitored(index, run, Math.max(faultsEnd, run.world.now))
-  if (calm.broken.length > 0) return calm
-  const recovered = runPlan(index, calm.world, [])
-  const merged = { ...recovered, seen: new Set([...calm.seen, ...recovered.seen]) }
-  if (merged.broken.length > 0) return merged
-  const observed = runMonitored(index, merged, calm.world.now + observe)
-  if (observed.broken.length > 0) return observed
-  const last = runPlan(index, observed.world, [], [])
-  return { ...last, seen: new Set([...observed.seen, ...last.seen]) }
-}
-
-function violationText(start: Millis, { timeline }: Progress, violation: PropertyViolation): string {
-  const { sentence, because, object, says, at } = violation
-  const rows = [...timeline, [at, `${object}: ${says}`] as const].map(
-    ([time, text]) => `  ${`+${formatDuration(time - start)}`.padEnd(12)} ${text}`,
-  )
-  return [`Property violated: ${sentence}`, ...rows, ...(because ? [`Why it matters: ${because}`] : [])].join('\n')
+function violationText(start: Millis, steps: readonly TimelineEntry[], violation: PropertyViolation): string {
+  const { description, because, object, message, at } = violation
+  const formatTime = (time: Millis): string => `  +${formatDuration(time - start).padEnd(10)}`
+  const lines = formatTimeline([...steps, { at, text: `${object}: ${message}` }], formatTime, 'left')
+  return [`Property violated: ${description}`, ...lines, ...(because ? [`Why it matters: ${because}`] : [])].join('\n')
 }
 
 const OPTIONS = { invariants: ARRAY, plan: optional(ARRAY), observe: optional(DURATION) }
@@ -140,18 +79,21 @@ export function verify(cluster: Cluster, options: VerifyOptions): Verification {
   requireFields('verify', 'option', options, OPTIONS)
   const { invariants: properties, plan = [], observe = '30s' } = options
   requireProperties('verify', properties)
-  const [index, world] = [indexProperties(properties), cluster.world()]
-  const progress = plan.reduce<Progress>((before, step, position) => takeStep(index, before, step, position), {
-    run: begin(world, properties),
-    timeline: [],
-    faultsEnd: world.now,
-  })
-  const last = finish(index, progress, millisOf('verify', observe))
-  if (last.broken[0]) fail(violationText(world.now, progress, last.broken[0]))
+  const world = cluster.world()
+  const run = begin(world, properties)
+  const timeline: TimelineEntry[] = []
+  const callOf = (position: number): string => `verify: plan[${position}]`
+  followSteps(run, plan, callOf, (text) => timeline.push({ at: run.world.now, text }))
+  // Recovery is judged when the faults end, and again after `observe`, because the effect of the last step may be late.
+  const end = run.world.now + millisOf('verify', observe)
+  recover(run)
+  advance(run, end)
+  recover(run, [])
+  if (run.violations[0]) fail(violationText(world.now, timeline, run.violations[0]))
   const descriptions = properties.map(descriptionOfProperty)
   return {
-    cluster: clusterFrom(last.world),
-    exercised: descriptions.filter((one) => last.seen.has(one)),
-    notExercised: descriptions.filter((one) => !last.seen.has(one)),
+    cluster: clusterFrom(run.world),
+    exercised: descriptions.filter((one) => run.covered.has(one)),
+    notExercised: descriptions.filter((one) => !run.covered.has(one)),
   }
 }

@@ -27,7 +27,7 @@ export function InvariantsPane({ strings }: { readonly strings: Strings }) {
             <em>
               {strings.because} {because}
             </em>
-            {broken.map(({ object, says: message }) => (
+            {broken.map(({ object, message }) => (
               <div key={object} class="breach">
                 {object}: {message}
               </div>

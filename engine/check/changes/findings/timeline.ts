@@ -1,7 +1,7 @@
 /** The timeline of a finding about a change: what the tool did, and what followed. */
 import { byTime } from '../../../search/plan.ts'
-import type { Entry } from '../../scenarios/monitor.ts'
 import { abridged, timelineOf } from '../../scenarios/timeline.ts'
+import type { Entry } from '../../scenarios/tracks.ts'
 import type { Attempt } from '../watch/attempt.ts'
 
 const MAX_STEPS = 3

@@ -1,17 +1,15 @@
 /** Records when an address that answered before a change does not. */
+
 import type { Ingress } from '../../../api/types.generated.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
+import { type Outage, observeOutage } from '../../../search/monitor.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import type { Millis } from '../../../std/time.ts'
-import { TICK } from '../../scenarios/monitor.ts'
 import { accepts, type Backend } from '../../scenarios/routes.ts'
+import { TICK } from '../../scenarios/tracks.ts'
 import { allPods, ownerTitle } from '../../scenarios/workload.ts'
 import { type Address, addressesIn, backendsAt, type Fault, faultAt, serviceOf } from './endpoints.ts'
 
-export interface Interruption {
-  readonly from: Millis
-  /** Undefined while it lasts. */
-  until?: Millis
+export interface Interruption extends Outage {
   /** `absent`: no object provides the address. */
   readonly fault: Fault | 'absent'
   /** As it was when the interruption began. */
@@ -31,7 +29,7 @@ export interface AddressWatch {
   readonly tracks: readonly AddressTrack[]
   /** The Ingresses of other applications. */
   readonly foreign: readonly Ingress[]
-  seenRevision: number
+  observedRevision: number
 }
 
 /** Watches the addresses that answer now and that `isWatched` chooses. */
@@ -53,25 +51,20 @@ export function watchAddresses(
     const listening = new Map(backends.filter((one) => accepts(world, one)).map((one) => [one.uid, one]))
     return backends.length > 0 ? [{ address, workloads, listening, interruptions: [] }] : []
   })
-  return { tracks, foreign, seenRevision: storeOf(world).revision }
+  return { tracks, foreign, observedRevision: storeOf(world).revision }
 }
 
 function record(world: World, track: AddressTrack, providers: readonly Address[]): void {
   const faults = providers.map(({ target }) => faultAt(world, target, track.listening))
-  const last = track.interruptions.at(-1)
-  const open = last?.until === undefined ? last : undefined
-  if (faults.includes(undefined)) {
-    if (open) open.until = world.now
-    return
-  }
-  const fault = faults[0] ?? 'absent'
-  if (!open) track.interruptions.push({ from: world.now, fault, address: providers[0] ?? track.address })
+  observeOutage(track.interruptions, world.now, faults.includes(undefined), (): Interruption => {
+    return { from: world.now, fault: faults[0] ?? 'absent', address: providers[0] ?? track.address }
+  })
 }
 
 export function observeAddresses(watch: AddressWatch, world: World): void {
   const { revision } = storeOf(world)
-  if (watch.tracks.length === 0 || revision === watch.seenRevision) return
-  watch.seenRevision = revision
+  if (watch.tracks.length === 0 || revision === watch.observedRevision) return
+  watch.observedRevision = revision
   const providers = groupBy(addressesIn(world, watch.foreign), ({ id }) => id)
   for (const track of watch.tracks) record(world, track, providers.get(track.address.id) ?? [])
 }

@@ -12,7 +12,7 @@ import {
   runToCompletion,
   startMonitor,
   type Track,
-} from '../../scenarios/monitor.ts'
+} from '../../scenarios/tracks.ts'
 import { desiredReplicas, isReadyReplica, isStored, objectOf, type Workload } from '../../scenarios/workload.ts'
 import { type AddressWatch, observeAddresses } from './address-watch.ts'
 import { storedAs } from './surroundings.ts'

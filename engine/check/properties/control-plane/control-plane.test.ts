@@ -3,8 +3,8 @@ import '../../../parts/index.ts'
 import { describe, expect, test } from 'vitest'
 import type { ClientOperation, ControlPlaneEvent } from '../../../cluster/control-plane/state.ts'
 import { presetWorld } from '../../../cluster/presets/presets.ts'
+import { indexProperties } from '../../../search/property.ts'
 import { ALL_PROPERTIES } from '../all.ts'
-import { indexProperties } from '../property.ts'
 import { runPlan } from '../search.ts'
 import { linearizabilityError } from './linearizability.ts'
 
@@ -45,25 +45,25 @@ function run(seed: number, ...steps: readonly (readonly [after: number, event: C
 describe('regressions', () => {
   test('a follower catches up after a short partition before it serves a read', () => {
     const follower = { component: 'etcd', machine: 'control-plane-2' } as const
-    const { broken, seen } = run(
+    const { violations, covered } = run(
       0,
       [0, client(24, 150)],
       [0, client(23, 1500, MEMBERS)],
       [58, { type: 'member/isolated', ...follower, duration: 776, client: client(10, 5, MEMBERS) }],
       [3000, client(1, 0)],
     )
-    expect(broken).toEqual([])
-    expect(seen).toContain('reads and acknowledged writes through etcd are linearizable')
+    expect(violations).toEqual([])
+    expect(covered).toContain('reads and acknowledged writes through etcd are linearizable')
   })
 
   test('a leader that was replaced during a partition accepts no write afterwards', () => {
-    const { broken, seen } = run(
+    const { violations, covered } = run(
       1,
       [52, { type: 'member/isolated', component: 'etcd', duration: 1162, client: client(4, 5) }],
       [400, { type: 'member/isolated', component: 'kube-controller-manager', duration: 810, client: client(2, 5) }],
       [800, { type: 'member/killed', component: 'etcd', machine: 'control-plane-3' }],
     )
-    expect(broken).toEqual([])
-    expect(seen).toContain('etcd elects at most one leader in a term')
+    expect(violations).toEqual([])
+    expect(covered).toContain('etcd elects at most one leader in a term')
   })
 })

@@ -1,12 +1,12 @@
 /** Detects the faults of control plane members that had an effect. */
 import type { Component, ControlPlane } from '../../../cluster/control-plane/state.ts'
 import type { World } from '../../../cluster/world.ts'
+import type { FaultEffect } from '../../../search/property.ts'
 import { getSorted, sortedEntries, sortedValues } from '../../../std/sorted.ts'
-import type { FaultType } from '../fired-faults.ts'
 import { hasControlPlane, hasSeveralMembers } from './scope.ts'
 
 const whenChanged =
-  (part: keyof ControlPlane, fired: (before: ControlPlane, after: ControlPlane) => boolean): FaultType['fired'] =>
+  (part: keyof ControlPlane, fired: (before: ControlPlane, after: ControlPlane) => boolean): FaultEffect['fired'] =>
   ({ controlPlane: before }: World, { controlPlane: after }: World) =>
     before !== undefined && after !== undefined && before[part] !== after[part] && fired(before, after)
 
@@ -21,7 +21,7 @@ const stopped = (name: string, component: Component, leads: (plane: ControlPlane
   ),
 })
 
-export const MEMBER_FAULT_TYPES: readonly FaultType[] = [
+export const MEMBER_FAULT_EFFECTS: readonly FaultEffect[] = [
   stopped('the etcd leader stopped', 'etcd', ({ etcd }, machine) => getSorted(etcd, machine)?.role === 'leader'),
   stopped('an API server stopped', 'kube-apiserver', () => true),
   ...(['kube-controller-manager', 'kube-scheduler'] as const).map((name) =>

@@ -11,16 +11,16 @@ import type { ElectedComponent } from '../../../cluster/control-plane/state.ts'
 import type { Fact } from '../../../cluster/fact.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
+import { eachFact, eventually, type Property, type Violation } from '../../../search/property.ts'
 import { getSorted, hasSorted, sortedKeys } from '../../../std/sorted.ts'
 import { instantOf, minutes, seconds } from '../../../std/time.ts'
-import { eachFact, eventually, type Property, type Violation } from '../property.ts'
 import { hasControlPlane } from './scope.ts'
 
 const storedLease = (world: World, name: ElectedComponent): Lease =>
   getObject(storeOf(world), 'leases.coordination.k8s.io', `kube-system/${name}`) as Lease
 
-const violation = (name: ElectedComponent, says: string | undefined): Violation | undefined =>
-  says === undefined ? undefined : { object: `Lease kube-system/${name}`, says }
+const violation = (name: ElectedComponent, message: string | undefined): Violation | undefined =>
+  message === undefined ? undefined : { object: `Lease kube-system/${name}`, message }
 
 /** The Lease of the component that wrote to the API in this step. */
 function writerIn(before: World, after: World, fact: Fact): ElectedComponent | undefined {
@@ -50,15 +50,15 @@ const takenOver = ({ controlPlane: before }: World, { controlPlane: after }: Wor
       )
 
 const eachTakeover = (
-  sentence: string,
+  description: string,
   because: string,
   judge: (before: World, after: World, name: ElectedComponent) => string | undefined,
 ): Property =>
-  eachFact(sentence, {
+  eachFact(description, {
     because,
     appliesTo: hasControlPlane,
     exercised: (before, after) => takenOver(before, after).length > 0,
-    broken: (before, after) =>
+    check: (before, after) =>
       takenOver(before, after)
         .map((name) => violation(name, judge(before, after, name)))
         .find(Boolean),
@@ -83,7 +83,7 @@ function unavailableComponents(world: World): readonly Violation[] {
   if (!hasControlPlane(world)) return []
   const servers = sortedKeys(world.controlPlane!.etcd)
     .filter((machine) => healthOf(world, machine) !== 'well')
-    .map((machine) => ({ object: `Machine ${machine}`, says: 'its API server does not serve requests' }))
+    .map((machine) => ({ object: `Machine ${machine}`, message: 'its API server does not serve requests' }))
   const leases = ELECTED.flatMap((name) => {
     const stopped = LEADER_CLIENTS[name].find((client) => hasSorted(world.faults.down, client))
     return violation(name, whyNotLeading(world, name) ?? (stopped && `its holder does not run ${stopped}`)) ?? []
@@ -96,7 +96,7 @@ export const leaderElectionProperties: readonly Property[] = [
     because: 'two active instances would create and bind Pods twice',
     appliesTo: hasControlPlane,
     exercised: (before, after, fact) => writerIn(before, after, fact) !== undefined,
-    broken: (before, after, fact) => {
+    check: (before, after, fact) => {
       const name = writerIn(before, after, fact)
       const why = name && whyNotLeading(before, name)
       return name && why ? violation(name, `${name} wrote, although ${why}`) : undefined
@@ -116,6 +116,6 @@ export const leaderElectionProperties: readonly Property[] = [
     because: 'kubelets restart the components, and a candidate acquires each expired Lease',
     appliesTo: hasControlPlane,
     within: minutes(8),
-    broken: unavailableComponents,
+    check: unavailableComponents,
   }),
 ]

@@ -7,9 +7,9 @@
 import { storedInConfigMap, storedOnMember, UNWRITTEN } from '../../../cluster/control-plane/register-client.ts'
 import type { ClientOperation } from '../../../cluster/control-plane/state.ts'
 import type { World } from '../../../cluster/world.ts'
+import { eachFact, eventually, type Property, type Violation } from '../../../search/property.ts'
 import { getSorted, sortedKeys, sortedValues } from '../../../std/sorted.ts'
 import { minutes } from '../../../std/time.ts'
-import { eachFact, eventually, type Property, type Violation } from '../property.ts'
 import { hasControlPlane } from './scope.ts'
 
 /** Describes the first read that no order of the operations explains. */
@@ -48,17 +48,19 @@ const linearizable = (register: Register): Property =>
     because: 'a read must return the latest acknowledged write, or one that timed out and may have taken effect',
     appliesTo: hasControlPlane,
     exercised: (before, after) => (readIn(before, after, register)?.value ?? UNWRITTEN) !== UNWRITTEN,
-    broken: (before, after) => {
+    check: (before, after) => {
       const read = readIn(before, after, register)
-      const says = read && linearizabilityError(historyOf(after, register))
-      return says === undefined ? undefined : { object: read?.member ? `etcd member ${read.member}` : register, says }
+      const message = read && linearizabilityError(historyOf(after, register))
+      return message === undefined
+        ? undefined
+        : { object: read?.member ? `etcd member ${read.member}` : register, message }
     },
   })
 
 /** Treats the stored value as the result of one more read. */
 function lostWrite(history: readonly ClientOperation[], object: string, value: number): readonly Violation[] {
-  const says = linearizabilityError([...history, { verb: 'read', value, outcome: 'ok' }])
-  return says === undefined ? [] : [{ object, says }]
+  const message = linearizabilityError([...history, { verb: 'read', value, outcome: 'ok' }])
+  return message === undefined ? [] : [{ object, message }]
 }
 
 function lostWrites(world: World): readonly Violation[] {
@@ -86,7 +88,7 @@ function uncommittedRevision(before: World, after: World): Violation | undefined
   })
   return isCommitted
     ? undefined
-    : { object: 'the API server', says: `it stored revision ${revision}, which no etcd member has committed` }
+    : { object: 'the API server', message: `it stored revision ${revision}, which no etcd member has committed` }
 }
 
 export const linearizabilityProperties: readonly Property[] = [
@@ -96,7 +98,7 @@ export const linearizabilityProperties: readonly Property[] = [
     because: 'a later leader may discard an entry that is not committed',
     appliesTo: hasControlPlane,
     exercised: (before, after) => loggedIn(before, after) !== undefined,
-    broken: uncommittedRevision,
+    check: uncommittedRevision,
   }),
   eventually('every etcd member holds the last acknowledged write', {
     because: 'crashes and partitions must not lose a write that a client was told had succeeded',
@@ -104,6 +106,6 @@ export const linearizabilityProperties: readonly Property[] = [
     within: minutes(8),
     of: 'configmaps',
     exercised: (_change, world) => storedInConfigMap(world) !== UNWRITTEN,
-    broken: lostWrites,
+    check: lostWrites,
   }),
 ]

@@ -7,10 +7,10 @@ import type { World } from '../../../cluster/world.ts'
 import type { Members } from '../../../etcd/raft/group.ts'
 import { type Entry, lastIndex, termAt } from '../../../etcd/raft/log.ts'
 import type { Member } from '../../../etcd/raft/member.ts'
+import { eachFact, eventually, type Property, type Violation } from '../../../search/property.ts'
 import { getSorted, sortedValues } from '../../../std/sorted.ts'
 import { visitDifferences } from '../../../std/sorted-differences.ts'
 import { minutes } from '../../../std/time.ts'
-import { eachFact, eventually, type Property, type Violation } from '../property.ts'
 import { hasControlPlane, hasSeveralMembers } from './scope.ts'
 
 /** A member before and after a step, and all members after it. */
@@ -29,8 +29,8 @@ function firstInChangedMembers(
   if (previous === members || !previous || !members) return undefined
   let found: Violation | undefined
   visitDifferences(previous, members, (name, old, member) => {
-    const says = found || !old || !member ? undefined : judge({ old, member, members })
-    if (says !== undefined) found = { object: `etcd member ${name}`, says }
+    const message = found || !old || !member ? undefined : judge({ old, member, members })
+    if (message !== undefined) found = { object: `etcd member ${name}`, message }
   })
   return found
 }
@@ -39,16 +39,16 @@ interface MemberProperty {
   readonly because: string
   readonly appliesTo?: (world: World) => boolean
   readonly exercised: (step: MemberStep) => boolean
-  readonly broken: (step: MemberStep) => string | undefined
+  readonly check: (step: MemberStep) => string | undefined
 }
 
-const eachMember = (sentence: string, { exercised, broken, ...rest }: MemberProperty): Property =>
-  eachFact(sentence, {
+const eachMember = (description: string, { exercised, check, ...rest }: MemberProperty): Property =>
+  eachFact(description, {
     appliesTo: hasControlPlane,
     ...rest,
     exercised: (before, after) =>
       firstInChangedMembers(before, after, (step) => (exercised(step) ? '' : undefined)) !== undefined,
-    broken: (before, after) => firstInChangedMembers(before, after, broken),
+    check: (before, after) => firstInChangedMembers(before, after, check),
   })
 
 type JudgeEntry = (index: number, old: Entry | undefined, entry: Entry | undefined) => string | undefined
@@ -151,9 +151,9 @@ function laggingMembers(world: World): readonly Violation[] {
   const leader = members.find(({ role }) => role === 'leader')
   return members.flatMap(({ name, leader: followed, committed }) => {
     const object = `etcd member ${name}`
-    if (!leader || followed !== leader.name) return [{ object, says: 'it has no leader' }]
+    if (!leader || followed !== leader.name) return [{ object, message: 'it has no leader' }]
     const last = lastIndex(leader.log)
-    return committed === last ? [] : [{ object, says: `it has committed ${committed} of ${last} entries` }]
+    return committed === last ? [] : [{ object, message: `it has committed ${committed} of ${last} entries` }]
   })
 }
 
@@ -161,17 +161,17 @@ export const raftProperties: readonly Property[] = [
   eachMember('etcd elects at most one leader in a term', {
     because: 'two leaders of one term could put different entries at the same index (election safety)',
     exercised: wasElected,
-    broken: (step) => (wasElected(step) ? rivalLeader(step) : undefined),
+    check: (step) => (wasElected(step) ? rivalLeader(step) : undefined),
   }),
   eachMember('an etcd member keeps its term and its vote', {
     because: 'a member that votes twice in a term, even after a restart, can elect two leaders',
     exercised: ({ old, member }) => old.votedFor !== null && old.term === member.term && old.role !== member.role,
-    broken: forgottenVote,
+    check: forgottenVote,
   }),
   eachMember('an etcd leader only appends to its log', {
     because: 'followers may already have stored what it would overwrite (leader append-only)',
     exercised: (step) => stillLeads(step) && step.old.log !== step.member.log,
-    broken: (step) =>
+    check: (step) =>
       stillLeads(step)
         ? firstInChangedEntries(step, (index, old) => old && `it replaced or removed entry ${index} while it led`)
         : undefined,
@@ -180,30 +180,30 @@ export const raftProperties: readonly Property[] = [
     because: 'a follower compares only one entry before it appends to its log (log matching)',
     appliesTo: hasSeveralMembers,
     exercised: ({ old, member }) => member.role === 'follower' && old.log !== member.log,
-    broken: mismatchedLog,
+    check: mismatchedLog,
   }),
   eachMember('an etcd leader has every committed entry', {
     because: 'it would overwrite the entries that it lacks (leader completeness)',
     appliesTo: hasSeveralMembers,
     exercised: (step) => wasElected(step) && step.members.size > 1,
-    broken: (step) =>
+    check: (step) =>
       firstInOthers(step, (other) => missedByLeader(step.member, other) ?? missedByLeader(other, step.member)),
   }),
   eachMember('etcd members apply the same entry at each index', {
     because: 'otherwise their data diverges (state machine safety)',
     appliesTo: hasSeveralMembers,
     exercised: (step) => hasCommitted(step) && step.member.role === 'follower',
-    broken: divergedCommit,
+    check: divergedCommit,
   }),
   eachMember('a committed etcd entry is stored by a majority', {
     because: 'only then does every later quorum include a member that has it',
     exercised: hasCommitted,
-    broken: committedByMinority,
+    check: committedByMinority,
   }),
   eventually('all etcd members follow one leader and have committed its whole log', {
     because: 'a connected majority elects a leader, which brings every member up to date',
     appliesTo: hasControlPlane,
     within: minutes(8),
-    broken: laggingMembers,
+    check: laggingMembers,
   }),
 ]

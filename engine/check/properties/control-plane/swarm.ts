@@ -1,7 +1,7 @@
 /** Gives a share of the runs to the control plane alone. They are cheap, and in them its faults often overlap. */
 import fc from 'fast-check'
 import type { Fact } from '../../../cluster/fact.ts'
-import type { Swarm } from '../plan.ts'
+import type { Swarm } from '../random-plans.ts'
 import { CLUSTER_SEEDS, workloadsOf } from '../workloads/worlds.ts'
 
 /** A third of the runs start from a cluster without workloads, and have only these actions. */

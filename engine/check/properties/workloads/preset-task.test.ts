@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { storeOf, terminalOf } from '../../../cluster/world.ts'
 import { listObjects } from '../../../etcd/store.ts'
+import { indexProperties } from '../../../search/property.ts'
 import { sortedKeys } from '../../../std/sorted.ts'
-import { indexProperties } from '../property.ts'
 import { type Plan, runPlan } from '../search.ts'
 import { WORKLOADS } from './catalog.ts'
 import { presetTask } from './preset-task.ts'
@@ -17,7 +17,7 @@ function run(preset: string, seed: number, plan: Plan) {
 }
 
 test.each(regressions)('$title', ({ preset, seed, plan }) => {
-  expect(run(preset, seed, plan as Plan).broken).toEqual([])
+  expect(run(preset, seed, plan as Plan).violations).toEqual([])
 })
 
 test.each(WORKLOADS)('the commands of $name are accepted, and its controllers exist', (workload) => {
@@ -26,8 +26,8 @@ test.each(WORKLOADS)('the commands of $name are accepted, and its controllers ex
     after: 500,
     fact: { type: 'line/entered', terminal: 'main', line } as const,
   }))
-  const { world, broken } = run('three-nodes', worldSeed(0, [workload]), plan)
-  expect(broken).toEqual([])
+  const { world, violations } = run('three-nodes', worldSeed(0, [workload]), plan)
+  expect(violations).toEqual([])
   expect(JSON.stringify(terminalOf(world, 'main').printed)).not.toMatch(/invalid|unknown (flag|field)|--help|bash:/i)
   expect(sortedKeys(world.controllers)).toEqual(expect.arrayContaining([...workload.controllers]))
 })
@@ -39,5 +39,5 @@ test('on bare machines, kubeadm installs a cluster first', () => {
     'node-1',
     'node-2',
   ])
-  expect(run('bare-machines', 0, []).broken).toEqual([])
+  expect(run('bare-machines', 0, []).violations).toEqual([])
 })

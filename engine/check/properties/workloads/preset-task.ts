@@ -17,7 +17,7 @@ import {
 import { controlPlaneActions } from '../control-plane/actions.ts'
 import { hasControlPlane } from '../control-plane/scope.ts'
 import { withControlPlaneRuns } from '../control-plane/swarm.ts'
-import type { Swarm } from '../plan.ts'
+import type { Swarm } from '../random-plans.ts'
 import type { SearchTask } from '../search.ts'
 import { NODE_COMMANDS, WORKLOADS } from './catalog.ts'
 import type { UserCommand, Workload } from './workload.ts'

@@ -1,5 +1,5 @@
 /**
- * Advances a world and records, for each workload, what happens to its Pods and when it is unavailable.
+ * The observer of scenarios and changes. It records, for each workload, what happens to its Pods and when it is unavailable.
  *
  * Upstream: kube-proxy's minSyncPeriod, which bounds how late its rules follow an EndpointSlice
  * Left out: established connections, client retries, and the slower updates of cloud load balancers.
@@ -8,11 +8,12 @@
 import { isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { PROXY_MIN_SYNC_PERIOD } from '../../cluster/latency.ts'
-import { run } from '../../cluster/run.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { ENDPOINT_SYNC_DELAY } from '../../controllers/ingress/backends.ts'
 import { collectionOf, type Store } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { observeOutage, ongoingOutage, type Outage as TimeSpan } from '../../search/monitor.ts'
+import { advance, type Observer, type Run, step } from '../../search/runner.ts'
 import type { TimelineEntry } from '../../search/timeline.ts'
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
@@ -35,10 +36,7 @@ export type Symptom =
   /** kube-proxy or an Ingress controller sends requests to a Pod that has shut down, or to one that does not listen yet. */
   | { readonly type: 'stopped' | 'not-listening'; readonly route: Route; readonly backend: Backend }
 
-export interface Outage {
-  readonly from: Millis
-  /** Undefined while it lasts. */
-  until?: Millis
+export interface Outage extends TimeSpan {
   /** The first symptom of each type, and when it appeared. */
   readonly symptoms: (Symptom & { readonly at: Millis })[]
 }
@@ -68,15 +66,14 @@ export interface Track extends Subject {
 /** The states of the EndpointSlices, oldest first. A proxy works from the first. */
 type SliceQueue = { readonly due: Millis; readonly store: Store }[]
 
-export interface Monitor {
-  world: World
+export interface Monitor extends Run {
   readonly startedAt: Millis
   readonly tracks: readonly Track[]
   readonly proxyQueue: SliceQueue
   /** Empty if no workload is behind an Ingress. */
   readonly ingressQueue: SliceQueue
   /** The collection of Pods at the last observation. */
-  seenPods: unknown
+  observedPods: unknown
   /** Called after each observation. */
   onObserve?: (world: World) => void
 }
@@ -105,7 +102,8 @@ export function startMonitor(world: World, subjects: readonly Subject[]): Monito
   for (const track of tracks) recordPoint(world, track, 0)
   const proxyQueue = [{ due: world.now, store: storeOf(world) }]
   const ingressQueue = subjects.some(({ routes }) => routes.some(({ ingress }) => ingress)) ? [...proxyQueue] : []
-  return { world, startedAt: world.now, tracks, proxyQueue, ingressQueue, seenPods: podsIn(world) }
+  const run = { world, isStopped: false, observer: SAMPLER }
+  return { ...run, startedAt: world.now, tracks, proxyQueue, ingressQueue, observedPods: podsIn(world) }
 }
 
 function changesOf(before: Pod | undefined, after: Pod): readonly Change[] {
@@ -155,8 +153,8 @@ function updatePods(world: World, track: Track, pods: readonly Pod[]): void {
   track.pods = pods
 }
 
-function routeSymptoms(world: World, seen: Store, track: Track, route: Route): readonly Symptom[] {
-  const backends = backendsOf(seen, route).filter(({ isReady, node }) => isReady && isNodeUp(world, node))
+function routeSymptoms(world: World, proxyCache: Store, track: Track, route: Route): readonly Symptom[] {
+  const backends = backendsOf(proxyCache, route).filter(({ isReady, node }) => isReady && isNodeUp(world, node))
   if (backends.length === 0) return [{ type: 'no-replica', route }]
   return backends
     .filter((backend) => track.uids.has(backend.uid) && !accepts(world, backend))
@@ -178,17 +176,9 @@ function symptomsOf({ world, proxyQueue, ingressQueue }: Monitor, track: Track):
   return [...atIngress, ...track.routes.flatMap((route) => routeSymptoms(world, proxyQueue[0]!.store, track, route))]
 }
 
-const openOutage = ({ outages }: Track): Outage | undefined =>
-  outages.at(-1)?.until === undefined ? outages.at(-1) : undefined
-
-function recordSymptoms(track: Track, symptoms: readonly Symptom[], at: Millis): void {
-  const open = openOutage(track)
-  if (symptoms.length === 0) {
-    if (open) open.until = at
-    return
-  }
-  const outage = open ?? { from: at, symptoms: [] }
-  if (!open) track.outages.push(outage)
+function recordSymptoms({ outages }: Track, symptoms: readonly Symptom[], at: Millis): void {
+  observeOutage(outages, at, symptoms.length === 0, () => ({ from: at, symptoms: [] }))
+  const outage = outages.at(-1)!
   for (const symptom of symptoms)
     if (!outage.symptoms.some(({ type }) => type === symptom.type)) outage.symptoms.push({ ...symptom, at })
 }
@@ -208,10 +198,10 @@ function observe(monitor: Monitor): void {
   const { world, tracks } = monitor
   updateProxy(world, monitor.proxyQueue, PROXY_MIN_SYNC_PERIOD)
   updateProxy(world, monitor.ingressQueue, ENDPOINT_SYNC_DELAY)
-  if (podsIn(world) !== monitor.seenPods) {
+  if (podsIn(world) !== monitor.observedPods) {
     const byWorkload = podsByWorkload(world)
     for (const track of tracks) updatePods(world, track, byWorkload.get(track.workload.title) ?? [])
-    monitor.seenPods = podsIn(world)
+    monitor.observedPods = podsIn(world)
   }
   for (const track of tracks.filter((one) => isAffected(world, one))) {
     recordSymptoms(track, symptomsOf(monitor, track), world.now)
@@ -240,24 +230,26 @@ export function intervene(monitor: Monitor, world: World): void {
   observe(monitor)
 }
 
-/** Advances to the next tick in which anything happens, but not beyond `limit`. */
-function advance(monitor: Monitor, limit: Millis): void {
-  const { world, proxyQueue, ingressQueue } = monitor
-  const due = Math.min(nextDue(world.agenda) ?? limit, proxyQueue[1]?.due ?? limit, ingressQueue[1]?.due ?? limit)
-  const ticks = Math.max(1, Math.ceil((due - world.now) / TICK))
-  intervene(monitor, run(world, Math.min(limit, world.now + ticks * TICK)))
+/** The end of the next tick in which anything happens. */
+function nextTick({ world, proxyQueue, ingressQueue }: Monitor): Millis {
+  const dueTimes = [nextDue(world.agenda), proxyQueue[1]?.due, ingressQueue[1]?.due]
+  const due = Math.min(...dueTimes.filter((time) => time !== undefined))
+  return world.now + TICK * Math.max(1, Math.ceil((due - world.now) / TICK))
 }
 
+const SAMPLER: Observer<Monitor> = { nextPause: nextTick, onPause: observe }
+
 /** Runs until `isDone` holds or the clock reaches `limit`. */
-export function runMonitored(monitor: Monitor, limit: Millis, isDone: () => boolean = () => false): void {
-  while (monitor.world.now < limit && !isDone()) advance(monitor, limit)
-}
+export const runMonitored = (monitor: Monitor, limit: Millis, isDone = (): boolean => false): void =>
+  advance(monitor, limit, () => monitor.world.now >= limit || isDone())
 
 /** Whether the workload has all its replicas and answers requests. */
 export function isRecovered({ world, proxyQueue, ingressQueue }: Monitor, track: Track): boolean {
   const isComplete = liveReplicas(world, track).length >= desiredReplicas(world, track.workload)
   const isTerminating = track.pods.some((pod) => isDeleting(pod) && isNodeUp(world, nodeOf(pod)))
-  return isComplete && !isTerminating && !openOutage(track) && proxyQueue.length === 1 && ingressQueue.length <= 1
+  return (
+    isComplete && !isTerminating && !ongoingOutage(track.outages) && proxyQueue.length === 1 && ingressQueue.length <= 1
+  )
 }
 
 /** A controller that replaces Pods for ever makes progress in the sense below, and is stopped after this many times the stall timeout. */
@@ -271,6 +263,6 @@ export function runToCompletion(monitor: Monitor, stallTimeout: Millis, isDone: 
     const unfinished = monitor.tracks.filter((track) => !isDone(track))
     const limit = Math.min(end, Math.max(begin, ...unfinished.map(({ progressAt }) => progressAt)) + stallTimeout)
     if (unfinished.length === 0 || monitor.world.now >= limit) return
-    advance(monitor, limit)
+    step(monitor, limit)
   }
 }

@@ -1,14 +1,14 @@
-/** A trial is one run of a scenario from the baseline: the drain of one node, the loss of one zone. */
+/** An experiment is one run of a scenario from the baseline: the drain of one node, the loss of one zone. */
 import type { KubeObject } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Deployed } from '../cluster/deploy.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
-import type { Subject } from './monitor.ts'
 import type { ReplicaSeries } from './result.ts'
+import type { Subject } from './tracks.ts'
 import type { Workload } from './workload.ts'
 
-/** The steady state from which every trial starts. */
+/** The steady state from which every experiment starts. */
 export interface Baseline {
   readonly deployed: Deployed
   readonly world: World
@@ -38,7 +38,7 @@ export interface Problem {
   readonly timeline: readonly string[]
 }
 
-/** What one trial found out about one workload. */
+/** What one experiment found out about one workload. */
 export interface Observation {
   readonly workload: Workload
   readonly staysAvailable: boolean | undefined

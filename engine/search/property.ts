@@ -2,23 +2,24 @@
  * Properties that every working cluster must satisfy, each with a rationale. Tests, graders, manifest checks and the
  * live display all use them.
  *
- * Most are defined per object, so that only changed objects are checked after each fact.
+ * `check` describes a violation, and returns nothing if the property holds. Most are defined per object,
+ * so that only changed objects are checked after each fact.
  *
  * A property is exercised in a run if it had something to judge. `exercised` says when that is. It only feeds the
  * coverage report and never skips a check, so a mistake in it cannot hide a violation.
  */
-import type { KubeObject, ResourceName } from '../../api/object.ts'
-import type { Fact } from '../../cluster/fact.ts'
-import type { World } from '../../cluster/world.ts'
-import type { LoggedChange } from '../../etcd/store.ts'
-import type { Millis } from '../../std/time.ts'
-import { withUniformShape } from '../../std/uniform-shape.ts'
+import type { KubeObject, ResourceName } from '../api/object.ts'
+import type { Fact } from '../cluster/fact.ts'
+import type { World } from '../cluster/world.ts'
+import type { LoggedChange } from '../etcd/store.ts'
+import type { Millis } from '../std/time.ts'
+import { withUniformShape } from '../std/uniform-shape.ts'
 
 export interface Violation {
   /** `Pod default/web-1` */
   readonly object: string
   /** A human-readable description. */
-  readonly says: string
+  readonly message: string
 }
 
 interface WithRationale {
@@ -32,10 +33,10 @@ export interface Always extends WithRationale {
   readonly always: string
   readonly of: ResourceName
   /** The part of the object that the invariant depends on. The check is skipped while it is reference-equal. */
-  readonly predicates?: (object: KubeObject) => unknown
+  readonly dependsOn?: (object: KubeObject) => unknown
   /** Whether this object is one that the invariant constrains. By default every changed object is. */
   readonly exercised?: (object: KubeObject, world: World) => boolean
-  readonly broken: (object: KubeObject, world: World) => string | undefined
+  readonly check: (object: KubeObject, world: World) => string | undefined
 }
 
 /** A property of every write. */
@@ -45,7 +46,7 @@ export interface EachStep extends WithRationale {
   readonly of?: ResourceName
   /** Whether this write is one that the property constrains. By default every write is. */
   readonly exercised?: (change: LoggedChange, world: World, fact: Fact) => boolean
-  readonly broken: (change: LoggedChange, world: World, fact: Fact) => string | undefined
+  readonly check: (change: LoggedChange, world: World, fact: Fact) => string | undefined
 }
 
 /** A property of state outside the API, such as etcd's Raft logs. It compares the worlds before and after each fact. */
@@ -53,7 +54,7 @@ export interface EachFact extends WithRationale {
   readonly eachFact: string
   /** Whether this step is one that the property constrains. */
   readonly exercised: (before: World, after: World, fact: Fact) => boolean
-  readonly broken: (before: World, after: World, fact: Fact) => Violation | undefined
+  readonly check: (before: World, after: World, fact: Fact) => Violation | undefined
 }
 
 /** A liveness property: it holds again within a deadline after faults stop. */
@@ -69,7 +70,7 @@ export interface Eventually extends WithRationale {
    * false when the faults stop.
    */
   readonly exercised?: (change: LoggedChange, world: World) => boolean
-  readonly broken: (world: World) => readonly Violation[]
+  readonly check: (world: World) => readonly Violation[]
 }
 
 /** A coverage property: the search reached this situation at least once. */
@@ -77,30 +78,33 @@ export interface Sometimes extends WithRationale {
   readonly sometimes: string
   /** Only writes of this resource; all when absent. */
   readonly of?: ResourceName
-  readonly seen: (change: LoggedChange, world: World) => boolean
+  readonly isReached: (change: LoggedChange, world: World) => boolean
 }
 
 export type Property = Always | EachStep | EachFact | Eventually | Sometimes
 
-export const always = (sentence: string, rest: Omit<Always, 'always'>): Property => ({ always: sentence, ...rest })
-
-export const eachStep = (sentence: string, rest: Omit<EachStep, 'eachStep'>): Property => ({
-  eachStep: sentence,
+export const always = (description: string, rest: Omit<Always, 'always'>): Property => ({
+  always: description,
   ...rest,
 })
 
-export const eachFact = (sentence: string, rest: Omit<EachFact, 'eachFact'>): Property => ({
-  eachFact: sentence,
+export const eachStep = (description: string, rest: Omit<EachStep, 'eachStep'>): Property => ({
+  eachStep: description,
   ...rest,
 })
 
-export const eventually = (sentence: string, rest: Omit<Eventually, 'eventually'>): Property => ({
-  eventually: sentence,
+export const eachFact = (description: string, rest: Omit<EachFact, 'eachFact'>): Property => ({
+  eachFact: description,
   ...rest,
 })
 
-export const sometimes = (sentence: string, rest: Omit<Sometimes, 'sometimes'>): Property => ({
-  sometimes: sentence,
+export const eventually = (description: string, rest: Omit<Eventually, 'eventually'>): Property => ({
+  eventually: description,
+  ...rest,
+})
+
+export const sometimes = (description: string, rest: Omit<Sometimes, 'sometimes'>): Property => ({
+  sometimes: description,
   ...rest,
 })
 
@@ -115,9 +119,18 @@ export const descriptionOfProperty = (property: Property): string =>
           ? property.eachFact
           : property.sometimes
 
+/** A kind of fault, for the coverage report. It counts only if it had an effect. */
+export interface FaultEffect {
+  readonly name: string
+  /** Whether the fault can occur in a cluster, given its initial world. By default it can. */
+  readonly appliesTo?: (world: World) => boolean
+  /** Whether the fault had an effect in the step from `before` to `after`. */
+  readonly fired: (before: World, after: World, fact: Fact) => boolean
+}
+
 /** A violation with the property it breaks. */
 export interface PropertyViolation extends Violation {
-  readonly sentence: string
+  readonly description: string
   readonly because: string
   readonly at: Millis
 }

@@ -1,0 +1,41 @@
+/** Takes the steps of a user's plan, for `verify` and for the cluster faults of `explore`. */
+import { injectionFacts } from '../../search/faults/catalogue.ts'
+import { timedFrom } from '../../search/plan.ts'
+import { advance, followPlan, perform, type Run } from '../../search/runner.ts'
+import { millisOf, NAME, OBJECT, requireFields, requireType } from '../arguments.ts'
+import type { PlanStep } from './fault-types.ts'
+import { faultText, resolveFault, scheduleRecovery } from './inject.ts'
+
+/**
+ * Advances the run through the steps, and on to the end of the last fault.
+ * @param callOf Names a step in error messages.
+ * @param onStep Receives the description of each step, just before it is taken.
+ */
+export function followSteps(
+  run: Run,
+  steps: readonly PlanStep[],
+  callOf: (position: number) => string,
+  onStep: (text: string) => void,
+): void {
+  const plan = steps.map((step, position) => {
+    const call = callOf(position)
+    requireType(call, step, OBJECT)
+    const { after = 0, ...action } = step
+    return { call, action, after: millisOf(`${call}: field "after"`, after) }
+  })
+  let faultsEnd = run.world.now
+  followPlan(run, timedFrom(run.world.now, plan), ({ call, action }) => {
+    if ('run' in action) {
+      requireFields(call, 'field', action, { run: NAME })
+      onStep(`$ ${action.run}`)
+      return perform(run, { type: 'line/entered', terminal: 'main', line: action.run })
+    }
+    const fault = resolveFault(call, run.world, action)
+    if (!fault) return
+    onStep(faultText(fault))
+    for (const fact of injectionFacts(run.world, fault)) perform(run, fact)
+    run.world = scheduleRecovery(run.world, fault)
+    faultsEnd = Math.max(faultsEnd, run.world.now + fault.duration)
+  })
+  advance(run, Math.max(faultsEnd, run.world.now))
+}
