@@ -166,7 +166,7 @@ function onInformerFact(
   if (fact.type === 'cache/rewound') {
     const old = rewind(store, Math.min(fact.revision, store.revision))
     if (!old) return world
-    const faults = { ...world.faults, stalled: setSorted(world.faults.stalledWatches, client, true as const) }
+    const faults = { ...world.faults, stalledWatches: setSorted(world.faults.stalledWatches, client, true as const) }
     const restarted = { ...cancelScheduledFacts(world, client), faults }
     return enqueue(restarted, definition, newControllerState(old), changesByListing(emptyStore(), old))
   }
