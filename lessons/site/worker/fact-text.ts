@@ -19,6 +19,6 @@ const IDENTIFYING_FIELDS = [
 export function formatFact(fact: Fact): string {
   const fields = fact as Readonly<Record<string, unknown>>
   const values = IDENTIFYING_FIELDS.map((name) => fields[name]).filter((value) => typeof value === 'string')
-  const request = fact.type === 'component/requested' ? [`${fact.ask.verb} ${fact.ask.resource}`] : []
+  const request = fact.type === 'component/requested' ? [`${fact.request.verb} ${fact.request.resource}`] : []
   return [fact.type, ...values, ...request].join(' · ')
 }
