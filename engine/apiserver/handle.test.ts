@@ -93,9 +93,9 @@ test('an object that ceases to match is deleted for that watch', () => {
   const { watch } = send({ verb: 'watch', options: { labelSelector: 'show=yes' } })
   send({ verb: 'create', body: configMap('a', { labels: { show: 'yes' } }) })
   send({ verb: 'patch', name: 'a', patchType: 'merge', body: { metadata: { labels: { show: 'no' } } } })
-  const [begun, existing] = nextEvents(watch!, server().store, 0)
+  const [started, existing] = nextEvents(watch!, server().store, 0)
   expect(existing.map(({ type }) => type)).toEqual([])
-  expect(begun.seen).toBe(server().store.revision)
+  expect(started.lastRevision).toBe(server().store.revision)
   const again = nextEvents({ ...watch!, sendsInitialEvents: false }, server().store, 0)[1]
   expect(again.map(({ type }) => type)).toEqual(['ADDED', 'DELETED'])
 })
