@@ -1,4 +1,5 @@
-/** `kubefold ctl`: controls the clock, the nodes and the state of a served cluster. */
+/** `kubefold ctl`: controls the clock, the faults and the state of a served cluster. */
+import { describeFault, FAULT_KINDS } from '../engine/search/faults/catalogue.ts'
 import { columns, EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { ControlError, type ControlRequest, callServer } from './ctl/client.ts'
 import { findConnection } from './ctl/connection.ts'
@@ -10,11 +11,11 @@ import { readTextFile } from './text-file.ts'
 type Call = (request: ControlRequest) => Promise<string>
 
 interface Action {
-  /** The placeholder of its argument, if it has one. */
-  readonly argument?: string
+  /** The placeholders of its arguments. Optional ones come last, in square brackets. */
+  readonly parameters?: readonly string[]
   readonly help: string
   /** Returns the line to print. */
-  readonly run: (call: Call, argument: string) => Promise<string>
+  readonly run: (call: Call, ...values: string[]) => Promise<string>
 }
 
 const PROBE_TIMEOUT = 30_000
@@ -30,7 +31,7 @@ const clockAction = (endpoint: string, help: string): Action => ({
 })
 
 const nodeAction = (endpoint: string, result: string, help: string): Action => ({
-  argument: 'NAME',
+  parameters: ['NAME'],
   help,
   async run(call, typed) {
     const name = typed.replace(/^nodes?\//, '')
@@ -38,6 +39,15 @@ const nodeAction = (endpoint: string, result: string, help: string): Action => (
     return `node/${name} ${result}`
   },
 })
+
+async function inject(call: Call, fault: string, target: string, duration?: string): Promise<string> {
+  await call({
+    method: 'POST',
+    endpoint: 'inject',
+    query: { fault, target, ...(duration !== undefined && { duration }) },
+  })
+  return `${fault} injected on ${target}`
+}
 
 async function snapshot(call: Call, path: string): Promise<string> {
   const world = await call({ method: 'GET', endpoint: 'snapshot' })
@@ -64,31 +74,38 @@ const ACTIONS: ReadonlyMap<string, Action> = new Map(
       run: async (call) => clockLine(await call({ method: 'GET', endpoint: 'status' })),
     },
     advance: {
-      argument: 'DURATION',
+      parameters: ['DURATION'],
       help: 'Simulates this much time at once, such as 30s, 5m or 1h30m.',
       run: async (call, duration) =>
         clockLine(await call({ method: 'POST', endpoint: 'advance', query: { duration } })),
     },
     pause: clockAction('pause', 'Stops the clock. The API server still answers, but controllers and kubelets wait.'),
     resume: clockAction('resume', 'Starts the clock again.'),
+    inject: {
+      parameters: ['FAULT', 'TARGET', '[DURATION]'],
+      help: 'Injects a fault, which ends after DURATION (default: 10s).',
+      run: inject,
+    },
     'crash-node': nodeAction('crash-node', 'crashed', 'Cuts the power of a node.'),
     'restart-node': nodeAction('restart-node', 'restarted', 'Boots a crashed node, or power-cycles a running one.'),
-    snapshot: { argument: 'FILE', help: 'Saves the whole cluster, including its Secrets.', run: snapshot },
+    snapshot: { parameters: ['FILE'], help: 'Saves the whole cluster, including its Secrets.', run: snapshot },
     restore: {
-      argument: 'FILE',
+      parameters: ['FILE'],
       help: 'Returns the cluster and its clock to a snapshot. Watches expire.',
       run: restore,
     },
   }),
 )
 
-function actionOf([name, argument]: readonly string[]): Action {
+function actionOf([name, ...values]: readonly string[]): Action {
   const names = [...ACTIONS.keys()]
   if (name === undefined) throw new UsageError(`missing an action. Use one of ${names.join(', ')}`)
   const action = ACTIONS.get(name)
   if (!action) throw new UsageError(unknownName('action', name, names))
-  if (action.argument && !argument) throw new UsageError(`missing an argument: kubefold ctl ${name} ${action.argument}`)
-  if (!action.argument && argument !== undefined) throw new UsageError(`unexpected argument "${argument}"`)
+  const { parameters = [] } = action
+  if (parameters.some((parameter, index) => !parameter.startsWith('[') && !values[index]))
+    throw new UsageError(`missing an argument: kubefold ctl ${name} ${parameters.join(' ')}`)
+  if (values.length > parameters.length) throw new UsageError(`unexpected argument "${values[parameters.length]}"`)
   return action
 }
 
@@ -99,7 +116,7 @@ async function run(args: ParsedArgs): Promise<number> {
   try {
     // A read comes first, so that no other server is sent a write or a snapshot.
     await call({ method: 'GET', endpoint: 'status', timeout: PROBE_TIMEOUT })
-    console.log(await action.run(call, args.positionals[1] ?? ''))
+    console.log(await action.run(call, ...args.positionals.slice(1)))
     return EXIT.ok
   } catch (error) {
     if (!(error instanceof ControlError)) throw error
@@ -110,9 +127,12 @@ async function run(args: ParsedArgs): Promise<number> {
 
 export const ctl: Subcommand = {
   name: 'ctl',
-  usage: 'ACTION [ARGUMENT] [flags]',
+  usage: 'ACTION [ARGUMENT...] [flags]',
   summary: 'Controls the cluster of a running `kubefold serve`, which it finds through the kubeconfig.',
-  details: `${columns([...ACTIONS].map(([name, { argument = '', help }]) => [`${name} ${argument}`, help]))}
+  details: `${columns([...ACTIONS].map(([name, { parameters = [], help }]) => [`${name} ${parameters.join(' ')}`, help]))}
+
+Faults:
+${columns(FAULT_KINDS.map((kind) => [kind, describeFault(kind)]))}
 
 The user must be a cluster administrator.
 Exit codes: 0 done, 1 the server is unreachable or refused the action, 2 the command line or the kubeconfig is invalid.`,
@@ -124,7 +144,7 @@ Exit codes: 0 done, 1 the server is unreachable or refused the action, 2 the com
     },
     context: { value: 'NAME', help: 'The context to use, instead of the current one.' },
   },
-  maxPositionals: 2,
+  maxPositionals: 4,
   actions: [...ACTIONS.keys()],
   completion: 'file',
   run,

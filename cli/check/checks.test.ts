@@ -7,12 +7,6 @@ import { withFieldTables } from '../../engine/check/schema/field-table.ts'
 import { checkJsonSchema } from '../../engine/check/spec/aliases.ts'
 import { readCheckFile } from '../../engine/check/spec/check-file.ts'
 import { checkSchema } from '../../engine/check/spec/schema.ts'
-import { describeFault, FAULT_KINDS, targetTypeOf } from '../../engine/search/faults/catalogue.ts'
-
-const faultRows = FAULT_KINDS.map((kind) => `| \`${kind}\` | ${targetTypeOf(kind)} | ${describeFault(kind)} |\n`)
-
-const withFaultTable = (page: string): string =>
-  page.replace(/(<!-- faults -->\n)(\|.*\n)*/, `$1| Kind | Target | Effect |\n|---|---|---|\n${faultRows.join('')}`)
 
 describe('generated files (update them with `vitest run cli/check/checks --update`)', () => {
   const page = readFileSync(join(import.meta.dirname, '../../docs/check-file.md'), 'utf8')
@@ -21,7 +15,7 @@ describe('generated files (update them with `vitest run cli/check/checks --updat
     expect(`${JSON.stringify(checkJsonSchema(), null, 2)}\n`).toMatchFileSnapshot('../schemas/check.json'))
 
   test('the tables are current', () =>
-    expect(withFaultTable(withFieldTables(page, checkSchema))).toMatchFileSnapshot('../../docs/check-file.md'))
+    expect(withFieldTables(page, checkSchema)).toMatchFileSnapshot('../../docs/check-file.md'))
 
   test('the JSON Schema and the reader agree on the documented example, an alias and a misspelt field', () => {
     const example = /```yaml\n(.*?)```/s.exec(page)![1]!

@@ -3,9 +3,22 @@ import { setImmediate } from 'node:timers/promises'
 import type { Status } from '../../engine/api/status.ts'
 import { badRequest } from '../../engine/apiserver/status-errors.ts'
 import { loadWorld, saveWorld } from '../../engine/cluster/save.ts'
+import type { World } from '../../engine/cluster/world.ts'
+import {
+  FAULT_KINDS,
+  type Fault,
+  type FaultKind,
+  hasDuration,
+  injectionFacts,
+  isFaultKind,
+  recoveryFacts,
+  scheduleRecovery,
+  targetsOf,
+  targetTypeOf,
+} from '../../engine/search/faults/catalogue.ts'
+import { findTarget } from '../../engine/search/faults/find-target.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
-import { hasSorted, sortedKeys } from '../../engine/std/sorted.ts'
-import { END_OF_TIME } from '../../engine/std/time.ts'
+import { END_OF_TIME, type Millis } from '../../engine/std/time.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { unknownName } from '../suggest.ts'
 import { restoreConflict, restored } from './restore.ts'
@@ -33,29 +46,61 @@ interface Operation {
   readonly run: (target: Controlled, call: Call) => Outcome | Promise<Outcome>
 }
 
-/** Other requests are served between batches, so watchers keep up. */
-async function advance({ live }: Controlled, { query, isCancelled }: Call): Promise<Outcome> {
-  const text = query.get('duration') ?? ''
+function durationFrom({ now }: World, text: string): Millis | Status {
   const duration = parseDuration(text)
   if (typeof duration === 'string' || duration < 0)
     return badRequest(`invalid duration "${text}". Use a positive one with a unit, such as 30s, 5m or 1h30m`)
-  const until = live.now().now + Math.round(duration)
-  if (until > END_OF_TIME) return badRequest(`the duration "${text}" ends after the year 9999`)
+  const rounded = Math.round(duration)
+  return now + rounded > END_OF_TIME ? badRequest(`the duration "${text}" ends after the year 9999`) : rounded
+}
+
+/** Other requests are served between batches, so watchers keep up. */
+async function advance({ live }: Controlled, { query, isCancelled }: Call): Promise<Outcome> {
+  const world = live.now()
+  const duration = durationFrom(world, query.get('duration') ?? '')
+  if (typeof duration !== 'number') return duration
+  const until = world.now + duration
   while (!live.skipTo(until) && !isCancelled()) await setImmediate()
   return undefined
 }
 
-const nodeOperation = (...types: readonly ('machine/crashed' | 'machine/booted')[]): Operation => ({
+const MAX_LISTED = 20
+
+function unknownTarget(world: World, kind: FaultKind, target: string): Status {
+  const [type, targets] = [targetTypeOf(kind), targetsOf(world, kind)]
+  if (targets.length > 0)
+    return badRequest(unknownName(type, target, targets, { shouldList: targets.length <= MAX_LISTED }))
+  const cause = type === 'node' ? 'no node has a simulated kubelet' : `the cluster has no ${type}`
+  return badRequest(`cannot find ${type} "${target}": ${cause}`)
+}
+
+/** `NodeCrash` without a scheduled end: the node stays down, or boots again at once. */
+const nodeOperation = ({ reboots }: { readonly reboots: boolean }): Operation => ({
   method: 'POST',
   run({ live }, { query }) {
-    const [machine, { machines }] = [query.get('name') ?? '', live.now()]
-    if (machines.size === 0) return badRequest(`cannot find node "${machine}": no node has a simulated kubelet`)
-    if (!hasSorted(machines, machine))
-      return badRequest(unknownName('node', machine, sortedKeys(machines), { shouldList: machines.size <= 20 }))
-    for (const type of types) live.act({ type, machine })
+    const fault: Fault = { fault: 'NodeCrash', target: query.get('name') ?? '', duration: 0 }
+    const world = live.now()
+    if (findTarget(world, fault) === undefined) return unknownTarget(world, fault.fault, fault.target)
+    for (const fact of [...injectionFacts(world, fault), ...(reboots ? recoveryFacts(fault) : [])]) live.act(fact)
     return undefined
   },
 })
+
+const DEFAULT_FAULT_DURATION = '10s'
+
+function inject({ live }: Controlled, { query }: Call): Outcome {
+  const [kind, written] = [query.get('fault') ?? '', query.get('target') ?? '']
+  if (!isFaultKind(kind)) return badRequest(unknownName('fault', kind, FAULT_KINDS))
+  if (!hasDuration(kind) && query.has('duration')) return badRequest(`${kind} happens once. Remove the duration`)
+  const world = live.now()
+  const duration = hasDuration(kind) ? durationFrom(world, query.get('duration') ?? DEFAULT_FAULT_DURATION) : 0
+  if (typeof duration !== 'number') return duration
+  const target = findTarget(world, { fault: kind, target: written })
+  if (target === undefined) return unknownTarget(world, kind, written)
+  const fault = { fault: kind, target, duration }
+  for (const fact of injectionFacts(world, fault)) live.act(fact)
+  return live.change((current) => [scheduleRecovery(current, fault), undefined])
+}
 
 function restore({ live, closeStreams }: Controlled, { body }: Call): Outcome {
   const snapshot = loadWorld(body)
@@ -71,8 +116,9 @@ export const OPERATIONS: ReadonlyMap<string, Operation> = new Map<string, Operat
   ['advance', { method: 'POST', run: advance }],
   ['pause', { method: 'POST', run: ({ live }) => void live.setSpeed(0) }],
   ['resume', { method: 'POST', run: ({ live, speed }) => void live.setSpeed(speed) }],
-  ['crash-node', nodeOperation('machine/crashed')],
-  ['restart-node', nodeOperation('machine/crashed', 'machine/booted')],
+  ['crash-node', nodeOperation({ reboots: false })],
+  ['restart-node', nodeOperation({ reboots: true })],
+  ['inject', { method: 'POST', run: inject }],
   ['snapshot', { method: 'GET', run: ({ live }) => saveWorld(live.now()) }],
   ['restore', { method: 'POST', run: restore }],
 ])

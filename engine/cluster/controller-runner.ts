@@ -21,7 +21,9 @@ import {
   nextStep,
   type Plan,
   recordOwnWrites,
+  restartedControllerState,
   type Step,
+  staleCacheAt,
   substitute,
   untoleratedErrorOf,
   watchEventsFor,
@@ -30,14 +32,15 @@ import {
 import { delayForTokens, maxBatchSize, refillBucket, takeTokens } from '../client/rate-limit.ts'
 import { timeQuantumOf } from '../client/time-quantum.ts'
 import { controllers } from '../controllers/index.ts'
-import { schedule } from '../std/agenda.ts'
+import { schedule, withoutItems } from '../std/agenda.ts'
 import { memoizeByString } from '../std/cache.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted, setSorted } from '../std/sorted.ts'
 import { visitDifferences } from '../std/sorted-differences.ts'
 import type { Millis } from '../std/time.ts'
-import type { ControllerFact } from './fact.ts'
+import type { ControllerFact, Fact } from './fact.ts'
 import { countWriteTowardCrash, isCrashing, loseRequest } from './faults/lost-requests.ts'
+import { staleStoreFor } from './faults/stale-store.ts'
 import { requestLatency } from './latency.ts'
 import { type ClientIdentity, recordEvent, sendAs } from './send.ts'
 import { sendWatchEvents } from './watch-dispatch.ts'
@@ -91,6 +94,18 @@ function onDelivered(world: World, client: string): World {
     atOf(world),
   )
   return wakeWorkers(scheduleBatchedKeys(world, client, controllerState, delivered), client, delivered)
+}
+
+/** Restarts a controller from a list of an earlier state. It receives no later events until its watch resumes. */
+function restartOnStaleCache(world: World, client: string, revision: number | undefined): World {
+  const definition = definitionOf(client)
+  const stale = staleStoreFor(storeOf(world), Object.keys(definition.watches), revision)
+  if (!stale) return world
+  const listed = deliverWatchEvents(restartedControllerState(), definition, false, stale, atOf(world))
+  const stalledWatches = setSorted(world.faults.stalledWatches, client, true as const)
+  const isWork = (fact: Fact): boolean => 'client' in fact && fact.client === client && !fact.type.startsWith('watch/')
+  const restarted = { ...world, agenda: withoutItems(world.agenda, isWork), faults: { ...world.faults, stalledWatches } }
+  return wakeWorkers(restarted, client, { ...listed, behind: staleCacheAt(stale) })
 }
 
 /** Schedules each newly batched key for the end of the endpoint batch period. */
@@ -269,6 +284,8 @@ export function onControllerFact(world: World, fact: ControllerFact): World {
       return onKeyDue(world, fact.client, fact.key)
     case 'request/arrived':
       return onRequestsArrived(world, fact)
+    case 'cache/rewound':
+      return restartOnStaleCache(world, fact.client, fact.revision)
     default:
       return world
   }

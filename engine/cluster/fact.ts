@@ -29,8 +29,11 @@ export type InformerFact =
       readonly revision?: number
     }
   | { readonly type: 'informer/resumed'; readonly client: string; readonly resource: string }
-  /** The controller restarts and lists from an API server that is at an earlier revision, until `watch/resumed`. */
-  | { readonly type: 'cache/rewound'; readonly client: string; readonly revision: number }
+  /**
+   * Any controller restarts and lists from an API server that is at an earlier revision, until `watch/resumed`. By default,
+   * that is before the latest creation or deletion of an object that it watches.
+   */
+  | { readonly type: 'cache/rewound'; readonly client: string; readonly revision?: number }
 
 export type ControllerFact =
   | InformerFact

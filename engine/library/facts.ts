@@ -52,7 +52,7 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
   'watch/dropped': CLIENT,
   'informer/stalled': { ...CLIENT, resource: NAME, revision: optional(integer(0)) },
   'informer/resumed': { ...CLIENT, resource: NAME },
-  'cache/rewound': { ...CLIENT, revision: integer(0) },
+  'cache/rewound': { ...CLIENT, revision: optional(integer(0)) },
   'requests/lost': { ...CLIENT, count: integer(0), responseOnly: FLAG },
   'cloud/changed': { operation: OBJECT },
   'apiserver/stalled': { node: NAME },
@@ -156,8 +156,9 @@ function requireTargets(call: string, world: World, fact: Fact): void {
   else if ('terminal' in fact && fact.terminal !== SECOND_TERMINAL)
     requireKnown(call, 'terminal', fact.terminal, sortedKeys(world.terminals))
   if ('client' in fact) requireKnown(call, 'client', fact.client, clientsOf(world))
-  if (fact.type === 'informer/stalled' || fact.type === 'informer/resumed' || fact.type === 'cache/rewound')
+  if (fact.type === 'informer/stalled' || fact.type === 'informer/resumed')
     requireKnown(call, 'user-defined controller', fact.client, world.userControllers?.names ?? [])
+  if (fact.type === 'cache/rewound') requireKnown(call, 'controller', fact.client, sortedKeys(world.controllers))
   if ('between' in fact) for (const end of fact.between) if (end !== OUTSIDE) requireNode(call, world, end)
 }
 

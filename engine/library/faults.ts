@@ -1,12 +1,18 @@
-/** The named faults of a cluster. */
+/** The methods of a cluster that inject faults. Each is a shorthand for a fault of the catalogue. */
 import { keyFor } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'
-import type { Fact } from '../cluster/fact.ts'
 import { act } from '../cluster/run.ts'
-import { linkName, machineOf, scheduleFact, type World } from '../cluster/world.ts'
+import { linkName, type World } from '../cluster/world.ts'
 import { getObject } from '../etcd/store.ts'
-import { runningContainer } from '../node/session.ts'
-import { type Fault, injectionFacts, recoveryFacts, targetsOf, targetTypeOf } from '../search/faults/catalogue.ts'
+import {
+  type FaultKind,
+  injectionFacts,
+  recoveryFacts,
+  scheduleRecovery,
+  targetsOf,
+  targetTypeOf,
+} from '../search/faults/catalogue.ts'
+import { containerKillFacts } from '../search/faults/pod-faults.ts'
 import { formatDuration } from '../std/duration.ts'
 import { hasSorted, sortedKeys } from '../std/sorted.ts'
 import { minutes } from '../std/time.ts'
@@ -24,11 +30,16 @@ type Nodes = string | readonly string[]
 
 const DEFAULT_DOWNTIME = '10s'
 
-const actAll = (world: World, facts: readonly Fact[]): World => facts.reduce(act, world)
+/** Starts a fault that lasts until `endFault`. */
+const startFault = (world: World, fault: FaultKind, target: string): World =>
+  injectionFacts(world, { fault, target, duration: 0 }).reduce(act, world)
 
-function crashNode(call: string, world: World, machine: string): World {
-  requireNode(call, world, machine)
-  return act(world, { type: 'machine/crashed', machine })
+const endFault = (world: World, fault: FaultKind, target: string): World =>
+  recoveryFacts({ fault, target, duration: 0 }).reduce(act, world)
+
+function crashNode(call: string, world: World, node: string): World {
+  requireNode(call, world, node)
+  return startFault(world, 'NodeCrash', node)
 }
 
 function setUnschedulable(call: string, world: World, node: string, unschedulable: true | null): World {
@@ -65,9 +76,9 @@ function linksBetween(
 }
 
 const partition = (world: World, nodes: Nodes, others?: Nodes): World =>
-  actAll(
+  linksBetween('partition', world, nodes, others).reduce(
+    (next, link) => startFault(next, 'NetworkPartition', link.join(' ')),
     world,
-    linksBetween('partition', world, nodes, others).map((between) => ({ type: 'link/cut', between })),
   )
 
 function heal(world: World, nodes?: Nodes, others?: Nodes): World {
@@ -75,10 +86,7 @@ function heal(world: World, nodes?: Nodes, others?: Nodes): World {
   const allLinks = () => ends.flatMap((one, index) => ends.slice(index + 1).map((other) => [one, other] as const))
   const links = nodes === undefined ? allLinks() : linksBetween('heal', world, nodes, others)
   const cut = links.filter((link) => hasSorted(world.faults.cutLinks, linkName(link)))
-  return actAll(
-    world,
-    cut.map((between) => ({ type: 'link/healed', between })),
-  )
+  return cut.reduce((next, link) => endFault(next, 'NetworkPartition', link.join(' ')), world)
 }
 
 function crashContainer(world: World, key: string, only?: string): World {
@@ -87,26 +95,17 @@ function crashContainer(world: World, key: string, only?: string): World {
   if (!pod) fail(`crashContainer: there is no Pod "${name}" in the namespace "${namespace}".`)
   const names = [...(pod.spec.initContainers ?? []), ...pod.spec.containers].map((container) => container.name)
   if (only !== undefined) requireKnown('crashContainer', 'container', only, names)
-  const [machine = '', { uid }] = [pod.spec.nodeName, pod.metadata]
-  const running = hasSorted(world.machines, machine)
-    ? (only ? [only] : names).flatMap((one) => runningContainer(machineOf(world, machine), uid, one) ?? [])
-    : []
-  if (running.length === 0)
+  const kills = containerKillFacts(world, pod, only ? [only] : names)
+  if (kills.length === 0)
     fail(`crashContainer: Pod ${namespace}/${name} has no running container${only ? ` "${only}"` : ''}.`)
-  return actAll(
-    world,
-    running.map((container) => ({ type: 'process/killed', machine, pod: uid, container })),
-  )
+  return kills.reduce(act, world)
 }
 
-/** Injects one of the faults that a Check offers, and schedules its end. */
-function inject(call: string, world: World, kind: Fault['fault'], target: string, duration: Duration): World {
+/** Injects a fault, and schedules its end. */
+function inject(call: string, world: World, kind: FaultKind, target: string, duration: Duration): World {
   requireKnown(call, targetTypeOf(kind), target, targetsOf(world, kind))
   const fault = { fault: kind, target, duration: millisOf(`${call}: the duration`, duration) }
-  return recoveryFacts(fault).reduce(
-    (next, fact) => scheduleFact(next, fault.duration, fact),
-    actAll(world, injectionFacts(world, fault)),
-  )
+  return scheduleRecovery(injectionFacts(world, fault).reduce(act, world), fault)
 }
 
 export function faultsOf(state: State): Faults {
@@ -117,9 +116,7 @@ export function faultsOf(state: State): Faults {
     }
   return {
     crashNode: update((world, node) => crashNode('crashNode', world, node)),
-    restartNode: update((world, machine) =>
-      act(crashNode('restartNode', world, machine), { type: 'machine/booted', machine }),
-    ),
+    restartNode: update((world, node) => endFault(crashNode('restartNode', world, node), 'NodeCrash', node)),
     drain: (node, options) => drain(state, node, options),
     cordon: update((world, node) => setUnschedulable('cordon', world, node, true)),
     uncordon: update((world, node) => setUnschedulable('uncordon', world, node, null)),

@@ -2,14 +2,16 @@
  * Background activity during an exercise: client traffic and injected faults. Request results are recorded, so that a
  * check can grade availability.
  */
+import type { Fact } from '../../cluster/fact.ts'
 import { act, runUntil } from '../../cluster/run.ts'
 import { HOME, newTerminal } from '../../cluster/terminal/terminal.ts'
 import { atOf, terminalOf, type World, withTerminal } from '../../cluster/world.ts'
-import { injectionFacts, recoveryFacts } from '../../search/faults/catalogue.ts'
+import { type Fault, injectionFacts, recoveryFacts, targetTypeOf } from '../../search/faults/catalogue.ts'
+import { findTarget } from '../../search/faults/find-target.ts'
 import { isIdle } from '../../shell/state.ts'
 import { schedule } from '../../std/agenda.ts'
 import { getSorted } from '../../std/sorted.ts'
-import { minutes, seconds } from '../../std/time.ts'
+import { type Millis, minutes, seconds } from '../../std/time.ts'
 import type { BackgroundTraffic, Check, Incident } from './exercise.ts'
 import type { CheckFailure } from './grade.ts'
 
@@ -40,25 +42,38 @@ export const startTraffic = (world: World, traffic: BackgroundTraffic): World =>
 export function finishTraffic(world: World, traffic: BackgroundTraffic | undefined): World {
   if (!traffic) return world
   const longest = minutes(traffic.minutes) * (1 + 2 / traffic.everySeconds)
-  return runUntil(world, (then) => isIdle(terminalOf(then, TRAFFIC_TERMINAL).shell), world.now + Math.ceil(longest))
+  return runUntil(world, (later) => isIdle(terminalOf(later, TRAFFIC_TERMINAL).shell), world.now + Math.ceil(longest))
 }
 
 /** Random jitter makes the time of a fault unpredictable. */
 const MAX_JITTER = minutes(1)
 
+/** Nodes and controllers may appear later. Any other target is chosen when the exercise starts. */
+function resolveIncident(world: World, { fault, target, duration = 0 }: Extract<Incident, { fault: unknown }>): Fault {
+  const type = targetTypeOf(fault)
+  const mayAppearLater = type === 'node' || type === 'pair of nodes' || type === 'controller'
+  const found = findTarget(world, { fault, target })
+  if (found === undefined && !mayAppearLater)
+    throw new Error(`scene.incidents: ${fault} cannot be injected, because the scene has no ${type} "${target}"`)
+  return { fault, target: found ?? target, duration: seconds(duration) }
+}
+
+/** Commands run in the incident's own terminal, never in the learner's. */
+function scheduleFacts(world: World, at: Millis, terminal: string, facts: readonly Fact[]): World {
+  return facts.reduce((next, fact) => {
+    if (fact.type !== 'line/entered') return { ...next, agenda: schedule(next.agenda, at, fact) }
+    return { ...withNewTerminal(next, terminal), agenda: schedule(next.agenda, at, { ...fact, terminal }) }
+  }, world)
+}
+
 function scheduleIncident(world: World, incident: Incident, index: number): World {
   const at = world.now + seconds(incident.at) + Math.round(MAX_JITTER * atOf(world).draw('trouble', index))
-  if ('command' in incident) {
-    const terminal = `${INCIDENT_TERMINAL_PREFIX}${index}`
-    const line = { type: 'line/entered', terminal, line: incident.command } as const
-    return { ...withNewTerminal(world, terminal), agenda: schedule(world.agenda, at, line) }
-  }
-  const fault = { fault: incident.fault, target: incident.target, duration: seconds(incident.duration) }
-  const withInjection = injectionFacts(world, fault).reduce((agenda, fact) => schedule(agenda, at, fact), world.agenda)
-  return {
-    ...world,
-    agenda: recoveryFacts(fault).reduce((agenda, fact) => schedule(agenda, at + fault.duration, fact), withInjection),
-  }
+  const terminal = `${INCIDENT_TERMINAL_PREFIX}${index}`
+  if ('command' in incident)
+    return scheduleFacts(world, at, terminal, [{ type: 'line/entered', terminal, line: incident.command }])
+  const fault = resolveIncident(world, incident)
+  const withInjection = scheduleFacts(world, at, terminal, injectionFacts(world, fault))
+  return scheduleFacts(withInjection, at + fault.duration, terminal, recoveryFacts(fault))
 }
 
 export const scheduleIncidents = (world: World, incidents: readonly Incident[]): World =>
@@ -71,14 +86,14 @@ export function checkAvailability(
 ): CheckFailure | undefined {
   const { shell, files } = terminalOf(world, TRAFFIC_TERMINAL)
   const visits = getSorted(files, `${HOME}/visits`)?.text ?? ''
-  const answered = visits.replaceAll('-', '').length
-  const share = visits === '' ? 100 : (100 * answered) / visits.length
+  const served = visits.replaceAll('-', '').length
+  const share = visits === '' ? 100 : (100 * served) / visits.length
   const isOver = isIdle(shell)
   if (isOver && share >= availability) return undefined
   return {
     says: isOver ? 'too-few-served' : 'still-open',
     facts: {
-      answered: String(answered),
+      answered: String(served),
       asked: String(visits.length),
       share: (Math.floor(share * 10) / 10).toFixed(1),
     },

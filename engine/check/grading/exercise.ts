@@ -5,7 +5,7 @@
  * Left out: per-user variables, forbidden commands, budgets.
  */
 
-import type { FaultKind } from '../../search/faults/catalogue.ts'
+import { FAULT_KINDS, type FaultKind, hasDuration, isFaultKind } from '../../search/faults/catalogue.ts'
 import { hasOwn, own } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
 
@@ -180,19 +180,10 @@ export interface BackgroundTraffic {
   readonly everySeconds: number
 }
 
-/** Faults that target a fixed name. Others can be injected with a command. */
-const FAULTS = [
-  'NodeCrash',
-  'KubeletCrash',
-  'NetworkPartition',
-  'ControllerCrash',
-  'WatchDelay',
-] as const satisfies readonly FaultKind[]
-
 /** An injected command or fault. It starts `at` seconds into the exercise, plus up to a minute of jitter. */
 export type Incident = { readonly at: number } & (
   | { readonly command: string }
-  | { readonly fault: (typeof FAULTS)[number]; readonly target: string; readonly duration: number }
+  | { readonly fault: FaultKind; readonly target: string; readonly duration?: number }
 )
 
 /** A question's points and its exam domain, such as `networking`. */
@@ -371,9 +362,12 @@ function parseIncident(value: unknown, path: string): Incident {
   if (!isFields(value) || typeof value.at !== 'number')
     throw exerciseError(path, 'missing required field at (seconds from the start)')
   if (typeof value.command === 'string') return value as Incident
-  if (!FAULTS.some((fault) => fault === value.fault))
-    throw exerciseError(path, `needs command, or a fault: one of ${FAULTS.join(', ')}`)
-  if (typeof value.target !== 'string' || typeof value.duration !== 'number')
+  if (!isFaultKind(value.fault))
+    throw exerciseError(path, `needs command, or a fault: one of ${FAULT_KINDS.join(', ')}`)
+  if (!hasDuration(value.fault)) {
+    if (typeof value.target !== 'string' || value.duration !== undefined)
+      throw exerciseError(path, `${value.fault} needs a target, and has no duration`)
+  } else if (typeof value.target !== 'string' || typeof value.duration !== 'number')
     throw exerciseError(path, 'a fault needs a target and a duration in seconds')
   return value as Incident
 }

@@ -1,6 +1,7 @@
 /** The `node-loss` and `zone-loss` scenarios: nodes lose power without warning and do not return. */
 
 import { act } from '../../cluster/run.ts'
+import { injectionFacts } from '../../search/faults/catalogue.ts'
 import { weakCache } from '../../std/cache.ts'
 import { minutes } from '../../std/time.ts'
 import { type Experiment, judgeAvailability, stallProblem } from './availability.ts'
@@ -50,10 +51,10 @@ function degraded(experiment: Experiment, track: Track): Partial<Observation> {
 function simulate(baseline: Baseline, domain: Domain): Monitor {
   const subjects = baseline.subjects.filter(({ workload }) => workload.kind !== 'DaemonSet')
   const monitor = startMonitor(baseline.world, subjects)
-  intervene(
-    monitor,
-    domain.nodes.reduce((world, machine) => act(world, { type: 'machine/crashed', machine }), baseline.world),
+  const crashes = domain.nodes.flatMap((target) =>
+    injectionFacts(baseline.world, { fault: 'NodeCrash', target, duration: 0 }),
   )
+  intervene(monitor, crashes.reduce(act, baseline.world))
   const isSettled = (track: Track): boolean =>
     waitsForNode(track, domain) ? liveReplicas(monitor.world, track).length > 0 : isRecovered(monitor, track)
   runMonitored(monitor, monitor.startedAt + TIME_TO_REPLACE + baseline.stallTimeout, () =>

@@ -1,6 +1,6 @@
 /** Earlier names of fields and fault kinds. They are still accepted, and replaced before a Check is validated. */
 
-import type { FaultKind } from '../../search/faults/catalogue.ts'
+import { FAULT_ALIASES } from '../../search/faults/catalogue.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
 import { hasOwn, own } from '../../std/own.ts'
 import { type JsonSchema, jsonSchemaOf } from '../schema/json-schema.ts'
@@ -16,8 +16,6 @@ const FIELD_ALIASES: Readonly<Record<string, Readonly<Record<string, string>>>> 
   'spec.expect': { lasting: 'for' },
 }
 
-const KIND_ALIASES: Readonly<Record<string, FaultKind>> = { LinkCut: 'NetworkPartition', LateNews: 'WatchDelay' }
-
 const KIND_FIELDS = ['spec.steps.fault', 'spec.faults.kinds']
 
 const aliasesAt = (path: Path): ReadonlyMap<string, string> =>
@@ -25,8 +23,8 @@ const aliasesAt = (path: Path): ReadonlyMap<string, string> =>
 
 export function withStandardNames(value: JsonValue, path: Path = []): JsonValue {
   if (isList(value)) return value.map((item) => withStandardNames(item, path))
-  if (typeof value === 'string' && KIND_FIELDS.includes(path.join('.')) && Object.hasOwn(KIND_ALIASES, value))
-    return KIND_ALIASES[value]!
+  if (typeof value === 'string' && KIND_FIELDS.includes(path.join('.')) && Object.hasOwn(FAULT_ALIASES, value))
+    return FAULT_ALIASES[value]!
   if (!isMap(value)) return value
   const aliases = aliasesAt(path)
   const fields = Object.entries(value).map(([key, field]) => {
@@ -51,7 +49,7 @@ export function pathAsWritten(tree: JsonObject, path: Path): Path {
 
 function withAliases(schema: JsonSchema, path: Path): JsonSchema {
   if (schema.items) return { ...schema, items: withAliases(schema.items, path) }
-  if (KIND_FIELDS.includes(path.join('.'))) return { ...schema, enum: [...schema.enum!, ...Object.keys(KIND_ALIASES)] }
+  if (KIND_FIELDS.includes(path.join('.'))) return { ...schema, enum: [...schema.enum!, ...Object.keys(FAULT_ALIASES)] }
   if (!schema.properties) return schema
   const fields = Object.entries(schema.properties).map(([name, field]) => [name, withAliases(field, [...path, name])])
   const aliases = [...aliasesAt(path)].map(([alias, name]) => [

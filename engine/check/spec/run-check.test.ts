@@ -5,7 +5,7 @@ import { getObject } from '../../etcd/store.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import '../../parts/index.ts'
 import { presetWorld } from '../../cluster/presets/presets.ts'
-import { FAULT_KINDS, type FaultKind } from '../../search/faults/catalogue.ts'
+import { DEFAULT_FAULT_KINDS, type FaultKind } from '../../search/faults/catalogue.ts'
 import { DEFAULT_CONFIG } from '../config/config.ts'
 import { findingText } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
@@ -369,7 +369,7 @@ describe('counterexamples', () => {
   const IN_TIME = 'expect: [{eventually: "pods.ready().size() == 4", after: "on", within: 15s}]'
   const ANSWERS = `expect: [{always: "answers('web:80')"}]`
   /** For each kind, steps and expectations that only a fault of that kind breaks. */
-  const BREAKS: Readonly<Record<FaultKind, readonly [steps: string, expect: string]>> = {
+  const BREAKS: Readonly<Partial<Record<FaultKind, readonly [steps: string, expect: string]>>> = {
     NodeCrash: ['steps: []', 'expect: [{always: ready}]'],
     NodeDrain: ['steps: []', ANSWERS],
     PodDeletion: [QUICK, ANSWERS],
@@ -384,23 +384,26 @@ describe('counterexamples', () => {
     ],
   }
 
-  test.each(FAULT_KINDS)('the printed steps of %s fail again, at the same time', (kind) => {
-    const [steps, expectations] = BREAKS[kind]
-    const reproduces = (seed: number, max: number) => {
-      const found = check(`${steps}, runs: 200, faults: {kinds: [${kind}], max: ${max}}, ${expectations}`, WEB, {
-        seed,
+  test.each([...DEFAULT_FAULT_KINDS, 'StaleKubeletRestart'] as const)(
+    'the printed steps of %s fail again, at the same time',
+    (kind) => {
+      const [steps, expectations] = BREAKS[kind]!
+      const reproduces = (seed: number, max: number) => {
+        const found = check(`${steps}, runs: 200, faults: {kinds: [${kind}], max: ${max}}, ${expectations}`, WEB, {
+          seed,
+        })
+        const printed = found.text.match(/(?<=^ +- )\{after.*/gm)!
+        const printedSeed = Number(/--seed (\d+)/.exec(found.text)![1])
+        const again = once(`steps: [${printed.join(', ')}], ${expectations}`, WEB, { seed: printedSeed })
+        expect(printed.join()).toContain(`fault: ${kind}`)
+        expect(again.counterexample).toEqual(found.counterexample)
+      }
+      fc.assert(fc.property(fc.integer({ min: 1, max: 1000 }), fc.integer({ min: 1, max: 3 }), reproduces), {
+        numRuns: 1,
+        seed: 1,
       })
-      const printed = found.text.match(/(?<=^ +- )\{after.*/gm)!
-      const printedSeed = Number(/--seed (\d+)/.exec(found.text)![1])
-      const again = once(`steps: [${printed.join(', ')}], ${expectations}`, WEB, { seed: printedSeed })
-      expect(printed.join()).toContain(`fault: ${kind}`)
-      expect(again.counterexample).toEqual(found.counterexample)
-    }
-    fc.assert(fc.property(fc.integer({ min: 1, max: 1000 }), fc.integer({ min: 1, max: 3 }), reproduces), {
-      numRuns: 1,
-      seed: 1,
-    })
-  })
+    },
+  )
 
   test('a Pod name from a later seed reproduces without --seed', () => {
     const [step] = check(`faults: {kinds: [PodDeletion]}, ${ANSWERS}`, WEB, { seed: 3 }).counterexample!.steps

@@ -60,7 +60,7 @@ const step = z.strictObject({
 })
 
 const faults = z.strictObject({
-  kinds: field(z.array(faultKind), 'The kinds of fault. By default, all but `StaleKubeletRestart`.', [
+  kinds: field(z.array(faultKind), 'The kinds of fault. By default, all that are not opt-in.', [
     'NodeCrash',
     'PodDeletion',
   ]),

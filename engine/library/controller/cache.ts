@@ -8,17 +8,9 @@ import { controllerOf, type Key, type KubeObject, keyFor, type ResourceName } fr
 import type { ServedKind } from '../../api/schema.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
 import { expandStored } from '../../apiserver/compact-form.ts'
-import { indexRules } from '../../apiserver/indexes.ts'
 import type { ControllerState } from '../../client/informer.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import {
-  applyChange,
-  collectionOf,
-  type LoggedChange,
-  objectChangesSince,
-  type Store,
-  withoutChangeLog,
-} from '../../etcd/store.ts'
+import { collectionOf, type LoggedChange, type Store } from '../../etcd/store.ts'
 import { stringifyJson } from '../../std/int64.ts'
 import { getSorted, setSorted } from '../../std/sorted.ts'
 import { fail, isRecord, valueText } from '../arguments.ts'
@@ -32,15 +24,6 @@ export const informerKey = (resource: ResourceName): string => `informer ${resou
 
 export const stalledAt = (state: ControllerState, resource: ResourceName): Store | undefined =>
   getSorted(state.savedStates, informerKey(resource)) as Store | undefined
-
-/** The store at an earlier revision; undefined if that has been compacted. */
-export function rewind(store: Store, revision: number): Store | undefined {
-  const collections = objectChangesSince(store, revision)?.reduceRight(
-    (later, { resource, key, before }) => applyChange(later, indexRules, resource, key, before),
-    store.collections,
-  )
-  return collections && { ...withoutChangeLog(store), revision, collections }
-}
 
 /** A world whose API server returns the cached objects of one resource. */
 export function withCachedObjects(world: World, state: ControllerState, resource: ResourceName, synced: Store): World {

@@ -5,6 +5,7 @@
  * Upstream: sigs.k8s.io/controller-runtime/pkg/internal/controller
  * Left out: concurrent reconciles, leader election and the periodic resync.
  */
+
 import { type Key, nameOf, namespaceOf } from '../../api/object.ts'
 import {
   addWork,
@@ -19,6 +20,7 @@ import { takeKey } from '../../client/workqueue.ts'
 import type { ControllerFact, InformerFact } from '../../cluster/fact.ts'
 import { isCrashing } from '../../cluster/faults/lost-requests.ts'
 import { cancelScheduledFacts } from '../../cluster/faults/machine-faults.ts'
+import { rewind, staleStoreFor } from '../../cluster/faults/stale-store.ts'
 import { requestLatency } from '../../cluster/latency.ts'
 import { sendWatchEvents } from '../../cluster/watch-dispatch.ts'
 import { atOf, controllerStateOf, scheduleFact, storeOf, type World, withController } from '../../cluster/world.ts'
@@ -26,7 +28,7 @@ import { changesByListing, emptyStore, type LoggedChange, withoutChangeLog } fro
 import { deleteSorted, getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
 import { DURATION, either, fail, isRecord, millisOf, OBJECT, optional, requireFields, STRING } from '../arguments.ts'
 import { isApiError } from './api-error.ts'
-import { informerKey, keysFor, rewind, stalledAt } from './cache.ts'
+import { informerKey, keysFor, stalledAt, watchedResources } from './cache.ts'
 import { clientOf, newSession, readerOf, type Session } from './client.ts'
 import { SYNCHRONOUS } from './define.ts'
 import type { ControllerDefinition, ReconcileResult } from './types.ts'
@@ -164,7 +166,7 @@ function onInformerFact(
 ): World {
   const [client, store] = [definition.name, storeOf(world)]
   if (fact.type === 'cache/rewound') {
-    const old = rewind(store, Math.min(fact.revision, store.revision))
+    const old = staleStoreFor(store, watchedResources(world, definition), fact.revision)
     if (!old) return world
     const faults = { ...world.faults, stalledWatches: setSorted(world.faults.stalledWatches, client, true as const) }
     const restarted = { ...cancelScheduledFacts(world, client), faults }

@@ -3,7 +3,13 @@
  * their methods, so they combine with those of the user's copy. The published types refer to the user's copy.
  */
 import fc, { type Arbitrary } from 'fast-check'
-import { DEFAULT_FAULT_KINDS, FAULT_KINDS, targetTypeOf } from '../../search/faults/catalogue.ts'
+import {
+  DEFAULT_FAULT_KINDS,
+  FAULT_KINDS,
+  hasDuration,
+  type TargetType,
+  targetTypeOf,
+} from '../../search/faults/catalogue.ts'
 import { DURATION, fail, integer, millisOf, requireKnown, requireOptions, STRINGS, type } from '../arguments.ts'
 import type { Fault, FaultKind, FaultOptions, PlanOptions, PlanStep } from './fault-types.ts'
 
@@ -16,7 +22,12 @@ const MAX_INDEX = 999
 /** Undefined if the options leave no target. */
 function targets(kind: FaultKind, { nodes, controllers }: FaultOptions): Arbitrary<string | number> | undefined {
   const pairs = nodes?.flatMap((one, index) => nodes.slice(index + 1).map((other) => `${one} ${other}`))
-  const names = { node: nodes, 'pair of nodes': pairs, controller: controllers, Pod: undefined }[targetTypeOf(kind)]
+  const byType: Partial<Record<TargetType, readonly string[] | undefined>> = {
+    node: nodes,
+    'pair of nodes': pairs,
+    controller: controllers,
+  }
+  const names = byType[targetTypeOf(kind)]
   return !names ? fc.nat(MAX_INDEX) : names.length > 0 ? fc.constantFrom(...names) : undefined
 }
 
@@ -27,7 +38,7 @@ function faultArbitrary(call: string, options: FaultOptions): Arbitrary<Fault> {
     const target = targets(fault, options)
     if (!target && options.kinds) fail(`${call}: ${fault} needs two nodes. Add one to the option "nodes".`)
     if (!target) return []
-    if (targetTypeOf(fault) === 'Pod') return [target.map((target) => ({ fault, target }))]
+    if (!hasDuration(fault)) return [target.map((target) => ({ fault, target }))]
     return [fc.tuple(target, duration).map(([target, duration]) => ({ fault, target, duration }))]
   })
   return fc.oneof(...choices)

@@ -1,17 +1,8 @@
 /** Faults and plans as plain data, which fast-check can generate, shrink and print. */
+import type { FaultKind } from '../../search/faults/fault.ts'
 import type { Duration } from '../types.ts'
 
-/** The faults of a `kind: Check`. */
-export type FaultKind =
-  | 'NodeCrash'
-  | 'NodeDrain'
-  | 'PodDeletion'
-  | 'ContainerCrash'
-  | 'NetworkPartition'
-  | 'ControllerCrash'
-  | 'KubeletCrash'
-  | 'WatchDelay'
-  | 'StaleKubeletRestart'
+export type { FaultKind }
 
 export interface Fault {
   readonly fault: FaultKind
@@ -21,7 +12,7 @@ export interface Fault {
    */
   readonly target: string | number
   /**
-   * The time until the fault ends. Faults on a Pod ignore it.
+   * The time until the fault ends. Faults that happen once, such as `PodDeletion`, ignore it.
    * @defaultValue '10s'
    */
   readonly duration?: Duration | undefined
@@ -36,11 +27,11 @@ export interface Command {
 export type PlanStep = (Fault | Command) & { readonly after?: Duration | undefined }
 
 export interface FaultOptions {
-  /** By default, all kinds but `StaleKubeletRestart`. */
+  /** By default, all kinds that are not opt-in. */
   readonly kinds?: readonly FaultKind[] | undefined
   /** The targets of faults on nodes. By default, all nodes. */
   readonly nodes?: readonly string[] | undefined
-  /** The targets of `ControllerCrash` and `WatchDelay`. By default, all controllers and the scheduler. */
+  /** The targets of faults on controllers. By default, all controllers and the scheduler. */
   readonly controllers?: readonly string[] | undefined
   /** @defaultValue '2m' */
   readonly maxDuration?: Duration | undefined

@@ -1,17 +1,17 @@
 /** Injects a `Fault`: validates it, chooses its target and schedules its end. */
 
 import { act } from '../../cluster/run.ts'
-import { scheduleFact, storeOf, type World } from '../../cluster/world.ts'
-import { getObject } from '../../etcd/store.ts'
+import type { World } from '../../cluster/world.ts'
 import {
   FAULT_KINDS,
   hasDuration,
   injectionFacts,
   type Fault as ResolvedFault,
-  recoveryFacts,
+  scheduleRecovery,
   targetsOf,
   targetTypeOf,
 } from '../../search/faults/catalogue.ts'
+import { findTarget } from '../../search/faults/find-target.ts'
 import { formatDuration } from '../../std/duration.ts'
 import {
   DURATION,
@@ -37,8 +37,12 @@ export const FAULT_FIELDS: Fields = {
 function namedTarget(call: string, world: World, { fault }: Fault, target: string): string {
   const targetType = targetTypeOf(fault)
   if (targetType === 'Pod') {
-    const key = target.includes('/') ? target : `default/${target}`
-    return getObject(storeOf(world), 'pods', key) ? key : fail(`${call}: there is no Pod ${key}.`)
+    const isSelector = target.includes('=')
+    const pod = isSelector || target.includes('/') ? target : `default/${target}`
+    return (
+      findTarget(world, { fault, target: pod }) ??
+      fail(`${call}: there is no Pod ${isSelector ? 'with the labels ' : ''}${pod}.`)
+    )
   }
   if (targetType !== 'pair of nodes') requireKnown(call, targetType, target, targetsOf(world, fault))
   else if (target.split(' ').length !== 2 || new Set(target.split(' ')).size !== 2)
@@ -57,9 +61,6 @@ export function resolveFault(call: string, world: World, given: Fault): Resolved
   const targets = targetsOf(world, fault)
   return targets.length === 0 ? undefined : { fault, target: targets[choice % targets.length]!, duration }
 }
-
-export const scheduleRecovery = (world: World, fault: ResolvedFault): World =>
-  recoveryFacts(fault).reduce((next, fact) => scheduleFact(next, fault.duration, fact), world)
 
 export function injectFault(world: World, given: Fault): World {
   const fault = resolveFault('inject', world, given)
