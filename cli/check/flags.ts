@@ -1,4 +1,5 @@
 /** The flags of `kubefold check`, and how their values are read. */
+
 import { GROUPS, LINTS } from '../../engine/check/lints/lints.ts'
 import { similarName } from '../../engine/check/manifests/similar-name.ts'
 import { SCENARIO_NAMES, type ScenarioName } from '../../engine/check/scenarios/result.ts'
@@ -6,6 +7,7 @@ import { isReleaseName, RELEASE_NAME_RULE } from '../../engine/check/sources/rel
 import { MAX_RUNS } from '../../engine/check/spec/check-file.ts'
 import { type KubernetesVersion, parseKubernetesVersion, VERSION_RANGE } from '../../engine/check/versions/version.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
+import { KUBERNETES_SERIES } from '../../engine/std/kubernetes-version.ts'
 import type { Millis } from '../../engine/std/time.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 import { CACHE_FLAG, NETWORK_FLAGS } from '../fetch/flags.ts'
@@ -27,7 +29,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   environment: { value: 'NAME', help: 'Check only what Flux or Argo CD deploys to this cluster.' },
   'kubernetes-version': {
     value: 'VERSION',
-    help: `Check against the API of this version, from ${VERSION_RANGE}. Behavior stays that of v1.36.`,
+    help: `Check against the API of this version, from ${VERSION_RANGE}. Behavior stays that of v${KUBERNETES_SERIES}.`,
   },
   static: { help: 'Only decode, validate and lint. Nothing is simulated, and Checks are not run.' },
   config: { value: 'FILE', completion: 'file', help: 'The Config to use instead of the nearest kubefold.yaml.' },

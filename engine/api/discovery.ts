@@ -7,6 +7,7 @@
 
 import { encodeBase64 } from '../std/base64.ts'
 import { sha256 } from '../std/digests.ts'
+import { KUBERNETES_MINOR, KUBERNETES_VERSION } from '../std/kubernetes-version.ts'
 import type { ServedKind, Subresource } from './schema.ts'
 import { allServed, joinGroupVersion } from './schema-table.ts'
 
@@ -161,12 +162,12 @@ export function aggregatedDiscovery(
 /** `/version` */
 export const serverVersion = (): Json => ({
   major: '1',
-  minor: '36',
+  minor: String(KUBERNETES_MINOR),
   emulationMajor: '1',
-  emulationMinor: '36',
+  emulationMinor: String(KUBERNETES_MINOR),
   minCompatibilityMajor: '1',
-  minCompatibilityMinor: '35',
-  gitVersion: 'v1.36.3',
+  minCompatibilityMinor: String(KUBERNETES_MINOR - 1),
+  gitVersion: KUBERNETES_VERSION,
   gitCommit: '0000000000000000000000000000000000000000',
   gitTreeState: 'clean',
   buildDate: '2026-01-01T00:00:00Z',

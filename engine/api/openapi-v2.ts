@@ -4,6 +4,7 @@
  * Upstream: k8s.io/kube-openapi/pkg/schemaconv, pkg/handler
  * Left out: request and response bodies, parameter descriptions.
  */
+import { KUBERNETES_SERIES } from '../std/kubernetes-version.ts'
 import { type OpenApiDocument, openapiDocument } from './openapi.ts'
 import type { ServedKind } from './schema.ts'
 import { allServed } from './schema-table.ts'
@@ -83,7 +84,7 @@ export function openapiV2Document(kinds: readonly ServedKind[] = allServed()): J
   const all = (part: (document: OpenApiDocument) => Json) => Object.assign({}, ...documents.map(part)) as Json
   return {
     swagger: '2.0',
-    info: { title: 'Kubernetes', version: '1.36' },
+    info: { title: 'Kubernetes', version: KUBERNETES_SERIES },
     paths: Object.fromEntries(
       Object.entries(all(({ paths }) => paths)).map(([path, item]) => [path, convertPath(item)]),
     ),

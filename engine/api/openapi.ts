@@ -5,7 +5,9 @@
  * Upstream: k8s.io/kube-openapi/pkg/builder3
  * Left out: descriptions of operations and parameters; explicit `x-kubernetes-list-type: atomic`, which is the default.
  */
+
 import { sha256 } from '../std/digests.ts'
+import { KUBERNETES_SERIES } from '../std/kubernetes-version.ts'
 import { descriptionOf } from './descriptions.ts'
 import type { Field, FieldType, Scalar, ServedKind, TypeName } from './schema.ts'
 import { allServed, joinGroupVersion, subresourceType, typeOf } from './schema-table.ts'
@@ -334,7 +336,7 @@ export function openapiDocument(
   if (kinds.length === 0) return undefined
   return {
     openapi: '3.0.0',
-    info: { title: 'Kubernetes', version: '1.36' },
+    info: { title: 'Kubernetes', version: KUBERNETES_SERIES },
     paths: Object.fromEntries(kinds.flatMap(pathsOf)),
     components: { schemas: schemasOf(kinds, all) },
   }

@@ -16,6 +16,7 @@ import { suggestions } from '../kubectl/suggest.ts'
 import { catchTemplateError, catchTemplateOrLimitError, fail, isTemplateError } from '../lang/go-template/errors.ts'
 import { optionError, subcommandError } from '../shell/options/not-modelled.ts'
 import { goQuote } from '../std/go-text.ts'
+import { KUBERNETES_SERIES } from '../std/kubernetes-version.ts'
 import { own } from '../std/own.ts'
 import { CHART_COMMANDS } from './commands/charts.ts'
 import { INSPECT_COMMANDS } from './commands/inspect.ts'
@@ -31,7 +32,7 @@ const version = ({ flags, session }: HelmContext): void =>
     session,
     flags.on('short')
       ? `${VERSION}\n`
-      : `version.BuildInfo{Version:"${VERSION}", GitCommit:"", GitTreeState:"clean", GoVersion:"go1.26.3", KubeClientVersion:"v1.36"}\n`,
+      : `version.BuildInfo{Version:"${VERSION}", GitCommit:"", GitTreeState:"clean", GoVersion:"go1.26.3", KubeClientVersion:"v${KUBERNETES_SERIES}"}\n`,
   )
 
 function environment({ args, session, flags }: HelmContext): void {

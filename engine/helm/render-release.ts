@@ -3,12 +3,14 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/action/action.go, pkg/cli/values/options.go
  */
+
 import { discover, groupVersion, pathOf, resourceForKind } from '../kubectl/discovery.ts'
 import { isKubectlError } from '../kubectl/errors.ts'
 import { readFile } from '../kubectl/paths.ts'
 import { functions } from '../lang/go-template/call.ts'
 import { catchTemplateError, fail, isTemplateError, rejectInput } from '../lang/go-template/errors.ts'
 import { isMap, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../lang/go-template/values.ts'
+import { KUBERNETES_SERIES } from '../std/kubernetes-version.ts'
 import { type Chart, type Files, readValues } from './chart/chart.ts'
 import { mergeMaps, type Table } from './chart/coalesce.ts'
 import { coalesceValues, missingDependencies, processDependencies } from './chart/dependencies.ts'
@@ -96,13 +98,13 @@ export function capabilitiesWith(
       GitCommit: '3e5ed4bb52cdc2b6984150f9ae4b97fd441b52f9',
       GitTreeState: 'clean',
       GoVersion: 'go1.26.3',
-      KubeClientVersion: 'v1.36',
+      KubeClientVersion: `v${KUBERNETES_SERIES}`,
     },
   }
 }
 
 /** The Kubernetes version that `helm template` assumes. */
-export const DEFAULT_KUBE_VERSION = 'v1.36.0'
+export const DEFAULT_KUBE_VERSION = `v${KUBERNETES_SERIES}.0`
 
 const defaultCapabilities = (ctx: HelmContext): Value => {
   const { flags } = ctx

@@ -9,6 +9,7 @@ import { goQuote } from '../std/go-text.ts'
 import { stringifyJson, unpackInteger } from '../std/int64.ts'
 import type { JsonObject, JsonValue } from '../std/json-value.ts'
 import { jsonAtPath, toPlainJson } from '../std/json-value.ts'
+import { KUBERNETES_VERSION } from '../std/kubernetes-version.ts'
 import type { Client, HttpRequest, HttpResponse, RequestHeaders } from './client.ts'
 import type { Resource } from './discovery.ts'
 import { isKubectlError, type KubectlError, kubectlError, messageOf, serverError } from './errors.ts'
@@ -72,14 +73,12 @@ export const ACCEPT_TABLE =
 /** The Accept header of typed clients. Upstream uses protobuf, which carries the same data. */
 export const ACCEPT_TYPED = 'application/json'
 
-const VERSION = 'v1.36.3'
-
 function headersOf(session: Session, options: RestRequest, connection: Connection): RequestHeaders {
   return {
     accept: options.accept ?? 'application/json',
     ...(options.contentType && { 'content-type': options.contentType }),
     ...(!session.agent && { 'kubectl-command': session.commandPath }),
-    'user-agent': session.agent ?? `kubectl/${VERSION} (linux/amd64) kubernetes/0000000`,
+    'user-agent': session.agent ?? `kubectl/${KUBERNETES_VERSION} (linux/amd64) kubernetes/0000000`,
     ...(options.streams && { connection: 'Upgrade', upgrade: 'websocket' }),
     ...connection.impersonation,
   }

@@ -10,6 +10,7 @@ import { cpuQuantity } from '../api/quantity-units.ts'
 import type { Node } from '../api/types.generated.ts'
 import { UNINITIALIZED } from '../kinds/core/node/node.ts'
 import { memoize } from '../std/cache.ts'
+import { KUBERNETES_VERSION } from '../std/kubernetes-version.ts'
 import type { Millis } from '../std/time.ts'
 import { timestamp } from '../std/time.ts'
 import { bytesOf, pressureOn, settingsOf } from './kubelet/eviction/state.ts'
@@ -155,7 +156,7 @@ export const mutableStatus = ({
     kernelVersion: identity.kernelVersion,
     osImage: identity.osImage,
     containerRuntimeVersion: `${runtime}://${RUNTIMES[runtime].version}`,
-    kubeletVersion: kubelet.version ?? 'v1.36.3',
+    kubeletVersion: kubelet.version ?? KUBERNETES_VERSION,
     kubeProxyVersion: '',
     operatingSystem: labels['kubernetes.io/os'] ?? 'linux',
     architecture: labels['kubernetes.io/arch'] ?? 'amd64',

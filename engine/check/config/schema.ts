@@ -1,5 +1,7 @@
 /** The schema of `kubefold.yaml`. The JSON Schema and the tables of docs/config.md are generated from it. */
+
 import { z } from 'zod'
+import { KUBERNETES_SERIES } from '../../std/kubernetes-version.ts'
 import { choiceProblem, GROUPS, LINTS } from '../lints/lints.ts'
 import { SCENARIO_NAMES } from '../scenarios/result.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
@@ -45,7 +47,7 @@ const kubernetesVersion = z
 
 const cluster = z.strictObject({
   version: kubernetesVersion.nullish().meta({
-    description: `The Kubernetes version, from ${VERSION_RANGE}, against whose API the manifests are checked and charts are rendered. Behavior is always that of v1.36.`,
+    description: `The Kubernetes version, from ${VERSION_RANGE}, against whose API the manifests are checked and charts are rendered. Behavior is always that of v${KUBERNETES_SERIES}.`,
     examples: ['v1.32'],
   }),
   nodes: nodePools.nullish().meta({

@@ -3,6 +3,7 @@
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, joinGroupVersion } from '../../api/schema-table.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
+import { KUBERNETES_SERIES } from '../../std/kubernetes-version.ts'
 import { own } from '../../std/own.ts'
 import type { Finding } from './finding.ts'
 import { findingAt, groupOf, kindOf, nameOf } from './identity.ts'
@@ -75,7 +76,7 @@ export function unknownKindFinding(manifest: Manifest, defined: readonly ServedK
       rule: RULE,
       message: 'this is the configuration file of a program, not an API object, so it was skipped',
     })
-  if (isMeantAsBuiltIn(manifest)) return notServed(manifest, allServed(), 'Kubernetes v1.36')
+  if (isMeantAsBuiltIn(manifest)) return notServed(manifest, allServed(), `Kubernetes v${KUBERNETES_SERIES}`)
   const inGroup = defined.filter(({ group }) => group === groupOf(manifest))
   const isDefined = inGroup.some(({ kind }) => kind === kindOf(manifest) || isMisspelling(kind, kindOf(manifest)))
   if (isDefined) return notServed(manifest, inGroup, 'its CustomResourceDefinition')

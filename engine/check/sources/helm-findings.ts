@@ -1,6 +1,8 @@
 /** Maps the paths and errors that Helm reports to the files of a chart. */
+
 import type { Chart } from '../../helm/chart/chart.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
+import { KUBERNETES_SERIES } from '../../std/kubernetes-version.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { notChecked } from './application.ts'
 import type { Absent } from './chart-cache.ts'
@@ -143,8 +145,7 @@ function placeOfFault(source: Source, chart: Chart | undefined, fault: string): 
 }
 
 function incompatibleVersion({ path, kubeVersion }: Source, place: Place, cause: string): Finding {
-  const unknown =
-    "Give your cluster's version with --kubernetes-version, or widen kubeVersion if the chart supports v1.36."
+  const unknown = `Give your cluster's version with --kubernetes-version, or widen kubeVersion if the chart supports v${KUBERNETES_SERIES}.`
   if (kubeVersion === undefined) return notChecked(RULE, place, `${path} was not checked: ${cause}`, unknown)
   const fix = `Use a version of the chart that supports ${kubeVersion}, or widen its kubeVersion.`
   return { severity: 'error', rule: RULE, place, message: `Helm cannot render ${path}: ${cause}`, fix }

@@ -1,4 +1,5 @@
 /** The Kubernetes version of the user's cluster, as `--kubernetes-version` and `cluster.version` give it. */
+import { KUBERNETES_MINOR } from '../../std/kubernetes-version.ts'
 
 export interface KubernetesVersion {
   readonly minor: number
@@ -10,7 +11,7 @@ export const OLDEST_MINOR = 30
 export const NEWEST_MINOR = 38
 
 /** The version whose behavior is simulated. */
-export const SIMULATED_MINOR = 36
+export const SIMULATED_MINOR: number = KUBERNETES_MINOR
 
 export const minorText = (minor: number): string => `v1.${minor}`
 

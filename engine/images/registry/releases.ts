@@ -4,9 +4,10 @@
  * Upstream: https://dl.k8s.io/release/stable.txt, cmd/kubeadm/app/constants
  * Left out: behavior of earlier releases. A cluster reports its version but behaves like the latest.
  */
+import { KUBERNETES_VERSION } from '../../std/kubernetes-version.ts'
 import { own } from '../../std/own.ts'
 
-export const LATEST = 'v1.36.3'
+export const LATEST = KUBERNETES_VERSION
 
 interface Series {
   /** The latest patch number. */

@@ -1,6 +1,8 @@
 /** `kubectl version`: prints the client and server versions. */
+
 import { goJsonOf } from '../../std/go-value.ts'
 import { isMap, type JsonObject } from '../../std/json-value.ts'
+import { KUBERNETES_MINOR, KUBERNETES_VERSION } from '../../std/kubernetes-version.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { isKubectlError, kubectlError } from '../errors.ts'
@@ -8,8 +10,8 @@ import { requestObject, writeStdout } from '../session.ts'
 
 const CLIENT_VERSION: JsonObject = {
   major: '1',
-  minor: '36',
-  gitVersion: 'v1.36.3',
+  minor: String(KUBERNETES_MINOR),
+  gitVersion: KUBERNETES_VERSION,
   gitCommit: '0000000000000000000000000000000000000000',
   gitTreeState: 'clean',
   buildDate: '2026-01-01T00:00:00Z',

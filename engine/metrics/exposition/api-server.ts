@@ -6,10 +6,12 @@
  * Left out: request counts (`apiserver_request_total`) and latencies; watch, admission, authentication and etcd
  * metrics; requested deprecated APIs other than Endpoints.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import type { APIService, PriorityLevelConfiguration, Service, ServiceCIDR } from '../../api/types.generated.ts'
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
+import { KUBERNETES_MINOR, KUBERNETES_SERIES, KUBERNETES_VERSION } from '../../std/kubernetes-version.ts'
 import { byLabel, gauge, type MetricFamily } from './prometheus.ts'
 
 export type ObjectLister = (resource: string) => readonly KubeObject[]
@@ -41,7 +43,12 @@ const SEATS = '[BETA] Nominal number of execution seats configured for each prio
 
 const VERSION =
   '[ALPHA] Provides the compatibility version info of the component. The component label is the name of the component, usually kube, but is relevant for aggregated-apiservers.'
-const VERSIONS = { binary: '1.36.3', component: 'kube', emulation: '1.36', min_compat: '1.35' }
+const VERSIONS = {
+  binary: KUBERNETES_VERSION.slice(1),
+  component: 'kube',
+  emulation: KUBERNETES_SERIES,
+  min_compat: `1.${KUBERNETES_MINOR - 1}`,
+}
 
 const DEPRECATED =
   '[STABLE] Gauge of deprecated APIs that have been requested, broken out by API group, version, resource, subresource, and removed_release.'

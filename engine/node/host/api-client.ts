@@ -14,6 +14,7 @@ import { memoizeByString } from '../../std/cache.ts'
 import { tryObject } from '../../std/foreign-data.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { isMap, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { KUBERNETES_VERSION } from '../../std/kubernetes-version.ts'
 import { parseYaml } from '../../std/yaml.ts'
 
 export type Fetch = (host: string, port: number, request: HttpRequest) => HttpResponse | FetchFailure
@@ -71,7 +72,7 @@ export function callApi(
     method,
     path,
     headers: [
-      ['User-Agent', 'kubeadm/v1.36.3'],
+      ['User-Agent', `kubeadm/${KUBERNETES_VERSION}`],
       ['Content-Type', type],
       ...(token ? [['Authorization', `Bearer ${token}`] as const] : []),
     ],

@@ -6,6 +6,7 @@
  */
 
 import { type CommandFlag, commandFlags } from '../../std/command-flags.ts'
+import { KUBERNETES_SERIES } from '../../std/kubernetes-version.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import type { Machine } from '../machine-state.ts'
 import { fileOn, filesBelow } from './files.ts'
@@ -62,7 +63,7 @@ export const exitStatusOf = (problem: string): string => (problem.startsWith(EXE
 
 /** Only the flags of v1.36 are known, so an older kubelet accepts any flag. */
 function unknownFlag(machine: Machine, flags: readonly CommandFlag[]): string | undefined {
-  if (!parsePackages(textOf(machine, DPKG_STATUS)).kubelet.version.includes('1.36.')) return undefined
+  if (!parsePackages(textOf(machine, DPKG_STATUS)).kubelet.version.includes(`${KUBERNETES_SERIES}.`)) return undefined
   const known = KUBELET_FLAG_NAMES.split(/\s+/)
   return flags.find(({ name }) => !known.includes(name))?.name
 }

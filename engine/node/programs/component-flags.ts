@@ -10,6 +10,7 @@ import { SWITCHABLE_PLUGINS } from '../../apiserver/admission/plugins.ts'
 import type { ProgramOutput } from '../../images/program.ts'
 import { type CommandFlag, commandFlags } from '../../std/command-flags.ts'
 import { klogLine } from '../../std/klog.ts'
+import { KUBERNETES_SERIES } from '../../std/kubernetes-version.ts'
 import { own } from '../../std/own.ts'
 import { part } from '../../std/part.ts'
 import { EPOCH } from '../../std/time.ts'
@@ -84,8 +85,11 @@ function unmodelledFlags(host: NodeHost, modelled: string, flags: readonly Comma
   ]
 }
 
-/** The versions whose flags are known. */
-const KNOWN_VERSION = /\/(?:kube-(?:apiserver|controller-manager|scheduler):v1\.36|etcd:3\.6)\./
+/** Only the flags of the simulated version, and of its etcd, are known. */
+const KNOWN_IMAGES = [
+  ...['apiserver', 'controller-manager', 'scheduler'].map((name) => `/kube-${name}:v${KUBERNETES_SERIES}.`),
+  '/etcd:3.6.',
+]
 
 function unknownFlagExit(component: string, flags: readonly CommandFlag[]): ProgramOutput | undefined {
   const known = own(knownFlags().KNOWN_FLAGS, component)!.split(/\s+/)
@@ -106,7 +110,7 @@ function checkFlags(host: NodeHost): ProgramOutput | undefined {
   const flags = commandFlags(host.argv.slice(1))
   const ignored = unmodelledFlags(host, modelled, flags.flatMap(withoutModelledPlugins))
   if (ignored.length === 0) return undefined
-  const exit = KNOWN_VERSION.test(image) ? unknownFlagExit(component, flags) : undefined
+  const exit = KNOWN_IMAGES.some((prefix) => image.includes(prefix)) ? unknownFlagExit(component, flags) : undefined
   if (exit) return exit
   const message = `kubefold does not model these flags of ${component} and ignores them: ${ignored.join(', ')}`
   recordEvent(ctx, pod.pod, 'Warning', 'NotModelled', message)

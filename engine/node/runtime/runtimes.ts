@@ -4,6 +4,7 @@
  * Upstream: containerd, Mirantis/cri-dockerd, cri-o/cri-o
  * Left out: Docker's and CRI-O's own wording of pull and start errors; containerd's is used for all three.
  */
+import { KUBERNETES_SERIES } from '../../std/kubernetes-version.ts'
 
 /** The name that a runtime reports. It is also the scheme of its container IDs. */
 export type RuntimeName = 'containerd' | 'docker' | 'cri-o'
@@ -19,7 +20,7 @@ export interface Runtime {
 export const RUNTIMES: Readonly<Record<RuntimeName, Runtime>> = {
   containerd: { version: '2.4.2', endpoint: 'unix:///var/run/containerd/containerd.sock', scope: 'cri-containerd' },
   docker: { version: '28.2.2', endpoint: 'unix:///var/run/cri-dockerd.sock', scope: 'docker' },
-  'cri-o': { version: '1.36.0', endpoint: 'unix:///var/run/crio/crio.sock', scope: 'crio' },
+  'cri-o': { version: `${KUBERNETES_SERIES}.0`, endpoint: 'unix:///var/run/crio/crio.sock', scope: 'crio' },
 }
 
 /** The runtime of a machine or a container. */

@@ -5,10 +5,12 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply/applyset.go, applyset_pruner.go
  * Left out: the deprecated contains-group-resources annotation.
  */
+
 import { encodeBase64 } from '../../../std/base64.ts'
 import { sha256 } from '../../../std/digests.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { isList, type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
+import { KUBERNETES_VERSION } from '../../../std/kubernetes-version.ts'
 import type { Invocation } from '../../command.ts'
 import { mapAt, textAt } from '../../describe/format.ts'
 import { groupKind, groupVersion, type Resource, resourceFor, resourceForKind, resourceName } from '../../discovery.ts'
@@ -154,7 +156,7 @@ function updateParent(
         annotations: {
           [NAMESPACES]: listText(additionalNamespaces),
           [KINDS]: listText(scope.kinds),
-          [TOOLING]: `${TOOL}/v1.36.3`,
+          [TOOLING]: `${TOOL}/${KUBERNETES_VERSION}`,
         },
       },
     },

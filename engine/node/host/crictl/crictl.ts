@@ -9,6 +9,7 @@
 
 import { type Command, type CommandHost, isFileFailure, type ShellFiles } from '../../../shell/command.ts'
 import { END_OF_INPUT } from '../../../std/control-keys.ts'
+import { KUBERNETES_SERIES } from '../../../std/kubernetes-version.ts'
 import { emptySorted } from '../../../std/sorted.ts'
 import type { Machine } from '../../machine-state.ts'
 import { recordOf, storeRecord } from '../../node-context.ts'
@@ -91,7 +92,7 @@ function runSubcommand(host: NodeHost, runtime: RuntimeName, [name = '', ...args
 function start(host: NodeHost, { argv, environment, files }: CommandHost): AttachmentStep {
   const line = parseCommandLine(argv.slice(1), GLOBAL_FLAGS)
   if (typeof line === 'string') return usageError(line)
-  if (line.flags.has('version')) return [null, printText('crictl version v1.36.0\n')]
+  if (line.flags.has('version')) return [null, printText(`crictl version v${KUBERNETES_SERIES}.0\n`)]
   const { machine } = host.kernel().ctx
   const given = valueOf(line.flags, 'runtime-endpoint') ?? environment.CONTAINER_RUNTIME_ENDPOINT
   const endpoint = (given ?? configuredEndpoint(machine, files)).replace(/^\//, 'unix:///')

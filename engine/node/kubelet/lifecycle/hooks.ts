@@ -4,8 +4,10 @@
  * Upstream: pkg/kubelet/lifecycle/handlers.go
  * Left out: TLS, redirects and the `host` field of httpGet handlers.
  */
+
 import type { LifecycleHandler } from '../../../api/types.generated.ts'
 import { isFetchFailure } from '../../../images/program.ts'
+import { KUBERNETES_SERIES } from '../../../std/kubernetes-version.ts'
 import { seconds } from '../../../std/time.ts'
 import type { HookName } from '../../fact.ts'
 import type { NodeContext } from '../../node-context.ts'
@@ -83,7 +85,7 @@ function runHttpHandler(
   const request = {
     method: 'GET',
     path: path ?? '/',
-    headers: requestHeaders(httpHeaders, 'kube-lifecycle/1.36', ['Accept-Encoding', 'gzip']),
+    headers: requestHeaders(httpHeaders, `kube-lifecycle/${KUBERNETES_SERIES}`, ['Accept-Encoding', 'gzip']),
     body: '',
     remote: `${sourceAddressOf(ctx, record)}:40000`,
     local: `${ip}:${number}`,

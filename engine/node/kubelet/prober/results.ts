@@ -1,6 +1,8 @@
 /** Probe results, and the helpers that the HTTP, TCP, gRPC and exec probes share. */
+
 import type { HTTPHeader, Probe } from '../../../api/types.generated.ts'
 import { hexId } from '../../../std/hex-id.ts'
+import { KUBERNETES_SERIES } from '../../../std/kubernetes-version.ts'
 import type { Millis } from '../../../std/time.ts'
 import { gatewayOf } from '../../network/cni/flannel.ts'
 import { type NodeContext, scheduleAt } from '../../node-context.ts'
@@ -50,7 +52,7 @@ export function scheduleProbeResult(
   })
 }
 
-export const USER_AGENT = ['User-Agent', 'kube-probe/1.36'] as const
+export const USER_AGENT = ['User-Agent', `kube-probe/${KUBERNETES_SERIES}`] as const
 
 type Header = readonly [name: string, value: string]
 
