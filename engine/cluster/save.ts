@@ -2,7 +2,9 @@
  * Saves a world as JSON and loads it again. Versions of the store share most of their structure, so every object that occurs more
  * than once is written once and referred to by number. The envelope names the format, and older formats are migrated on loading.
  */
+
 import { memoize } from '../std/cache.ts'
+import { withAddedControllers } from './migrations/added-controllers.ts'
 import { toFormat6 } from './migrations/format-6/migrate.ts'
 import type { World } from './world.ts'
 
@@ -160,5 +162,5 @@ export function worldFromNodes(format: string, nodes: readonly unknown[]): World
   if (!migrate) return `This world was saved as "${format}"; this version reads "${FORMAT}".`
   if (!isWellFormed(nodes)) return CHANGED
   const world = migrate(restore(nodes)) as Partial<World> | undefined
-  return isWorld(world) ? world : NOT_A_WORLD
+  return isWorld(world) ? withAddedControllers(world) : NOT_A_WORLD
 }

@@ -40,6 +40,7 @@ import { replicationControllerController } from './replication/controller.ts'
 import { resourceClaimController } from './resourceclaim/controller.ts'
 import { resourceQuotaController } from './resourcequota/controller.ts'
 import { QUOTA_RESOURCES } from './resourcequota/tracked-resources.ts'
+import { requireRoles } from './roles.ts'
 import { rootCaPublisher, serviceAccountController } from './serviceaccount/controller.ts'
 import { tokensController } from './serviceaccount/tokens-controller.ts'
 import { serviceCidrController } from './servicecidrs/controller.ts'
@@ -61,7 +62,7 @@ import {
 const CLAIMS = 'persistentvolumeclaims'
 const VOLUMES = 'persistentvolumes'
 
-export const controllers: readonly Controller[] = withUniformShape<Controller>([
+const REGISTRY: readonly Controller[] = withUniformShape<Controller>([
   deploymentController,
   replicaSetController,
   skipWhileIdle(daemonSetController, 'daemonsets.apps', {
@@ -147,3 +148,5 @@ export const controllers: readonly Controller[] = withUniformShape<Controller>([
   }),
   garbageCollector,
 ])
+
+export const controllers: readonly Controller[] = requireRoles(REGISTRY)

@@ -2,8 +2,10 @@
  * Creates bootstrap objects on first access. The startup requests are replayed at their original time and reserved
  * revisions, so the result is the same as if they had run at startup.
  */
-import type { ResourceName } from '../../api/object.ts'
+
+import { type KubeObject, keyFor, type ResourceName } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
+import { getObject } from '../../etcd/store.ts'
 import { dispatch } from '../dispatch.ts'
 import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, ROLE_BINDINGS, ROLES } from '../rbac.ts'
 import type { User } from '../request.ts'
@@ -55,4 +57,22 @@ export function withBootstrapObjects(
       next = replayRequest(next, startup, index + 1, at)
   const { revision, changeLog } = store
   return { ...next, ...(hasDynamicAdmission && { hasDynamicAdmission }), store: { ...next.store, revision, changeLog } }
+}
+
+/**
+ * Creates the bootstrap objects with these names now, for a server whose other bootstrap objects were created by an earlier
+ * release. Objects that exist, and resources that have not been accessed yet, are left alone.
+ */
+export function withStartupObjectsNamed(server: ApiServer, names: readonly string[], at: ServerContext): ApiServer {
+  const { hasDynamicAdmission, ...withoutAdmission } = server
+  const isNeeded = ({ verb, resource, namespace, body }: StartupRequest): boolean => {
+    const name = (body as Partial<KubeObject> | undefined)?.metadata?.name ?? ''
+    if (verb !== 'create' || !names.includes(name) || !server.bootstrap?.written.includes(resource)) return false
+    return !getObject(server.store, resource, keyFor(namespace, name))
+  }
+  const needed = startupRequests(at).filter(isNeeded)
+  if (needed.length === 0) return server
+  const create = (next: ApiServer, startup: StartupRequest): ApiServer =>
+    dispatch(next, { ...startup, user: API_SERVER, ...TRUSTED }, at)[0]
+  return { ...needed.reduce(create, withoutAdmission), ...(hasDynamicAdmission && { hasDynamicAdmission }) }
 }
