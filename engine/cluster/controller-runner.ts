@@ -105,7 +105,7 @@ function restartOnStaleCache(world: World, client: string, revision: number | un
   const stalledWatches = setSorted(world.faults.stalledWatches, client, true as const)
   const isWork = (fact: Fact): boolean => 'client' in fact && fact.client === client && !fact.type.startsWith('watch/')
   const restarted = { ...world, agenda: withoutItems(world.agenda, isWork), faults: { ...world.faults, stalledWatches } }
-  return wakeWorkers(restarted, client, { ...listed, behind: staleCacheAt(stale) })
+  return wakeWorkers(restarted, client, { ...listed, staleCache: staleCacheAt(stale) })
 }
 
 /** Schedules each newly batched key for the end of the endpoint batch period. */

@@ -104,9 +104,9 @@ function checkServerVersion(session: Session): KubectlError | 'same' {
   const response = send(session, { method: 'GET', path: '/version', query: { timeout: '32s' } })
   if (isKubectlError(response)) return kubectlError(`couldn't read version from server: ${messageOf(response)}`)
   const served = String(jsonAtPath(response.body, 'gitVersion'))
-  return served === VERSION
+  return served === KUBERNETES_VERSION
     ? 'same'
-    : kubectlError(`server version (${goQuote(served)}) differs from client version (${goQuote(VERSION)})`)
+    : kubectlError(`server version (${goQuote(served)}) differs from client version (${goQuote(KUBERNETES_VERSION)})`)
 }
 
 /** With --match-server-version, checks the server's version before the first request. */

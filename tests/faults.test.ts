@@ -1,0 +1,181 @@
+/** Every fault of the catalogue can be injected through every front end, and docs/faults.md lists them all. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { OPERATIONS } from '../cli/ctl/operations.ts'
+import { liveWorld } from '../cli/live-world.ts'
+import { scheduleIncidents } from '../engine/check/grading/background-activity.ts'
+import { type Exercise, readExercise } from '../engine/check/grading/exercise.ts'
+import { runUntil } from '../engine/cluster/run.ts'
+import type { World } from '../engine/cluster/world.ts'
+import { type Cluster, check, cluster, clusterFrom, faults } from '../engine/index.ts'
+import { FAULT_KINDS, type FaultKind, hasDuration, targetTypeOf } from '../engine/search/faults/catalogue.ts'
+import { FAULT_DEFINITIONS } from '../engine/search/faults/definitions.ts'
+import { getSorted, hasSorted } from '../engine/std/sorted.ts'
+
+const WEB = `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {nodeName: node-2, containers: [{name: web, image: "nginx:1.27"}]}}`
+const CONTROLLER = 'replicaset-controller'
+
+const plain = cluster({ nodes: 2 })
+plain.apply(WEB)
+plain.advance('20s')
+const inCloud = cluster({ nodes: 1, cloud: true })
+const withControlPlane = cluster({ nodes: 1, controlPlanes: 2 })
+
+const TARGETS = {
+  node: [plain, 'node-1'],
+  'pair of nodes': [plain, 'node-1 node-2'],
+  Pod: [plain, 'default/web'],
+  controller: [plain, CONTROLLER],
+  'control plane component': [withControlPlane, 'kube-scheduler'],
+  'cloud provider': [inCloud, 'cloud'],
+  'cloud instance': [inCloud, 'node-1'],
+} as const
+
+const web = (world: World) => clusterFrom(world).get('pod', 'web')
+const isStalled = ({ faults }: World) => hasSorted(faults.stalledWatches, CONTROLLER)
+const lossOf = ({ faults }: World) => JSON.stringify(getSorted(faults.pendingLosses, CONTROLLER) ?? '')
+
+/** What is true while the fault is in effect, and not before. */
+const EFFECTS: Record<FaultKind, (world: World) => unknown> = {
+  NodeCrash: ({ faults }) => hasSorted(faults.down, 'node-1'),
+  NodeDrain: (world) => clusterFrom(world).get('node', 'node-1')!.spec.unschedulable,
+  PodDeletion: (world) => !web(world) || web(world)!.metadata.deletionTimestamp,
+  ContainerCrash: (world) => web(world)!.status.containerStatuses![0]!.restartCount,
+  NetworkPartition: ({ faults }) => faults.cutLinks.size,
+  ControllerCrash: ({ faults }) => hasSorted(faults.down, CONTROLLER),
+  KubeletCrash: ({ machines }) => !getSorted(machines, 'node-1')!.kubelet.running,
+  WatchDelay: isStalled,
+  StaleKubeletRestart: ({ faults }) => faults.staleLists?.size,
+  WatchDrop: isStalled,
+  RequestLoss: (world) => lossOf(world).includes('false'),
+  ResponseLoss: (world) => lossOf(world).includes('true'),
+  StaleControllerRestart: isStalled,
+  LeaderCrash: (world) =>
+    clusterFrom(world)
+      .list('pods', { labelSelector: 'component=kube-scheduler' })
+      .some(({ status }) => status.containerStatuses?.[0]?.restartCount),
+  LeaderPartition: ({ faults }) => faults.cutLinks.size,
+  CloudApiOutage: ({ cloud }) => cloud!.failure,
+  LoadBalancerDelay: ({ cloud }) => cloud!.slowness === 20_000,
+  InstanceDeletion: ({ cloud }) => cloud!.machines.size === 0,
+}
+
+const durationOf = <Duration>(fault: FaultKind, duration: Duration) => (hasDuration(fault) ? { duration } : {})
+
+function callCtl(base: Cluster, query: Record<string, string>) {
+  const live = liveWorld(base.world(), 0)
+  const call = { query: new URLSearchParams(query), body: '', isCancelled: () => false }
+  const error = OPERATIONS.get('inject')!.run({ live, speed: 0, closeStreams: () => {} }, call)
+  const world = live.now()
+  live.stop()
+  return { error, world }
+}
+
+const FRONT_ENDS: Record<string, (base: Cluster, fault: FaultKind, target: string) => World> = {
+  'the library': (base, fault, target) => {
+    const [generated] = fc.sample(faults({ kinds: [fault] }), { seed: 1, numRuns: 1 })
+    const { inject, world } = base.fork()
+    inject({ ...generated!, target, ...durationOf(fault, '20s') })
+    return world()
+  },
+  'an exercise': (base, fault, target) => {
+    const incidents = JSON.stringify([{ at: 1, fault, target, ...durationOf(fault, 20) }])
+    const exercise = readExercise(
+      `id: a/b\nscene: {traffic: {url: "http://web", minutes: 1, everySeconds: 1}, incidents: ${incidents}}\ntasks: {a: {check: {availability: 100}}}`,
+    )
+    expect(exercise).toHaveProperty('incidents')
+    return scheduleIncidents(base.world(), (exercise as Exercise).incidents)
+  },
+  'kubefold ctl': (base, fault, target) => {
+    const { error, world } = callCtl(base, { fault, target, ...durationOf(fault, '20s') })
+    expect(error).toBeUndefined()
+    return world
+  },
+}
+
+describe.each(Object.entries(FRONT_ENDS))('%s', (_name, inject) => {
+  test.each(FAULT_KINDS)('injects %s, and ends it if it lasts', (fault) => {
+    const [base, target] = TARGETS[targetTypeOf(fault)]
+    const isActive = (world: World) => Boolean(EFFECTS[fault](world))
+    expect(isActive(base.world())).toBe(false)
+    const injected = inject(base, fault, target)
+    const during = runUntil(injected, isActive, injected.now + 90_000)
+    expect(isActive(during)).toBe(true)
+    const after = clusterFrom(during)
+    if (hasDuration(fault)) after.advance('21s')
+    expect(isActive(after.world())).toBe(!hasDuration(fault))
+  })
+})
+
+test('a Check injects every fault, or says that its cluster has no target for it', () => {
+  const steps = FAULT_KINDS.map((fault) => ({ fault, target: TARGETS[targetTypeOf(fault)][1] }))
+  const isPossible = ({ fault }: { fault: FaultKind }) => TARGETS[targetTypeOf(fault)][0] === plain
+  const reportOf = (listed: readonly object[]) => {
+    const spec = {
+      lints: { all: 'off' },
+      nodes: [{ count: 2 }],
+      steps: listed,
+      expect: [{ never: 'namespaces.size() > 4' }],
+    }
+    const file = JSON.stringify({ apiVersion: 'kubefold/v1', kind: 'Check', metadata: { name: 'a' }, spec })
+    return JSON.stringify(check(`${file}\n---\n${WEB}`))
+  }
+  const last = (step: { fault: FaultKind }) => Number(step.fault === 'PodDeletion')
+  const possible = steps.filter(isPossible).sort((one, other) => last(one) - last(other))
+  const report = reportOf([...possible, { run: 'kubectl create namespace end' }])
+  for (const { fault, target } of possible) expect(report).toContain(`${fault} on ${target}`)
+  for (const step of steps.filter((one) => !isPossible(one)))
+    expect(reportOf([step])).toContain(`${step.fault} cannot be injected: there is no ${targetTypeOf(step.fault)}`)
+})
+
+test('a built-in controller that restarts on a stale cache acts on the old state, and recovers', () => {
+  const { run, inject, advance, list } = plain.fork()
+  run('kubectl create deployment api --image=nginx:1.27')
+  advance('20s')
+  inject({ fault: 'StaleControllerRestart', target: CONTROLLER, duration: '10s' })
+  advance('5s')
+  expect(list('pods', { labelSelector: 'app=api' })).toHaveLength(2)
+  advance('1m')
+  expect(list('pods', { labelSelector: 'app=api' })).toHaveLength(1)
+})
+
+test.each([
+  [{ fault: 'NodeCrush', target: 'node-1' }, /Did you mean "NodeCrash"/],
+  [{ fault: 'NodeCrash', target: 'node1' }, /Did you mean "node-1"/],
+  [{ fault: 'NodeCrash', target: 'node-1', duration: '5' }, /invalid duration "5"/],
+  [{ fault: 'PodDeletion', target: 'web', duration: '5s' }, /PodDeletion happens once/],
+  [{ fault: 'CloudApiOutage', target: 'cloud' }, /the cluster has no cloud provider/],
+])('kubefold ctl rejects %j', (query, message) =>
+  expect(callCtl(plain, query).error).toMatchObject({ message: expect.stringMatching(message) }),
+)
+
+const code = (names: readonly string[] = []) => names.map((name) => `\`${name}\``).join(', ')
+
+function withTable(page: string, marker: string, [header, ...rows]: readonly (readonly string[])[]) {
+  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |\n`
+  const table = `${line(header!)}|${'---|'.repeat(header!.length)}\n${rows.map(line).join('')}`
+  return page.replace(new RegExp(`(<!-- ${marker} -->\\n)(\\|.*\\n)*`), `$1${table}`)
+}
+
+test('docs/faults.md is current (update it with `vitest run tests/faults --update`)', () => {
+  const definitions = Object.entries(FAULT_DEFINITIONS)
+  const catalogue = definitions.map(([name, { targetType, isInstant, isOptIn, description }]) => [
+    code([name]),
+    targetType,
+    isInstant ? 'no' : 'yes',
+    isOptIn ? 'yes' : 'no',
+    description,
+  ])
+  const names = definitions
+    .map(([name, { shorthands, explorePoints, aliases }]) => [[name], shorthands, explorePoints, aliases].map(code))
+    .filter(([, ...others]) => others.some(Boolean))
+  const page = readFileSync(join(import.meta.dirname, '../docs/faults.md'), 'utf8')
+  const withCatalogue = withTable(page, 'catalogue', [
+    ['Fault', 'Target', 'Duration', 'Opt-in', 'Effect'],
+    ...catalogue,
+  ])
+  const header = ['Fault', 'Shorthands', 'Fault points of `explore`', 'Earlier names in Checks']
+  return expect(withTable(withCatalogue, 'names', [header, ...names])).toMatchFileSnapshot('../docs/faults.md')
+})
