@@ -9,7 +9,7 @@ import { scheduleIncidents } from '../engine/check/grading/background-activity.t
 import { type Exercise, readExercise } from '../engine/check/grading/exercise.ts'
 import { runUntil } from '../engine/cluster/run.ts'
 import type { World } from '../engine/cluster/world.ts'
-import { type Cluster, check, cluster, clusterFrom, faults } from '../engine/index.ts'
+import { type Cluster, check, cluster, clusterFrom, defineController, explore, faults } from '../engine/index.ts'
 import { FAULT_KINDS, type FaultKind, hasDuration, targetTypeOf } from '../engine/search/faults/catalogue.ts'
 import { FAULT_DEFINITIONS } from '../engine/search/faults/definitions.ts'
 import { getSorted, hasSorted } from '../engine/std/sorted.ts'
@@ -128,6 +128,29 @@ test('a Check injects every fault, or says that its cluster has no target for it
   for (const { fault, target } of possible) expect(report).toContain(`${fault} on ${target}`)
   for (const step of steps.filter((one) => !isPossible(one)))
     expect(reportOf([step])).toContain(`${step.fault} cannot be injected: there is no ${targetTypeOf(step.fault)}`)
+})
+
+test('explore injects every fault', () => {
+  const marker = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'default' } }
+  const writer = defineController({
+    name: 'writer',
+    for: 'secrets',
+    reconcile: ({ name }, { client }) => void (name === 'a' && client.patch(marker, marker, 'apply')),
+  })
+  const create = ({ apply }: Cluster) => apply(`${WEB}\n---\n{apiVersion: v1, kind: Secret, metadata: {name: a}}`)
+  const clusters = new Map([
+    [plain, { nodes: 2 }],
+    [inCloud, { nodes: 2, cloud: true }],
+    [withControlPlane, { nodes: 2, controlPlanes: 1 }],
+  ])
+  for (const [base, options] of clusters) {
+    const faultTypes = FAULT_KINDS.filter((kind) => TARGETS[targetTypeOf(kind)][0] === base)
+    const report = explore({ controllers: [writer], cluster: options, steps: { create }, faultTypes })
+    const fired = report.faults.filter((count) => count.fired > 0).map(({ type }) => type)
+    expect(fired.sort(), report.text).toEqual(
+      faultTypes.flatMap((kind) => FAULT_DEFINITIONS[kind].explorePoints ?? kind).sort(),
+    )
+  }
 })
 
 test('a built-in controller that restarts on a stale cache acts on the old state, and recovers', () => {

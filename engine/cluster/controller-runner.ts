@@ -104,7 +104,11 @@ function restartOnStaleCache(world: World, client: string, revision: number | un
   const listed = deliverWatchEvents(restartedControllerState(), definition, false, stale, atOf(world))
   const stalledWatches = setSorted(world.faults.stalledWatches, client, true as const)
   const isWork = (fact: Fact): boolean => 'client' in fact && fact.client === client && !fact.type.startsWith('watch/')
-  const restarted = { ...world, agenda: withoutItems(world.agenda, isWork), faults: { ...world.faults, stalledWatches } }
+  const restarted = {
+    ...world,
+    agenda: withoutItems(world.agenda, isWork),
+    faults: { ...world.faults, stalledWatches },
+  }
   return wakeWorkers(restarted, client, { ...listed, staleCache: staleCacheAt(stale) })
 }
 

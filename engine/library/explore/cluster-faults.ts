@@ -1,5 +1,7 @@
-/** Chooses the faults of nodes, Pods and built-in components in the random runs of `explore`. */
+/** Chooses the faults of nodes, Pods and built-in components in the runs of `explore`. */
+
 import fc from 'fast-check'
+import { explorePointsOf, FAULT_KINDS, targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'
 import { draw, pick } from '../../std/draw.ts'
 import type { ClusterFault, ExploreOptions } from './types.ts'
 
@@ -19,4 +21,29 @@ export function randomClusterFaults(
     after: Math.floor(drawn('delay', ordinal) ** 2 * MAX_DELAY),
     ...fault,
   }))
+}
+
+/**
+ * The runs for the faults in `faultTypes` that have no fault points of their own: one for each step and each target. A fault on
+ * a controller is aimed at the controllers under test, and one on a Pod waits until the step's Pods exist.
+ */
+export function clusterFaultPoints(
+  { faultTypes = [], controllers, steps }: ExploreOptions,
+  worldAfter: (step: string) => World,
+): readonly ClusterFault[] {
+  const kinds = FAULT_KINDS.filter((kind) => faultTypes.includes(kind) && explorePointsOf(kind).length === 0)
+  return kinds.flatMap((fault) => {
+    const type = targetTypeOf(fault)
+    const targetsAfter = (step: string): readonly (string | number)[] => {
+      if (type === 'controller') return controllers.map(({ name }) => name)
+      return targetsOf(worldAfter(step), fault).map((_name, index) => index)
+    }
+    const delay = type === 'Pod' ? { after: MAX_DELAY } : {}
+    const points = Object.keys(steps).flatMap((step) =>
+      targetsAfter(step).map((target) => ({ step, ...delay, fault, target })),
+    )
+    return points.length > 0
+      ? points
+      : fail(`explore: ${fault} cannot be injected, because the cluster has no ${type}.`)
+  })
 }

@@ -4,6 +4,7 @@
  */
 
 import { type Executor, IN_ORDER } from '../../check/executor.ts'
+import { explorePointsOf, FAULT_KINDS, type FaultKind, isFaultKind } from '../../search/faults/catalogue.ts'
 import { descriptionOfProperty, indexProperties } from '../../search/property.ts'
 import { simplify } from '../../search/shrink.ts'
 import { draw, pick } from '../../std/draw.ts'
@@ -11,7 +12,7 @@ import { fail } from '../arguments.ts'
 import { cluster } from '../cluster.ts'
 import { sourcesOf } from '../controller/define.ts'
 import { resolveResource } from '../resources.ts'
-import { randomClusterFaults } from './cluster-faults.ts'
+import { clusterFaultPoints, randomClusterFaults } from './cluster-faults.ts'
 import { FAULT_TYPES, faultPoints, sample } from './fault-points.ts'
 import { MAX_FAILURES, type RankedFailure, type SearchPart } from './merge.ts'
 import { requireExploreOptions, stepsOf, validPlan } from './options.ts'
@@ -105,7 +106,8 @@ const failureOf = ({ verdict, plan, recording }: ExploreRun, { start }: Scenario
 
 /** What the report needs of a run. It is plain data, so another thread can compute it. */
 interface Outcome {
-  readonly fired: readonly ControllerFault[]
+  /** The types of the controller faults, and the kinds of the cluster faults, that were injected. */
+  readonly fired: readonly string[]
   readonly covered: readonly string[]
   readonly comparisons: number
   readonly hasFailed: boolean
@@ -113,7 +115,7 @@ interface Outcome {
 }
 
 const outcomeOf = ({ plan, recording, checkpoints, verdict }: ExploreRun): Outcome => ({
-  fired: [...recording.fired],
+  fired: [...[...recording.fired].map(({ type }) => type), ...recording.injectedKinds],
   covered: [...recording.properties.covered],
   comparisons: faultCount(plan) > 0 ? checkpoints.size : 0,
   hasFailed: verdict !== undefined,
@@ -125,7 +127,7 @@ interface Findings {
   readonly failures: readonly RankedFailure[]
   /** One more than the number of the last random run that was done. */
   readonly randomRuns?: number
-  readonly points: readonly ControllerFault[]
+  readonly points: readonly (ControllerFault | { readonly type: FaultKind })[]
   readonly isExhaustive: boolean
 }
 
@@ -153,7 +155,6 @@ function search(scenario: Scenario, { executor, countsBaseline }: Sharing): Find
   const { faultTypes = FAULT_TYPES, maxRuns = DEFAULT_MAX_RUNS, randomRuns = 0, seed = 1 } = options
   const [steps, execute] = [Object.keys(options.steps), runnerOf(scenario)]
   const [outcomes, failures] = [[] as Outcome[], [] as RankedFailure[]]
-  const attempt = (faults: readonly ControllerFault[]): Outcome => outcomeOf(execute({ steps, faults }))
   const report = ({ symptom }: Outcome, rank: number, plan: ExplorePlan): void => {
     if (symptom === undefined || failures.some((one) => one.symptom === symptom) || failures.length >= MAX_FAILURES)
       return
@@ -165,14 +166,21 @@ function search(scenario: Scenario, { executor, countsBaseline }: Sharing): Find
   report(outcomeOf(baseline), -1, baseline.plan)
   if (baseline.verdict) return { outcomes, failures, points: [], isExhaustive: true }
   requireActivity(baseline, options)
-  const points = faultPoints(baseline, options.controllers).filter(({ type }) => faultTypes.includes(type))
-  const singles = sample(points, maxRuns)
+  const pointTypes = faultTypes.flatMap((name) => (isFaultKind(name) ? explorePointsOf(name) : name))
+  const controllerPoints = faultPoints(baseline, options.controllers).filter(({ type }) => pointTypes.includes(type))
+  const clusterPoints = clusterFaultPoints(options, (step) => baseline.checkpoints.get(step)!.world)
+  const points = [...controllerPoints, ...clusterPoints.map(({ fault }) => ({ type: fault }))]
+  const singles = sample(controllerPoints, maxRuns)
+  const singlePlans = [
+    ...singles.map((fault) => planOf(steps, [fault])),
+    ...clusterPoints.slice(0, maxRuns - singles.length).map((fault) => planOf(steps, [], [fault])),
+  ]
   const known: Outcome[] = []
-  const single = (index: number): Outcome => (known[index] ??= attempt([singles[index]!]))
-  for (const [index, outcome] of executor.results({ id: 0, count: singles.length, compute: single })) {
+  const single = (index: number): Outcome => (known[index] ??= outcomeOf(execute(singlePlans[index]!)))
+  for (const [index, outcome] of executor.results({ id: 0, count: singlePlans.length, compute: single })) {
     known[index] = outcome
     outcomes.push(outcome)
-    report(outcome, index, planOf(steps, [singles[index]!]))
+    report(outcome, index, singlePlans[index]!)
   }
   // A shard or a helper thread first does the runs with one fault that it has left to others.
   const harmless = randomRuns > 0 ? singles.filter((_fault, index) => !single(index).hasFailed) : []
@@ -188,7 +196,7 @@ function search(scenario: Scenario, { executor, countsBaseline }: Sharing): Find
   })) {
     done = index + 1
     outcomes.push(outcome)
-    report(outcome, singles.length + index, randomPlan(index))
+    report(outcome, singlePlans.length + index, randomPlan(index))
   }
   return { outcomes, failures, points, isExhaustive: points.length <= maxRuns, randomRuns: done }
 }
@@ -200,8 +208,8 @@ function replay(scenario: Scenario, plan: ExplorePlan): Findings {
 }
 
 function reportOf({ outcomes, failures, points, isExhaustive }: Findings, options: ExploreOptions): ExploreReport {
-  const faults = FAULT_TYPES.map((type) => {
-    const fired = outcomes.filter((outcome) => outcome.fired.some((fault) => fault.type === type))
+  const faults = [...FAULT_TYPES, ...FAULT_KINDS].map((type) => {
+    const fired = outcomes.filter((outcome) => outcome.fired.includes(type))
     const failed = fired.filter(({ hasFailed }) => hasFailed).length
     return { type, points: points.filter((point) => point.type === type).length, fired: fired.length, failed }
   })

@@ -1,4 +1,5 @@
 /** Validates the options of `explore`, and a plan to replay. */
+import { FAULT_KINDS } from '../../search/faults/catalogue.ts'
 import {
   ARRAY,
   DURATION,
@@ -43,7 +44,8 @@ export function requireExploreOptions(options: ExploreOptions): void {
   for (const controller of options.controllers) defineController(controller)
   for (const [name, step] of Object.entries(options.steps)) requireType(`explore: the step "${name}"`, step, FUNCTION)
   requireProperties('explore', options.invariants ?? [])
-  for (const name of options.faultTypes ?? []) requireKnown('explore', 'fault type', name, FAULT_TYPES)
+  for (const name of options.faultTypes ?? [])
+    requireKnown('explore', 'fault type', name, [...FAULT_KINDS, ...FAULT_TYPES])
   if (options.faults && options.randomRuns === undefined && options.replay === undefined)
     fail('explore: the option "faults" applies to random runs. Set "randomRuns".')
   if (options.cluster && 'controllers' in options.cluster)

@@ -5,6 +5,7 @@ import type { Fact } from '../../cluster/fact.ts'
 import { act } from '../../cluster/run.ts'
 import { scheduleFact, type World } from '../../cluster/world.ts'
 import type { LoggedChange } from '../../etcd/store.ts'
+import type { FaultKind } from '../../search/faults/fault.ts'
 import type { PropertyIndex } from '../../search/property.ts'
 import { type PropertyRun, startRun } from '../../search/property-run.ts'
 import { moveTo } from '../../search/runner.ts'
@@ -47,6 +48,8 @@ export interface Recording {
   /** The faults that have not been injected yet. */
   readonly pending: Set<ControllerFault>
   readonly fired: Set<ControllerFault>
+  /** The kinds of the cluster faults that found a target. */
+  readonly injectedKinds: Set<FaultKind>
   /** Checks the invariants. It is fed from inside the reducer, because a step advances the world itself. */
   properties: PropertyRun
 }
@@ -57,7 +60,7 @@ export const newRecording = (
   faults: readonly ControllerFault[],
 ): Recording => ({
   ...{ lines: [], steps: [], deletions: [], cachedReads: new Map() },
-  ...{ pending: new Set(faults), fired: new Set(), properties: startRun(invariants, world) },
+  ...{ pending: new Set(faults), fired: new Set(), injectedKinds: new Set(), properties: startRun(invariants, world) },
 })
 
 /** The timeline ends at the first violation of an invariant. */

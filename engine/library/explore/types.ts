@@ -2,7 +2,7 @@
 
 import type { Arbitrary } from 'fast-check'
 import type { ControllerDefinition } from '../controller/types.ts'
-import type { Fault } from '../properties/fault-types.ts'
+import type { Fault, FaultKind } from '../properties/fault-types.ts'
 import type { Property } from '../properties/types.ts'
 import type { KubernetesObject } from '../resource-types.ts'
 import type { Cluster, ClusterOptions, Duration } from '../types.ts'
@@ -26,8 +26,11 @@ export interface ExploreOptions {
    * the object out of the comparison.
    */
   readonly mask?: ((object: KubernetesObject) => unknown) | undefined
-  /** The types of fault to inject. By default, all. */
-  readonly faultTypes?: readonly ControllerFault['type'][] | undefined
+  /**
+   * The faults to inject.
+   * @defaultValue ['ControllerCrash', 'WatchDelay', 'WatchDrop', 'StaleControllerRestart']
+   */
+  readonly faultTypes?: readonly (FaultKind | ControllerFault['type'])[] | undefined
   /**
    * The number of further runs, each with two or three faults chosen at random.
    * @defaultValue 0
@@ -85,7 +88,8 @@ export interface ExploreFailure {
 }
 
 export interface FaultCount {
-  readonly type: ControllerFault['type']
+  /** A type of fault point, or the name of a fault that is tried after each step. */
+  readonly type: ControllerFault['type'] | FaultKind
   /** The number of points at which the fault-free run allows this fault. */
   readonly points: number
   /** The number of runs in which it was injected. */

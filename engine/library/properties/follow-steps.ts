@@ -1,10 +1,10 @@
 /** Takes the steps of a user's plan, for `verify` and for the cluster faults of `explore`. */
-import { injectionFacts } from '../../search/faults/catalogue.ts'
+import { injectionFacts, scheduleRecovery } from '../../search/faults/catalogue.ts'
 import { timedFrom } from '../../search/plan.ts'
 import { advance, followPlan, perform, type Run } from '../../search/runner.ts'
 import { millisOf, NAME, OBJECT, requireFields, requireType } from '../arguments.ts'
 import type { PlanStep } from './fault-types.ts'
-import { faultText, resolveFault, scheduleRecovery } from './inject.ts'
+import { faultText, resolveFault } from './inject.ts'
 
 /**
  * Advances the run through the steps, and on to the end of the last fault.
