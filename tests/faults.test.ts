@@ -58,7 +58,7 @@ const EFFECTS: Record<FaultKind, (world: World) => unknown> = {
       .some(({ status }) => status.containerStatuses?.[0]?.restartCount),
   LeaderPartition: ({ faults }) => faults.cutLinks.size,
   CloudApiOutage: ({ cloud }) => cloud!.failure,
-  LoadBalancerDelay: ({ cloud }) => cloud!.slowness === 20_000,
+  LoadBalancerDelay: ({ cloud }) => cloud!.provisioningTime === 20_000,
   InstanceDeletion: ({ cloud }) => cloud!.machines.size === 0,
 }
 

@@ -67,7 +67,7 @@ export function withStartupObjectsNamed(server: ApiServer, names: readonly strin
   const { hasDynamicAdmission, ...withoutAdmission } = server
   const isNeeded = ({ verb, resource, namespace, body }: StartupRequest): boolean => {
     const name = (body as Partial<KubeObject> | undefined)?.metadata?.name ?? ''
-    if (verb !== 'create' || !names.includes(name) || !server.bootstrap?.written.includes(resource)) return false
+    if (verb !== 'create' || !names.includes(name) || !server.bootstrap?.materialized.includes(resource)) return false
     return !getObject(server.store, resource, keyFor(namespace, name))
   }
   const needed = startupRequests(at).filter(isNeeded)

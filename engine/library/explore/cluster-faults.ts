@@ -1,8 +1,10 @@
 /** Chooses the faults of nodes, Pods and built-in components in the runs of `explore`. */
 
 import fc from 'fast-check'
+import type { World } from '../../cluster/world.ts'
 import { explorePointsOf, FAULT_KINDS, targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'
 import { draw, pick } from '../../std/draw.ts'
+import { fail } from '../arguments.ts'
 import type { ClusterFault, ExploreOptions } from './types.ts'
 
 /** Most of the work that a step causes is done within a few seconds. */

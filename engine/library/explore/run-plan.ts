@@ -4,6 +4,7 @@ import { cancelPendingCrash } from '../../cluster/faults/machine-faults.ts'
 import { act, run, settle } from '../../cluster/run.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
+import type { FaultKind } from '../../search/faults/fault.ts'
 import type { PropertyIndex, PropertyViolation } from '../../search/property.ts'
 import { awaitLiveness } from '../../search/property-run.ts'
 import type { Run } from '../../search/runner.ts'
@@ -167,7 +168,10 @@ function performStep(current: ExploreRun, name: string, step: Step): void {
 function runStep(current: ExploreRun, options: ExploreOptions, name: string): void {
   performStep(current, name, options.steps[name]!)
   const clusterFaults = current.plan.clusterFaults?.flatMap(({ step, ...fault }) => (step === name ? fault : [])) ?? []
-  const noteFault = (text: string): void => note(current.recording, current.world.now, 'FAULT', text)
+  const noteFault = (text: string, kind?: FaultKind): void => {
+    if (kind) current.recording.injectedKinds.add(kind)
+    note(current.recording, current.world.now, 'FAULT', text)
+  }
   if (clusterFaults.length > 0) followSteps(current, clusterFaults, () => 'explore', noteFault)
   current.world = options.controllers.reduce(
     (world, one) => cancelPendingCrash(world, one.name),

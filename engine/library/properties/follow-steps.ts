@@ -3,19 +3,19 @@ import { injectionFacts, scheduleRecovery } from '../../search/faults/catalogue.
 import { timedFrom } from '../../search/plan.ts'
 import { advance, followPlan, perform, type Run } from '../../search/runner.ts'
 import { millisOf, NAME, OBJECT, requireFields, requireType } from '../arguments.ts'
-import type { PlanStep } from './fault-types.ts'
+import type { FaultKind, PlanStep } from './fault-types.ts'
 import { faultText, resolveFault } from './inject.ts'
 
 /**
  * Advances the run through the steps, and on to the end of the last fault.
  * @param callOf Names a step in error messages.
- * @param onStep Receives the description of each step, just before it is taken.
+ * @param onStep Receives the description of each step, and the kind of a fault, just before it is taken.
  */
 export function followSteps(
   run: Run,
   steps: readonly PlanStep[],
   callOf: (position: number) => string,
-  onStep: (text: string) => void,
+  onStep: (text: string, fault?: FaultKind) => void,
 ): void {
   const plan = steps.map((step, position) => {
     const call = callOf(position)
@@ -32,7 +32,7 @@ export function followSteps(
     }
     const fault = resolveFault(call, run.world, action)
     if (!fault) return
-    onStep(faultText(fault))
+    onStep(faultText(fault), fault.fault)
     for (const fact of injectionFacts(run.world, fault)) perform(run, fact)
     run.world = scheduleRecovery(run.world, fault)
     faultsEnd = Math.max(faultsEnd, run.world.now + fault.duration)
