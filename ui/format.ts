@@ -2,7 +2,7 @@
 
 export const shortKey = (key: string): string => key.replace(/^default\//, '')
 
-export function durationText(millis: number): string {
+export function shortDuration(millis: number): string {
   if (millis < 1000) return `${Math.round(millis)} ms`
   if (millis < 120_000) return `${Number((millis / 1000).toFixed(1))} s`
   return `${Number((millis / 60_000).toFixed(1))} min`

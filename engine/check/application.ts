@@ -119,8 +119,15 @@ function validate(manifests: readonly Manifest[], options: ApplicationOptions & 
   const { history, applied, unvalidated, findings, assumptions } = installed
   const built = builtImageFallbacks(planning.input, options).map(({ rule }) => rule)
   const images = { unknownImages: 'stand-in', rules: [...options.environment.config.images, ...built] } as const
-  const scene = { ...lintContext(manifests, options), world: history.world, applied, findings, images, isStatic: true }
-  const lints = findLints(scene, options.lints ?? [])
+  const lintInput = {
+    ...lintContext(manifests, options),
+    world: history.world,
+    applied,
+    findings,
+    images,
+    isStatic: true,
+  }
+  const lints = findLints(lintInput, options.lints ?? [])
   return {
     installation: { history: completeInstall(installed, history.world), planning, options, applied, unvalidated },
     nodes: 0,

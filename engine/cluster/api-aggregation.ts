@@ -119,6 +119,6 @@ export function proxyToApiService(
   }
   const headers = [...headerPairs(http.headers), ...remoteUserHeaders(user)]
   const query: ConnectedCall = { to, request: { path, method, headers, body: String(body) } }
-  const answer = (call?.('proxy', query) as ProxyResponse | Status | undefined) ?? proxyToPod(routes, world, query)[1]
-  return isStatus(answer) ? UNAVAILABLE : { code: answer.code, body: parseJsonOrText(answer.body) as string }
+  const response = (call?.('proxy', query) as ProxyResponse | Status | undefined) ?? proxyToPod(routes, world, query)[1]
+  return isStatus(response) ? UNAVAILABLE : { code: response.code, body: parseJsonOrText(response.body) as string }
 }

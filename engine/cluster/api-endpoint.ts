@@ -177,8 +177,8 @@ export function answerHttp(
 
 /** Like `answerHttp`, and the API server also calls the webhooks and aggregated APIs that run in the cluster. */
 export function answerHttpWithWebhooks(world: World, fact: HttpFact): Served {
-  const answer = (start: World): Served => asFact(start, serveWithCallouts(start, fact))
-  return world.hostWebhooks ? withoutHostCalls(world, answer) : answer(world)
+  const respond = (start: World): Served => asFact(start, serveWithCallouts(start, fact))
+  return world.hostWebhooks ? withoutHostCalls(world, respond) : respond(world)
 }
 
 /**
@@ -191,9 +191,9 @@ export function attemptHttp(
   callKubelet: ServerContext['call'],
   describeColumn?: DescribeColumn,
 ): Attempted<HttpResponse> {
-  const answer = (start: World): Served => asFact(start, serveWithCallouts(start, fact, callKubelet, describeColumn))
-  if (fact.webhooks) return attemptWith(world, fact.webhooks, answer)
-  const [after, result] = answer(world)
+  const respond = (start: World): Served => asFact(start, serveWithCallouts(start, fact, callKubelet, describeColumn))
+  if (fact.webhooks) return attemptWith(world, fact.webhooks, respond)
+  const [after, result] = respond(world)
   const attempt = after.hostWebhooks?.attempt
   return attempt ? { calls: attempt.missing } : { world: after, result }
 }

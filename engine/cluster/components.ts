@@ -62,7 +62,7 @@ export function onRequestArrived(world: World, fact: RequestFact): World {
 function handleRequestWithFaults(world: World, { from, request, tag }: RequestFact): World {
   if (hasSorted(world.faults.down, from) || isCrashing(world, from)) return world
   const lost = loseRequest(world, from)
-  if (lost && !lost.answer) return deliverResponse(lost.world, from, tag, LOST)
+  if (lost && !lost.responseOnly) return deliverResponse(lost.world, from, tag, LOST)
   const [result, response] = executeRequest(lost?.world ?? world, from, request)
   return deliverResponse(countWriteTowardCrash(result, from), from, tag, lost ? LOST : response.body)
 }

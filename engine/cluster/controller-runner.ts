@@ -202,7 +202,7 @@ function executeRequest(
   if (isCrashing(world, client)) return [world, LOST]
   const clientIdentity = identityForCommand(client, command)
   const lost = loseRequest(world, client)
-  if (lost && !lost.answer) return [lost.world, LOST]
+  if (lost && !lost.responseOnly) return [lost.world, LOST]
   const start = lost?.world ?? world
   const [responded, response]: readonly [World, Response] = command.toCloudProvider
     ? network().callCloudProvider(start, command.request)

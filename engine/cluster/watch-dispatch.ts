@@ -52,7 +52,7 @@ interface Watchers {
 const watchersOf = memoizeByString(
   (resource): Watchers => ({
     resource: watchKeyOf(resource),
-    sharedInformers: SHARED_INFORMERS.filter((cohort) => SHARED_INFORMER_WATCHES[cohort]!.includes(resource)),
+    sharedInformers: SHARED_INFORMERS.filter((informer) => SHARED_INFORMER_WATCHES[informer]!.includes(resource)),
     kinds: undefined,
     byChangeMask: new Map(),
   }),
@@ -78,10 +78,12 @@ function matchingControllers(watchers: Watchers, changeMask: number, { collectio
  * Whether the change needs a delivery now. Most Pod changes are status updates that the kubelets and the scheduler
  * ignore; they receive those with the next relevant event. A Lease matters only if it is deleted while its Node exists.
  */
-function needsDelivery(cohort: string, change: LoggedChange, view: View): boolean {
+function needsDelivery(informer: string, change: LoggedChange, view: View): boolean {
   if (change.resource === LEASES)
     return isNodeLeaseDeletion(change) && view.get('nodes', change.before!.metadata.name) !== undefined
-  return change.resource !== 'pods' || (cohort === 'kubelets' ? isRelevantToKubelets(change) : isSchedulerEvent(change))
+  return (
+    change.resource !== 'pods' || (informer === 'kubelets' ? isRelevantToKubelets(change) : isSchedulerEvent(change))
+  )
 }
 
 const isReachable = ({ faults }: World, client: string): boolean =>
@@ -104,10 +106,10 @@ function sendToController(world: World, client: string, state: ControllerState, 
 }
 
 function sendToSharedInformer(world: World, client: string): World {
-  const cohort = getNamed(world.sharedInformers, client)
-  if (!cohort || cohort.delivering || !isReachable(world, client)) return world
-  const sharedInformers = setSorted(world.sharedInformers, client, { ...cohort, delivering: true })
-  return { ...world, sharedInformers, agenda: scheduleDelivery(world, client, cohort.nextSyncAt) }
+  const informer = getNamed(world.sharedInformers, client)
+  if (!informer || informer.delivering || !isReachable(world, client)) return world
+  const sharedInformers = setSorted(world.sharedInformers, client, { ...informer, delivering: true })
+  return { ...world, sharedInformers, agenda: scheduleDelivery(world, client, informer.nextSyncAt) }
 }
 
 /**
@@ -149,8 +151,8 @@ function dispatchChange(
     )
       next = sendToController(next, controller.name, state, cached)
   }
-  for (const cohort of watchers.sharedInformers)
-    if (needsDelivery(cohort, change, view)) next = sendToSharedInformer(next, cohort)
+  for (const informer of watchers.sharedInformers)
+    if (needsDelivery(informer, change, view)) next = sendToSharedInformer(next, informer)
   return next
 }
 

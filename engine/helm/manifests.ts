@@ -91,7 +91,8 @@ export const splitManifests = (text: string): readonly string[] =>
 
 function readManifest(path: string, text: string, aliases: AliasUse = newAliasUse()): Manifest {
   const read = parseYaml(text, { allowsRepeated: true, aliases })
-  if (!read.ok) return fail(`YAML parse error on ${path}: error converting YAML to JSON: yaml: ${read.problem.says}`)
+  if (!read.ok)
+    return fail(`YAML parse error on ${path}: error converting YAML to JSON: yaml: ${read.problem.fullMessage}`)
   if (read.value !== null && !isMap(read.value)) {
     const kind = Array.isArray(read.value) ? 'array' : typeof read.value
     return fail(

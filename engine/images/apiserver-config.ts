@@ -78,7 +78,7 @@ const ENCRYPTION_CONFIGURATION: Struct = {
 
 export function parseEncryptionConfig(text: string): ParseResult<readonly Encryption[]> {
   const parsed = parseYaml(text)
-  if (!parsed.ok) return { problem: `yaml: ${parsed.problem.says}` }
+  if (!parsed.ok) return { problem: `yaml: ${parsed.problem.fullMessage}` }
   const typeError = isMap(parsed.value) && typeErrorIn(parsed.value, ENCRYPTION_CONFIGURATION)
   if (typeError) return { problem: typeError }
   const sections = listAt(parsed.value, 'resources')
@@ -116,7 +116,7 @@ const AUDIT_POLICY: Struct = {
 
 export function parseAuditPolicy(text: string): ParseResult<readonly AuditPolicyRule[]> {
   const parsed = parseYaml(text)
-  if (!parsed.ok) return { problem: `failed decoding: yaml: ${parsed.problem.says}` }
+  if (!parsed.ok) return { problem: `failed decoding: yaml: ${parsed.problem.fullMessage}` }
   const policy = isMap(parsed.value) ? parsed.value : ({} as JsonObject)
   const typeError = typeErrorIn(policy, AUDIT_POLICY)
   if (typeError) return { problem: `failed decoding: ${typeError}` }

@@ -133,7 +133,7 @@ const NO_KUBECONFIG =
 /** Returns the configuration or kube-scheduler's error message. */
 export function parseSchedulerConfig(text: string): ParseResult<JsonObject> {
   const parsed = parseYaml(text)
-  if (!parsed.ok) return { problem: `yaml: ${parsed.problem.says}` }
+  if (!parsed.ok) return { problem: `yaml: ${parsed.problem.fullMessage}` }
   const written = isMap(parsed.value) ? parsed.value : ({} as JsonObject)
   const { apiVersion, kind } = written
   if (!kind) return { problem: `Object 'Kind' is missing in '${text}'` }

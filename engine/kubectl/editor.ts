@@ -113,7 +113,7 @@ function reopenWith(progress: Progress, saved: string, reasons: readonly EditRea
 /** Parses and validates the saved content. Returns an error message if it is invalid. */
 function validateEdited(invocation: Invocation, saved: string): string | undefined {
   const parsed = parseYaml(saved, { allowsRepeated: true })
-  if (!parsed.ok) return `yaml: ${parsed.problem.says}`
+  if (!parsed.ok) return `yaml: ${parsed.problem.fullMessage}`
   const validation = fieldValidationOf(invocation.flags)
   if (isKubectlError(validation)) return messageOf(validation)
   const error = createValidator(invocation.session, validation)(parsed.value, 'edited-file')

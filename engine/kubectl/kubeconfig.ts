@@ -120,7 +120,7 @@ export function readConfigFile(client: Client, file: string): Kubeconfig | Kubec
   const content = client.files.read(absolutePath(client, file))
   if (content === undefined) return undefined
   const parsed = parseYamlCached(typeof content === 'string' ? content : '')
-  if (!parsed.ok) return kubectlError(`error loading config file ${goQuote(file)}: yaml: ${parsed.problem.says}`)
+  if (!parsed.ok) return kubectlError(`error loading config file ${goQuote(file)}: yaml: ${parsed.problem.fullMessage}`)
   for (const section of ['clusters', 'contexts', 'users']) {
     const value = jsonAtPath(parsed.value, section)
     if (typeof value === 'string')

@@ -149,7 +149,9 @@ export function readStream(text: string, source: string, check: DocumentValidato
     }
     const parsed = parseYaml(part.text, { allowsRepeated: true, aliases })
     if (!parsed.ok) {
-      errors.push(kubectlError(`error parsing ${source}: error converting YAML to JSON: yaml: ${parsed.problem.says}`))
+      errors.push(
+        kubectlError(`error parsing ${source}: error converting YAML to JSON: yaml: ${parsed.problem.fullMessage}`),
+      )
       break
     }
     if (parsed.empty || parsed.value === null) continue

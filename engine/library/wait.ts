@@ -1,7 +1,7 @@
 /** `waitFor`, and the explanation of its timeout. */
 
 import { controllerOf, keyOf } from '../api/object.ts'
-import { judge } from '../check/manifests/readiness.ts'
+import { readinessIn } from '../check/manifests/readiness.ts'
 import type { World } from '../cluster/world.ts'
 import { listObjects } from '../etcd/store.ts'
 import { poll } from '../search/runner.ts'
@@ -36,9 +36,9 @@ function unreadyObjects(world: World): readonly string[] {
   return JUDGED.flatMap((resource) =>
     listObjects(world.server.store, resource).flatMap((object) => {
       if (COVERED_BY_OWNER.includes(resource) && controllerOf(object)) return []
-      const verdict = judge(world, resource, keyOf(object))
-      if (verdict.is !== 'not ready') return []
-      return [[`  ${object.kind} ${keyOf(object)}: ${verdict.says}`, ...verdict.why().because].join('\n    ')]
+      const verdict = readinessIn(world, resource, keyOf(object))
+      if (verdict.status !== 'not ready') return []
+      return [[`  ${object.kind} ${keyOf(object)}: ${verdict.message}`, ...verdict.explain().because].join('\n    ')]
     }),
   )
 }

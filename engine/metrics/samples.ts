@@ -69,7 +69,7 @@ const usageOf = ({ milliCpu, bytes }: ResourceUsage) => ({
   memory: formatKibibytes(bytes),
 })
 
-const durationText = (window: Millis): string => `${window / 1000}s`
+const windowText = (window: Millis): string => `${window / 1000}s`
 
 const metadataOf = ({ metadata }: Pod | Node, now: Millis) => ({
   name: metadata.name,
@@ -88,7 +88,7 @@ export function podMetrics(placed: PodOnNode, firstAt: Millis, at: Millis, now: 
       apiVersion: GROUP_VERSION,
       metadata: metadataOf(placed.record.pod, now),
       timestamp: timestamp(at),
-      window: durationText(Math.max(...samples.map(({ window }) => window))),
+      window: windowText(Math.max(...samples.map(({ window }) => window))),
       containers: samples.map(({ name, use }) => ({ name, usage: usageOf(use) })),
     }
   )
@@ -103,7 +103,7 @@ export function nodeMetrics(node: Node, machine: Machine, firstAt: Millis, at: M
     apiVersion: GROUP_VERSION,
     metadata: metadataOf(node, now),
     timestamp: timestamp(at),
-    window: durationText(METRICS_PERIOD),
+    window: windowText(METRICS_PERIOD),
     usage,
   }
 }

@@ -121,11 +121,11 @@ export function reserve(
 ): readonly [Scheduler, Effects] | undefined {
   const served = draBackedResources(pod, view)
   if (served.size === 0 && isReadyToBind(pod, view)) return undefined
-  const facts = getNodeInfo(slice.snapshot, node)!
-  const devices = allocatedClaims(pod, facts, view).map(claimWrite)
-  const written = [...volumeWrites(podVolumesFor(pod, facts, view), node), ...devices]
+  const nodeInfo = getNodeInfo(slice.snapshot, node)!
+  const devices = allocatedClaims(pod, nodeInfo, view).map(claimWrite)
+  const written = [...volumeWrites(podVolumesFor(pod, nodeInfo, view), node), ...devices]
   if (written.length === 0 && isReadyToBind(pod, view)) return [slice, [nominate(pod, node), bind(pod, key, node)]]
-  const { mappings } = buildExtendedClaim(pod, served, facts) ?? {}
+  const { mappings } = buildExtendedClaim(pod, served, nodeInfo) ?? {}
   const reservation = { node, since: view.now, written, ...(mappings && { mappings }) }
   const [reserved, timer] = schedulePoll(slice, key, reservation, POLL_INTERVAL, view.now)
   return [reserved, [nominate(pod, node), ...written.map(write(key)), timer]]

@@ -134,18 +134,18 @@ function evaluateNode(cache: ResultCache, podInfo: PodInfo, nodeState: NodeState
   const { slot, nodeInfo } = nodeState
   const { feasible, normalized, simple } = cache
   const isSuitable = feasible[slot] === nodeInfo
-  const verdict = runFilterPlugins(
+  const status = runFilterPlugins(
     isSuitable ? cache.podDependentFilters : (cache.filters as readonly Filter[]),
     podInfo,
     nodeState,
   )
-  if (verdict) cache.statuses.set(slot, verdict)
-  cache.simpleScores[slot] = verdict ? REJECTED : sumSimpleScores(simple, podInfo, nodeState)
-  if (isSuitable && !verdict) return undefined
-  feasible[slot] = verdict ? undefined : nodeInfo
+  if (status) cache.statuses.set(slot, status)
+  cache.simpleScores[slot] = status ? REJECTED : sumSimpleScores(simple, podInfo, nodeState)
+  if (isSuitable && !status) return undefined
+  feasible[slot] = status ? undefined : nodeInfo
   for (const scorer of normalized)
-    recordScore(cache, scorer, slot, verdict ? UNKNOWN : scorer.plugin.score!(podInfo, nodeState, scorer.preScoreState))
-  return verdict
+    recordScore(cache, scorer, slot, status ? UNKNOWN : scorer.plugin.score!(podInfo, nodeState, scorer.preScoreState))
+  return status
 }
 
 function sumSimpleScores(simple: readonly ActiveScorer[], podInfo: PodInfo, nodeState: NodeState): number {

@@ -56,7 +56,7 @@ export function handleSchedulingFailure(
 }
 
 /** After a failed binding, forgets the assumed Pod and retries it with backoff. */
-export function handleBindingFailure(slice: Scheduler, key: Key, says: string, view: View): Step {
+export function handleBindingFailure(slice: Scheduler, key: Key, message: string, view: View): Step {
   const pod = view.get<Pod>('pods', key)
   const snapshot = forgetPod(slice.snapshot, key)
   if (snapshot === slice.snapshot) return [slice, []]
@@ -69,7 +69,7 @@ export function handleBindingFailure(slice: Scheduler, key: Key, says: string, v
     known,
     newQueuedPod(pod, key, known, view),
     pod,
-    { reason: 'SchedulerError', message: says, unschedulablePlugins: [] },
+    { reason: 'SchedulerError', message, unschedulablePlugins: [] },
     view,
   )
 }

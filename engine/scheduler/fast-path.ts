@@ -16,7 +16,7 @@ export interface Picked {
 export interface ScoreTable {
   /** Each node's score by slot, excluding the count-based score. Negative if the node is infeasible. */
   readonly points: Int32Array
-  /** One more plugin's raw score for each node. `worth` maps a raw score to its final value. */
+  /** One more plugin's raw score for each node. `weightedScores` maps a raw score to its final value. */
   readonly rawScores: Int32Array | undefined
   readonly weightedScores: readonly number[]
   readonly byCount: ByCount | undefined
@@ -38,7 +38,7 @@ function zeros(length: number): Int32Array {
 
 /**
  * The best node for each matching-Pod count. Nodes with equal counts get the same count-based score, so only the best
- * of them can win. `goodness` encodes the remaining score and the tie-break rank in one number.
+ * of them can win. `scores` encodes the remaining score and the tie-break rank in one number.
  */
 interface BestByCount {
   readonly scores: number[]

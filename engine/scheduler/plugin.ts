@@ -53,19 +53,19 @@ export interface Plugin<FilterState = unknown, ScoreState = unknown> {
   readonly preFilter?: (podInfo: PodInfo, cluster: Cluster) => FilterState | FilterFailure | undefined
   /** PreFilterResult: restricts the search to these node names. */
   readonly preFilterNodeNames?: (podInfo: PodInfo) => readonly string[] | undefined
-  readonly filter?: (podInfo: PodInfo, nodeState: NodeState, prepared: FilterState) => FilterFailure | undefined
+  readonly filter?: (podInfo: PodInfo, nodeState: NodeState, preFilterState: FilterState) => FilterFailure | undefined
   /**
    * PreScore: undefined skips Score. Without this hook, Score always runs. A node-scoped plugin may depend only on the
    * Pod's signature.
    */
   readonly preScore?: (podInfo: PodInfo, cluster: Cluster) => ScoreState | undefined
-  readonly score?: (podInfo: PodInfo, nodeState: NodeState, rated: ScoreState) => number
+  readonly score?: (podInfo: PodInfo, nodeState: NodeState, preScoreState: ScoreState) => number
   /** Scores all feasible nodes from 0 to 100. Cluster-scoped plugins use it instead of Score and NormalizeScore. */
-  readonly scoreAll?: (scores: Scores, feasible: readonly number[], rated: ScoreState) => void
+  readonly scoreAll?: (scores: Scores, feasible: readonly number[], preScoreState: ScoreState) => void
   /** A fast path for scores that depend only on the number of matching Pods on a node. */
-  readonly byCount?: (rated: ScoreState) => ByCount | undefined
+  readonly byCount?: (preScoreState: ScoreState) => ByCount | undefined
   /** NormalizeScore: scales the scores to 0 to 100, in place. For node-scoped plugins. */
-  readonly normalizeScore?: (scores: Scores, count: number, rated: ScoreState, cluster: Cluster) => void
+  readonly normalizeScore?: (scores: Scores, count: number, preScoreState: ScoreState, cluster: Cluster) => void
   /** The normalized score of a node does not depend on which other nodes are feasible. */
   readonly isAbsolute?: true
   /**

@@ -19,8 +19,8 @@ export const capacityFor = (pod: Resources, resource: string, { nodeInfo }: Node
   resourceValue(pod, resource) === 0 && isScalar(resource) ? 0 : resourceValue(nodeInfo.allocatable, resource)
 
 /** CPU and memory come from `counted`; other resources from the actual requests. */
-export const requestedOnNode = (resource: string, { usage }: NodeState, counted: Resources): number =>
-  resourceValue(isCpuOrMemory(resource) ? counted : usage.requests, resource)
+export const requestedOnNode = (resource: string, { usage }: NodeState, nodeRequests: Resources): number =>
+  resourceValue(isCpuOrMemory(resource) ? nodeRequests : usage.requests, resource)
 
 interface Ignored {
   readonly ignoredResources?: readonly string[]

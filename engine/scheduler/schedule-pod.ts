@@ -41,13 +41,13 @@ export interface FitError {
 
 export type ScheduleOutcome = ScheduleResult | FitError
 
-export const preFilterError = (start: number, verdict: PluginStatus): FitError => ({
+export const preFilterError = (start: number, status: PluginStatus): FitError => ({
   fits: false,
   start,
   nodeToStatus: new Map(),
-  absentNodesStatus: verdict,
-  preFilterStatus: verdict,
-  rejectingPlugins: [verdict.plugin],
+  absentNodesStatus: status,
+  preFilterStatus: status,
+  rejectingPlugins: [status.plugin],
 })
 
 /** The status of nodes that a plugin's PreFilterResult excluded. */
@@ -63,12 +63,12 @@ export function excludedNodesStatus({ filters }: Profile, podInfo: PodInfo): Plu
 
 export function buildFitError(
   candidates: Int32Array,
-  verdict: NodeEvaluator['filterNode'],
+  filterNode: NodeEvaluator['filterNode'],
   others: PluginStatus | undefined,
   start: number,
 ): FitError {
   const nodeToStatus = new Map<number, PluginStatus>()
-  for (const slot of candidates) nodeToStatus.set(slot, verdict(slot)!)
+  for (const slot of candidates) nodeToStatus.set(slot, filterNode(slot)!)
   const plugins = new Set([...nodeToStatus.values(), ...(others ? [others] : [])].map(({ plugin }) => plugin))
   return {
     fits: false,
@@ -83,11 +83,11 @@ export function buildFitError(
 function evaluateNominatedNode(
   cluster: Cluster,
   podInfo: PodInfo,
-  verdict: NodeEvaluator['filterNode'],
+  filterNode: NodeEvaluator['filterNode'],
 ): SearchResult | undefined {
   const nominated = podInfo.pod.status?.nominatedNodeName
   const slot = nominated ? getSorted(cluster.snapshot.slots, nominated) : undefined
-  if (slot === undefined || verdict(slot)) return undefined
+  if (slot === undefined || filterNode(slot)) return undefined
   return { feasible: [slot], evaluated: 1 }
 }
 
@@ -117,17 +117,17 @@ export function schedulePod(
   if (cachedResult) return cachedResult
   const evaluator = algorithm.evaluatorFor(profile, podInfo, cluster)
   if ('failure' in evaluator) return preFilterError(start, evaluator)
-  const verdict = hasNominations
+  const filterNode = hasNominations
     ? withNominatedPods(nominations, evaluator, profile, podInfo, cluster, algorithm)
     : evaluator.filterNode
   const chosen = (found: SearchResult, next: number): ScheduleResult => {
     const slot = chooseBest(profile, evaluator, found.feasible)
     return { fits: true, node: cluster.nodes[slot]!.nodeInfo.name, slot, found, start: next }
   }
-  const onNominatedNode = evaluateNominatedNode(cluster, podInfo, verdict)
+  const onNominatedNode = evaluateNominatedNode(cluster, podInfo, filterNode)
   if (onNominatedNode) return chosen(onNominatedNode, start)
   const named = namedSlots(cluster, profile, podInfo)
-  const picked = !named && verdict === evaluator.filterNode ? pickNode(state, evaluator.pick, cluster) : undefined
+  const picked = !named && filterNode === evaluator.filterNode ? pickNode(state, evaluator.pick, cluster) : undefined
   if (picked) {
     if (!hasNominations) cacheSelector(state, podInfo, evaluator.pick!)
     return picked
@@ -135,7 +135,7 @@ export function schedulePod(
   const candidates = named ?? cluster.order
   let error: string | undefined
   const filterAndRecordError: NodeEvaluator['filterNode'] = (slot) => {
-    const status = verdict(slot)
+    const status = filterNode(slot)
     error ??= status?.failure.error
     return status
   }
@@ -143,5 +143,5 @@ export function schedulePod(
   const next = (start + found.evaluated) % cluster.order.length
   if (error) return { fits: false, start: next, nodeToStatus: new Map(), rejectingPlugins: [], error }
   if (found.feasible.length > 0) return chosen(found, next)
-  return buildFitError(candidates, verdict, excludedNodesStatus(profile, podInfo), next)
+  return buildFitError(candidates, filterNode, excludedNodesStatus(profile, podInfo), next)
 }

@@ -25,7 +25,7 @@ class World {
   now: Millis = 0
   agenda: Agenda<Fact> = emptyAgenda()
   readonly objects = new Map<string, KubeObject>()
-  readonly said: string[] = []
+  readonly events: string[] = []
   /** Called before every scheduling cycle. */
   check: (slice: Scheduler, view: View) => void = () => {}
   /** Round-trips the state through JSON before each fact. */
@@ -58,7 +58,7 @@ class World {
       else if (effect.kind === 'record') {
         const { involvedObject, message, argument = '' } = effect
         const text = message.replace('%k', `default/${involvedObject.metadata.name}`).replace('%s', argument)
-        this.said.push(`${involvedObject.metadata.name}: ${text}`)
+        this.events.push(`${involvedObject.metadata.name}: ${text}`)
       } else {
         this.carryOut(
           effect.request.subresource ?? effect.request.verb,
@@ -271,7 +271,7 @@ test('serializing the state before every fact does not change behavior', () => {
       other.forgetful = true
       perform(one, actions)
       perform(other, actions)
-      expect(other.said).toEqual(one.said)
+      expect(other.events).toEqual(one.events)
       expect(JSON.parse(JSON.stringify(other.slice))).toEqual(JSON.parse(JSON.stringify(one.slice)))
     }),
     { numRuns: 40 },
@@ -304,7 +304,7 @@ test('an unschedulable Pod gets a FailedScheduling event and is bound once resou
   world.runUntil(200)
   world.write('pods', 'default/a', undefined)
   world.runUntil(3000)
-  expect(world.said).toEqual([
+  expect(world.events).toEqual([
     'a: Successfully assigned default/a to n1',
     'b: 0/2 nodes are available: 1 Insufficient cpu, 1 node(s) were unschedulable. no new claims to deallocate, preemption: 0/2 nodes are available: 1 No preemption victims found for incoming pod, 1 Preemption is not helpful for scheduling.',
     'b: Successfully assigned default/b to n1',
@@ -319,7 +319,7 @@ test('a higher-priority Pod preempts a lower-priority Pod', () => {
   world.write('pods', 'default/b', podOf('b', { ...PLAIN_POD, priority: 10 }))
   world.runUntil(3000)
   expect(world.objects.has('pods default/a')).toBe(false)
-  expect(world.said).toEqual([
+  expect(world.events).toEqual([
     'a: Successfully assigned default/a to n1',
     'a: Preempted by pod uid-b on node n1',
     'b: 0/1 nodes are available: 1 Insufficient cpu.',

@@ -27,7 +27,7 @@ export const CPU_AND_MEMORY: readonly WeightedResource[] = [{ name: 'cpu' }, { n
 
 export function weightedMean(
   resources = CPU_AND_MEMORY,
-  rating = leastAllocated,
+  scoreResource = leastAllocated,
   isCounted = (_points: number): boolean => true,
   round = Math.trunc,
 ): ResourceScorer {
@@ -37,7 +37,7 @@ export function weightedMean(
     for (const { name, weight = 1 } of resources) {
       const capacity = capacityFor(pod, name, nodeState)
       if (capacity === 0) continue
-      const points = rating(
+      const points = scoreResource(
         requestedOnNode(name, nodeState, nodeState.usage.nonZeroRequests) + resourceValue(pod, name),
         capacity,
       )

@@ -47,7 +47,7 @@ export function findFeasible(
   candidates: Int32Array,
   start: number,
   limit: number,
-  verdict: NodeEvaluator['filterNode'],
+  filterNode: NodeEvaluator['filterNode'],
 ): SearchResult {
   const count = candidates.length
   const feasible: number[] = new Array(Math.min(limit, count))
@@ -55,7 +55,7 @@ export function findFeasible(
   let rejected = 0
   for (let i = 0, at = count > 0 ? start % count : 0; i < count; i++, at = at + 1 === count ? 0 : at + 1) {
     const slot = candidates[at]!
-    if (verdict(slot)) rejected++
+    if (filterNode(slot)) rejected++
     else if (found === limit) break
     else feasible[found++] = slot
   }

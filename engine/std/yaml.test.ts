@@ -5,7 +5,7 @@ import { duplicateKeyErrors, formatYaml, parseYaml, splitYaml, type YamlReading 
 
 const read = (text: string, options?: YamlReading): unknown => {
   const parsed = parseYaml(text, options)
-  return parsed.ok ? parsed.value : parsed.problem.says
+  return parsed.ok ? parsed.value : parsed.problem.fullMessage
 }
 
 test.each([

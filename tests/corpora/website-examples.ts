@@ -7,7 +7,7 @@ import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { judge } from '../../engine/check/manifests/readiness.ts'
+import { readinessIn } from '../../engine/check/manifests/readiness.ts'
 import { type Cluster, cluster } from '../../engine/index.ts'
 import { minutes, seconds } from '../../engine/std/time.ts'
 import { parseYamlDocuments } from './manifests.ts'
@@ -68,11 +68,11 @@ function notReadyReasons(base: Cluster, { path, text, objects }: Example): reado
   advance(seconds(10))
   const applyErrors = applied.code === 0 ? [] : applied.err.trim().split('\n')
   const failures = objects.flatMap(({ kind, key }) => {
-    const health = judge(world(), RESOURCES[kind]!, key)
-    if (health.is === 'ready') return []
-    const causes = health.is === 'not ready' ? health.why().because : []
-    if (applyErrors.length > 0 && health.says.includes('deleted')) return []
-    return [`${kind} ${key}: ${[health.says, ...causes.slice(0, 1)].map(normalizeMessage).join(': ')}`]
+    const health = readinessIn(world(), RESOURCES[kind]!, key)
+    if (health.status === 'ready') return []
+    const causes = health.status === 'not ready' ? health.explain().because : []
+    if (applyErrors.length > 0 && health.message.includes('deleted')) return []
+    return [`${kind} ${key}: ${[health.message, ...causes.slice(0, 1)].map(normalizeMessage).join(': ')}`]
   })
   return [...applyErrors, ...failures]
 }
@@ -106,7 +106,11 @@ function checkGuestbook(examples: readonly Example[]): void {
   }
   guestbook.settle()
   for (const { kind, key } of parts.flatMap(({ objects }) => objects))
-    assert.deepEqual(judge(guestbook.world(), RESOURCES[kind]!, key), { is: 'ready' }, `${kind} ${key} is not ready`)
+    assert.deepEqual(
+      readinessIn(guestbook.world(), RESOURCES[kind]!, key),
+      { status: 'ready' },
+      `${kind} ${key} is not ready`,
+    )
   guestbook.run('kubectl run visitor --image=busybox:1.36 --command -- sleep 3600')
   guestbook.settle()
   const response = guestbook.run('kubectl exec visitor -- wget -qO- http://frontend')

@@ -57,7 +57,7 @@ function inKeyOrder(value: unknown): unknown {
 export function readYaml(text: string): { readonly value: unknown } | { readonly problem: string } {
   const document = splitYaml(text)[0]?.text ?? ''
   const result = parseYaml(document, { allowsRepeated: true })
-  if (!result.ok) return { problem: `yaml: ${result.problem.says}` }
+  if (!result.ok) return { problem: `yaml: ${result.problem.fullMessage}` }
   return { value: inKeyOrder(result.value) }
 }
 

@@ -3,19 +3,19 @@ import type { Service } from '../../api/types.generated.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import { type Call, callsOf } from './calls.ts'
 import { type Outcome, outcomeOf } from './outcome.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { Inventories } from './surroundings.ts'
 
 export interface Attempt {
   readonly call: Call
   readonly outcome: Outcome
 }
 
-export const attemptsOf = (workload: Workload, surroundings: Surroundings): readonly Attempt[] =>
-  callsOf(workload, surroundings).map((call) => ({ call, outcome: outcomeOf(call, surroundings) }))
+export const attemptsOf = (workload: Workload, inventories: Inventories): readonly Attempt[] =>
+  callsOf(workload, inventories).map((call) => ({ call, outcome: outcomeOf(call, inventories) }))
 
 /** The Service that the host resolves to, whether or not the connection succeeds. */
 export const serviceOf = ({ outcome }: Attempt): Entry<Service> | undefined =>
-  outcome.is === 'unknown' ? outcome.alias : outcome.service
+  outcome.type === 'unknown' ? outcome.alias : outcome.service
 
 /**
  * Workloads that share a ConfigMap get all of its addresses, and each uses only some. So a blocked address counts only if none of them
@@ -30,5 +30,5 @@ export function isForAnother({ call }: Attempt, attempts: readonly Attempt[]): b
     return selector.length > 0 && selector.every(([key, value]) => one.call.from.labels[key] === value)
   }
   const sharing = setting.isBulk ? attempts.filter((one) => one.call.from !== call.from && isSame(one.call)) : []
-  return sharing.some((one) => one.outcome.is === 'open' && !isOwnService(one))
+  return sharing.some((one) => one.outcome.type === 'open' && !isOwnService(one))
 }

@@ -3,7 +3,7 @@ import type { PlacedContainer, Workload } from '../manifests/inventory.ts'
 import { type Call, callsOfContainer } from './calls.ts'
 import { blockedLookup, type CallProblem, describeFailure } from './describe.ts'
 import { dnsDenialOf, outcomeOf } from './outcome.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { Inventories } from './surroundings.ts'
 
 /** Containers often share their variables, so one counts only if the command uses it. */
 function isInCommand({ setting }: Call, { container: { command = [], args = [] } }: PlacedContainer): boolean {
@@ -15,16 +15,16 @@ function isInCommand({ setting }: Call, { container: { command = [], args = [] }
 export function blockedCallOf(
   workload: Workload,
   placed: PlacedContainer,
-  certain: Surroundings,
-  possible: Surroundings,
+  certain: Inventories,
+  possible: Inventories,
 ): CallProblem | undefined {
   const attempts = callsOfContainer(workload, placed, certain)
     .filter((call) => isInCommand(call, placed))
     .map((call) => ({ call, outcome: outcomeOf(call, certain) }))
   for (const { call, outcome } of attempts)
-    if (outcome.is === 'blocked' && outcomeOf(call, possible).is === 'blocked')
+    if (outcome.type === 'blocked' && outcomeOf(call, possible).type === 'blocked')
       return describeFailure(call, outcome, certain)
-  const open = attempts.find(({ outcome }) => outcome.is === 'open')
+  const open = attempts.find(({ outcome }) => outcome.type === 'open')
   const denial = dnsDenialOf(workload, possible) && dnsDenialOf(workload, certain)
   return open && denial && blockedLookup(open.call, denial)
 }

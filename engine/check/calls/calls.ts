@@ -3,7 +3,7 @@ import { containersOf, type PlacedContainer, type Workload } from '../manifests/
 import { type Address, addressesIn, isNotTarget, isQualified } from './addresses.ts'
 import { type Field, fieldsIn } from './fields.ts'
 import { type Setting, type Settings, settingsOf } from './settings.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { Inventories } from './surroundings.ts'
 
 export interface Call extends Address {
   readonly from: Workload
@@ -54,15 +54,12 @@ function containerCalls(from: Workload, { variables, commandLine, files }: Setti
   return [...callsIn(from, variables.filter(isTarget)), ...callsIn(from, commandLine.filter(isTarget)), ...inFiles]
 }
 
-export const callsOfContainer = (
-  from: Workload,
-  placed: PlacedContainer,
-  surroundings: Surroundings,
-): readonly Call[] => containerCalls(from, settingsOf(from, placed, surroundings))
+export const callsOfContainer = (from: Workload, placed: PlacedContainer, inventories: Inventories): readonly Call[] =>
+  containerCalls(from, settingsOf(from, placed, inventories))
 
 /** One call for each host and port. A host without a port is left out if the workload also names it with one. */
-export function callsOf(from: Workload, surroundings: Surroundings): readonly Call[] {
-  const calls = containersOf(from).flatMap((placed) => callsOfContainer(from, placed, surroundings))
+export function callsOf(from: Workload, inventories: Inventories): readonly Call[] {
+  const calls = containersOf(from).flatMap((placed) => callsOfContainer(from, placed, inventories))
   const withPort = new Set(calls.filter(({ port }) => port !== undefined).map(({ host }) => host))
   const distinct = new Map<string, Call>()
   for (const call of calls) {

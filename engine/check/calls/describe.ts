@@ -9,7 +9,7 @@ import type { Blocked, Outcome } from './outcome.ts'
 import type { Denial } from './policies.ts'
 import { allowingFix, dnsFix, policyTitle } from './policy-fix.ts'
 import { backendsOf, ordinalIn, statefulSpecOf } from './resolve.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { Inventories } from './surroundings.ts'
 import type { ServiceName } from './unknown-host.ts'
 
 export interface CallProblem {
@@ -19,7 +19,7 @@ export interface CallProblem {
   readonly fix: string | undefined
 }
 
-export type Failure = Exclude<Outcome, { readonly is: 'open' | 'outside' | 'unknown' }>
+export type Failure = Exclude<Outcome, { readonly type: 'open' | 'outside' | 'unknown' }>
 
 const addressText = ({ host, port, defaultOf, isSecret }: Call): string =>
   isSecret ? 'an address from a Secret' : `"${host}${port === undefined || defaultOf ? '' : `:${port}`}"`
@@ -48,7 +48,7 @@ function portProblemAt(call: Call, cause: string, fix: string): CallProblem {
 
 export function unknownHost(
   call: Call,
-  wanted: ServiceName | undefined,
+  requested: ServiceName | undefined,
   fix: string | undefined,
   alias?: Entry<Service>,
 ): CallProblem {
@@ -58,7 +58,7 @@ export function unknownHost(
       `but the externalName of ${titleOf(alias.manifest)} does not resolve`,
       'Correct its spec.externalName.',
     )
-  const cause = wanted && !call.isSecret ? `: there is no Service ${wanted.namespace}/${wanted.name}` : ''
+  const cause = requested && !call.isSecret ? `: there is no Service ${requested.namespace}/${requested.name}` : ''
   return problemAt(call, `which does not resolve${cause}`, fix)
 }
 
@@ -67,7 +67,7 @@ function unknownPort(call: Call, { manifest, object }: Entry<Service>): CallProb
   const offered = unique(
     ports.map(({ port, protocol = 'TCP' }) => (protocol === 'TCP' ? `${port}` : `${port}/${protocol}`)),
   )
-  const asked = call.isSecret
+  const requestedPort = call.isSecret
     ? 'such port'
     : `port ${call.port}${call.defaultOf ? ` (the default of ${call.defaultOf})` : ''}`
   const forwarding = call.isSecret
@@ -78,13 +78,13 @@ function unknownPort(call: Call, { manifest, object }: Entry<Service>): CallProb
     : 'Use a port of the Service, or add this port to it.'
   return portProblemAt(
     call,
-    `but ${titleOf(manifest)} has no ${asked}${offered.length > 0 ? `, only ${joinNames(offered)}` : ''}`,
+    `but ${titleOf(manifest)} has no ${requestedPort}${offered.length > 0 ? `, only ${joinNames(offered)}` : ''}`,
     fix,
   )
 }
 
-function unknownPod(call: Call, service: Entry<Service>, hostname: string, surroundings: Surroundings): CallProblem {
-  const set = backendsOf(service, surroundings).find((one) => ordinalIn(one, hostname) !== undefined)
+function unknownPod(call: Call, service: Entry<Service>, hostname: string, inventories: Inventories): CallProblem {
+  const set = backendsOf(service, inventories).find((one) => ordinalIn(one, hostname) !== undefined)
   const cause = `but ${titleOf(service.manifest)} has no Pod of that host name`
   if (!set) return problemAt(call, cause, 'Name the Service, or a Pod of a StatefulSet whose spec.serviceName it is.')
   const fix =
@@ -110,14 +110,14 @@ function blocked(call: Call, outcome: Blocked): CallProblem {
 export const blockedLookup = (call: Call, denial: Denial): CallProblem =>
   problemAt(call, `but ${denier(denial)} no egress to DNS (port 53)`, dnsFix(call.from, denial))
 
-export function describeFailure(call: Call, failure: Failure, surroundings: Surroundings): CallProblem {
-  switch (failure.is) {
+export function describeFailure(call: Call, failure: Failure, inventories: Inventories): CallProblem {
+  switch (failure.type) {
     case 'blocked':
       return blocked(call, failure)
     case 'unknown-port':
       return unknownPort(call, failure.service)
     case 'unknown-pod':
-      return unknownPod(call, failure.service, failure.hostname, surroundings)
+      return unknownPod(call, failure.service, failure.hostname, inventories)
     case 'untranslated-port':
       return portProblemAt(
         call,

@@ -6,10 +6,10 @@ import type { Call } from './calls.ts'
 import { allowsDns } from './dns-policy.ts'
 import { type Denial, denialsOf, hasOtherPolicies, isolatingPolicies, type TargetPort } from './policies.ts'
 import { type Resolution, type Resolved, resolve } from './resolve.ts'
-import type { Surroundings } from './surroundings.ts'
+import type { Inventories } from './surroundings.ts'
 
 export interface Blocked {
-  readonly is: 'blocked'
+  readonly type: 'blocked'
   readonly service: Entry<Service>
   readonly backend: Workload
   readonly ports: readonly TargetPort[]
@@ -18,10 +18,10 @@ export interface Blocked {
 
 export type Outcome =
   | Exclude<Resolution, Resolved>
-  | { readonly is: 'open'; readonly service: Entry<Service> }
-  | { readonly is: 'unknown-port'; readonly service: Entry<Service> }
+  | { readonly type: 'open'; readonly service: Entry<Service> }
+  | { readonly type: 'unknown-port'; readonly service: Entry<Service> }
   /** The Service would translate the port, but the name resolves to its Pods. */
-  | { readonly is: 'untranslated-port'; readonly service: Entry<Service>; readonly targetPort: number }
+  | { readonly type: 'untranslated-port'; readonly service: Entry<Service>; readonly targetPort: number }
   | Blocked
 
 const declaredPorts = ({ spec }: Workload) =>
@@ -44,10 +44,10 @@ function portProblem(
   offered: readonly ServicePort[],
 ): Outcome | undefined {
   if (port === undefined) return undefined
-  if (!isDirect) return offered.length === 0 ? { is: 'unknown-port', service } : undefined
+  if (!isDirect) return offered.length === 0 ? { type: 'unknown-port', service } : undefined
   const [target] = backends.flatMap((backend) => offered.flatMap((one) => targetOf(one, backend)))
   const isTranslated = target && target.port !== port && !backends.some((one) => declares(one, port))
-  return isTranslated ? { is: 'untranslated-port', service, targetPort: target.port } : undefined
+  return isTranslated ? { type: 'untranslated-port', service, targetPort: target.port } : undefined
 }
 
 /** A workload's own Service in its configuration is mostly the address that it announces. The names of its Pods are its peers. */
@@ -59,7 +59,7 @@ function blockedAt(
   call: Call,
   resolved: Resolved,
   offered: readonly ServicePort[],
-  surroundings: Surroundings,
+  inventories: Inventories,
 ): Blocked | undefined {
   const { port, protocol = offered[0]?.protocol ?? 'TCP' } = call
   const targets = resolved.backends.map((backend) => ({
@@ -69,31 +69,31 @@ function blockedAt(
   const listening = targets.filter(({ backend, ports }) => ports.some((one) => declares(backend, one.port)))
   for (const { backend, ports } of listening.length > 0 ? listening : targets) {
     const denied = isCallee(call, resolved, backend)
-      ? ports.map((one) => denialsOf(call.from, backend, one, surroundings))
+      ? ports.map((one) => denialsOf(call.from, backend, one, inventories))
       : []
     if (denied.length === 0 || denied.some(({ length }) => length === 0)) continue
     const denials = [...new Map(denied.flat().map((one) => [one.type, one])).values()]
-    return { is: 'blocked', service: resolved.service, backend, ports, denials }
+    return { type: 'blocked', service: resolved.service, backend, ports, denials }
   }
   return undefined
 }
 
-export function outcomeOf(call: Call, surroundings: Surroundings): Outcome {
-  const resolved = resolve(call.from, call.host, surroundings)
-  if (resolved.is !== 'service') return resolved
+export function outcomeOf(call: Call, inventories: Inventories): Outcome {
+  const resolved = resolve(call.from, call.host, inventories)
+  if (resolved.type !== 'service') return resolved
   const { service } = resolved
   const offered = (service.object.spec?.ports ?? []).filter(
     (one) =>
       one && (call.port ?? one.port) === one.port && (!call.protocol || call.protocol === (one.protocol ?? 'TCP')),
   )
   return (
-    portProblem(call, resolved, offered) ?? blockedAt(call, resolved, offered, surroundings) ?? { is: 'open', service }
+    portProblem(call, resolved, offered) ?? blockedAt(call, resolved, offered, inventories) ?? { type: 'open', service }
   )
 }
 
 /** The policies that keep a workload from asking the cluster DNS. */
-export function dnsDenialOf(workload: Workload, surroundings: Surroundings): Denial | undefined {
-  const policies = isolatingPolicies(workload, 'Egress', surroundings)
+export function dnsDenialOf(workload: Workload, inventories: Inventories): Denial | undefined {
+  const policies = isolatingPolicies(workload, 'Egress', inventories)
   if (policies.length === 0 || policies.some(allowsDns) || workload.spec.dnsPolicy === 'None') return undefined
-  return hasOtherPolicies(surroundings, workload.namespace) ? undefined : { type: 'Egress', policies }
+  return hasOtherPolicies(inventories, workload.namespace) ? undefined : { type: 'Egress', policies }
 }

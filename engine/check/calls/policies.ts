@@ -8,7 +8,7 @@ import { groupBy } from '../../std/group-by.ts'
 import { storedFormOf } from '../changes/plan/defaulted.ts'
 import { groupOf, kindOf, namespaceOf } from '../manifests/identity.ts'
 import type { Inventory, Workload } from '../manifests/inventory.ts'
-import { findIn, type Surroundings } from './surroundings.ts'
+import { findIn, type Inventories } from './surroundings.ts'
 
 export const NAME_LABEL = 'kubernetes.io/metadata.name'
 
@@ -39,9 +39,9 @@ const podOf = ({ name, namespace, labels, spec }: Workload): Pod =>
 export function isolatingPolicies(
   workload: Workload,
   type: PolicyType,
-  surroundings: Surroundings,
+  inventories: Inventories,
 ): readonly NetworkPolicy[] {
-  const policies = new Set(surroundings.flatMap((one) => policiesIn(one).get(workload.namespace) ?? []))
+  const policies = new Set(inventories.flatMap((one) => policiesIn(one).get(workload.namespace) ?? []))
   const pod = podOf(workload)
   return workload.spec.hostNetwork
     ? []
@@ -53,8 +53,8 @@ const otherPoliciesIn = memoize(({ manifests }: Inventory) =>
 )
 
 /** Policies of Cilium, Calico and the like can allow what no NetworkPolicy does. */
-export const hasOtherPolicies = (surroundings: Surroundings, namespace: string): boolean =>
-  surroundings.some((inventory) =>
+export const hasOtherPolicies = (inventories: Inventories, namespace: string): boolean =>
+  inventories.some((inventory) =>
     otherPoliciesIn(inventory).some(
       (one) => /Cluster|Global|Admin/.test(kindOf(one)) || namespaceOf(one) === namespace,
     ),
@@ -98,10 +98,10 @@ export function denialsOf(
   from: Workload,
   to: Workload,
   { port, protocol }: TargetPort,
-  surroundings: Surroundings,
+  inventories: Inventories,
 ): readonly Denial[] {
   if (from.spec.hostNetwork || to.spec.hostNetwork) return []
-  const namespaceObject = ({ namespace }: Workload) => findIn(surroundings, 'Namespace', '', namespace)?.object
+  const namespaceObject = ({ namespace }: Workload) => findIn(inventories, 'Namespace', '', namespace)?.object
   const memberOf = (workload: Workload): PodWithPolicies => ({
     pod: podOf(workload),
     namespaceLabels: { ...namespaceObject(workload)?.metadata?.labels, [NAME_LABEL]: workload.namespace },
@@ -116,12 +116,12 @@ export function denialsOf(
   const connection = { packet: packet as Packet, source: memberOf(from), target: memberOf(to) }
   const ends = [['Egress', from, to] as const, ['Ingress', to, from] as const]
   return ends.flatMap(([type, isolated, peer]) => {
-    const policies = isolatingPolicies(isolated, type, surroundings)
+    const policies = isolatingPolicies(isolated, type, inventories)
     const knowsNamespace = namespaceObject(peer) !== undefined
     const isAllowed = policies.some(
       (one) => allowingRuleIndex(withLenientPeers(one, knowsNamespace), type, connection) >= 0,
     )
-    return policies.length === 0 || isAllowed || hasOtherPolicies(surroundings, isolated.namespace)
+    return policies.length === 0 || isAllowed || hasOtherPolicies(inventories, isolated.namespace)
       ? []
       : [{ type, policies }]
   })

@@ -8,20 +8,20 @@ import { DEFAULT_DNS, resolvConfOn } from '../../node/kubelet/network/pod-dns.ts
 import { kindOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import { isQualified } from './addresses.ts'
-import { findIn, type Surroundings, selectedIn } from './surroundings.ts'
+import { findIn, type Inventories, selectedIn } from './surroundings.ts'
 
 export type Resolution =
   /** /etc/hosts has the name, or a DNS server answers that the manifests do not describe. */
-  | { readonly is: 'outside'; readonly service?: Entry<Service> }
+  | { readonly type: 'outside'; readonly service?: Entry<Service> }
   /** `alias` is the ExternalName Service that leads to `host`. */
-  | { readonly is: 'unknown'; readonly host: string; readonly alias?: Entry<Service> }
+  | { readonly type: 'unknown'; readonly host: string; readonly alias?: Entry<Service> }
   /** The Service exists, but the Pod does not ask the cluster DNS. */
-  | { readonly is: 'node-dns'; readonly service: Entry<Service> }
-  | { readonly is: 'unknown-pod'; readonly service: Entry<Service>; readonly hostname: string }
+  | { readonly type: 'node-dns'; readonly service: Entry<Service> }
+  | { readonly type: 'unknown-pod'; readonly service: Entry<Service>; readonly hostname: string }
   | Resolved
 
 export interface Resolved {
-  readonly is: 'service'
+  readonly type: 'service'
   readonly service: Entry<Service>
   readonly backends: readonly Workload[]
   /** The name resolves to Pods, so the Service does not translate the port. */
@@ -32,9 +32,9 @@ const ZONE = `.svc.${DEFAULT_DNS.domain}.`
 const NODE_RESOLVER = { search: [], nameservers: ['node'], options: [] }
 const MAX_ALIASES = 5
 
-export function backendsOf({ namespace, object }: Entry<Service>, surroundings: Surroundings): readonly Workload[] {
+export function backendsOf({ namespace, object }: Entry<Service>, inventories: Inventories): readonly Workload[] {
   const matchLabels = object.spec?.selector ?? {}
-  return Object.keys(matchLabels).length > 0 ? selectedIn(surroundings, namespace, { matchLabels }) : []
+  return Object.keys(matchLabels).length > 0 ? selectedIn(inventories, namespace, { matchLabels }) : []
 }
 
 /** The ordinal of the StatefulSet's Pod that would have this name. */
@@ -55,22 +55,22 @@ function hasRecord(workload: Workload, hostname: string, service: string): boole
 }
 
 /** CoreDNS has records for the Pods of a Service even if that is not headless. */
-function resolveName(name: string, surroundings: Surroundings, aliases: number): Resolution | undefined {
+function resolveName(name: string, inventories: Inventories, aliases: number): Resolution | undefined {
   const [namespace = '', serviceName = '', hostname, ...rest] = name.slice(0, -ZONE.length).split('.').toReversed()
-  const service = findIn<Service>(surroundings, 'Service', namespace, serviceName)
+  const service = findIn<Service>(inventories, 'Service', namespace, serviceName)
   if (!name.endsWith(ZONE) || rest.length > 0 || !service) return undefined
   const { type, externalName = '', clusterIP } = service.object.spec ?? {}
   if (type === 'ExternalName') {
     if (hostname !== undefined) return undefined
     const host = externalName.replace(/\.?$/, '.')
-    if (aliases >= MAX_ALIASES || !host.endsWith(ZONE)) return { is: 'outside', service }
-    return resolveName(host, surroundings, aliases + 1) ?? { is: 'unknown', host: externalName, alias: service }
+    if (aliases >= MAX_ALIASES || !host.endsWith(ZONE)) return { type: 'outside', service }
+    return resolveName(host, inventories, aliases + 1) ?? { type: 'unknown', host: externalName, alias: service }
   }
-  const backends = backendsOf(service, surroundings)
-  if (hostname === undefined) return { is: 'service', service, backends, isDirect: clusterIP === 'None' }
+  const backends = backendsOf(service, inventories)
+  if (hostname === undefined) return { type: 'service', service, backends, isDirect: clusterIP === 'None' }
   const named = backends.filter((one) => hasRecord(one, hostname, serviceName))
-  if (named.length === 0 && backends.length > 0) return { is: 'unknown-pod', service, hostname }
-  return { is: 'service', service, backends: named, isDirect: true }
+  if (named.length === 0 && backends.length > 0) return { type: 'unknown-pod', service, hostname }
+  return { type: 'service', service, backends: named, isDirect: true }
 }
 
 function isInHostsFile(workload: Workload, host: string): boolean {
@@ -81,28 +81,28 @@ function isInHostsFile(workload: Workload, host: string): boolean {
   return names.includes(host) || (isOwnName && workload.replicas <= 1)
 }
 
-function lookUp(pod: Pod, host: string, surroundings: Surroundings): Resolution | undefined {
+function lookUp(pod: Pod, host: string, inventories: Inventories): Resolution | undefined {
   const config = parseResolvConf(resolvConfOn(pod, NODE_RESOLVER))
   if (config.nameservers[0] === NODE_RESOLVER.nameservers[0]) return undefined
-  const answers = candidates(host, config).flatMap((name) => resolveName(name, surroundings, 0) ?? [])
+  const answers = candidates(host, config).flatMap((name) => resolveName(name, inventories, 0) ?? [])
   // `redis.cache` more likely means a namespace "cache" than a Pod of a Service "cache".
   const namesPod = isQualified(host) || /^[^.]*-\d+\./.test(host)
-  return answers.find(({ is }) => is !== 'unknown-pod') ?? (namesPod ? answers[0] : undefined)
+  return answers.find(({ type }) => type !== 'unknown-pod') ?? (namesPod ? answers[0] : undefined)
 }
 
-export function resolve(workload: Workload, host: string, surroundings: Surroundings): Resolution {
-  if (isInHostsFile(workload, host)) return { is: 'outside' }
+export function resolve(workload: Workload, host: string, inventories: Inventories): Resolution {
+  if (isInHostsFile(workload, host)) return { type: 'outside' }
   const { namespace, spec } = workload
   const pod = { metadata: { namespace }, spec } as Pod
-  const found = lookUp(pod, host, surroundings)
+  const found = lookUp(pod, host, inventories)
   if (found) return found
   const { dnsPolicy = 'ClusterFirst', hostNetwork, dnsConfig } = spec
   if (dnsPolicy === 'Default' || (dnsPolicy === 'ClusterFirst' && hostNetwork)) {
-    const inCluster = lookUp({ ...pod, spec: { ...spec, dnsPolicy: 'ClusterFirstWithHostNet' } }, host, surroundings)
-    return inCluster?.is === 'service' ? { is: 'node-dns', service: inCluster.service } : { is: 'outside' }
+    const inCluster = lookUp({ ...pod, spec: { ...spec, dnsPolicy: 'ClusterFirstWithHostNet' } }, host, inventories)
+    return inCluster?.type === 'service' ? { type: 'node-dns', service: inCluster.service } : { type: 'outside' }
   }
   const hasOtherDomains = dnsConfig?.searches?.some((domain) => !domain?.includes(DEFAULT_DNS.domain))
   return dnsPolicy === 'None' || (hasOtherDomains && !host.includes('.svc'))
-    ? { is: 'outside' }
-    : { is: 'unknown', host }
+    ? { type: 'outside' }
+    : { type: 'unknown', host }
 }

@@ -6,7 +6,7 @@ import { own } from '../../std/own.ts'
 import type { FieldPath } from '../manifests/identity.ts'
 import type { Entry, PlacedContainer, Workload } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import { findIn, type Surroundings } from './surroundings.ts'
+import { findIn, type Inventories } from './surroundings.ts'
 
 export interface Setting {
   /** `variable DB_URL of container "web"` */
@@ -127,10 +127,10 @@ export interface Settings {
   readonly files: readonly Setting[]
 }
 
-export function settingsOf(workload: Workload, placed: PlacedContainer, surroundings: Surroundings): Settings {
+export function settingsOf(workload: Workload, placed: PlacedContainer, inventories: Inventories): Settings {
   const lookUp: Lookup = (kind, name) => {
     const entry =
-      name === undefined ? undefined : findIn<DataObject['object']>(surroundings, kind, workload.namespace, name)
+      name === undefined ? undefined : findIn<DataObject['object']>(inventories, kind, workload.namespace, name)
     return entry ? valuesOf(entry) : new Map()
   }
   const variables = variablesOf(workload, placed, lookUp)

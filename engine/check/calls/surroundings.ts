@@ -4,15 +4,15 @@ import type { LabelSelector } from '../../api/selector.ts'
 import type { Entry, Inventory, Workload } from '../manifests/inventory.ts'
 
 /** The application's own objects come first. */
-export type Surroundings = readonly Inventory[]
+export type Inventories = readonly Inventory[]
 
 export function findIn<T = KubeObject>(
-  surroundings: Surroundings,
+  inventories: Inventories,
   kind: string,
   namespace: string,
   name: string,
 ): Entry<T> | undefined {
-  return surroundings.map(({ find }) => find<T>(kind, namespace, name)).find(Boolean)
+  return inventories.map(({ find }) => find<T>(kind, namespace, name)).find(Boolean)
 }
 
 /** The inventory of an environment includes the application's own objects. */
@@ -20,14 +20,11 @@ const distinct = <T extends Pick<Entry, 'manifest'>>(entries: readonly T[]): rea
   ...new Map(entries.map((entry) => [entry.manifest, entry])).values(),
 ]
 
-export const allIn = <T = KubeObject>(surroundings: Surroundings, kind: string): readonly Entry<T>[] =>
-  distinct(surroundings.flatMap(({ all }) => all<T>(kind)))
+export const allIn = <T = KubeObject>(inventories: Inventories, kind: string): readonly Entry<T>[] =>
+  distinct(inventories.flatMap(({ all }) => all<T>(kind)))
 
-export const selectedIn = (
-  surroundings: Surroundings,
-  namespace: string,
-  selector: LabelSelector,
-): readonly Workload[] => distinct(surroundings.flatMap(({ selected }) => selected(namespace, selector)))
+export const selectedIn = (inventories: Inventories, namespace: string, selector: LabelSelector): readonly Workload[] =>
+  distinct(inventories.flatMap(({ selected }) => selected(namespace, selector)))
 
-export const hasNamespace = (surroundings: Surroundings, name: string): boolean =>
-  surroundings.some(({ find, selected }) => find('Namespace', '', name) || selected(name, {}).length > 0)
+export const hasNamespace = (inventories: Inventories, name: string): boolean =>
+  inventories.some(({ find, selected }) => find('Namespace', '', name) || selected(name, {}).length > 0)

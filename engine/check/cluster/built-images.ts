@@ -15,7 +15,7 @@ export function builtImageFallbacks(
       const { image = '' } = container
       const isInjected = image === 'auto' && container.name === 'istio-proxy'
       const tool = built.find(({ name }) => image === name || image.startsWith(`${name}:`))?.tool
-      const hasRule = (): boolean => classifyImage(image, images).is === 'described'
+      const hasRule = (): boolean => classifyImage(image, images).type === 'described'
       if (!(tool || isInjected) || hasRule()) return []
       const place = workload.manifest.placeOf([...path, 'image'].map(String))
       const message = `is ${tool ? `built by ${tool}` : 'chosen by Istio'}, and runs as a stand-in`

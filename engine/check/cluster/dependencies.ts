@@ -18,7 +18,7 @@ function neededServices(workload: Workload, images: ImageSettings): readonly str
   if (!images.rules.some(({ needs }) => needs)) return []
   return containersOf(workload).flatMap(({ container }) => {
     const image = classifyImage(container.image ?? '', images, container)
-    return (image.is === 'described' ? (image.rule.needs ?? []) : []).map((address) => {
+    return (image.type === 'described' ? (image.rule.needs ?? []) : []).map((address) => {
       const [name, namespace = workload.namespace] = address.split(':')[0]!.split('.')
       return `Service ${namespace}/${name}`
     })

@@ -22,7 +22,7 @@ import { completeInstall, install, stallFindings } from './install.ts'
 import { describedPools, machinesOf, nodeAssumptions } from './nodes.ts'
 import { type PlanOptions, planCluster } from './plan.ts'
 import type { Planning } from './planning.ts'
-import { type Readiness, type Simulated, simulate } from './simulate.ts'
+import { type ReadinessStatus, type Simulated, simulate } from './simulate.ts'
 import { installAddOn, NO_NODES, runCommand, saveFiles, startCluster } from './start.ts'
 import { unmodelledAssumptions } from './unmodelled-settings.ts'
 import { unpullableImages } from './unpullable-images.ts'
@@ -54,7 +54,7 @@ export interface Deployed {
   readonly planning: Planning
   /** The manifests that the API server accepted. */
   readonly applied: readonly Applied[]
-  readonly verdicts: ReadonlyMap<Applied, Readiness>
+  readonly verdicts: ReadonlyMap<Applied, ReadinessStatus>
   /** Custom resources without a CRD. */
   readonly unvalidated: readonly Manifest[]
   /** Undefined if some object did not become ready. */

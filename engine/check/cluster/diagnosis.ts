@@ -8,7 +8,7 @@ import type { Finding } from '../manifests/finding.ts'
 import { type FieldPath, findingAt } from '../manifests/identity.ts'
 import { containersOf, type PlacedContainer, type Workload } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import { statusesOf, type Why } from '../manifests/pod-problems.ts'
+import { type Explanation, statusesOf } from '../manifests/pod-problems.ts'
 
 interface Cause {
   readonly path: FieldPath
@@ -20,12 +20,12 @@ export interface Failure {
   readonly manifest: Manifest
   /** `0 of 3 replicas became available` */
   readonly summary: string
-  readonly why: Why
+  readonly why: Explanation
   /** The moment that `why` describes, if its Pods have been deleted since. */
   readonly world?: World
 }
 
-const mentions = ({ because }: Why, pattern: RegExp): boolean => because.some((text) => pattern.test(text))
+const mentions = ({ because }: Explanation, pattern: RegExp): boolean => because.some((text) => pattern.test(text))
 
 const NODES_FIX = 'or change the nodes under cluster.nodes in kubefold.yaml.'
 
@@ -123,7 +123,7 @@ const POD_CAUSES: readonly (readonly [RegExp, (workload: Workload) => FieldPath,
   ],
 ]
 
-function podCause(workload: Workload, why: Why): Cause | undefined {
+function podCause(workload: Workload, why: Explanation): Cause | undefined {
   const [, pathOf, text = '', fix = ''] = POD_CAUSES.find(([pattern]) => mentions(why, pattern)) ?? []
   return pathOf && { path: [...workload.specPath, ...pathOf(workload)], text, fix }
 }
@@ -149,7 +149,7 @@ const PROBE_CAUSES = [
   ],
 ] as const
 
-const hasMemoryLimit = ({ name }: PlacedContainer['container'], { pods }: Why): boolean =>
+const hasMemoryLimit = ({ name }: PlacedContainer['container'], { pods }: Explanation): boolean =>
   pods.some(({ spec }) =>
     [spec, ...[...spec.containers, ...(spec.initContainers ?? [])].filter((one) => one.name === name)].some(
       ({ resources }) => resources?.limits?.memory !== undefined,
@@ -159,7 +159,7 @@ const hasMemoryLimit = ({ name }: PlacedContainer['container'], { pods }: Why): 
 function containerCause(
   { container, path }: PlacedContainer,
   { state = {}, lastState = {}, restartCount }: ContainerStatus,
-  why: Why,
+  why: Explanation,
   images: ImageSettings,
 ): Cause | undefined {
   const cause = (field: FieldPath, text: string, fix: string): Cause => ({
@@ -168,7 +168,7 @@ function containerCause(
     fix,
   })
   const image = classifyImage(container.image ?? '', images, container)
-  if (image.is === 'unavailable')
+  if (image.type === 'unavailable')
     return cause(['image'], `cannot pull "${container.image}": ${image.reason}`, image.fix)
   if (/runAsNonRoot/.test(state.waiting?.message ?? ''))
     return cause(
@@ -207,7 +207,7 @@ function containerCause(
   return undefined
 }
 
-function causeOf(workload: Workload, why: Why, images: ImageSettings): Cause | undefined {
+function causeOf(workload: Workload, why: Explanation, images: ImageSettings): Cause | undefined {
   // The exit code of an evicted container says nothing about the cause.
   const evicted = mentions(why, /\bEvicted: /) ? podCause(workload, why) : undefined
   if (evicted) return evicted
@@ -222,7 +222,7 @@ function causeOf(workload: Workload, why: Why, images: ImageSettings): Cause | u
 /** Why NetworkPolicies keep a container from an address in its command, if they do. */
 export type BlockedCallOf = (workload: Workload, placed: PlacedContainer) => CallProblem | undefined
 
-function blockedCall(workload: Workload, why: Why, blockedCallOf: BlockedCallOf): CallProblem | undefined {
+function blockedCall(workload: Workload, why: Explanation, blockedCallOf: BlockedCallOf): CallProblem | undefined {
   const running = why.pods.flatMap(statusesOf).filter(({ ready, state }) => !ready && state?.running)
   return containersOf(workload)
     .filter(({ container }) => running.some(({ name }) => name === container.name))

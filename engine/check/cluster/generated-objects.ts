@@ -17,7 +17,7 @@ export interface GeneratedObject {
 type Description = Pick<GeneratedObject, 'kind'> & {
   readonly name: JsonValue | undefined
   readonly keys?: GeneratedObject['keys']
-  readonly isEverywhere?: true
+  readonly isInEveryNamespace?: true
 }
 
 const keysOf = (value: JsonValue | undefined): readonly string[] => (isMap(value) ? Object.keys(value) : [])
@@ -73,7 +73,7 @@ function describe(manifest: Manifest): readonly Description[] {
       return [{ kind: 'Secret', name: jsonAtPath(spec, 'target', 'name') || name, keys: externalSecretKeys(spec) }]
     case 'external-secrets.io ClusterExternalSecret': {
       const target = jsonAtPath(spec, 'externalSecretSpec', 'target', 'name') ?? jsonAtPath(spec, 'externalSecretName')
-      return [{ kind: 'Secret', name: target ?? name, isEverywhere: true }]
+      return [{ kind: 'Secret', name: target ?? name, isInEveryNamespace: true }]
     }
     case 'bitnami.com SealedSecret':
       return [{ kind: 'Secret', name, keys: sealedSecretKeys(object) }]
@@ -82,7 +82,9 @@ function describe(manifest: Manifest): readonly Description[] {
     case 'cert-manager.io Certificate':
       return [{ kind: 'Secret', name: jsonAtPath(spec, 'secretName'), keys: certificateKeys(spec) }]
     case 'trust.cert-manager.io Bundle':
-      return [{ kind: jsonAtPath(spec, 'target', 'configMap') ? 'ConfigMap' : 'Secret', name, isEverywhere: true }]
+      return [
+        { kind: jsonAtPath(spec, 'target', 'configMap') ? 'ConfigMap' : 'Secret', name, isInEveryNamespace: true },
+      ]
     case 'networking.k8s.io Ingress':
       return annotatedSecrets(object, itemsOf(jsonAtPath(spec, 'tls')), 'secretName')
     case 'gateway.networking.k8s.io Gateway': {
@@ -104,9 +106,9 @@ export const isKnownProducer = (manifest: Manifest): boolean =>
 
 export const generatedObjects = (manifests: readonly Manifest[]): readonly GeneratedObject[] =>
   manifests.flatMap((from) =>
-    describe(from).flatMap(({ kind, name, keys, isEverywhere }) =>
+    describe(from).flatMap(({ kind, name, keys, isInEveryNamespace }) =>
       typeof name === 'string'
-        ? [{ kind, name, keys, from, namespace: isEverywhere ? undefined : namespaceOf(from) }]
+        ? [{ kind, name, keys, from, namespace: isInEveryNamespace ? undefined : namespaceOf(from) }]
         : [],
     ),
   )

@@ -41,7 +41,7 @@ export function fallbacksFor(
       ...untrustedImages(earlier ?? world, pods),
       ...(usingPlaceholders.has(titleOf(manifest)) ? pods.flatMap(crashedOnPlaceholder) : []),
     ]
-      .filter(({ image }) => classifyImage(image, images).is === 'modelled')
+      .filter(({ image }) => classifyImage(image, images).type === 'modelled')
       .map(({ image, reason, rule = { match: image } }: Untrusted): Fallback => {
         const message = `runs as a stand-in instead of kubefold's model of it: ${reason}`
         return {

@@ -7,14 +7,14 @@ import { classifyImage } from '../images/classify.ts'
 import type { Applied } from '../manifests/apply.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { explain } from '../manifests/pod-problems.ts'
-import { judge, podsOf, refOf } from '../manifests/readiness.ts'
+import { podsOf, readinessIn, refOf } from '../manifests/readiness.ts'
 import { dependenciesOf, dependentsOf } from './dependencies.ts'
 import type { Failure } from './diagnosis.ts'
 import type { Installed } from './install.ts'
 import type { Planning } from './planning.ts'
-import { observeRestarts, type Waited, waitUntilReady } from './wait.ts'
+import { observeRestarts, type WaitResult, waitUntilReady } from './wait.ts'
 
-export type Readiness = 'ready' | 'not ready' | 'unjudged'
+export type ReadinessStatus = 'ready' | 'not ready' | 'unjudged'
 
 export interface Simulated {
   /** When everything had become ready, or the time was up. */
@@ -22,7 +22,7 @@ export interface Simulated {
   /** The same, or later if Pods were observed after they had become ready. */
   readonly observed: World
   readonly readyAfter: Millis | undefined
-  readonly verdicts: ReadonlyMap<Applied, Readiness>
+  readonly verdicts: ReadonlyMap<Applied, ReadinessStatus>
   /** Without those that only follow from another failure. */
   readonly failures: readonly Failure[]
   /** Objects on which nothing acts in this cluster, with the reason. */
@@ -39,7 +39,7 @@ export interface SimulateOptions {
 
 /** A plain stand-in passes its probes and never exits. */
 const canFail = ({ spec }: Pod, images: ImageSettings): boolean =>
-  spec.containers.some((container) => classifyImage(container.image ?? '', images, container).is !== 'stand-in')
+  spec.containers.some((container) => classifyImage(container.image ?? '', images, container).type !== 'stand-in')
 
 function lateFailures(start: World, ready: readonly Applied[], { images, timeout }: SimulateOptions) {
   const watched = ready.map((one) => [one, podsOf(start, one.object).filter((pod) => canFail(pod, images))] as const)
@@ -56,7 +56,7 @@ function lateFailures(start: World, ready: readonly Applied[], { images, timeout
 }
 
 /** Explains a failed Job whose Pods are gone by the last moment at which it had them. */
-function withJobEvidence(failure: Failure, applied: Applied, evidence: Waited['jobEvidence']): Failure {
+function withJobEvidence(failure: Failure, applied: Applied, evidence: WaitResult['jobEvidence']): Failure {
   const { resource, key } = refOf(applied)
   const world = resource === 'jobs.batch' && failure.why.pods.length === 0 ? evidence.get(key) : undefined
   if (!world) return failure
@@ -85,21 +85,27 @@ export function simulate(installed: Installed, planning: Planning, options: Simu
     options.onProgress,
   )
   const jobEvidence = new Map([...installed.jobEvidence, ...waited.jobEvidence])
-  const judged = new Map(awaited.map((one) => [one, judge(world, refOf(one).resource, refOf(one).key)]))
-  const ready = awaited.filter((one) => judged.get(one)!.is === 'ready')
+  const judged = new Map(awaited.map((one) => [one, readinessIn(world, refOf(one).resource, refOf(one).key)]))
+  const ready = awaited.filter((one) => judged.get(one)!.status === 'ready')
   const late = options.observes ? lateFailures(world, ready, options) : { world, failures: [] }
   const all = [...judged]
     .flatMap(([one, verdict]): readonly Failure[] =>
-      verdict.is === 'not ready'
-        ? [withJobEvidence({ manifest: one.manifest, summary: verdict.says, why: verdict.why() }, one, jobEvidence)]
+      verdict.status === 'not ready'
+        ? [
+            withJobEvidence(
+              { manifest: one.manifest, summary: verdict.message, why: verdict.explain() },
+              one,
+              jobEvidence,
+            ),
+          ]
         : [],
     )
     .concat(late.failures)
   const failed = titles(all.map(({ manifest }) => manifest))
   const followOns = dependentsOf(dependencies, failed)
   const roots = all.filter(({ manifest }) => !followOns.has(titleOf(manifest)))
-  const verdictOf = (one: Applied, title = titleOf(one.manifest)): Readiness =>
-    blocked.has(title) || failed.has(title) ? 'not ready' : (judged.get(one)?.is ?? 'unjudged')
+  const verdictOf = (one: Applied, title = titleOf(one.manifest)): ReadinessStatus =>
+    blocked.has(title) || failed.has(title) ? 'not ready' : (judged.get(one)?.status ?? 'unjudged')
   const isReady =
     readySince !== undefined && failed.size === 0 && !applied.some((one) => verdictOf(one) === 'not ready')
   return {
@@ -110,7 +116,7 @@ export function simulate(installed: Installed, planning: Planning, options: Simu
     // Objects that need each other have no root, so all of them are reported.
     failures: roots.length > 0 ? roots : all,
     unjudged: [...judged].flatMap(([one, verdict]) =>
-      verdict.is === 'unjudged' ? [[one, verdict.says] as const] : [],
+      verdict.status === 'unjudged' ? [[one, verdict.message] as const] : [],
     ),
   }
 }

@@ -9,7 +9,7 @@ export const unpullableImages = (workloads: readonly Workload[], images: ImageSe
   workloads.flatMap((workload) =>
     containersOf(workload).flatMap(({ container, path }) => {
       const image = container.image ? classifyImage(container.image, images, container) : undefined
-      if (image?.is !== 'unavailable') return []
+      if (image?.type !== 'unavailable') return []
       const message = `container "${container.name}" cannot pull "${container.image}": ${image.reason}`
       return findingAt(workload.manifest, [...path, 'image'], 'error', { rule: 'not-ready', message, fix: image.fix })
     }),

@@ -7,14 +7,14 @@ import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import { evictionMessageOf, explain, statusesOf } from '../manifests/pod-problems.ts'
-import { judge, type ObjectRef, podsOf } from '../manifests/readiness.ts'
+import { type ObjectRef, podsOf, readinessIn } from '../manifests/readiness.ts'
 
 const POLL_INTERVAL = seconds(1)
 
 /** Everything must stay ready for this long. */
 const STABLE_FOR = seconds(10)
 
-export interface Waited {
+export interface WaitResult {
   readonly world: World
   /** Since when every object has been ready; undefined if some object is not. */
   readonly readySince: Millis | undefined
@@ -37,14 +37,14 @@ export function waitUntilReady(
   objects: readonly ObjectRef[],
   timeout: Millis,
   onProgress?: (elapsed: Millis) => void,
-): Waited {
+): WaitResult {
   let world = start
   let readySince: Millis | undefined
   let unready: ObjectRef | undefined
   let judgedRevision = -1
   const jobs = objects.filter(({ resource }) => resource === 'jobs.batch')
   const [jobEvidence, ranks] = [new Map<string, World>(), new Map<string, number>()]
-  const isUnready = ({ resource, key }: ObjectRef): boolean => judge(world, resource, key).is === 'not ready'
+  const isUnready = ({ resource, key }: ObjectRef): boolean => readinessIn(world, resource, key).status === 'not ready'
   while (world.now - start.now < timeout && (readySince === undefined || world.now - readySince < STABLE_FOR)) {
     world = run(world, world.now + POLL_INTERVAL)
     onProgress?.(world.now - start.now)

@@ -35,8 +35,8 @@ const standInNames = (manifests: readonly Manifest[]): readonly string[] =>
     .workloads.flatMap(containersOf)
     .flatMap(({ container }) => {
       const image = String(container.image ?? '')
-      const { is } = classifyImage(image, { unknownImages: 'stand-in', rules: [] }, container)
-      return is === 'stand-in' ? [image.replace(/(:[^:/@]+)?(@.*)?$/, '')] : []
+      const { type } = classifyImage(image, { unknownImages: 'stand-in', rules: [] }, container)
+      return type === 'stand-in' ? [image.replace(/(:[^:/@]+)?(@.*)?$/, '')] : []
     })
 
 function largestOf(pools: readonly NodePool[]): NodePool {

@@ -16,8 +16,8 @@ import { classifyImage } from '../images/classify.ts'
 import { untrustedImages } from '../images/untrusted.ts'
 import { isBuiltIn, kindOf, titleOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
-import { conditionOf, explain, isPodReady, statusesOf, type Why } from '../manifests/pod-problems.ts'
-import { judge, podsOf } from '../manifests/readiness.ts'
+import { conditionOf, type Explanation, explain, isPodReady, statusesOf } from '../manifests/pod-problems.ts'
+import { podsOf, readinessIn } from '../manifests/readiness.ts'
 import type { DeliveryFailure } from './delivered.ts'
 import { advance, type Item, keyOfItem, type Run, storedIn, worldOf } from './run.ts'
 
@@ -44,13 +44,13 @@ function isUpdated(object: KubeObject): boolean {
   return (daemons?.updatedNumberScheduled ?? 0) >= (daemons?.desiredNumberScheduled ?? 0)
 }
 
-const verdictOf = (world: World, item: Item) => judge(world, resourceNameOf(item.served), keyOfItem(item))
+const verdictOf = (world: World, item: Item) => readinessIn(world, resourceNameOf(item.served), keyOfItem(item))
 
 export function isFinished(world: World, item: Awaited): boolean {
   const object = storedIn(world, item)
   if (!object) return true
   if (object.kind === 'Pod' && item.event) return (object as Pod).status?.phase === 'Succeeded'
-  return isUpdated(object) && verdictOf(world, item).is !== 'not ready'
+  return isUpdated(object) && verdictOf(world, item).status !== 'not ready'
 }
 
 function hasFailed(world: World, item: Item): boolean {
@@ -69,16 +69,16 @@ const imagesOf = (world: World): ImageSettings => world.imageSettings ?? { unkno
 const evidenceOf = (run: Run, item: Item): World =>
   (kindOf(item.manifest) === 'Job' && run.jobEvidence.get(keyOfItem(item))) || worldOf(run)
 
-function whyOf(run: Run, item: Item): Why {
+function whyOf(run: Run, item: Item): Explanation {
   const world = evidenceOf(run, item)
   const verdict = verdictOf(world, item)
-  if (verdict.is === 'not ready') return verdict.why()
+  if (verdict.status === 'not ready') return verdict.explain()
   const pods = podsOf(world, storedIn(world, item)!)
   return explain(world, kindOf(item.manifest) === 'Pod' ? pods : pods.filter((pod) => !isPodReady(pod)))
 }
 
 /** Why the object may well succeed on a real cluster, although it does not here. */
-function doubtAbout(run: Run, item: Item, { pods, because }: Why): string | undefined {
+function doubtAbout(run: Run, item: Item, { pods, because }: Explanation): string | undefined {
   const { planning, hasInferredNodes } = run.options
   const world = evidenceOf(run, item)
   const [untrusted] = untrustedImages(world, pods)
@@ -94,7 +94,7 @@ function doubtAbout(run: Run, item: Item, { pods, because }: Why): string | unde
     return 'the size of the nodes is not known'
   const onlyStandsIn = (pod: Pod): boolean =>
     isPodReady(pod) &&
-    pod.spec.containers.every((one) => classifyImage(one.image ?? '', imagesOf(world), one).is === 'stand-in')
+    pod.spec.containers.every((one) => classifyImage(one.image ?? '', imagesOf(world), one).type === 'stand-in')
   return kindOf(item.manifest) === 'Pod' && pods.every(onlyStandsIn) ? 'its image is a stand-in' : undefined
 }
 
@@ -102,7 +102,7 @@ function doubtAbout(run: Run, item: Item, { pods, because }: Why): string | unde
 const IS_PERMANENT =
   /violates PodSecurity|serviceaccount "[^"]*" not found|ImagePullBackOff|InvalidImageName|ErrImageNeverPull/
 
-function stallFailure(run: Run, item: Awaited, why: Why, timeout: Millis | undefined): DeliveryFailure {
+function stallFailure(run: Run, item: Awaited, why: Explanation, timeout: Millis | undefined): DeliveryFailure {
   const { manifest, event } = item
   const world = worldOf(run)
   const subject = event ? `the ${event} hook` : 'the object'

@@ -1,12 +1,12 @@
 /** The edges from a workload to the Services that its configuration names. Unlike other edges, they depend on the objects around it. */
 import { type Attempt, attemptsOf, serviceOf } from '../calls/attempts.ts'
 import { dnsDenialOf, outcomeOf } from '../calls/outcome.ts'
-import type { Surroundings } from '../calls/surroundings.ts'
+import type { Inventories } from '../calls/surroundings.ts'
 import type { Workload } from '../manifests/inventory.ts'
 import type { NamedEdge } from './edge.ts'
 
-const isBlocked = ({ call, outcome }: Attempt, certain: Surroundings, possible: Surroundings): boolean =>
-  (outcome.is === 'blocked' && outcomeOf(call, possible).is === 'blocked') ||
+const isBlocked = ({ call, outcome }: Attempt, certain: Inventories, possible: Inventories): boolean =>
+  (outcome.type === 'blocked' && outcomeOf(call, possible).type === 'blocked') ||
   [certain, possible].every((one) => dnsDenialOf(call.from, one))
 
 /**
@@ -15,7 +15,7 @@ const isBlocked = ({ call, outcome }: Attempt, certain: Surroundings, possible: 
  */
 export const callEdgesOf = (
   workload: Workload,
-  surroundings: Surroundings,
+  surroundings: Inventories,
   possible = surroundings,
 ): readonly NamedEdge[] =>
   attemptsOf(workload, surroundings).flatMap((attempt): readonly NamedEdge[] => {

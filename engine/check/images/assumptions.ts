@@ -59,11 +59,11 @@ function limitOf(container: Container, settings: ImageSettings): string | undefi
 }
 
 function messagesFor({ container }: ContainerInManifest, settings: ImageSettings): readonly string[] {
-  const { is } = classifyImage(container.image!, settings, container)
-  if (settings.unknownImages === 'fail' || is === 'described' || is === 'unavailable') return []
-  const limit = is === 'modelled' && limitOf(container, settings)
+  const { type } = classifyImage(container.image!, settings, container)
+  if (settings.unknownImages === 'fail' || type === 'described' || type === 'unavailable') return []
+  const limit = type === 'modelled' && limitOf(container, settings)
   return [
-    ...(is === 'stand-in' ? [STAND_IN] : []),
+    ...(type === 'stand-in' ? [STAND_IN] : []),
     ...(limit ? [`runs as a stand-in, because ${limit}`] : []),
     ...(container.imagePullPolicy === 'Never' ? [PRELOADED] : []),
   ]

@@ -7,11 +7,11 @@ import { bareNameOf, type ImageUse, resolveImage, type Unavailability } from '..
 import { editDistance } from '../../kubectl/suggest.ts'
 
 export type ImageClass =
-  | { readonly is: 'modelled' }
-  | { readonly is: 'stand-in' }
-  | { readonly is: 'described'; readonly rule: ImageRule }
+  | { readonly type: 'modelled' }
+  | { readonly type: 'stand-in' }
+  | { readonly type: 'described'; readonly rule: ImageRule }
   | {
-      readonly is: 'unavailable'
+      readonly type: 'unavailable'
       /** A clause that follows "cannot be pulled: ". */
       readonly reason: string
       /** A whole image reference. */
@@ -40,9 +40,9 @@ function unknownName(image: string, name: string): ImageClass {
   const reason = `"${name}" has no registry or owner, and Docker Hub has no official image of that name`
   const closest = closestOfficialName(name)
   const otherwise = `If it is your own image, add its registry, set imagePullPolicy: Never, or ${DESCRIBE}.`
-  if (!closest) return { is: 'unavailable', reason, fix: otherwise }
+  if (!closest) return { type: 'unavailable', reason, fix: otherwise }
   const didYouMean = image.replace(/[^/:@]+(?=(?:[:@][^/]*)?$)/, closest)
-  return { is: 'unavailable', reason, didYouMean, fix: `Did you mean "${didYouMean}"? ${otherwise}` }
+  return { type: 'unavailable', reason, didYouMean, fix: `Did you mean "${didYouMean}"? ${otherwise}` }
 }
 
 function unavailable(image: string, reference: ImageReference, cause: Unavailability, rule?: ImageRule): ImageClass {
@@ -53,15 +53,15 @@ function unavailable(image: string, reference: ImageReference, cause: Unavailabi
     'unknown-tag': [`${name} has no tag "${reference.tag}"`, `Correct the tag. If it does exist, ${DESCRIBE}.`],
     'not-modelled': ['kubefold has no model of it, and stand-ins are turned off', `To run it, ${DESCRIBE}.`],
   }[cause] as [string, string]
-  return { is: 'unavailable', reason, fix }
+  return { type: 'unavailable', reason, fix }
 }
 
 /** `use` is the container, or its `name` and `imagePullPolicy`. */
 export function classifyImage(image: string, settings: ImageSettings, use?: ImageUse): ImageClass {
   const reference = parseImage(image)
   if (isInvalidReference(reference))
-    return { is: 'unavailable', reason: reference.problem, fix: 'Write it as [REGISTRY/]NAME[:TAG][@DIGEST].' }
+    return { type: 'unavailable', reason: reference.problem, fix: 'Write it as [REGISTRY/]NAME[:TAG][@DIGEST].' }
   const resolved = resolveImage(reference, settings, use)
   if (resolved.kind === 'unavailable') return unavailable(image, reference, resolved.cause, resolved.rule)
-  return resolved.kind === 'described' ? { is: 'described', rule: resolved.rule } : { is: resolved.kind }
+  return resolved.kind === 'described' ? { type: 'described', rule: resolved.rule } : { type: resolved.kind }
 }

@@ -59,8 +59,8 @@ test.each([
   ['redis:nope', 'unavailable'],
   ['nginx:1.161', 'unavailable'],
   ['no-such-image:1', 'unavailable'],
-])('%s is %s', (image, is) => {
-  expect(classifyImage(image, settings).is).toBe(is)
+])('%s is %s', (image, type) => {
+  expect(classifyImage(image, settings).type).toBe(type)
 })
 
 test('a misspelt official image gets a suggestion', () => {

@@ -7,19 +7,19 @@ import { blockedLookup, describeFailure, unknownHost } from '../calls/describe.t
 import { dnsDenialOf, outcomeOf } from '../calls/outcome.ts'
 import { findIn } from '../calls/surroundings.ts'
 import { connectsInSimulation } from '../calls/trace.ts'
-import { serviceNameOf, suspicionOf } from '../calls/unknown-host.ts'
+import { diagnoseHost, serviceNameOf } from '../calls/unknown-host.ts'
 import { possibleCreator } from '../cluster/operators.ts'
 import { namedEdgesOf } from '../graph/edges.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { inventoryOf, type Workload } from '../manifests/inventory.ts'
-import type { IndexedScene } from './indexed-scene.ts'
+import type { IndexedLintInput } from './indexed-scene.ts'
 import type { Context, Lints, Problem, Result } from './lint.ts'
 import { podsOwnedBy, templatePathOf } from './pods.ts'
 import { lacksService, mayBeProvided, ownManifests } from './surroundings.ts'
 
 /** Also for a custom resource with a Pod template, which an inventory does not list. */
-function workloadOf(scene: IndexedScene, pod: Pod): Workload {
-  const { object, applied } = scene.entryOf(pod)
+function workloadOf(lintInput: IndexedLintInput, pod: Pod): Workload {
+  const { object, applied } = lintInput.entryOf(pod)
   const { name, namespace = 'default' } = object.metadata
   const specPath = [...(templatePathOf(object) ?? []), 'spec']
   const [labels, spec] = [pod.metadata.labels ?? {}, pod.spec]
@@ -27,14 +27,14 @@ function workloadOf(scene: IndexedScene, pod: Pod): Workload {
 }
 
 /** Outside an environment, the other folders of a repository may belong to other clusters. They excuse a failure, and prove none. */
-const callsIn = memoize((scene: IndexedScene) => {
-  const { neighbours = [], existing = [], unrenderedIn } = scene
-  const own = inventoryOf(ownManifests(scene))
+const callsIn = memoize((lintInput: IndexedLintInput) => {
+  const { neighbours = [], existing = [], unrenderedIn } = lintInput
+  const own = inventoryOf(ownManifests(lintInput))
   const certain = [own, unrenderedIn ? neighbours : existing].flat()
   const workloads = groupBy(own.workloads, ({ manifest }) => titleOf(manifest))
   const byPod = new Map(
-    scene.entries.flatMap(({ pod, applied }) => {
-      const workload = pod && (workloads.get(titleOf(applied.manifest))?.at(-1) ?? workloadOf(scene, pod))
+    lintInput.entries.flatMap(({ pod, applied }) => {
+      const workload = pod && (workloads.get(titleOf(applied.manifest))?.at(-1) ?? workloadOf(lintInput, pod))
       return workload ? [[pod, attemptsOf(workload, certain)] as const] : []
     }),
   )
@@ -44,78 +44,87 @@ const callsIn = memoize((scene: IndexedScene) => {
   return {
     own,
     certain,
-    possible: [own, ...neighbours, ...(scene.namespacePolicies ? [scene.namespacePolicies] : [])],
+    possible: [own, ...neighbours, ...(lintInput.namespacePolicies ? [lintInput.namespacePolicies] : [])],
     byPod,
     all,
     used,
   }
 })
 
-function unresolved(scene: IndexedScene, { call, outcome }: Attempt): readonly Problem[] {
-  if (outcome.is !== 'unknown') return []
-  const { own, certain: surroundings, used } = callsIn(scene)
-  const wanted = serviceNameOf(outcome.host, call.from, surroundings)
-  if (!wanted) return []
-  const isMalformed = findIn(surroundings, 'Service', wanted.namespace, wanted.name) !== undefined
-  if (!isMalformed && mayBeProvided(scene, wanted.namespace, wanted.name)) return []
-  const hasRealNamespaces = scene.unrenderedIn !== undefined
-  const suspicion = suspicionOf({ call, wanted, surroundings, hasRealNamespaces, isUsed: ({ name }) => used.has(name) })
-  const isCertain = hasRealNamespaces && !call.isGuess && lacksService(scene, wanted.namespace, wanted.name)
-  const isLikely = suspicion && (suspicion.isStrong || !(hasRealNamespaces || possibleCreator(own, 'services')))
+function unresolved(lintInput: IndexedLintInput, { call, outcome }: Attempt): readonly Problem[] {
+  if (outcome.type !== 'unknown') return []
+  const { own, certain: inventories, used } = callsIn(lintInput)
+  const requested = serviceNameOf(outcome.host, call.from, inventories)
+  if (!requested) return []
+  const isMalformed = findIn(inventories, 'Service', requested.namespace, requested.name) !== undefined
+  if (!isMalformed && mayBeProvided(lintInput, requested.namespace, requested.name)) return []
+  const hasRealNamespaces = lintInput.unrenderedIn !== undefined
+  const diagnosis = diagnoseHost({
+    call,
+    requested,
+    inventories,
+    hasRealNamespaces,
+    isUsed: ({ name }) => used.has(name),
+  })
+  const isCertain = hasRealNamespaces && !call.isGuess && lacksService(lintInput, requested.namespace, requested.name)
+  const isLikely = diagnosis && (diagnosis.isStrong || !(hasRealNamespaces || possibleCreator(own, 'services')))
   return isCertain || isLikely
-    ? [unknownHost(call, isMalformed ? undefined : wanted, suspicion?.fix, outcome.alias)]
+    ? [unknownHost(call, isMalformed ? undefined : requested, diagnosis?.fix, outcome.alias)]
     : []
 }
 
 /** The running Pods have the last word, because admission or the cluster's DNS may differ from what the manifests show. */
-function succeedsAnyway({ scene, object, pod }: Context, { call, outcome }: Attempt): boolean {
-  if (scene.isStatic) return false
-  const policies = outcome.is === 'blocked' ? outcome.denials.flatMap((denial) => denial.policies) : []
+function succeedsAnyway({ lintInput, object, pod }: Context, { call, outcome }: Attempt): boolean {
+  if (lintInput.isStatic) return false
+  const policies = outcome.type === 'blocked' ? outcome.denials.flatMap((denial) => denial.policies) : []
   const port = call.port ?? serviceOf({ call, outcome })?.object.spec?.ports?.[0]?.port
-  const clients = object.kind === 'Pod' ? [pod!] : podsOwnedBy(scene.world, object)
-  return port !== undefined && connectsInSimulation(scene.world, clients, { host: call.host, port }, policies)
+  const clients = object.kind === 'Pod' ? [pod!] : podsOwnedBy(lintInput.world, object)
+  return port !== undefined && connectsInSimulation(lintInput.world, clients, { host: call.host, port }, policies)
 }
 
 function wrongAddresses(pod: Pod, context: Context): Result {
-  const { scene } = context
-  const { byPod, certain } = callsIn(scene)
+  const { lintInput } = context
+  const { byPod, certain } = callsIn(lintInput)
   return (byPod.get(pod) ?? []).flatMap((attempt) => {
     const { call, outcome } = attempt
-    if (outcome.is === 'open' || outcome.is === 'outside' || outcome.is === 'blocked') return []
-    const problems = outcome.is === 'unknown' ? unresolved(scene, attempt) : [describeFailure(call, outcome, certain)]
+    if (outcome.type === 'open' || outcome.type === 'outside' || outcome.type === 'blocked') return []
+    const problems =
+      outcome.type === 'unknown' ? unresolved(lintInput, attempt) : [describeFailure(call, outcome, certain)]
     return problems.length > 0 && succeedsAnyway(context, attempt) ? [] : problems
   })
 }
 
 /** Input that was not read may hold the policy that allows the connection. */
-const knowsPolicies = (scene: IndexedScene, policies: readonly NetworkPolicy[]): boolean =>
-  !scene.hasUnreadInput && policies.every(({ metadata }) => !scene.unrenderedIn?.(metadata.namespace ?? '').length)
+const knowsPolicies = (lintInput: IndexedLintInput, policies: readonly NetworkPolicy[]): boolean =>
+  !lintInput.hasUnreadInput &&
+  policies.every(({ metadata }) => !lintInput.unrenderedIn?.(metadata.namespace ?? '').length)
 
 /** `blocked-dns` reports the application's own policies that have egress rules. */
-function blockedLookups(scene: IndexedScene, attempts: readonly Attempt[]): readonly Problem[] {
-  const { own, certain, possible } = callsIn(scene)
+function blockedLookups(lintInput: IndexedLintInput, attempts: readonly Attempt[]): readonly Problem[] {
+  const { own, certain, possible } = callsIn(lintInput)
   const first =
     attempts.find((one) => serviceOf(one) && !one.call.setting.isBulk) ??
-    attempts.find(({ outcome }) => outcome.is === 'open')
+    attempts.find(({ outcome }) => outcome.type === 'open')
   const denial = first && dnsDenialOf(first.call.from, possible) && dnsDenialOf(first.call.from, certain)
   const isReported = ({ metadata: { namespace = '', name }, spec }: NetworkPolicy): boolean =>
     Boolean(spec.egress?.length && own.find('NetworkPolicy', namespace, name))
-  if (!denial || denial.policies.some(isReported) || !knowsPolicies(scene, denial.policies)) return []
+  if (!denial || denial.policies.some(isReported) || !knowsPolicies(lintInput, denial.policies)) return []
   return [blockedLookup(first.call, denial)]
 }
 
 function blockedConnections(pod: Pod, context: Context): Result {
-  const { scene } = context
-  const { byPod, all, certain, possible } = callsIn(scene)
+  const { lintInput } = context
+  const { byPod, all, certain, possible } = callsIn(lintInput)
   const attempts = byPod.get(pod) ?? []
   const blocked = attempts.flatMap((attempt) => {
     const { call, outcome } = attempt
-    if (outcome.is !== 'blocked' || !outcome.denials.every(({ policies }) => knowsPolicies(scene, policies))) return []
+    if (outcome.type !== 'blocked' || !outcome.denials.every(({ policies }) => knowsPolicies(lintInput, policies)))
+      return []
     const isExcused =
-      outcomeOf(call, possible).is !== 'blocked' || isForAnother(attempt, all) || succeedsAnyway(context, attempt)
+      outcomeOf(call, possible).type !== 'blocked' || isForAnother(attempt, all) || succeedsAnyway(context, attempt)
     return isExcused ? [] : [describeFailure(call, outcome, certain)]
   })
-  return [...blocked, ...blockedLookups(scene, attempts)]
+  return [...blocked, ...blockedLookups(lintInput, attempts)]
 }
 
 export const ADDRESSES: Lints = {

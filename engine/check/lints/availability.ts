@@ -15,8 +15,8 @@ import { formatSelector, joinNames, kindAndName, quote } from './wording.ts'
 
 const replicasText = (count: number): string => `${count} ${count === 1 ? 'replica' : 'replicas'}`
 
-function blockedDrain(budget: PodDisruptionBudget, { scene }: Context): Result {
-  const count = blockedPodCount(budget, scene, 'initial')
+function blockedDrain(budget: PodDisruptionBudget, { lintInput }: Context): Result {
+  const count = blockedPodCount(budget, lintInput, 'initial')
   if (count === undefined) return undefined
   return {
     message: `${budgetSetting(budget)} allows no eviction with ${replicasText(count)}, even when every Pod is healthy`,
@@ -24,9 +24,9 @@ function blockedDrain(budget: PodDisruptionBudget, { scene }: Context): Result {
   }
 }
 
-function blockedDrainAtMinimum(budget: PodDisruptionBudget, { scene }: Context): Result {
-  const count = blockedPodCount(budget, scene, 'minimum')
-  if (count === undefined || blockedPodCount(budget, scene, 'initial') !== undefined) return undefined
+function blockedDrainAtMinimum(budget: PodDisruptionBudget, { lintInput }: Context): Result {
+  const count = blockedPodCount(budget, lintInput, 'minimum')
+  if (count === undefined || blockedPodCount(budget, lintInput, 'initial') !== undefined) return undefined
   return `${budgetSetting(budget)} allows no eviction once the HorizontalPodAutoscaler has scaled down to ${replicasText(count)}`
 }
 
@@ -42,7 +42,7 @@ function pinnedNodeOf({ nodeName, nodeSelector, affinity }: PodSpec): string | u
 
 const hasSeveralReplicas = ({ spec }: Workload): boolean => (spec.replicas ?? 1) > 1
 
-function onOneNode(workload: Workload, { scene: { world, isStatic, hasInferredNodes } }: Context): Result {
+function onOneNode(workload: Workload, { lintInput: { world, isStatic, hasInferredNodes } }: Context): Result {
   const { replicas, template } = workload.spec
   if (!hasSeveralReplicas(workload) || !template?.spec) return undefined
   const pinned = pinnedNodeOf(template.spec)
@@ -55,11 +55,11 @@ function onOneNode(workload: Workload, { scene: { world, isStatic, hasInferredNo
   )
 }
 
-function sharedSelector(workload: Workload, { scene }: Context): Result {
+function sharedSelector(workload: Workload, { lintInput }: Context): Result {
   const { metadata, spec } = workload
-  const others = scene
+  const others = lintInput
     .selectPods(metadata.namespace, spec.selector)
-    .map((pod) => scene.entryOf(pod).object)
+    .map((pod) => lintInput.entryOf(pod).object)
     .filter((other) => other.metadata.uid !== metadata.uid && isWorkload(other))
   return (
     others.length > 0 &&
@@ -67,8 +67,8 @@ function sharedSelector(workload: Workload, { scene }: Context): Result {
   )
 }
 
-function utilizationWithoutRequests(workload: Workload, { scene, pod }: Context): Result {
-  const autoscaler = scene.autoscalerOf(workload)
+function utilizationWithoutRequests(workload: Workload, { lintInput, pod }: Context): Result {
+  const autoscaler = lintInput.autoscalerOf(workload)
   return (autoscaler?.spec.metrics ?? []).flatMap(({ resource, containerResource }) => {
     const metric = resource ?? containerResource
     if (!pod || metric?.target.averageUtilization === undefined || own(pod.spec.resources?.requests, metric.name))
@@ -117,8 +117,8 @@ export const AVAILABILITY: Lints = {
     why: 'The Eviction API refuses to evict such a Pod, so draining its node never finishes.',
     fix: 'Remove one of the budgets, or make their selectors disjoint.',
     field: 'metadata.labels',
-    check: (pod, { scene }) => {
-      const names = scene.budgetsOf(pod).map(({ metadata }) => quote(metadata.name))
+    check: (pod, { lintInput }) => {
+      const names = lintInput.budgetsOf(pod).map(({ metadata }) => quote(metadata.name))
       return names.length > 1 && `the Pod is selected by ${names.length} PodDisruptionBudgets: ${joinNames(names)}`
     },
   },
@@ -141,10 +141,10 @@ export const AVAILABILITY: Lints = {
     fix: 'Add a PodDisruptionBudget with maxUnavailable: 1.',
     field: 'spec.replicas',
     isOptional: true,
-    check: (workload, { scene, pod }) =>
+    check: (workload, { lintInput, pod }) =>
       hasSeveralReplicas(workload) &&
       pod &&
-      scene.budgetsOf(pod).length === 0 &&
+      lintInput.budgetsOf(pod).length === 0 &&
       `no PodDisruptionBudget covers its ${workload.spec.replicas} replicas`,
   },
   'single-replica': {
@@ -154,8 +154,8 @@ export const AVAILABILITY: Lints = {
     fix: 'Set spec.replicas to 2 or more.',
     field: 'spec.replicas',
     isOptional: true,
-    check: (workload, { scene }) =>
-      workload.spec.replicas === 1 && !scene.autoscalerOf(workload) && 'it runs only one replica',
+    check: (workload, { lintInput }) =>
+      workload.spec.replicas === 1 && !lintInput.autoscalerOf(workload) && 'it runs only one replica',
   },
   'replicas-and-autoscaler': {
     subject: 'Workload',
@@ -163,8 +163,8 @@ export const AVAILABILITY: Lints = {
     why: 'Every apply resets the replica count, which can remove Pods under load.',
     fix: 'Remove spec.replicas from the manifest.',
     field: 'spec.replicas',
-    check: (workload, { scene, source }) => {
-      const [replicas, autoscaler] = [jsonAtPath(source, 'spec', 'replicas'), scene.autoscalerOf(workload)]
+    check: (workload, { lintInput, source }) => {
+      const [replicas, autoscaler] = [jsonAtPath(source, 'spec', 'replicas'), lintInput.autoscalerOf(workload)]
       return (
         typeof replicas === 'number' &&
         autoscaler &&
@@ -210,7 +210,7 @@ export const AVAILABILITY: Lints = {
     fix: 'Set spec.strategy.rollingUpdate.maxUnavailable to 1 or more, or make room for one extra Pod.',
     field: 'spec.strategy',
     onlyIn: 'simulation',
-    check: (deployment, { scene }) => rolloutBlocker(scene, deployment),
+    check: (deployment, { lintInput }) => rolloutBlocker(lintInput, deployment),
   },
   'recreate-strategy': {
     formerName: 'pause-in-rollout',
@@ -220,8 +220,8 @@ export const AVAILABILITY: Lints = {
     fix: 'Use the RollingUpdate strategy if two versions can run at the same time.',
     field: 'spec.strategy',
     isOptional: true,
-    check: ({ spec }, { scene, pod }) => {
-      const [service] = spec.strategy?.type === 'Recreate' && pod ? balancingServicesOf(scene, pod) : []
+    check: ({ spec }, { lintInput, pod }) => {
+      const [service] = spec.strategy?.type === 'Recreate' && pod ? balancingServicesOf(lintInput, pod) : []
       return service && `strategy Recreate leaves Service "${service.metadata.name}" without endpoints during a rollout`
     },
   },

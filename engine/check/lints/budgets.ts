@@ -2,31 +2,31 @@
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
-import type { IndexedScene, Workload } from './indexed-scene.ts'
+import type { IndexedLintInput, Workload } from './indexed-scene.ts'
 import { isWorkload } from './subjects.ts'
 
 type Scale = 'initial' | 'minimum'
 
 /** Undefined if the manifests do not determine the number, as for a DaemonSet. */
-function replicasOf(scene: IndexedScene, pod: Pod, scale: Scale): number | undefined {
-  const { object, applied } = scene.entryOf(pod)
+function replicasOf(lintInput: IndexedLintInput, pod: Pod, scale: Scale): number | undefined {
+  const { object, applied } = lintInput.entryOf(pod)
   if (object.kind === 'Pod') return 1
   if (!isWorkload(object)) return undefined
   const replicas = (applied.object as Workload).spec.replicas ?? 1
-  const autoscaler = scene.autoscalerOf(object)
+  const autoscaler = lintInput.autoscalerOf(object)
   if (autoscaler) return Math.max(autoscaler.spec.minReplicas ?? 1, scale === 'initial' ? replicas : 0)
   // A custom autoscaler, such as KEDA, may own the field.
   const isUnset = jsonAtPath(applied.manifest.object, 'spec', 'replicas') === undefined
-  return isUnset && scene.isIncomplete(object.metadata.namespace) ? undefined : replicas
+  return isUnset && lintInput.isIncomplete(object.metadata.namespace) ? undefined : replicas
 }
 
 /** The number of Pods that the budget covers, if it allows none of them to be evicted. */
 export function blockedPodCount(
   { metadata, spec }: PodDisruptionBudget,
-  scene: IndexedScene,
+  lintInput: IndexedLintInput,
   scale: Scale,
 ): number | undefined {
-  const counts = scene.selectPods(metadata.namespace, spec.selector).map((pod) => replicasOf(scene, pod, scale))
+  const counts = lintInput.selectPods(metadata.namespace, spec.selector).map((pod) => replicasOf(lintInput, pod, scale))
   if (counts.includes(undefined)) return undefined
   const total = counts.reduce((sum: number, count = 0) => sum + count, 0)
   const allowed =

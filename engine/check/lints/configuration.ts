@@ -1,7 +1,7 @@
 /** Lints about credentials in plain text, and about objects that must fit together. */
 import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, Service, ValidatingWebhook } from '../../api/types.generated.ts'
-import { type IndexedScene, selectorOfService } from './indexed-scene.ts'
+import { type IndexedLintInput, selectorOfService } from './indexed-scene.ts'
 import type { Context, Lints } from './lint.ts'
 import { admitsOnlyPods } from './network-policies.ts'
 import { missingGoverningService } from './references/checks.ts'
@@ -20,15 +20,16 @@ const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/
 const NOT_A_CREDENTIAL =
   /^(?:\.{0,2}\/|\w+:\/\/|vault:|\$[({A-Z]|\{\{|<.*>$|(?:true|false|yes|no|on|off|none|null|[01])$)|\s/i
 
-function isCredential(name: string, value: string | undefined, { scene, object }: Context): boolean {
+function isCredential(name: string, value: string | undefined, { lintInput, object }: Context): boolean {
   if (!value) return false
   if (PRIVATE_KEY.test(value)) return true
   if (!CREDENTIAL_NAME.test(name) || SETTING_NAME.test(name) || NOT_A_CREDENTIAL.test(value)) return false
-  const namesSecret = /secret$/i.test(name) && storedObject(scene.world, 'secrets', object.metadata.namespace, value)
+  const namesSecret =
+    /secret$/i.test(name) && storedObject(lintInput.world, 'secrets', object.metadata.namespace, value)
   return !namesSecret
 }
 
-function interceptsCreation(webhook: ValidatingWebhook, pod: Pod, { world }: IndexedScene): boolean {
+function interceptsCreation(webhook: ValidatingWebhook, pod: Pod, { world }: IndexedLintInput): boolean {
   const { rules = [], namespaceSelector = {}, objectSelector = {} } = webhook
   const namespace = storedObject(world, 'namespaces', undefined, pod.metadata.namespace ?? '')
   const matchesPods = rules.some(
@@ -46,20 +47,20 @@ function interceptsCreation(webhook: ValidatingWebhook, pod: Pod, { world }: Ind
 }
 
 /** Match conditions are not evaluated here, so they are taken to exempt the webhook's Pods. */
-function blocksOwnPods(webhook: ValidatingWebhook, scene: IndexedScene): boolean {
+function blocksOwnPods(webhook: ValidatingWebhook, lintInput: IndexedLintInput): boolean {
   if (webhook.failurePolicy === 'Ignore' || webhook.matchConditions?.length) return false
-  return podsOfWebhook(webhook, scene).some((pod) => interceptsCreation(webhook, pod, scene))
+  return podsOfWebhook(webhook, lintInput).some((pod) => interceptsCreation(webhook, pod, lintInput))
 }
 
-function podsOfWebhook({ clientConfig }: ValidatingWebhook, scene: IndexedScene): readonly Pod[] {
+function podsOfWebhook({ clientConfig }: ValidatingWebhook, lintInput: IndexedLintInput): readonly Pod[] {
   const { name = '', namespace = '' } = clientConfig.service ?? {}
-  const service = storedObject<Service>(scene.world, 'services', namespace, name)
-  return service ? scene.selectPods(namespace, selectorOfService(service)) : []
+  const service = storedObject<Service>(lintInput.world, 'services', namespace, name)
+  return service ? lintInput.selectPods(namespace, selectorOfService(service)) : []
 }
 
-function isUnreachable(webhook: ValidatingWebhook, scene: IndexedScene): boolean {
-  const pods = podsOfWebhook(webhook, scene)
-  return pods.length > 0 && pods.every((pod) => !pod.spec.hostNetwork && admitsOnlyPods(scene.policiesOf(pod)))
+function isUnreachable(webhook: ValidatingWebhook, lintInput: IndexedLintInput): boolean {
+  const pods = podsOfWebhook(webhook, lintInput)
+  return pods.length > 0 && pods.every((pod) => !pod.spec.hostNetwork && admitsOnlyPods(lintInput.policiesOf(pod)))
 }
 
 export const CONFIGURATION: Lints = {
@@ -116,9 +117,9 @@ export const CONFIGURATION: Lints = {
     why: 'Once all its Pods are gone, neither they nor any other matching Pod can be created.',
     fix: "Exclude the webhook's namespace with a namespaceSelector, or set failurePolicy: Ignore.",
     field: 'webhooks',
-    check: ({ webhooks = [] }, { scene }) =>
+    check: ({ webhooks = [] }, { lintInput }) =>
       webhooks
-        .filter((webhook) => blocksOwnPods(webhook, scene))
+        .filter((webhook) => blocksOwnPods(webhook, lintInput))
         .map(({ name }) => ({
           message: `webhook "${name}" has failurePolicy Fail and intercepts the creation of its own Pods`,
           value: name,
@@ -130,9 +131,9 @@ export const CONFIGURATION: Lints = {
     why: 'Every matching request waits for timeoutSeconds, and is then rejected or admitted unchecked.',
     fix: "Add an ingress rule for the webhook's port without `from`, or with an ipBlock for the control plane.",
     field: 'webhooks',
-    check: ({ webhooks = [] }, { scene }) =>
+    check: ({ webhooks = [] }, { lintInput }) =>
       webhooks
-        .filter((webhook) => isUnreachable(webhook, scene))
+        .filter((webhook) => isUnreachable(webhook, lintInput))
         .map(({ name }) => ({
           message: `the Pods of webhook "${name}" accept no connections from outside the Pod network, where the API server is`,
           value: name,

@@ -10,18 +10,18 @@ import {
   ruleAllows,
 } from '../../apiserver/rbac.ts'
 import { memoize } from '../../std/cache.ts'
-import type { IndexedScene } from './indexed-scene.ts'
+import type { IndexedLintInput } from './indexed-scene.ts'
 import type { Context, Lints, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
-import { surroundingsOf } from './surroundings.ts'
+import { clusterIndexOf } from './surroundings.ts'
 import { kindAndName } from './wording.ts'
 
 type Rules = readonly PolicyRule[]
 
 const accountNameOf = (pod: Pod): string => pod.spec.serviceAccountName ?? 'default'
 
-const bindingsOf = memoize((scene: IndexedScene): readonly BindingObject[] =>
-  surroundingsOf(scene).inventories.flatMap(({ all }) =>
+const bindingsOf = memoize((lintInput: IndexedLintInput): readonly BindingObject[] =>
+  clusterIndexOf(lintInput).inventories.flatMap(({ all }) =>
     ['RoleBinding', 'ClusterRoleBinding'].flatMap((kind) =>
       all<BindingObject>(kind)
         .filter(({ object }) => object.roleRef)
@@ -31,24 +31,24 @@ const bindingsOf = memoize((scene: IndexedScene): readonly BindingObject[] =>
 )
 
 /** Undefined if the role is not in the input, or if other roles may add to it. */
-function boundRules(scene: IndexedScene, binding: BindingObject): Rules | undefined {
+function boundRules(lintInput: IndexedLintInput, binding: BindingObject): Rules | undefined {
   const { roleRef, metadata } = binding
   const namespace = roleRef.kind === 'Role' ? (metadata.namespace ?? '') : ''
-  const defined = surroundingsOf(scene)
+  const defined = clusterIndexOf(lintInput)
     .inventories.map(({ find }) => find<RoleObject>(roleRef.kind, namespace, roleRef.name)?.object)
     .find(Boolean)
-  const role = defined ?? roleOf(scene.world.server.store, binding)
+  const role = defined ?? roleOf(lintInput.world.server.store, binding)
   return role && !('aggregationRule' in role) ? (role.rules ?? []) : undefined
 }
 
 /** The rules of a Pod's ServiceAccount in all namespaces. Undefined if no binding of the input names it, or if one of its roles is unknown. */
-function knownRules(scene: IndexedScene, pod: Pod): Rules | undefined {
+function knownRules(lintInput: IndexedLintInput, pod: Pod): Rules | undefined {
   const name = `system:serviceaccount:${pod.metadata.namespace}:${accountNameOf(pod)}`
   const user = { name, groups: groupsOf({ name, groups: [] }) }
-  const bindings = bindingsOf(scene).filter((binding) => bindsUser(binding, user))
-  const bound = bindings.map((binding) => boundRules(scene, binding))
+  const bindings = bindingsOf(lintInput).filter((binding) => bindsUser(binding, user))
+  const bound = bindings.map((binding) => boundRules(lintInput, binding))
   const isNamed = bindings.some((binding) => bindsUser(binding, { name, groups: [] }))
-  const isKnown = !scene.hasUnreadInput && isNamed && !bound.includes(undefined)
+  const isKnown = !lintInput.hasUnreadInput && isNamed && !bound.includes(undefined)
   return isKnown ? bound.flatMap((rules) => rules ?? []) : undefined
 }
 
@@ -71,11 +71,11 @@ const LOCKS = [
 const hasKubeconfig = ({ command = [], args = [], env = [] }: Container): boolean =>
   [...command, ...args, ...env.map(({ name }) => name)].some((word) => /kubeconfig/i.test(word))
 
-function deniedLeaderElection(container: Container, { scene, pod }: Context): Result {
+function deniedLeaderElection(container: Container, { lintInput, pod }: Context): Result {
   const { command = [], args = [] } = container
   const words = [...command, ...args]
   const flag = words.find((word, index) => LEADER_ELECTION_FLAG.test(word) && words[index + 1] !== 'false')
-  const rules = flag && pod && !hasKubeconfig(container) && knownRules(scene, pod)
+  const rules = flag && pod && !hasKubeconfig(container) && knownRules(lintInput, pod)
   if (!rules) return undefined
   const canLock = ([group, resource]: (typeof LOCKS)[number]): boolean =>
     ['get', 'update'].every((verb) => allowsSome(rules, verb, group, resource))
@@ -97,18 +97,18 @@ function isNamedAfter(pod: Pod, group: string): boolean {
   return labels.some((label) => names.some((name) => name.includes(label)))
 }
 
-const definitionsIn = ({ entries }: IndexedScene, group: string): readonly CustomResourceDefinition[] =>
+const definitionsIn = ({ entries }: IndexedLintInput, group: string): readonly CustomResourceDefinition[] =>
   entries
     .map(({ object }) => object as CustomResourceDefinition)
     .filter(({ kind, spec }) => kind === 'CustomResourceDefinition' && spec.group === group)
 
 /** Reports an API group once, at its first CRD. One readable kind is enough, because an operator may have kinds that it does not use. */
-function unreadableGroup(definition: CustomResourceDefinition, { scene }: Context): Result {
+function unreadableGroup(definition: CustomResourceDefinition, { lintInput }: Context): Result {
   const { group } = definition.spec
-  const definitions = definitionsIn(scene, group)
+  const definitions = definitionsIn(lintInput, group)
   if (definitions[0] !== definition) return undefined
-  const accounts = scene.entries.flatMap(({ object, pod }) => {
-    const rules = pod && knownRules(scene, pod)
+  const accounts = lintInput.entries.flatMap(({ object, pod }) => {
+    const rules = pod && knownRules(lintInput, pod)
     return pod ? [{ object, pod, rules }] : []
   })
   const canRead = (rules: Rules = []): boolean =>

@@ -5,7 +5,7 @@ import { memoize } from '../../std/cache.ts'
 import { seconds } from '../../std/time.ts'
 import { statusesOf } from '../manifests/pod-problems.ts'
 import { pullProblem } from './image-knowledge.ts'
-import type { IndexedScene } from './indexed-scene.ts'
+import type { IndexedLintInput } from './indexed-scene.ts'
 import type { Context, Result } from './lint.ts'
 import { allContainers, podsOwnedBy } from './pods.ts'
 import { storedObject } from './scene.ts'
@@ -27,10 +27,10 @@ const isSelfContained = (pod: Pod): boolean =>
       env.every(({ valueFrom }) => !valueFrom),
   )
 
-function mayFail(scene: IndexedScene, entry: Entry): boolean {
+function mayFail(lintInput: IndexedLintInput, entry: Entry): boolean {
   const { object, pod } = entry
-  if (object.kind !== 'CronJob' || !isBuiltIn(object) || !pod || scene.hasError(entry)) return false
-  return isSelfContained(pod) || mayExceedQuota(scene.world, pod)
+  if (object.kind !== 'CronJob' || !isBuiltIn(object) || !pod || lintInput.hasError(entry)) return false
+  return isSelfContained(pod) || mayExceedQuota(lintInput.world, pod)
 }
 
 const jobNameOf = ({ metadata }: CronJob): string => `${metadata.name}-trial`
@@ -75,9 +75,9 @@ function isDecided(world: World, cronJob: CronJob): boolean {
   return podsOwnedBy(world, job).some((pod) => !isSelfContained(pod))
 }
 
-const failedRuns = memoize((scene: IndexedScene) => {
-  const cronJobs = scene.entries.filter((entry) => mayFail(scene, entry)).map(({ object }) => object as CronJob)
-  return findStuck(scene.world, cronJobs, {
+const failedRuns = memoize((lintInput: IndexedLintInput) => {
+  const cronJobs = lintInput.entries.filter((entry) => mayFail(lintInput, entry)).map(({ object }) => object as CronJob)
+  return findStuck(lintInput.world, cronJobs, {
     start: createJob,
     timeLimit: seconds(90),
     isDone: isDecided,
@@ -85,9 +85,9 @@ const failedRuns = memoize((scene: IndexedScene) => {
   })
 })
 
-export function cronJobFailure({ metadata }: CronJob, { scene, pod }: Context): Result {
-  const unavailable = (pod ? allContainers(pod) : []).flatMap((container) => pullProblem(scene, container) ?? [])
+export function cronJobFailure({ metadata }: CronJob, { lintInput, pod }: Context): Result {
+  const unavailable = (pod ? allContainers(pod) : []).flatMap((container) => pullProblem(lintInput, container) ?? [])
   if (unavailable.length > 0) return unavailable
-  const cause = failedRuns(scene).get(metadata.uid)
+  const cause = failedRuns(lintInput).get(metadata.uid)
   return cause && `a simulated run of its Job failed: ${cause}`
 }

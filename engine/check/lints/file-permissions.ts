@@ -38,20 +38,20 @@ const volumeOf = ({ spec }: Pod, { name }: VolumeMount): Volume | undefined =>
 
 type ClaimSpec = PersistentVolumeClaim['spec']
 
-function claimBehind(mount: VolumeMount, pod: Pod, { scene, object }: Context): ClaimSpec | undefined {
+function claimBehind(mount: VolumeMount, pod: Pod, { lintInput, object }: Context): ClaimSpec | undefined {
   const templates = object.kind === 'StatefulSet' ? (object as StatefulSet).spec.volumeClaimTemplates : undefined
   const template = templates?.find(({ metadata }) => metadata?.name === mount.name)
   if (template) return template.spec
   const { ephemeral, persistentVolumeClaim: source } = volumeOf(pod, mount) ?? {}
   if (!source || source.readOnly) return ephemeral?.volumeClaimTemplate?.spec
   const claim = storedObject<PersistentVolumeClaim>(
-    scene.world,
+    lintInput.world,
     'persistentvolumeclaims',
     pod.metadata.namespace,
     source.claimName,
   )
   // A claim that is not in the manifests may hold files of any owner.
-  return claim && scene.isApplied(claim) ? claim.spec : undefined
+  return claim && lintInput.isApplied(claim) ? claim.spec : undefined
 }
 
 /** Storage whose volumes are directories that anyone can write to, or whose owner the server decides. */
@@ -60,22 +60,22 @@ const OPEN_STORAGE = /local-path|hostpath|nfs|efs|azurefile/i
 /** Whether the claim gets a new file system of its own, whose root directory belongs to root. */
 function isNewDisk(
   { accessModes = [], storageClassName = '', dataSource, selector }: ClaimSpec,
-  { scene }: Context,
+  { lintInput }: Context,
 ): boolean {
   if (dataSource || selector || !accessModes.every((mode) => mode.startsWith('ReadWriteOnce'))) return false
   const storageClass = storedObject<StorageClass>(
-    scene.world,
+    lintInput.world,
     'storageclasses.storage.k8s.io',
     undefined,
     storageClassName,
   )
-  const written = scene.applied.find(
+  const written = lintInput.applied.find(
     ({ manifest: { object } }) =>
       object.kind === 'StorageClass' && jsonAtPath(object, 'metadata', 'name') === storageClassName,
   )
   const provisioner = written?.manifest.object.provisioner ?? storageClass?.provisioner
-  const isStatic = storedObjects<PersistentVolume>(scene.world, 'persistentvolumes').some(
-    (volume) => scene.isApplied(volume) && (volume.spec.storageClassName ?? '') === storageClassName,
+  const isStatic = storedObjects<PersistentVolume>(lintInput.world, 'persistentvolumes').some(
+    (volume) => lintInput.isApplied(volume) && (volume.spec.storageClassName ?? '') === storageClassName,
   )
   return !isStatic && !OPEN_STORAGE.test(`${storageClassName} ${provisioner}`)
 }

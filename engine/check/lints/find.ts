@@ -6,10 +6,10 @@ import type { Finding } from '../manifests/finding.ts'
 import { builtInKindOf, nameOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { annotationFindings, isIgnored } from './ignore.ts'
-import { indexScene } from './indexed-scene.ts'
+import { indexLintInput } from './indexed-scene.ts'
 import type { Context, Problem, Result } from './lint.ts'
 import { type Choice, isEnabled, LINTS, type NamedLint } from './lints.ts'
-import type { Scene } from './scene.ts'
+import type { LintInput } from './scene.ts'
 import { type Subject, subjectsOf } from './subjects.ts'
 import { ownManifests } from './surroundings.ts'
 
@@ -45,8 +45,8 @@ const crashNote = ({ name }: NamedLint, manifest: Manifest, error: unknown): Fin
 })
 
 /** A lint that throws is reported once, and still runs on the other subjects. */
-export function runLints(input: Scene, lints: readonly NamedLint[]): readonly Finding[] {
-  const scene = indexScene(input)
+export function runLints(input: LintInput, lints: readonly NamedLint[]): readonly Finding[] {
+  const lintInput = indexLintInput(input)
   const bySubject = groupBy(lints, ({ lint }) => lint.subject)
   const crashes = new Map<string, Finding>()
   const run = (named: NamedLint, manifest: Manifest, subject: Subject, context: Context): readonly Finding[] => {
@@ -60,12 +60,12 @@ export function runLints(input: Scene, lints: readonly NamedLint[]): readonly Fi
       return []
     }
   }
-  const warnings = scene.entries.flatMap((entry) => {
+  const warnings = lintInput.entries.flatMap((entry) => {
     const { manifest } = entry.applied
-    const context = { scene, manifest, object: entry.object, source: manifest.object, pod: entry.pod }
+    const context = { lintInput, manifest, object: entry.object, source: manifest.object, pod: entry.pod }
     return subjectsOf(entry).flatMap((subject) =>
       (bySubject.get(subject.kind) ?? [])
-        .filter(({ lint }) => !lint.onlyIn || !scene.hasError(entry))
+        .filter(({ lint }) => !lint.onlyIn || !lintInput.hasError(entry))
         .flatMap((named) => run(named, manifest, subject, context)),
     )
   })
@@ -74,7 +74,7 @@ export function runLints(input: Scene, lints: readonly NamedLint[]): readonly Fi
     const isCustom = !builtInKindOf(manifest)
     if (!nameOf(manifest) || !(isCustom || accepted.has(titleOf(manifest)))) return []
     const source = manifest.object
-    const context = { scene, manifest, object: source as unknown as KubeObject, source, pod: undefined }
+    const context = { lintInput, manifest, object: source as unknown as KubeObject, source, pod: undefined }
     return (isCustom ? ['CustomResource', 'Manifest'] : ['Manifest']).flatMap((kind) =>
       (bySubject.get(kind) ?? []).flatMap((named) =>
         run(named, manifest, { kind, value: manifest, path: [] }, context),
@@ -85,8 +85,8 @@ export function runLints(input: Scene, lints: readonly NamedLint[]): readonly Fi
 }
 
 /** Earlier choices take precedence. */
-export function findLints(scene: Scene, choices: readonly Choice[]): readonly Finding[] {
-  const mode = scene.isStatic ? 'static' : 'simulation'
+export function findLints(lintInput: LintInput, choices: readonly Choice[]): readonly Finding[] {
+  const mode = lintInput.isStatic ? 'static' : 'simulation'
   const lints = LINTS.filter((named) => (named.lint.onlyIn ?? mode) === mode && isEnabled(named, choices))
-  return [...runLints(scene, lints), ...scene.applied.flatMap(annotationFindings)]
+  return [...runLints(lintInput, lints), ...lintInput.applied.flatMap(annotationFindings)]
 }

@@ -4,15 +4,15 @@ import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { standInOf } from '../../node/programs/program-registry.ts'
 import { classifyImage } from '../images/classify.ts'
 import type { Problem } from './lint.ts'
-import type { Scene } from './scene.ts'
+import type { LintInput } from './scene.ts'
 
 const NO_RULES: ImageSettings = { unknownImages: 'stand-in', rules: [] }
 
-export const isStandIn = ({ images = NO_RULES }: Scene, pod: Pod, container: Container): boolean =>
+export const isStandIn = ({ images = NO_RULES }: LintInput, pod: Pod, container: Container): boolean =>
   standInOf(images, pod, container) !== undefined
 
 /** The ports of a stand-in are known only if an image rule lists them. */
-export function hasGuessedPorts({ images = NO_RULES }: Scene, pod: Pod): boolean {
+export function hasGuessedPorts({ images = NO_RULES }: LintInput, pod: Pod): boolean {
   const sidecars = (pod.spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always')
   return [...pod.spec.containers, ...sidecars].some((container) => {
     const standIn = standInOf(images, pod, container)
@@ -20,10 +20,10 @@ export function hasGuessedPorts({ images = NO_RULES }: Scene, pod: Pod): boolean
   })
 }
 
-export function pullProblem({ images = NO_RULES }: Scene, container: Container): Problem | undefined {
+export function pullProblem({ images = NO_RULES }: LintInput, container: Container): Problem | undefined {
   const { name, image } = container
   const found = image === undefined ? undefined : classifyImage(image, images, container)
-  if (found?.is !== 'unavailable') return undefined
+  if (found?.type !== 'unavailable') return undefined
   return {
     message: `image "${image}" of container "${name}" cannot be pulled: ${found.reason}`,
     value: image,

@@ -17,12 +17,12 @@ import { namespaceOf, titleOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import { isCustomResource } from '../manifests/unknown-kind.ts'
 import { addTo, indexByLabels, type PodSelection } from './label-index.ts'
-import { type Scene, storedObjects } from './scene.ts'
+import { type LintInput, storedObjects } from './scene.ts'
 import { type Entry, entriesOf } from './subjects.ts'
 
 export type Workload = Deployment | ReplicaSet | StatefulSet
 
-export interface IndexedScene extends Scene {
+export interface IndexedLintInput extends LintInput {
   readonly entries: readonly Entry[]
   /** Selects among the `Pod` subjects: one Pod for each manifest that creates Pods. */
   readonly selectPods: PodSelection
@@ -53,7 +53,7 @@ function bySelectedPod<T extends KubeObject>(
   return (pod) => selecting.get(pod) ?? []
 }
 
-function indexAutoscalers({ world }: Scene): IndexedScene['autoscalerOf'] {
+function indexAutoscalers({ world }: LintInput): IndexedLintInput['autoscalerOf'] {
   const byTarget = new Map(
     storedObjects<HorizontalPodAutoscaler>(world, 'horizontalpodautoscalers.autoscaling').map((autoscaler) => {
       const { kind, name } = autoscaler.spec.scaleTargetRef
@@ -64,9 +64,9 @@ function indexAutoscalers({ world }: Scene): IndexedScene['autoscalerOf'] {
 }
 
 /** The answer is computed on first use, because it is only needed when something seems to be missing. */
-const gapsOf = memoize((scene: Scene) => {
-  const accepted = new Set(scene.applied.map(({ manifest }) => manifest))
-  const { unvalidated = [], manifests = [...accepted, ...unvalidated] } = scene
+const gapsOf = memoize((lintInput: LintInput) => {
+  const accepted = new Set(lintInput.applied.map(({ manifest }) => manifest))
+  const { unvalidated = [], manifests = [...accepted, ...unvalidated] } = lintInput
   const rejected = manifests.filter((manifest) => !accepted.has(manifest) && !isCustomResource(manifest))
   return {
     hasOperator: possibleCreator(inventoryOf(manifests), 'pods') !== undefined,
@@ -74,14 +74,14 @@ const gapsOf = memoize((scene: Scene) => {
   }
 })
 
-function isIncomplete(scene: Scene, namespace = 'default'): boolean {
-  const { hasOperator, namespaces } = gapsOf(scene)
-  return scene.hasUnreadInput === true || hasOperator || namespaces.has(namespace)
+function isIncomplete(lintInput: LintInput, namespace = 'default'): boolean {
+  const { hasOperator, namespaces } = gapsOf(lintInput)
+  return lintInput.hasUnreadInput === true || hasOperator || namespaces.has(namespace)
 }
 
-export function indexScene(scene: Scene): IndexedScene {
-  const { world, findings = [] } = scene
-  const entries = entriesOf(scene)
+export function indexLintInput(lintInput: LintInput): IndexedLintInput {
+  const { world, findings = [] } = lintInput
+  const entries = entriesOf(lintInput)
   const entryByPod = new Map(entries.flatMap((entry) => (entry.pod ? [[entry.pod, entry] as const] : [])))
   const selectPods = indexByLabels([...entryByPod.keys()])
   const budgets = storedObjects<PodDisruptionBudget>(world, 'poddisruptionbudgets.policy')
@@ -89,23 +89,23 @@ export function indexScene(scene: Scene): IndexedScene {
   const appliedUids = new Set(entries.map(({ object }) => object.metadata.uid))
   const failed = new Set(findings.filter(({ severity }) => severity === 'error').map(({ object }) => object))
   return {
-    ...scene,
+    ...lintInput,
     entries,
     selectPods,
     entryOf: (pod) => entryByPod.get(pod)!,
     servicesOf: bySelectedPod(storedObjects<Service>(world, 'services'), selectPods, selectorOfService),
     budgetsOf: bySelectedPod(budgets, selectPods, ({ spec }) => spec.selector),
     policiesOf: bySelectedPod(policies, selectPods, ({ spec }) => spec.podSelector ?? {}),
-    autoscalerOf: indexAutoscalers(scene),
+    autoscalerOf: indexAutoscalers(lintInput),
     isApplied: ({ metadata }) => appliedUids.has(metadata.uid),
-    isIncomplete: (namespace) => isIncomplete(scene, namespace),
+    isIncomplete: (namespace) => isIncomplete(lintInput, namespace),
     hasError: ({ applied }) => failed.size > 0 && failed.has(titleOf(applied.manifest)),
   }
 }
 
 /** Whether the manifests show what runs in a namespace. If they have no Pods there, those are deployed separately. */
-export const knowsAllPods = (scene: IndexedScene, namespace: string | undefined): boolean =>
-  !scene.isIncomplete(namespace) && scene.selectPods(namespace, {}).length > 0
+export const knowsAllPods = (lintInput: IndexedLintInput, namespace: string | undefined): boolean =>
+  !lintInput.isIncomplete(namespace) && lintInput.selectPods(namespace, {}).length > 0
 
 /** Labels that controllers add to Pods, and that templates therefore lack. */
 const CONTROLLER_LABEL =
@@ -117,20 +117,24 @@ export const usesControllerLabels = ({ matchLabels, matchExpressions }: LabelSel
   )
 
 /** Whether it is certain that a selector matches no Pod. */
-export function selectsNothing(scene: IndexedScene, namespace: string | undefined, selector: LabelSelector): boolean {
+export function selectsNothing(
+  lintInput: IndexedLintInput,
+  namespace: string | undefined,
+  selector: LabelSelector,
+): boolean {
   if (usesControllerLabels(selector)) return false
-  if (scene.selectPods(namespace, selector).length > 0 || !knowsAllPods(scene, namespace)) return false
-  return !scene.neighbours?.some(({ selected }) => selected(namespace ?? '', selector).length > 0)
+  if (lintInput.selectPods(namespace, selector).length > 0 || !knowsAllPods(lintInput, namespace)) return false
+  return !lintInput.neighbours?.some(({ selected }) => selected(namespace ?? '', selector).length > 0)
 }
 
 /** Whether a neighbour has the object. The namespace of a cluster-scoped object is empty. */
 export const isInNeighbour = (
-  { neighbours = [] }: Scene,
+  { neighbours = [] }: LintInput,
   kind: string,
   namespace: string | undefined,
   name: string,
 ): boolean => neighbours.some(({ find }) => find(kind, namespace ?? '', name))
 
 /** The Services that balance traffic over a Pod. Headless Services only give it a DNS name. */
-export const balancingServicesOf = (scene: IndexedScene, pod: Pod): readonly Service[] =>
-  scene.servicesOf(pod).filter(({ spec }) => spec.clusterIP !== 'None')
+export const balancingServicesOf = (lintInput: IndexedLintInput, pod: Pod): readonly Service[] =>
+  lintInput.servicesOf(pod).filter(({ spec }) => spec.clusterIP !== 'None')

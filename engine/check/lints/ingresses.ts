@@ -34,9 +34,9 @@ const ingressesByRoute = memoize((world: World) => {
   return index
 })
 
-export const duplicateRoutes = (ingress: Ingress, { scene }: Context): Result =>
+export const duplicateRoutes = (ingress: Ingress, { lintInput }: Context): Result =>
   routesOf(ingress).flatMap(({ host, path, key }) => {
-    const sharing = ingressesByRoute(scene.world).get(key) ?? []
+    const sharing = ingressesByRoute(lintInput.world).get(key) ?? []
     const other = sharing.find(({ metadata }) => metadata.uid !== ingress.metadata.uid)?.metadata
     if (!other) return []
     return [
@@ -44,10 +44,10 @@ export const duplicateRoutes = (ingress: Ingress, { scene }: Context): Result =>
     ]
   })
 
-export const uncoveredHosts = ({ metadata, spec }: Ingress, { scene }: Context): Result =>
+export const uncoveredHosts = ({ metadata, spec }: Ingress, { lintInput }: Context): Result =>
   (spec?.tls ?? []).flatMap(({ hosts = [], secretName = '' }) => {
-    const secret = storedObject<Secret>(scene.world, 'secrets', metadata.namespace, secretName)
-    const encoded = secret && scene.isApplied(secret) ? secret.data?.['tls.crt'] : undefined
+    const secret = storedObject<Secret>(lintInput.world, 'secrets', metadata.namespace, secretName)
+    const encoded = secret && lintInput.isApplied(secret) ? secret.data?.['tls.crt'] : undefined
     const certificate = encoded === undefined ? undefined : readCertificate(textOfBase64(encoded))
     return (certificate ? hosts.filter((host) => !matchesHostname(certificate, host)) : []).map((host) => ({
       message: `the certificate in Secret "${secretName}" is not valid for host "${host}"`,

@@ -9,10 +9,10 @@ import { PROBES, unservedProbePorts } from './probe-ports.ts'
 
 const runsToCompletion = ({ spec }: Pod): boolean => (spec.restartPolicy ?? 'Always') !== 'Always'
 
-function noReadinessProbe(pod: Pod, { scene }: Context): Result {
+function noReadinessProbe(pod: Pod, { lintInput }: Context): Result {
   const hasProbe = allContainers(pod).some(({ readinessProbe }) => readinessProbe)
   if (hasProbe || runsToCompletion(pod)) return undefined
-  const [service] = balancingServicesOf(scene, pod).filter(({ spec }) => !spec.publishNotReadyAddresses)
+  const [service] = balancingServicesOf(lintInput, pod).filter(({ spec }) => !spec.publishNotReadyAddresses)
   const targets = (service?.spec.ports ?? []).map(({ targetPort }) => targetPort)
   const isTarget = ({ ports = [] }: Container): boolean =>
     ports.some(({ name, containerPort }) => targets.includes(containerPort) || (name && targets.includes(name)))

@@ -23,7 +23,7 @@ import type { BindingObject, RoleObject } from '../../apiserver/rbac.ts'
 import type { JsonObject } from '../../std/json-value.ts'
 import type { Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import type { IndexedScene, Workload } from './indexed-scene.ts'
+import type { IndexedLintInput, Workload } from './indexed-scene.ts'
 
 /** The kinds of subject that a lint can inspect. `Role` and `RoleBinding` include their cluster-scoped variants. */
 export interface Subjects {
@@ -53,7 +53,7 @@ export interface Subjects {
 }
 
 export interface Context {
-  readonly scene: IndexedScene
+  readonly lintInput: IndexedLintInput
   /** The stored object that the subject belongs to. */
   readonly object: KubeObject
   readonly manifest: Manifest

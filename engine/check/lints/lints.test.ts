@@ -18,7 +18,7 @@ import { readManifests } from '../manifests/manifest.ts'
 import { findLints, runLints } from './find.ts'
 import { type Choice, choiceProblem, GROUPS, isEnabled, LINTS, lintNamed, type NamedLint } from './lints.ts'
 import { lintReference } from './reference.ts'
-import type { Scene } from './scene.ts'
+import type { LintInput } from './scene.ts'
 
 const CLUSTER = settle(newCluster({ seed: 1, machines: nodes(3) }), minutes(5))
 
@@ -27,7 +27,7 @@ const CERTIFICATE = base64OfText(
   certificateText({ commonName: 'shop', names: ['shop.example'], from: 0, days: 90, key: [1, 2, 3, 4, 5, 6, 7, 8] }),
 )
 
-function staticScene(text: string, rules: readonly ImageRule[] = []): Scene {
+function staticInput(text: string, rules: readonly ImageRule[] = []): LintInput {
   const { manifests } = readManifests(text.replaceAll('CERTIFICATE', CERTIFICATE), 'example.yaml')
   const images = { unknownImages: 'stand-in', rules } as const
   const cluster = configureImages(CLUSTER, images)
@@ -35,16 +35,16 @@ function staticScene(text: string, rules: readonly ImageRule[] = []): Scene {
   return { world: history.world, applied, manifests, findings, images, isStatic: true }
 }
 
-const simulated = (scene: Scene): Scene => ({
-  ...scene,
-  world: run(scene.world, scene.world.now + seconds(40)),
+const simulated = (lintInput: LintInput): LintInput => ({
+  ...lintInput,
+  world: run(lintInput.world, lintInput.world.now + seconds(40)),
   isStatic: false,
 })
 
 const only = (name: string): readonly Choice[] => [{ all: false, [name]: true }]
 
-const messages = (scene: Scene, name: string): readonly string[] =>
-  findLints(scene, only(name)).map(({ message }) => message)
+const messages = (lintInput: LintInput, name: string): readonly string[] =>
+  findLints(lintInput, only(name)).map(({ message }) => message)
 
 const EXAMPLES = new Map(
   Object.keys(GROUPS).flatMap((group) => {
@@ -62,9 +62,9 @@ const fixed = (text: string): string => text.replace(/^( *)(?! ).*# fix: ?(.*)$/
 
 /** The findings in each mode in which the lint runs. */
 function findingsByMode({ name, lint }: NamedLint, text: string): readonly (readonly Finding[])[] {
-  const scene = { ...staticScene(text), unrenderedIn: () => [] }
-  expect(scene.findings?.filter(({ severity }) => severity === 'error')).toEqual([])
-  const scenes = [lint.onlyIn !== 'simulation' && scene, lint.onlyIn !== 'static' && simulated(scene)]
+  const lintInput = { ...staticInput(text), unrenderedIn: () => [] }
+  expect(lintInput.findings?.filter(({ severity }) => severity === 'error')).toEqual([])
+  const scenes = [lint.onlyIn !== 'simulation' && lintInput, lint.onlyIn !== 'static' && simulated(lintInput)]
   return scenes.flatMap((one) => (one ? [findLints(one, only(name))] : []))
 }
 
@@ -97,7 +97,7 @@ describe('examples', () => {
 
 describe('names', () => {
   test('a former name selects the lint and stays the value of `lint`', () => {
-    const [finding] = findLints(staticScene(example('missing-ingress-backend')), only('dead-end'))
+    const [finding] = findLints(staticInput(example('missing-ingress-backend')), only('dead-end'))
     expect(finding).toMatchObject({ lint: 'dead-end', rule: 'missing-ingress-backend' })
   })
 
@@ -111,7 +111,7 @@ describe('names', () => {
       '{name: db}',
       `{name: db, annotations: {ignore.kubefold/${name}: demo}}`,
     )
-    expect(messages(staticScene(annotated), 'password-in-env')).toEqual([])
+    expect(messages(staticInput(annotated), 'password-in-env')).toEqual([])
   })
 
   test('a misspelt name gets a suggestion', () => {
@@ -126,7 +126,7 @@ test('a lint that throws is reported once, and the other lints still run', () =>
   }
   const broken = { ...latest, name: 'broken', lint: { ...latest.lint, check } }
   const pods = `${example('latest-tag')}---\n${example('latest-tag').replace('{name: web}', '{name: other}')}`
-  const findings = runLints(staticScene(pods), [broken, latest])
+  const findings = runLints(staticInput(pods), [broken, latest])
   expect(findings.map(({ severity, lint, rule }) => [severity, lint ?? rule])).toEqual([
     ['warning', 'latest-tag'],
     ['warning', 'latest-tag'],
@@ -135,8 +135,8 @@ test('a lint that throws is reported once, and the other lints still run', () =>
 })
 
 test('a misspelt targetPort is named, and no lint fails on it', () => {
-  const scene = simulated(staticScene(example('unknown-port-name').replace('targetPort: web', 'targetPort: htpp')))
-  expect(findLints(scene, [{ 'no-readiness-probe': false }])).toMatchObject([
+  const lintInput = simulated(staticInput(example('unknown-port-name').replace('targetPort: web', 'targetPort: htpp')))
+  expect(findLints(lintInput, [{ 'no-readiness-probe': false }])).toMatchObject([
     { message: 'targetPort "htpp" is not the name of a port in the selected Pods', fix: 'Did you mean "http"?' },
   ])
 })
@@ -144,32 +144,32 @@ test('a misspelt targetPort is named, and no lint fails on it', () => {
 describe('no conclusions from guesses', () => {
   test('the ports of a stand-in count only if an image rule lists them', () => {
     const text = example('closed-target-port').replace('nginx:1.27', 'example.com/web:1')
-    expect(messages(simulated(staticScene(text)), 'closed-target-port')).toEqual([])
-    const described = staticScene(text, [{ match: 'example.com/*', listens: [3000] }])
+    expect(messages(simulated(staticInput(text)), 'closed-target-port')).toEqual([])
+    const described = staticInput(text, [{ match: 'example.com/*', listens: [3000] }])
     expect(messages(simulated(described), 'closed-target-port')).toHaveLength(1)
   })
 
   test('a rollout that lacks a node is not reported if the nodes were inferred', () => {
-    const scene = simulated(staticScene(example('stuck-rollout')))
-    expect(messages({ ...scene, hasInferredNodes: true }, 'stuck-rollout')).toEqual([])
+    const lintInput = simulated(staticInput(example('stuck-rollout')))
+    expect(messages({ ...lintInput, hasInferredNodes: true }, 'stuck-rollout')).toEqual([])
   })
 
   test('an operator may create the Pods that a budget selects, unless it misspells a label of the input', () => {
     const text = `${example('budget-selects-no-pods')}---\n{apiVersion: example.com/v1, kind: Database, metadata: {name: db}}`
-    expect(messages(staticScene(text.replace('app: wbe', 'app: db')), 'budget-selects-no-pods')).toEqual([])
-    expect(messages(staticScene(text), 'budget-selects-no-pods')).toEqual([expect.stringContaining('app=wbe')])
+    expect(messages(staticInput(text.replace('app: wbe', 'app: db')), 'budget-selects-no-pods')).toEqual([])
+    expect(messages(staticInput(text), 'budget-selects-no-pods')).toEqual([expect.stringContaining('app=wbe')])
   })
 
   test('a Service that was rejected is not also reported as missing', () => {
     const text = fixed(example('missing-service')).replace('port: 6379', 'port: -1')
-    expect(messages(staticScene(text), 'missing-service')).toEqual([])
+    expect(messages(staticInput(text), 'missing-service')).toEqual([])
   })
 
   test.each(["[wget, 'http://reports.example']", '[sh, -c, unmodelled]'])(
     'a CronJob that runs %s is not judged',
     (command) => {
       const text = example('failing-cronjob').replace('[cat, /data/report]', command)
-      expect(messages(simulated(staticScene(text)), 'failing-cronjob')).toEqual([])
+      expect(messages(simulated(staticInput(text)), 'failing-cronjob')).toEqual([])
     },
   )
 })
@@ -179,20 +179,20 @@ describe('simulated operations', () => {
     `{apiVersion: v1, kind: ResourceQuota, metadata: {name: pods}, spec: {hard: {pods: ${pods}}}}\n---\n${example('single-replica')}`
 
   test('a quota without room for the surge blocks a rollout', () => {
-    expect(messages(simulated(staticScene(withQuota(1))), 'stuck-rollout')).toEqual([
+    expect(messages(simulated(staticInput(withQuota(1))), 'stuck-rollout')).toEqual([
       'a simulated rolling update got stuck, because the new Pod cannot be created within the ResourceQuota',
     ])
-    expect(messages(simulated(staticScene(withQuota(2))), 'stuck-rollout')).toEqual([])
+    expect(messages(simulated(staticInput(withQuota(2))), 'stuck-rollout')).toEqual([])
   })
 
   test('a CronJob with a misspelt image fails', () => {
-    const scene = simulated(staticScene(example('failing-cronjob').replace('busybox', 'busybxo')))
-    expect(findLints(scene, only('failing-cronjob'))[0]?.fix).toContain('Did you mean "busybox:1.37"?')
+    const lintInput = simulated(staticInput(example('failing-cronjob').replace('busybox', 'busybxo')))
+    expect(findLints(lintInput, only('failing-cronjob'))[0]?.fix).toContain('Did you mean "busybox:1.37"?')
   })
 
   test('a CronJob whose Pod exceeds a quota fails', () => {
     const text = `${withQuota(1)}---\n${example('failing-cronjob').replace('busybox:1.37', 'example.com/report:1')}`
-    expect(messages(simulated(staticScene(text)), 'failing-cronjob').join()).toContain('rejected: exceeded quota: pods')
+    expect(messages(simulated(staticInput(text)), 'failing-cronjob').join()).toContain('rejected: exceeded quota: pods')
   })
 
   test('a ReadWriteOncePod claim blocks a rollout, and Recreate is the fix', () => {
@@ -203,8 +203,8 @@ describe('simulated operations', () => {
 ---
 `
     const volumes = 'spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}], containers'
-    const scene = simulated(staticScene(storage + example('single-replica').replace('spec: {containers', volumes)))
-    const [finding] = findLints({ ...scene, hasInferredNodes: true }, only('stuck-rollout'))
+    const lintInput = simulated(staticInput(storage + example('single-replica').replace('spec: {containers', volumes)))
+    const [finding] = findLints({ ...lintInput, hasInferredNodes: true }, only('stuck-rollout'))
     expect(finding?.fix).toContain('Recreate')
   })
 })
@@ -233,9 +233,9 @@ describe('configurations that are correct', () => {
       '- {to: [{ipBlock: {cidr: 169.254.20.10/32}}], ports: [{port: 53, protocol: UDP}]}',
     ],
   ])('%s accepts %s changed to %s', (name, before, after) => {
-    const scene = staticScene(example(name).replace(before, after))
-    expect(scene.applied).toHaveLength(scene.manifests!.length)
-    expect(messages(scene, name)).toEqual([])
+    const lintInput = staticInput(example(name).replace(before, after))
+    expect(lintInput.applied).toHaveLength(lintInput.manifests!.length)
+    expect(messages(lintInput, name)).toEqual([])
   })
 
   test('a policy may select the Pods of another application', () => {
@@ -243,6 +243,6 @@ describe('configurations that are correct', () => {
     const neighbour = inventoryOf(
       readManifests(text.replace('labels: {app: web}', 'labels: {app: wbe}'), 'other.yaml').manifests,
     )
-    expect(messages({ ...staticScene(text), neighbours: [neighbour] }, 'policy-selects-no-pods')).toEqual([])
+    expect(messages({ ...staticInput(text), neighbours: [neighbour] }, 'policy-selects-no-pods')).toEqual([])
   })
 })

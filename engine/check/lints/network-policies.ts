@@ -7,13 +7,13 @@ import type { Context, Result } from './lint.ts'
 import { formatSelector, joinNames, kindAndName } from './wording.ts'
 
 /** A policy without egress rules is taken to be meant for Pods that open no connections. */
-export function blockedDns(policy: NetworkPolicy, { scene }: Context): Result {
+export function blockedDns(policy: NetworkPolicy, { lintInput }: Context): Result {
   const { metadata, spec } = policy
   if (!restrictsEgress(policy) || !spec.egress?.length || allowsDns(policy)) return undefined
-  const blocked = scene
+  const blocked = lintInput
     .selectPods(metadata.namespace, spec.podSelector ?? {})
-    .filter((pod) => !pod.spec.hostNetwork && !scene.policiesOf(pod).some(allowsDns))
-    .map((pod) => kindAndName(scene.entryOf(pod).object))
+    .filter((pod) => !pod.spec.hostNetwork && !lintInput.policiesOf(pod).some(allowsDns))
+    .map((pod) => kindAndName(lintInput.entryOf(pod).object))
   return blocked.length > 0 && `it blocks egress to DNS (UDP port 53) for ${joinNames(blocked)}`
 }
 
@@ -28,14 +28,14 @@ export function admitsOnlyPods(policies: readonly NetworkPolicy[]): boolean {
   return restricting.length > 0 && !rules.some(({ from = [] }) => from.length === 0 || from.some(mayBeApiServer))
 }
 
-export function unknownPeers({ metadata: { namespace }, spec }: NetworkPolicy, { scene }: Context): Result {
+export function unknownPeers({ metadata: { namespace }, spec }: NetworkPolicy, { lintInput }: Context): Result {
   const peers = [
     ...(spec.ingress ?? []).flatMap(({ from = [] }) => from),
     ...(spec.egress ?? []).flatMap(({ to = [] }) => to),
   ]
   return peers
     .flatMap(({ podSelector, namespaceSelector }) => (podSelector && !namespaceSelector ? [podSelector] : []))
-    .filter((selector) => selectsNothing(scene, namespace, selector))
+    .filter((selector) => selectsNothing(lintInput, namespace, selector))
     .map((selector) => ({
       message: `the podSelector (${formatSelector(selector)}) of a rule matches no Pod in namespace "${namespace}"`,
       value: Object.values(selector.matchLabels ?? {})[0],

@@ -140,6 +140,6 @@ export const NETWORK: Lints = {
     fix: 'Add a NetworkPolicy that allows only the traffic that it needs.',
     field: 'metadata.labels',
     isOptional: true,
-    check: (pod, { scene }) => scene.policiesOf(pod).length === 0 && 'no NetworkPolicy selects the Pod',
+    check: (pod, { lintInput }) => lintInput.policiesOf(pod).length === 0 && 'no NetworkPolicy selects the Pod',
   },
 }

@@ -25,9 +25,9 @@ const allowsEverything = (rules: Rules): boolean => VERBS.every((verb) => allows
 
 const CLUSTER_ADMIN: Rules = [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'] }]
 
-function rulesOf(binding: BindingObject, { scene }: Context): Rules {
+function rulesOf(binding: BindingObject, { lintInput }: Context): Rules {
   const isClusterAdmin = binding.roleRef.kind === 'ClusterRole' && binding.roleRef.name === 'cluster-admin'
-  return roleOf(scene.world.server.store, binding)?.rules ?? (isClusterAdmin ? CLUSTER_ADMIN : [])
+  return roleOf(lintInput.world.server.store, binding)?.rules ?? (isClusterAdmin ? CLUSTER_ADMIN : [])
 }
 
 const isClusterWide = ({ kind }: BindingObject): boolean => kind === 'ClusterRoleBinding'
@@ -188,7 +188,7 @@ export const PERMISSIONS: Lints = {
     fix: 'Correct roleRef.kind and roleRef.name, or add the role to the manifests.',
     field: 'roleRef.name',
     check: (binding, context) =>
-      !roleOf(context.scene.world.server.store, binding) && missingRole(context.manifest, context),
+      !roleOf(context.lintInput.world.server.store, binding) && missingRole(context.manifest, context),
   },
   'missing-subject': {
     subject: 'RoleBinding',

@@ -2,7 +2,7 @@
 import type { ConfigMap, Container, Pod, Probe } from '../../api/types.generated.ts'
 import type { Context, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
-import type { Scene } from './scene.ts'
+import type { LintInput } from './scene.ts'
 import { isObservable } from './service-ports.ts'
 import { definedObject } from './surroundings.ts'
 import { joinNames, unique } from './wording.ts'
@@ -20,21 +20,21 @@ function portOf({ httpGet, tcpSocket, grpc }: Probe = {}): number | string | und
 }
 
 /** The numbers in the ports, arguments and variables of the Pod, and in the ConfigMaps that it reads. */
-function mentionedNumbers(scene: Scene, pod: Pod): readonly string[] {
+function mentionedNumbers(lintInput: LintInput, pod: Pod): readonly string[] {
   const containers = allContainers(pod)
   const maps = [
     ...(pod.spec.volumes ?? []).flatMap((one) => [one, ...(one.projected?.sources ?? [])]).map((one) => one.configMap),
     ...containers.flatMap(({ envFrom = [] }) => envFrom.map(({ configMapRef }) => configMapRef)),
     ...containers.flatMap(({ env = [] }) => env.map(({ valueFrom }) => valueFrom?.configMapKeyRef)),
-  ].map((one) => one?.name && definedObject<ConfigMap>(scene, 'ConfigMap', pod.metadata.namespace ?? '', one.name))
+  ].map((one) => one?.name && definedObject<ConfigMap>(lintInput, 'ConfigMap', pod.metadata.namespace ?? '', one.name))
   const settings = containers.map(({ ports, command, args, env }) => [ports, command, args, env])
   return JSON.stringify([settings, maps.map((one) => (one ? one.data : []))]).split(/\D+/)
 }
 
-export function unservedProbePorts(container: Container, { scene, pod }: Context): Result {
+export function unservedProbePorts(container: Container, { lintInput, pod }: Context): Result {
   const probes = PROBES.map((field) => ({ field, port: portOf(container[field]) }))
   if (!pod || !probes.some(({ port }) => typeof port === 'number')) return undefined
-  const servicePorts = scene.servicesOf(pod).flatMap(({ spec }) => spec.ports ?? [])
+  const servicePorts = lintInput.servicesOf(pod).flatMap(({ spec }) => spec.ports ?? [])
   const targets = servicePorts
     .map(({ port, targetPort }) => targetPort ?? port)
     .filter((one) => typeof one === 'number')
@@ -47,7 +47,7 @@ export function unservedProbePorts(container: Container, { scene, pod }: Context
     if (typeof port !== 'number' || served.length === 0 || [...served, ...targets, ...HEALTH_PORTS].includes(port))
       return []
     if (!isContradicted && (!hasOnePort || HEALTH_PATH.test(container[field]?.httpGet?.path ?? ''))) return []
-    if (mentionedNumbers(scene, pod).includes(`${port}`) || isObservable(scene, pod)) return []
+    if (mentionedNumbers(lintInput, pod).includes(`${port}`) || isObservable(lintInput, pod)) return []
     const message = `the ${field} of container "${container.name}" uses port ${port}, but the container is only known to serve port ${joinNames(served.map(String))}`
     return [{ message, path: [field], value: `${port}` }]
   })

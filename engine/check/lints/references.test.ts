@@ -28,8 +28,14 @@ function messagesFor({ container = '', volume = '', other = '', release = '', is
   const unrendered = read(
     release && `{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: ${release}}}`,
   )
-  const scene = { world: history.world, applied, manifests, isStatic: true, neighbours: [inventoryOf(read(SHARED))] }
-  return findLints({ ...scene, unrenderedIn: isInEnvironment ? () => unrendered : undefined }, [])
+  const lintInput = {
+    world: history.world,
+    applied,
+    manifests,
+    isStatic: true,
+    neighbours: [inventoryOf(read(SHARED))],
+  }
+  return findLints({ ...lintInput, unrenderedIn: isInEnvironment ? () => unrendered : undefined }, [])
     .map(({ message }) => message)
     .join('\n')
 }

@@ -4,7 +4,7 @@ import type { World } from '../../cluster/world.ts'
 import { memoize } from '../../std/cache.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
 import { minutes } from '../../std/time.ts'
-import type { IndexedScene } from './indexed-scene.ts'
+import type { IndexedLintInput } from './indexed-scene.ts'
 import type { Problem } from './lint.ts'
 import { allContainers, podsOwnedBy } from './pods.ts'
 import { storedObject } from './scene.ts'
@@ -29,7 +29,7 @@ const hasPlacementConstraints = (pod: Pod): boolean =>
   allContainers(pod).some(({ ports }) => ports?.some(({ hostPort }) => hostPort))
 
 /** The access modes of a claim that was assumed to exist are a guess. */
-const hasExclusiveVolume = ({ world, isApplied }: IndexedScene, { metadata, spec }: Pod): boolean =>
+const hasExclusiveVolume = ({ world, isApplied }: IndexedLintInput, { metadata, spec }: Pod): boolean =>
   (spec.volumes ?? []).some(({ persistentVolumeClaim: source }) => {
     const claim =
       source &&
@@ -37,14 +37,14 @@ const hasExclusiveVolume = ({ world, isApplied }: IndexedScene, { metadata, spec
     return claim && isApplied(claim) && claim.spec?.accessModes?.every((mode) => mode.startsWith('ReadWriteOnce'))
   })
 
-function mayGetStuck(scene: IndexedScene, entry: Entry): boolean {
+function mayGetStuck(lintInput: IndexedLintInput, entry: Entry): boolean {
   const { object, pod } = entry
   if (object.kind !== 'Deployment' || !isWorkload(object) || !pod) return false
-  if (!mustSurge(object as Deployment) || !isRolledOut(object as Deployment) || scene.hasError(entry)) return false
+  if (!mustSurge(object as Deployment) || !isRolledOut(object as Deployment) || lintInput.hasError(entry)) return false
   return (
-    (!scene.hasInferredNodes && hasPlacementConstraints(pod)) ||
-    hasExclusiveVolume(scene, pod) ||
-    mayExceedQuota(scene.world, pod)
+    (!lintInput.hasInferredNodes && hasPlacementConstraints(pod)) ||
+    hasExclusiveVolume(lintInput, pod) ||
+    mayExceedQuota(lintInput.world, pod)
   )
 }
 
@@ -52,18 +52,18 @@ const current = (world: World, deployment: Deployment): Deployment =>
   storedObject(world, 'deployments.apps', deployment.metadata.namespace, deployment.metadata.name) ?? deployment
 
 /** A lack of CPU or memory is never reported: it says more about the simulated nodes than about the manifests. */
-function schedulingBlocker({ status }: Pod, { hasInferredNodes }: IndexedScene): string | undefined {
+function schedulingBlocker({ status }: Pod, { hasInferredNodes }: IndexedLintInput): string | undefined {
   const message = status?.conditions?.find(({ type, status }) => type === 'PodScheduled' && status === 'False')?.message
   if (!message || message.includes('Insufficient')) return undefined
   return hasInferredNodes && !message.includes('ReadWriteOncePod') ? undefined : message.replace(/ preemption: .*/, '')
 }
 
-function blockerOf(scene: IndexedScene, world: World, deployment: Deployment): string | undefined {
+function blockerOf(lintInput: IndexedLintInput, world: World, deployment: Deployment): string | undefined {
   const failure = current(world, deployment).status?.conditions?.find(({ type }) => type === 'ReplicaFailure')
   if (failure?.message) return withoutPodName(failure.message)
   return podsOwnedBy(world, deployment)
     .filter(({ status }) => status?.phase === 'Pending')
-    .map((pod) => schedulingBlocker(pod, scene) ?? warningAbout(world, pod, ['FailedAttachVolume']))
+    .map((pod) => schedulingBlocker(pod, lintInput) ?? warningAbout(world, pod, ['FailedAttachVolume']))
     .find(Boolean)
 }
 
@@ -84,42 +84,42 @@ function restartElsewhere(world: World, deployment: Deployment): World {
   })
 }
 
-function stuckElsewhere(scene: IndexedScene, deployments: readonly Deployment[]): ReadonlyMap<string, string> {
+function stuckElsewhere(lintInput: IndexedLintInput, deployments: readonly Deployment[]): ReadonlyMap<string, string> {
   const isUnschedulable = ({ status }: Pod): boolean =>
     status?.conditions?.some(({ type, status }) => type === 'PodScheduled' && status === 'False') ?? false
-  return findStuck(scene.world, scene.world.machines.size > 1 ? deployments : [], {
+  return findStuck(lintInput.world, lintInput.world.machines.size > 1 ? deployments : [], {
     start: restartElsewhere,
     timeLimit: minutes(2),
     isDone: (world, deployment) =>
       isRolledOut(current(world, deployment)) || podsOwnedBy(world, deployment).some(isUnschedulable),
-    blockerOf: (world, deployment) => /.*Multi-Attach.*/.exec(blockerOf(scene, world, deployment) ?? '')?.[0],
+    blockerOf: (world, deployment) => /.*Multi-Attach.*/.exec(blockerOf(lintInput, world, deployment) ?? '')?.[0],
   })
 }
 
-const stuckRollouts = memoize((scene: IndexedScene) => {
-  const candidates = scene.entries.filter((entry) => mayGetStuck(scene, entry))
+const stuckRollouts = memoize((lintInput: IndexedLintInput) => {
+  const candidates = lintInput.entries.filter((entry) => mayGetStuck(lintInput, entry))
   const deployments = candidates.map(({ object }) => object as Deployment)
-  const stuck = findStuck(scene.world, deployments, {
+  const stuck = findStuck(lintInput.world, deployments, {
     start: restart,
     // After six minutes, a volume is detached by force.
     timeLimit: minutes(5),
     isDone: (world, deployment) => isRolledOut(current(world, deployment)),
-    blockerOf: (world, deployment) => blockerOf(scene, world, deployment),
+    blockerOf: (world, deployment) => blockerOf(lintInput, world, deployment),
   })
   const lucky = candidates.filter(
-    ({ object, pod }) => !stuck.has(object.metadata.uid) && hasExclusiveVolume(scene, pod!),
+    ({ object, pod }) => !stuck.has(object.metadata.uid) && hasExclusiveVolume(lintInput, pod!),
   )
   return new Map([
     ...stuck,
     ...stuckElsewhere(
-      scene,
+      lintInput,
       lucky.map(({ object }) => object as Deployment),
     ),
   ])
 })
 
-export function rolloutBlocker(scene: IndexedScene, { metadata }: Deployment): Problem | undefined {
-  const cause = stuckRollouts(scene).get(metadata.uid)
+export function rolloutBlocker(lintInput: IndexedLintInput, { metadata }: Deployment): Problem | undefined {
+  const cause = stuckRollouts(lintInput).get(metadata.uid)
   if (!cause) return undefined
   const isVolume = /Multi-Attach|ReadWriteOncePod/.test(cause)
   const reason = isVolume

@@ -8,7 +8,7 @@ import type { Finding } from '../manifests/finding.ts'
 import type { Inventory } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 
-export interface Scene {
+export interface LintInput {
   readonly world: World
   /** The manifests that the API server accepted. Only these are linted. */
   readonly applied: readonly Applied[]

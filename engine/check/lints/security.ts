@@ -44,12 +44,12 @@ const violations =
 const CONFINED_SELINUX_TYPES = ['container_t', 'container_init_t', 'container_kvm_t', 'container_engine_t']
 
 /** The user ID from the security context or from a modelled image. Undefined if only the real image determines it. */
-function userIdOf(container: Container, { scene, pod }: Context): number | undefined {
+function userIdOf(container: Container, { lintInput, pod }: Context): number | undefined {
   const configured = container.securityContext?.runAsUser ?? pod?.spec.securityContext?.runAsUser
   if (configured !== undefined || !pod) return configured
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
   const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name)
-  return status && !isStandIn(scene, pod, container) ? status.user?.linux?.uid : undefined
+  return status && !isStandIn(lintInput, pod, container) ? status.user?.linux?.uid : undefined
 }
 
 function runsAsRoot(container: Container, context: Context): Result {

@@ -8,22 +8,22 @@ import { jsonAtPath } from '../../std/json-value.ts'
 import { conditionOf } from '../manifests/pod-problems.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { hasGuessedPorts } from './image-knowledge.ts'
-import { type IndexedScene, selectorOfService } from './indexed-scene.ts'
+import { type IndexedLintInput, selectorOfService } from './indexed-scene.ts'
 import type { Context, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
 import { storedObjects } from './scene.ts'
 import { joinNames, kindAndName, quote, unique } from './wording.ts'
 
-const podsBehind = (service: Service, scene: IndexedScene): readonly Pod[] =>
-  scene.selectPods(service.metadata.namespace, selectorOfService(service))
+const podsBehind = (service: Service, lintInput: IndexedLintInput): readonly Pod[] =>
+  lintInput.selectPods(service.metadata.namespace, selectorOfService(service))
 
 const declaredPorts = (pod: Pod) => allContainers(pod).flatMap(({ ports = [] }) => ports)
 
 const targetOf = ({ port, targetPort }: ServicePort): number | string => targetPort ?? port
 
-export function unknownPortNames(service: Service, { scene }: Context): Result {
+export function unknownPortNames(service: Service, { lintInput }: Context): Result {
   const targets = (service.spec.ports ?? []).map(targetOf).filter((target) => typeof target === 'string')
-  const pods = targets.length > 0 ? podsBehind(service, scene) : []
+  const pods = targets.length > 0 ? podsBehind(service, lintInput) : []
   if (pods.length === 0) return undefined
   const names = unique(pods.flatMap(declaredPorts).flatMap(({ name }) => name ?? []))
   const declared =
@@ -39,8 +39,8 @@ export function unknownPortNames(service: Service, { scene }: Context): Result {
 }
 
 /** Whether the simulation shows on which ports the Pod really listens. */
-export const isObservable = (scene: IndexedScene, pod: Pod): boolean =>
-  conditionOf(pod, 'Ready')?.status === 'True' && !hasGuessedPorts(scene, pod)
+export const isObservable = (lintInput: IndexedLintInput, pod: Pod): boolean =>
+  conditionOf(pod, 'Ready')?.status === 'True' && !hasGuessedPorts(lintInput, pod)
 
 function refusesConnections(world: World, { spec, status }: Pod, port: number): boolean {
   const from = { kind: 'machine', node: spec.nodeName ?? '' } as const
@@ -59,17 +59,21 @@ function mayConfigurePort(world: World, pod: Pod, port: number): boolean {
     .includes(String(port))
 }
 
-export function closedTargetPorts(service: Service, { scene }: Context): Result {
-  const pods = podsBehind(service, scene).filter((pod) => isObservable(scene, pod))
+export function closedTargetPorts(service: Service, { lintInput }: Context): Result {
+  const pods = podsBehind(service, lintInput).filter((pod) => isObservable(lintInput, pod))
   return (service.spec.ports ?? []).flatMap((servicePort) => {
     if ((servicePort.protocol ?? 'TCP') !== 'TCP') return []
     const target = targetOf(servicePort)
     return pods.flatMap((pod) => {
       const port =
         typeof target === 'number' ? target : declaredPorts(pod).find(({ name }) => name === target)?.containerPort
-      if (port === undefined || !refusesConnections(scene.world, pod, port) || mayConfigurePort(scene.world, pod, port))
+      if (
+        port === undefined ||
+        !refusesConnections(lintInput.world, pod, port) ||
+        mayConfigurePort(lintInput.world, pod, port)
+      )
         return []
-      const owner = kindAndName(scene.entryOf(pod).object)
+      const owner = kindAndName(lintInput.entryOf(pod).object)
       return [
         { message: `it forwards to port ${port}, but no container of ${owner} listens on it`, value: `${target}` },
       ]
@@ -82,14 +86,14 @@ const mentionsPort = (container: Container, port: number): boolean =>
   JSON.stringify(container).split(/\D+/).includes(String(port))
 
 /** Declaring ports is optional, so this only reports Pods that declare some, none of which the Service uses. */
-export function undeclaredTargetPorts(service: Service, { scene }: Context): Result {
+export function undeclaredTargetPorts(service: Service, { lintInput }: Context): Result {
   const targets = (service.spec.ports ?? []).map(targetOf)
-  const pods = podsBehind(service, scene)
+  const pods = podsBehind(service, lintInput)
   if (targets.length === 0 || pods.length === 0 || service.spec.clusterIP === 'None') return undefined
   const contradicts = (pod: Pod): boolean =>
     pod.spec.containers.every(({ ports }) => ports?.length) &&
     targets.every((port) => typeof port === 'number' && !allContainers(pod).some((one) => mentionsPort(one, port))) &&
-    !isObservable(scene, pod)
+    !isObservable(lintInput, pod)
   if (!pods.every(contradicts)) return undefined
   const declared = unique(pods.flatMap(declaredPorts).map(({ containerPort }) => `${containerPort}`))
   return {
@@ -99,8 +103,8 @@ export function undeclaredTargetPorts(service: Service, { scene }: Context): Res
 }
 
 /** A Pod that lacks a named target port gets no traffic for it, so only numbers count. A canary runs the same program. */
-export function podsWithoutPort(service: Service, { scene }: Context): Result {
-  const pods = service.spec.clusterIP === 'None' ? [] : podsBehind(service, scene)
+export function podsWithoutPort(service: Service, { lintInput }: Context): Result {
+  const pods = service.spec.clusterIP === 'None' ? [] : podsBehind(service, lintInput)
   const programsOf = ({ spec }: Pod): readonly string[] =>
     spec.containers.map(({ image, command, args }) => JSON.stringify([image?.replace(/[:@][^/]*$/, ''), command, args]))
   const targets = (service.spec.ports ?? []).map(targetOf).filter((target) => typeof target === 'number')
@@ -110,11 +114,11 @@ export function podsWithoutPort(service: Service, { scene }: Context): Result {
     const lacksPort = (pod: Pod): boolean =>
       !allContainers(pod).some((one) => mentionsPort(one, port)) &&
       !(declaredPorts(pod).length === 0 && programs.has(programsOf(pod).join())) &&
-      jsonAtPath(scene.entryOf(pod).object, 'spec', 'replicas') !== 0 &&
-      !isObservable(scene, pod)
+      jsonAtPath(lintInput.entryOf(pod).object, 'spec', 'replicas') !== 0 &&
+      !isObservable(lintInput, pod)
     return (serving.length > 0 ? pods.filter(lacksPort) : []).map((pod) => ({ pod, port }))
   })
-  return [...groupBy(problems, ({ pod }) => kindAndName(scene.entryOf(pod).object))].map(([owner, same]) => ({
+  return [...groupBy(problems, ({ pod }) => kindAndName(lintInput.entryOf(pod).object))].map(([owner, same]) => ({
     message: `it also selects the Pods of ${owner}, which do not declare its target port ${joinNames(unique(same.map(({ port }) => `${port}`)))}`,
   }))
 }

@@ -5,7 +5,7 @@ import type { Container, Pod } from '../../api/types.generated.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import type { Applied } from '../manifests/apply.ts'
 import { podFromTemplate, podsOwnedBy, templatePathOf } from './pods.ts'
-import { type Scene, storedObject } from './scene.ts'
+import { type LintInput, storedObject } from './scene.ts'
 
 /** An applied manifest with its current state. */
 export interface Entry {
@@ -34,18 +34,18 @@ const hasNamedContainers = (object: KubeObject, path: readonly string[]): boolea
     return Array.isArray(containers) && containers.every((one) => typeof one?.name === 'string')
   })
 
-function podOf({ world, isStatic }: Scene, object: KubeObject): Pod | undefined {
+function podOf({ world, isStatic }: LintInput, object: KubeObject): Pod | undefined {
   const path = templatePathOf(object)
   if (!path || !hasNamedContainers(object, path)) return undefined
   if (path.length === 0) return object as Pod
   return (isStatic ? undefined : podsOwnedBy(world, object)[0]) ?? podFromTemplate(world, object, path)
 }
 
-export const entriesOf = (scene: Scene): readonly Entry[] =>
-  scene.applied.flatMap((applied) => {
+export const entriesOf = (lintInput: LintInput): readonly Entry[] =>
+  lintInput.applied.flatMap((applied) => {
     const { namespace, name } = applied.object.metadata
-    const object = storedObject(scene.world, resourceNameOf(applied.served), namespace, name)
-    return object ? [{ applied, object, pod: podOf(scene, object) }] : []
+    const object = storedObject(lintInput.world, resourceNameOf(applied.served), namespace, name)
+    return object ? [{ applied, object, pod: podOf(lintInput, object) }] : []
   })
 
 function podSubjects(pod: Pod, path: readonly string[]): readonly Subject[] {

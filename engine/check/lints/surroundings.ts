@@ -8,15 +8,15 @@ import { mayCreate } from '../cluster/operators.ts'
 import { groupOf, kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import { type IndexedScene, isInNeighbour, knowsAllPods } from './indexed-scene.ts'
-import { type Scene, storedObject } from './scene.ts'
+import { type IndexedLintInput, isInNeighbour, knowsAllPods } from './indexed-scene.ts'
+import { type LintInput, storedObject } from './scene.ts'
 import { joinNames } from './wording.ts'
 
-export const ownManifests = ({ manifests, applied, unvalidated = [] }: Scene): readonly Manifest[] =>
+export const ownManifests = ({ manifests, applied, unvalidated = [] }: LintInput): readonly Manifest[] =>
   manifests ?? [...applied.map(({ manifest }) => manifest), ...unvalidated]
 
-export const surroundingsOf = memoize((scene: Scene) => {
-  const inventories = [inventoryOf(ownManifests(scene)), ...(scene.neighbours ?? [])]
+export const clusterIndexOf = memoize((lintInput: LintInput) => {
+  const inventories = [inventoryOf(ownManifests(lintInput)), ...(lintInput.neighbours ?? [])]
   const manifests = [...new Set(inventories.flatMap((one) => one.manifests))]
   return {
     inventories,
@@ -27,60 +27,72 @@ export const surroundingsOf = memoize((scene: Scene) => {
 })
 
 /** The object as a manifest defines it. Placeholders for assumed objects are left out. */
-export const definedObject = <T extends KubeObject>(scene: Scene, kind: string, namespace: string, name: string) =>
-  surroundingsOf(scene)
+export const definedObject = <T extends KubeObject>(
+  lintInput: LintInput,
+  kind: string,
+  namespace: string,
+  name: string,
+) =>
+  clusterIndexOf(lintInput)
     .inventories.map(({ find }) => find<T>(kind, namespace, name)?.object)
     .find(Boolean)
 
 /** Outside an environment, another application may define a different Service of the same name. */
-export const serviceNamed = (scene: Scene, namespace: string, name: string): Service | undefined =>
-  storedObject<Service>(scene.world, 'services', namespace, name) ??
-  (scene.unrenderedIn && definedObject<Service>(scene, 'Service', namespace, name))
+export const serviceNamed = (lintInput: LintInput, namespace: string, name: string): Service | undefined =>
+  storedObject<Service>(lintInput.world, 'services', namespace, name) ??
+  (lintInput.unrenderedIn && definedObject<Service>(lintInput, 'Service', namespace, name))
 
 const DEPLOYS = /\.fluxcd\.io$|^argoproj\.io Application/
 const SERVES_NOTHING = /(?:Policy|Schedule|Backup|Restore|Snapshot|Dashboard|ReplicationSource|ReplicationDestination)$/
 
 /** Operators name an object after the custom resource or its kind, unless the resource spells the name out. */
-export function mayCreateNamed(manifest: Manifest, resource: string, wanted: string): boolean {
+export function mayCreateNamed(manifest: Manifest, resource: string, requested: string): boolean {
   const [group, kind, name = ''] = [groupOf(manifest), kindOf(manifest), nameOf(manifest)]
   if (DEPLOYS.test(group) || DEPLOYS.test(`${group} ${kind}`) || SERVES_NOTHING.test(kind)) return false
   if (!mayCreate(manifest, resource) || isKnownProducer(manifest)) return false
-  const isRelated = wanted.includes(name) || name.includes(wanted) || wanted.startsWith(kind.toLowerCase())
-  return isRelated || JSON.stringify(manifest.object).includes(`"${wanted}"`)
+  const isRelated = requested.includes(name) || name.includes(requested) || requested.startsWith(kind.toLowerCase())
+  return isRelated || JSON.stringify(manifest.object).includes(`"${requested}"`)
 }
 
 /** A chart may create any Service, but hardly one that is named after a workload which its release does not mention. */
-function mayDeployService(scene: IndexedScene, deployer: Manifest, service: string): boolean {
-  const owner = scene.entries.find(({ pod, object }) => pod && service.startsWith(`${object.metadata.name}-`))
+function mayDeployService(lintInput: IndexedLintInput, deployer: Manifest, service: string): boolean {
+  const owner = lintInput.entries.find(({ pod, object }) => pod && service.startsWith(`${object.metadata.name}-`))
   if (!owner || kindOf(deployer) !== 'HelmRelease' || service.includes(nameOf(deployer) ?? '')) return true
   return JSON.stringify(deployer.object).includes(`${owner.object.metadata.name}`)
 }
 
 /** Whether the environment shows what a namespace holds. If it has no workloads there, those are deployed separately. */
-function knowsNamespace(scene: Scene, namespace: string): boolean {
-  if (scene.hasUnreadInput || namespace === 'kube-system') return false
-  return surroundingsOf(scene).inventories.some(({ selected }) => selected(namespace, {}).length > 0)
+function knowsNamespace(lintInput: LintInput, namespace: string): boolean {
+  if (lintInput.hasUnreadInput || namespace === 'kube-system') return false
+  return clusterIndexOf(lintInput).inventories.some(({ selected }) => selected(namespace, {}).length > 0)
 }
 
 /** Whether the cluster, another application, an operator or input that was not read may provide a Service. */
-export function mayBeProvided(scene: IndexedScene, namespace: string, name: string): boolean {
-  if (scene.hasUnreadInput || serviceNamed(scene, namespace, name) || isInNeighbour(scene, 'Service', namespace, name))
+export function mayBeProvided(lintInput: IndexedLintInput, namespace: string, name: string): boolean {
+  if (
+    lintInput.hasUnreadInput ||
+    serviceNamed(lintInput, namespace, name) ||
+    isInNeighbour(lintInput, 'Service', namespace, name)
+  )
     return true
-  if (scene.unrenderedIn?.(namespace).some((one) => mayDeployService(scene, one, name))) return true
-  return (surroundingsOf(scene).byNamespace.get(namespace) ?? []).some((one) => mayCreateNamed(one, 'services', name))
+  if (lintInput.unrenderedIn?.(namespace).some((one) => mayDeployService(lintInput, one, name))) return true
+  return (clusterIndexOf(lintInput).byNamespace.get(namespace) ?? []).some((one) =>
+    mayCreateNamed(one, 'services', name),
+  )
 }
 
 /** Whether it is certain that a Service does not exist. */
-export function lacksService(scene: IndexedScene, namespace: string, name: string): boolean {
-  if (serviceNamed(scene, namespace, name) || isInNeighbour(scene, 'Service', namespace, name)) return false
-  if (!scene.unrenderedIn) return knowsAllPods(scene, namespace)
-  return knowsNamespace(scene, namespace) && !mayBeProvided(scene, namespace, name)
+export function lacksService(lintInput: IndexedLintInput, namespace: string, name: string): boolean {
+  if (serviceNamed(lintInput, namespace, name) || isInNeighbour(lintInput, 'Service', namespace, name)) return false
+  if (!lintInput.unrenderedIn) return knowsAllPods(lintInput, namespace)
+  return knowsNamespace(lintInput, namespace) && !mayBeProvided(lintInput, namespace, name)
 }
 
 /** `has no port 81, only 80 ("http")`, or undefined if the Service has the port. */
-export function missingPort({ spec }: Service, wanted: number | string | undefined): string | undefined {
+export function missingPort({ spec }: Service, requested: number | string | undefined): string | undefined {
   const { ports = [], type } = spec ?? {}
-  if (type === 'ExternalName' || ports.some(({ name, port }) => name === wanted || port === wanted)) return undefined
+  if (type === 'ExternalName' || ports.some(({ name, port }) => name === requested || port === requested))
+    return undefined
   const offered = ports.map(({ name, port }) => (name ? `${port} ("${name}")` : `${port}`))
-  return `has no port ${JSON.stringify(wanted)}${offered.length > 0 ? `, only ${joinNames(offered)}` : ''}`
+  return `has no port ${JSON.stringify(requested)}${offered.length > 0 ? `, only ${joinNames(offered)}` : ''}`
 }

@@ -3,29 +3,33 @@ import type { ConfigMap, Container, Pod, Secret, StatefulSet, Volume } from '../
 import { didYouMean } from '../schema/did-you-mean.ts'
 import type { Context, Lints, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
-import type { Scene } from './scene.ts'
+import type { LintInput } from './scene.ts'
 import { isBuiltIn } from './subjects.ts'
-import { definedObject, surroundingsOf } from './surroundings.ts'
+import { clusterIndexOf, definedObject } from './surroundings.ts'
 import { joinNames, quote } from './wording.ts'
 
 type DataObject = ConfigMap & Pick<Secret, 'stringData'>
 
 /** Undefined if the keys are unknown. An object without data is filled in at run time. */
-function keysOf(scene: Scene, kind: string, namespace: string, name: string): readonly string[] | undefined {
-  const object = definedObject<DataObject>(scene, kind, namespace, name)
+function keysOf(lintInput: LintInput, kind: string, namespace: string, name: string): readonly string[] | undefined {
+  const object = definedObject<DataObject>(lintInput, kind, namespace, name)
   const keys = object
     ? Object.keys({ ...object.data, ...object.binaryData, ...object.stringData })
-    : surroundingsOf(scene).generated.find(
+    : clusterIndexOf(lintInput).generated.find(
         (one) => one.kind === kind && one.name === name && one.namespace === namespace,
       )?.keys
   return keys?.length ? keys : undefined
 }
 
-function filesOf(scene: Scene, namespace: string, { configMap, secret }: Volume): readonly string[] | undefined {
+function filesOf(
+  lintInput: LintInput,
+  namespace: string,
+  { configMap, secret }: Volume,
+): readonly string[] | undefined {
   const source = configMap ?? secret
   if (!source || source.optional) return undefined
   if (source.items?.length) return source.items.map(({ path }) => path)
-  return keysOf(scene, configMap ? 'ConfigMap' : 'Secret', namespace, configMap?.name ?? secret?.secretName ?? '')
+  return keysOf(lintInput, configMap ? 'ConfigMap' : 'Secret', namespace, configMap?.name ?? secret?.secretName ?? '')
 }
 
 const segmentsOf = (path: string): string =>
@@ -35,10 +39,10 @@ const segmentsOf = (path: string): string =>
     .map((segment) => `${segment}/`)
     .join('')
 
-const unknownSubPaths = ({ name: container, volumeMounts = [] }: Container, { scene, pod }: Context): Result =>
+const unknownSubPaths = ({ name: container, volumeMounts = [] }: Container, { lintInput, pod }: Context): Result =>
   volumeMounts.flatMap(({ name, subPath }) => {
     const volume = subPath && pod?.spec.volumes?.find((one) => one.name === name)
-    const files = volume && filesOf(scene, pod?.metadata.namespace ?? 'default', volume)
+    const files = volume && filesOf(lintInput, pod?.metadata.namespace ?? 'default', volume)
     if (!subPath || !files || files.some((file) => segmentsOf(file).startsWith(segmentsOf(subPath)))) return []
     const message = `container "${container}" mounts subPath "${subPath}" of volume "${name}", which has only ${joinNames(files.map(quote))}`
     return [{ message, value: subPath, fix: didYouMean(subPath, files) }]

@@ -157,7 +157,7 @@ function readDocuments(part: YamlPart, file: string, aliases: AliasUse): ReadFil
 function readPart(part: YamlPart, file: string, aliases: AliasUse): ReadFile {
   if (part.onSeparatorLine !== undefined) {
     const message = `invalid Yaml document separator: ${part.onSeparatorLine}`
-    return only(invalidYaml({ line: 1, message, says: message }, part, file))
+    return only(invalidYaml({ line: 1, message, fullMessage: message }, part, file))
   }
   const tag = taggedCondition(part.text)
   if (tag) return only(unquotedNegation(placeIn(part, file, tag)))

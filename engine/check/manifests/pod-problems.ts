@@ -8,7 +8,7 @@ import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { getSorted } from '../../std/sorted.ts'
 
-export interface Why {
+export interface Explanation {
   readonly because: readonly string[]
   /** Something is known to be wrong. Otherwise the object may only need more time. */
   readonly isStuck: boolean
@@ -138,7 +138,7 @@ export function explain(
   pods: readonly Pod[],
   owners: readonly KubeObject[] = [],
   conditions: readonly string[] = [],
-): Why {
+): Explanation {
   const problems = problemsOf(pods)
   const [first] = pods
   const known = [...conditions, ...problems]

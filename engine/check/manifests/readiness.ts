@@ -22,14 +22,14 @@ import { listPodsBySelector, selectorIn, targetOf } from '../../controllers/poda
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { firstSorted } from '../../std/sorted.ts'
 import type { Applied } from './apply.ts'
-import { conditionOf, explain, isPodReady, type Why } from './pod-problems.ts'
+import { conditionOf, type Explanation, explain, isPodReady } from './pod-problems.ts'
 
-export type Verdict =
-  | { readonly is: 'ready' }
+export type Readiness =
+  | { readonly status: 'ready' }
   /** Nothing in this cluster acts on the object. */
-  | { readonly is: 'unjudged'; readonly says: string }
+  | { readonly status: 'unjudged'; readonly message: string }
   /** The explanation is computed on demand, because most callers only need the verdict. */
-  | { readonly is: 'not ready'; readonly says: string; readonly why: () => Why }
+  | { readonly status: 'not ready'; readonly message: string; readonly explain: () => Explanation }
 
 /** Where an object is in the store. */
 export interface ObjectRef {
@@ -42,14 +42,14 @@ export const refOf = ({ served, object }: Applied): ObjectRef => ({
   key: keyFor(object.metadata.namespace, object.metadata.name),
 })
 
-const READY: Verdict = { is: 'ready' }
+const READY: Readiness = { status: 'ready' }
 
-const unjudged = (says: string): Verdict => ({ is: 'unjudged', says })
+const unjudged = (message: string): Readiness => ({ status: 'unjudged', message })
 
-const failed = (says: string, isStuck = true): Verdict => ({
-  is: 'not ready',
-  says,
-  why: () => ({ because: [], isStuck, pods: [] }),
+const failed = (message: string, isStuck = true): Readiness => ({
+  status: 'not ready',
+  message,
+  explain: () => ({ because: [], isStuck, pods: [] }),
 })
 
 const owned = (world: World, resource: ResourceName, { metadata }: KubeObject): readonly KubeObject[] =>
@@ -66,28 +66,32 @@ export function podsOf(world: World, object: KubeObject): readonly Pod[] {
   return pods as readonly Pod[]
 }
 
-function notReady(world: World, object: KubeObject, says: string, condition?: string): Verdict {
+function notReady(world: World, object: KubeObject, message: string, condition?: string): Readiness {
   const unready = (): readonly Pod[] => podsOf(world, object).filter((pod) => !isPodReady(pod))
   const owners = (): readonly KubeObject[] => (object.kind === 'Pod' ? [] : ownersOf(world, object))
-  return { is: 'not ready', says, why: () => explain(world, unready(), owners(), condition ? [condition] : []) }
+  return {
+    status: 'not ready',
+    message,
+    explain: () => explain(world, unready(), owners(), condition ? [condition] : []),
+  }
 }
 
 const replicas = (count: number): string => `${count} ${count === 1 ? 'replica' : 'replicas'}`
 
-const judgePod = (world: World, pod: Pod): Verdict =>
+const judgePod = (world: World, pod: Pod): Readiness =>
   isPodReady(pod) ? READY : notReady(world, pod, `the Pod is not ready (phase ${pod.status?.phase ?? 'Pending'})`)
 
-function judgeReplicas(world: World, object: ReplicaSet): Verdict {
+function judgeReplicas(world: World, object: ReplicaSet): Readiness {
   const [ready, desired] = [object.status?.readyReplicas ?? 0, object.spec?.replicas ?? 1]
   return ready >= desired ? READY : notReady(world, object, `${ready} of ${replicas(desired)} became ready`)
 }
 
-function judgeDaemonSet(world: World, object: DaemonSet): Verdict {
+function judgeDaemonSet(world: World, object: DaemonSet): Readiness {
   const [ready, desired] = [object.status?.numberReady ?? 0, object.status?.desiredNumberScheduled ?? 0]
   return ready >= desired ? READY : notReady(world, object, `${ready} of ${desired} Pods became ready`)
 }
 
-function judgeDeployment(world: World, deployment: Deployment): Verdict {
+function judgeDeployment(world: World, deployment: Deployment): Readiness {
   const { spec, status = {} } = deployment
   if (spec?.paused) return unjudged('the Deployment is paused, so it creates no Pods')
   const desired = spec?.replicas ?? 1
@@ -97,7 +101,7 @@ function judgeDeployment(world: World, deployment: Deployment): Verdict {
   return notReady(world, deployment, says, conditionOf(deployment, 'ReplicaFailure')?.message)
 }
 
-function judgeJob(world: World, job: Job): Verdict {
+function judgeJob(world: World, job: Job): Readiness {
   if (conditionOf(job, 'Complete')?.status === 'True') return READY
   if (job.spec?.suspend) return unjudged('the Job is suspended, so it creates no Pods')
   return notReady(world, job, 'the Job did not complete', conditionOf(job, 'Failed')?.message)
@@ -108,7 +112,7 @@ function hasReadyEndpoint(world: World, service: Service): boolean {
   return slices.some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false))
 }
 
-function judgeService(world: World, service: Service): Verdict {
+function judgeService(world: World, service: Service): Readiness {
   const { spec, metadata } = service
   if (!spec?.selector || spec.type === 'ExternalName' || hasReadyEndpoint(world, service)) return READY
   const selector = { matchLabels: spec.selector }
@@ -120,10 +124,10 @@ function judgeService(world: World, service: Service): Verdict {
   return failed(`spec.selector (${labels.join(',')}) matches no Pod`)
 }
 
-const judgeIngress = (_world: World, { status }: Ingress): Verdict =>
+const judgeIngress = (_world: World, { status }: Ingress): Readiness =>
   status?.loadBalancer?.ingress ? READY : unjudged('no Ingress controller serves it in the simulated cluster')
 
-function judgePolicy({ server, machines }: World): Verdict {
+function judgePolicy({ server, machines }: World): Readiness {
   const agent = getObject(server.store, 'daemonsets.apps', 'kube-system/kube-network-policies')
   const isEnforced = agent !== undefined || firstSorted(machines)?.[1].isStandIn
   return isEnforced ? READY : unjudged('the network plugin of this cluster does not enforce NetworkPolicies')
@@ -143,7 +147,7 @@ function utilizationProblem(world: World, autoscaler: HorizontalPodAutoscaler): 
     .find(isErrorMessage)
 }
 
-function judgeAutoscaler(world: World, autoscaler: HorizontalPodAutoscaler): Verdict {
+function judgeAutoscaler(world: World, autoscaler: HorizontalPodAutoscaler): Readiness {
   const able = conditionOf(autoscaler, 'AbleToScale')
   if (!able) return failed('the HorizontalPodAutoscaler has not been reconciled yet', false)
   if (able.status === 'False') return failed(able.message ?? '')
@@ -158,14 +162,14 @@ function judgeAutoscaler(world: World, autoscaler: HorizontalPodAutoscaler): Ver
   return isActive ? READY : unjudged('the simulated cluster does not provide the metrics that it needs')
 }
 
-function judgeNode(_world: World, node: Node): Verdict {
+function judgeNode(_world: World, node: Node): Readiness {
   const ready = conditionOf(node, 'Ready')
   return ready?.status === 'True' ? READY : failed(ready?.message ?? 'the kubelet has not reported its status')
 }
 
-type Judge = (world: World, object: KubeObject) => Verdict
+type Judge = (world: World, object: KubeObject) => Readiness
 
-const JUDGES = new Map<ResourceName, (world: World, object: never) => Verdict>([
+const JUDGES = new Map<ResourceName, (world: World, object: never) => Readiness>([
   ['daemonsets.apps', judgeDaemonSet],
   ['deployments.apps', judgeDeployment],
   ['horizontalpodautoscalers.autoscaling', judgeAutoscaler],
@@ -181,7 +185,7 @@ const JUDGES = new Map<ResourceName, (world: World, object: never) => Verdict>([
 ])
 
 /** An object of a kind without a notion of readiness is ready as long as it exists. */
-export function judge(world: World, resource: ResourceName, key: string): Verdict {
+export function readinessIn(world: World, resource: ResourceName, key: string): Readiness {
   const object = getObject(world.server.store, resource, key)
   if (!object) return failed('the object was deleted')
   return (JUDGES.get(resource) as Judge | undefined)?.(world, object) ?? READY

@@ -26,7 +26,7 @@ const KEY = /^\s*(?:- +)*(?:["']?[\w./-]+["']?:\s+)?/
 function withoutInput(line: string, secrets: Secrets): string {
   const key = KEY.exec(line)![0]
   const [value = ''] = line.slice(key.length).split(' #')
-  return secrets.holds(value.trim().replace(/^(["'])(.*)\1$/, '$2')) ? key + MASK : line
+  return secrets.containsSecret(value.trim().replace(/^(["'])(.*)\1$/, '$2')) ? key + MASK : line
 }
 
 /** Lines keep their numbers. Those of a document that holds a Secret are empty. */

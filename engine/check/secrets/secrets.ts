@@ -13,7 +13,7 @@ export interface Secrets {
   /** The text with each value masked. Its lines keep their numbers. */
   readonly mask: (text: string) => string
   /** Whether a Secret holds this text, alone or within a longer value. Then a chart may have put it there. */
-  readonly holds: (text: string) => boolean
+  readonly containsSecret: (text: string) => boolean
 }
 
 const MIN_LENGTH = 4
@@ -85,7 +85,7 @@ export function secretsOf(manifests: readonly Manifest[], others?: Secrets): Sec
   return {
     // Values come first: one that contains a URL would no longer match without its password.
     mask: (text) => (others?.mask ?? withoutUrlPasswords)(maskValues(text, known().index)),
-    holds(text) {
+    containsSecret(text) {
       const { texts, joined, isPublic } = known()
       return (
         (texts.has(text) || (text.length >= MIN_PART_LENGTH && !API_CONSTANT.test(text) && joined.includes(text))) &&

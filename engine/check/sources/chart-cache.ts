@@ -63,11 +63,11 @@ interface Entry extends ReadChart {
 }
 
 function readEntry(tree: FileTree, path: string, twin: ReadChart | undefined): Entry {
-  const [asked, refused] = [new Map<RemoteSource, string>(), [] as string[]]
+  const [requested, refused] = [new Map<RemoteSource, string>(), [] as string[]]
   const answer = (files: FileTree, source: RemoteSource): Located => files.locate?.(source) ?? { state: 'not-fetched' }
   const locate = (source: RemoteSource): Located => {
     const located = answer(tree, source)
-    asked.set(source, JSON.stringify(located))
+    requested.set(source, JSON.stringify(located))
     return located
   }
   const stat: FileTree['stat'] = (inner) => {
@@ -91,7 +91,7 @@ function readEntry(tree: FileTree, path: string, twin: ReadChart | undefined): E
       (!isArchive || now.read(path).length === size) &&
       defaultsIn(now) === defaults &&
       heads.every(({ source, text }) => textOf(now, source!) === text) &&
-      [...asked].every(([source, located]) => JSON.stringify(answer(now, source)) === located),
+      [...requested].every(([source, located]) => JSON.stringify(answer(now, source)) === located),
   }
 }
 

@@ -7,7 +7,7 @@ import type { Reference } from './kustomize-references.ts'
 import type { SetFlag } from './set-flags.ts'
 
 /** What the input says about the release of a chart. */
-export interface WantedRelease {
+export interface RequestedRelease {
   readonly chart: string
   readonly name: string | undefined
   readonly namespace: string | undefined
@@ -18,7 +18,7 @@ export interface WantedRelease {
 /** How the input is installed in a real cluster. It applies where the input and the flags say nothing. */
 export interface Installed {
   readonly namespace: string | undefined
-  readonly releaseOf: (wanted: WantedRelease) => ReleaseOwner | undefined
+  readonly releaseOf: (wanted: RequestedRelease) => ReleaseOwner | undefined
 }
 
 export interface SourceOptions {

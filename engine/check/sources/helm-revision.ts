@@ -41,7 +41,7 @@ export interface Rendering {
     readonly documents: DocumentCache
   }
   /** The message with which the chart refused its values. */
-  refusal?: string
+  rejection?: string
 }
 
 /** A release whose chart has been rendered once, for its installation. */

@@ -198,7 +198,7 @@ function renderWithDependencies(
       ? renderPartially({ chart, enabled, values, isAbsent, render: renderWith })
       : catchTemplateError(() => renderWith(chart, values))
   if (!isTemplateError(result)) return { ...result, findings: [...missing, ...result.findings] }
-  if (isInputRejection(result)) rendering.refusal = result.message
+  if (isInputRejection(result)) rendering.rejection = result.message
   // A disabled dependency still provides named templates and default values, so its absence may be the cause.
   // A search has already rendered the chart without the disabled ones.
   const mayExplain =
@@ -218,7 +218,7 @@ function renderFirst(
   const rendering = startRendering(FIRST_REVISION)
   const first = renderWithDependencies(files, source, parsed, values, [release, rendering])
   const missedApiVersions = [...rendering.missedApiVersions]
-  const isRefused = rendering.refusal !== undefined
+  const isRefused = rendering.rejection !== undefined
   if (first.manifests.length === 0 && first.findings.length > 0 && !isRefused) return { ...first, missedApiVersions }
   const heads = [...source.files].filter(
     ([name, file]) => name.endsWith('Chart.yaml') && file.source && !isRemotePath(file.source),

@@ -73,12 +73,12 @@ function placeMapper(text: string, merged: JsonObject, placeOf: Overlay['placeOf
 /** The same tree with one file added or replaced. */
 export function withFile(files: FileTree, path: string, text: string): FileTree {
   const bytes = strToU8(text)
-  const isIt = (asked: string): boolean =>
-    asked.endsWith(path.slice(-4)) && files.realPath(asked) === files.realPath(path)
+  const isOverlaid = (requested: string): boolean =>
+    requested.endsWith(path.slice(-4)) && files.realPath(requested) === files.realPath(path)
   return {
     ...files,
-    stat: (asked) => (isIt(asked) ? { isFolder: false, size: bytes.length } : files.stat(asked)),
-    read: (asked) => (isIt(asked) ? bytes : files.read(asked)),
+    stat: (requested) => (isOverlaid(requested) ? { isFolder: false, size: bytes.length } : files.stat(requested)),
+    read: (requested) => (isOverlaid(requested) ? bytes : files.read(requested)),
   }
 }
 

@@ -46,7 +46,7 @@ function needsStandIn(image: string, rules: readonly ImageRule[]): boolean {
   const settings = { unknownImages: 'stand-in', rules } as const
   const reference = parseImage(image)
   if (isInvalidReference(reference)) return true
-  return !ruleFor(settings, reference) && classifyImage(image, settings).is === 'unavailable'
+  return !ruleFor(settings, reference) && classifyImage(image, settings).type === 'unavailable'
 }
 
 const isImagePath = (path: readonly string[]): boolean =>

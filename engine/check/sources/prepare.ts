@@ -21,7 +21,7 @@ export interface Preparation {
 }
 
 /** Collects what the steps report, once for each subject. */
-interface Notes {
+interface Diagnostics {
   readonly assumptions: Map<string, Assumption>
   readonly skipped: Skipped[]
 }
@@ -30,7 +30,7 @@ const titleOf = (object: JsonObject): string =>
   `${object.kind} ${[namespaceOf(object), jsonAtPath(object, 'metadata', 'name')].filter(Boolean).join('/')}`.trim()
 
 function assume(
-  { assumptions }: Notes,
+  { assumptions }: Diagnostics,
   manifest: Manifest,
   path: readonly string[],
   subject: string,
@@ -40,7 +40,7 @@ function assume(
     assumptions.set(subject, { topic: 'input', subject, message, place: manifest.placeOf(path) })
 }
 
-function undump(manifests: readonly Manifest[], { skipped }: Notes): readonly Manifest[] {
+function undump(manifests: readonly Manifest[], { skipped }: Diagnostics): readonly Manifest[] {
   if (!manifests.some(({ object }) => isDumped(object))) return manifests
   const find = lookupIn(manifests.map(({ object }) => object))
   return manifests.flatMap((manifest) => {
@@ -56,7 +56,7 @@ const named = (manifest: Manifest, index: number): Manifest =>
   hookEvents(manifest.object).length > 0 ? withObject(manifest, withHookName(manifest.object, index)) : manifest
 
 /** A hook may repeat an object of the release, or of another hook. The release's own definition is the one that lasts. */
-function selectHooks(manifests: readonly Manifest[], { skipped }: Notes): readonly Manifest[] {
+function selectHooks(manifests: readonly Manifest[], { skipped }: Diagnostics): readonly Manifest[] {
   if (manifests.every(({ object }) => hookEvents(object).length === 0)) return manifests
   const defined = new Set(
     manifests.flatMap(({ object }) => (hookEvents(object).length === 0 ? [identityOf(object)] : [])),
@@ -104,22 +104,22 @@ export function prepare(
   loaded: Loaded,
   { namespace, variables, keepsAllHooks }: Preparation,
 ): Loaded & { readonly skipped: readonly Skipped[] } {
-  const notes: Notes = { assumptions: new Map(), skipped: [] }
+  const diagnostics: Diagnostics = { assumptions: new Map(), skipped: [] }
   const inNamespace = namespaceSetter(loaded.manifests, namespace)
-  const resolved = undump(loaded.manifests, notes).map((manifest) => {
+  const resolved = undump(loaded.manifests, diagnostics).map((manifest) => {
     const object = inNamespace(manifest.object)
-    if (isEncrypted(object)) assume(notes, manifest, [], titleOf(object), ENCRYPTED)
+    if (isEncrypted(object)) assume(diagnostics, manifest, [], titleOf(object), ENCRYPTED)
     const plain = isEncrypted(object) ? withoutEncryption(object) : object
     if (!variables) return withObject(manifest, plain)
     return withObject(
       manifest,
-      withVariables(plain, variables, (name, path) => assume(notes, manifest, path, `\${${name}}`, UNRESOLVED)),
+      withVariables(plain, variables, (name, path) => assume(diagnostics, manifest, path, `\${${name}}`, UNRESOLVED)),
     )
   })
   return {
-    manifests: keepsAllHooks ? resolved.map(named) : selectHooks(resolved, notes),
+    manifests: keepsAllHooks ? resolved.map(named) : selectHooks(resolved, diagnostics),
     findings: loaded.findings,
-    assumptions: [...loaded.assumptions, ...notes.assumptions.values()],
-    skipped: notes.skipped,
+    assumptions: [...loaded.assumptions, ...diagnostics.assumptions.values()],
+    skipped: diagnostics.skipped,
   }
 }

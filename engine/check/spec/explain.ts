@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/object.ts'
 import { type Activation, evaluate } from '../../lang/cel/interpreter.ts'
 import type { Call, Comprehension, Node } from '../../lang/cel/parser.ts'
 import { isErrorValue, isList, isMap, jsonOfValue, type Value } from '../../lang/cel/values.ts'
-import type { Verdict } from '../manifests/readiness.ts'
+import type { Readiness } from '../manifests/readiness.ts'
 import { type Access, accessOf } from './access.ts'
 import { explainAccess } from './explain-access.ts'
 import { explainSuccess, explainTraffic } from './explain-traffic.ts'
@@ -31,15 +31,16 @@ interface Scope extends Activation {
   readonly library: Library
 }
 
-const detailsOf = (verdict: Verdict): readonly string[] => (verdict.is === 'not ready' ? verdict.why().because : [])
+const detailsOf = (verdict: Readiness): readonly string[] =>
+  verdict.status === 'not ready' ? verdict.explain().because : []
 
-const notReady = (name: string, verdict: Verdict): Problem | undefined =>
-  verdict.is === 'not ready'
-    ? { message: `${name} is not ready: ${verdict.says}`, details: detailsOf(verdict) }
+const notReady = (name: string, verdict: Readiness): Problem | undefined =>
+  verdict.status === 'not ready'
+    ? { message: `${name} is not ready: ${verdict.message}`, details: detailsOf(verdict) }
     : undefined
 
 function explainReady({ world, applied }: Snapshot): Problem | undefined {
-  const unready = applied.filter((ref) => readinessAt(world, ref).is === 'not ready')
+  const unready = applied.filter((ref) => readinessAt(world, ref).status === 'not ready')
   const ref = unready.find(({ resource }) => resource !== 'services') ?? unready[0]
   const object = ref && objectAt(world, ref)
   return ref && notReady(object ? nameOf(object) : `${ref.resource} ${ref.key}`, readinessAt(world, ref))

@@ -106,7 +106,7 @@ function compileError(problem: string, library: Library): Problem {
 }
 
 const unreadyObjects = ({ world, applied }: Snapshot): readonly KubeObject[] =>
-  applied.filter((ref) => readinessAt(world, ref).is === 'not ready').flatMap((ref) => objectAt(world, ref) ?? [])
+  applied.filter((ref) => readinessAt(world, ref).status === 'not ready').flatMap((ref) => objectAt(world, ref) ?? [])
 
 export function compileCondition(text: string, type: 'bool' | 'int' = 'bool'): Condition | Problem {
   const root = parse(text)

@@ -89,8 +89,8 @@ function isReady(context: Context, value: Value): boolean {
   const object = objectOf(value)
   if (!object) return false
   const verdict = readinessOf(context.snapshot.world, object)
-  if (verdict.is === 'unjudged') context.unmodelled ??= unknownReadiness(nameOf(object), verdict.says)
-  return verdict.is !== 'not ready'
+  if (verdict.status === 'unjudged') context.unmodelled ??= unknownReadiness(nameOf(object), verdict.message)
+  return verdict.status !== 'not ready'
 }
 
 const RUNS_PODS = /^(pods|(deployments|statefulsets|daemonsets|replicasets)\.apps|jobs\.batch)$/
@@ -105,7 +105,7 @@ function isAllReady(context: Context): boolean {
 
 function unenforcedPolicy(world: World): Problem | undefined {
   const [policy] = visibleObjects(world, 'networkpolicies.networking.k8s.io')
-  if (!policy || readinessOf(world, policy).is !== 'unjudged') return undefined
+  if (!policy || readinessOf(world, policy).status !== 'unjudged') return undefined
   return {
     message: `NetworkPolicy ${keyOf(policy)} is not enforced in this cluster`,
     fix: 'Add `addOns: [kube-network-policies]` to the Check.',

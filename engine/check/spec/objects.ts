@@ -6,7 +6,7 @@ import type { World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { recordsIn } from '../../node/kubelet/compact-pod.ts'
 import { hasSorted, sortedValues } from '../../std/sorted.ts'
-import { judge, type Verdict } from '../manifests/readiness.ts'
+import { type Readiness, readinessIn } from '../manifests/readiness.ts'
 
 export interface ObjectRef {
   readonly resource: ResourceName
@@ -52,31 +52,34 @@ export function statusCondition(object: KubeObject | undefined, type: string): S
   return Array.isArray(conditions) ? conditions.find((condition) => condition?.type === type) : undefined
 }
 
-function customReadiness(object: KubeObject): Verdict {
+function customReadiness(object: KubeObject): Readiness {
   const condition = statusCondition(object, 'Ready')
-  if (!condition) return { is: 'unjudged', says: 'it is a custom resource, and no controller sets its Ready condition' }
-  if (condition.status === 'True') return { is: 'ready' }
-  const says = `its Ready condition is ${condition.status}`
-  return { is: 'not ready', says, why: () => ({ because: [], pods: [], isStuck: true }) }
+  if (!condition)
+    return { status: 'unjudged', message: 'it is a custom resource, and no controller sets its Ready condition' }
+  if (condition.status === 'True') return { status: 'ready' }
+  const message = `its Ready condition is ${condition.status}`
+  return { status: 'not ready', message, explain: () => ({ because: [], pods: [], isStuck: true }) }
 }
 
-export function readinessOf(world: World, object: KubeObject): Verdict {
+export function readinessOf(world: World, object: KubeObject): Readiness {
   const served = kindOfObject(object.apiVersion, object.kind)
-  return served ? judge(world, resourceNameOf(served), keyOf(object)) : customReadiness(object)
+  return served ? readinessIn(world, resourceNameOf(served), keyOf(object)) : customReadiness(object)
 }
 
 export const objectAt = (world: World, { resource, key }: ObjectRef): KubeObject | undefined =>
   getObject(world.server.store, resource, key)
 
 /** A Job had completed when the run started, and `ttlSecondsAfterFinished` may remove it since. */
-export function readinessAt(world: World, ref: ObjectRef): Verdict {
+export function readinessAt(world: World, ref: ObjectRef): Readiness {
   const object = objectAt(world, ref)
   if (object) return readinessOf(world, object)
-  return ref.resource === 'jobs.batch' || ref.isRemovable ? { is: 'ready' } : judge(world, ref.resource, ref.key)
+  return ref.resource === 'jobs.batch' || ref.isRemovable
+    ? { status: 'ready' }
+    : readinessIn(world, ref.resource, ref.key)
 }
 
 export const allReady = ({ world, applied }: Snapshot): boolean =>
-  applied.every((ref) => readinessAt(world, ref).is !== 'not ready')
+  applied.every((ref) => readinessAt(world, ref).status !== 'not ready')
 
 const WORKLOADS: Readonly<Record<ResourceName, readonly string[]>> = {
   'deployments.apps': ['deployment', 'deployments', 'deploy'],

@@ -98,7 +98,7 @@ function sampleFiles(check: CheckFile, { files }: LoadedInputs, report: Reporter
 /** The manifests whose readiness is not modelled. */
 function unjudgedManifests({ world, applied, verdicts, unvalidated }: Deployed): readonly Manifest[] {
   const isUnjudged = (one: Applied) =>
-    verdicts.get(one) === 'unjudged' || readinessAt(world, refOf(one)).is === 'unjudged'
+    verdicts.get(one) === 'unjudged' || readinessAt(world, refOf(one)).status === 'unjudged'
   return [...applied.filter(isUnjudged).map(({ manifest }) => manifest), ...unvalidated]
 }
 

@@ -16,7 +16,7 @@ export interface Branch {
 
 export interface RenderedCandidate extends Loaded {
   /** The chart refused the values, by `required`, `fail` or its schema. Then there are no manifests and no findings. */
-  readonly refusal?: string
+  readonly rejection?: string
   /** The ids of the branches that were taken. */
   readonly branches: ReadonlySet<number>
   /** Custom APIs that the templates asked `.Capabilities` for and did not find. */

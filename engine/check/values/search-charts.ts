@@ -21,7 +21,7 @@ import type { RenderedRelease } from '../sources/helm-revision.ts'
 import { join } from '../sources/paths.ts'
 import { startOf } from '../sources/positions.ts'
 import { withCommands } from './commands.ts'
-import { judgeOf } from './judge/judge.ts'
+import { evaluatorOf } from './judge/judge.ts'
 import { mergedBugs } from './merge.ts'
 import type { ValuesSearch } from './result.ts'
 import { notSearched, type Searched, searchChart } from './search.ts'
@@ -87,7 +87,7 @@ export const sharingTime = (executor: Executor, targets: readonly Target[]): Exe
 
 function trialsFor({ application, options }: Target, isStatic: boolean): Trials {
   const renderer = application.release!.renderer()
-  return trialsOf(renderer, judgeOf(application, renderer, { ...options(), isStatic }))
+  return trialsOf(renderer, evaluatorOf(application, renderer, { ...options(), isStatic }))
 }
 
 /** Whether a plain check of these manifests has the finding too. */

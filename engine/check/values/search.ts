@@ -6,7 +6,7 @@ import type { Batch, Executor } from '../executor.ts'
 import { culpritOf, requiredParts } from './obstacles.ts'
 import type { ValuesSearch } from './result.ts'
 import { candidatesOf } from './space/candidates.ts'
-import { type Bug, bugsAmong, type Sighting } from './triage.ts'
+import { type Bug, bugsAmong, type Occurrence } from './triage.ts'
 import { idOf, type Parts, partsKey, partsOf, type Trial, type Trials } from './trials.ts'
 
 export interface SearchOptions extends Pick<Batch<unknown>, 'id' | 'timeShares'> {
@@ -62,14 +62,14 @@ const without = (parts: Parts, dropped: readonly number[]): Parts => parts.filte
 
 function outcomeOf(trials: Trials, required: Parts, parts: Parts): Outcome {
   const attempts = [{ dropped: [] as readonly number[], ...trials.trialOf([...required, ...parts]) }]
-  for (let last = attempts[0]!; last.obstacle && last.dropped.length < MAX_CULPRITS; last = attempts.at(-1)!) {
+  for (let last = attempts[0]!; last.renderError && last.dropped.length < MAX_CULPRITS; last = attempts.at(-1)!) {
     const rest = without(parts, last.dropped)
     if (rest.length <= 2) break
-    const dropped = [...last.dropped, parts.indexOf(rest[culpritOf(trials, required, rest, last.obstacle)]!)]
+    const dropped = [...last.dropped, parts.indexOf(rest[culpritOf(trials, required, rest, last.renderError)]!)]
     attempts.push({ dropped, ...trials.trialOf([...required, ...without(parts, dropped)]) })
   }
   return {
-    isRefused: attempts[0]!.refusal !== undefined,
+    isRefused: attempts[0]!.rejection !== undefined,
     isRendered: attempts.at(-1)!.hasObjects,
     branches: [...new Set(attempts.flatMap(({ branches }) => branches))],
     attempts: attempts
@@ -94,46 +94,51 @@ export const notSearched = (problem: string): Searched => ({
   bugs: [],
 })
 
-interface Tally {
+interface SearchProgress {
   runs: number
   refused: number
   rendered: number
   readonly keys: Set<string>
   readonly reached: Set<number>
-  readonly sightings: Sighting[]
+  readonly occurrences: Occurrence[]
   /** For each new workload, the smallest valid candidate that has it. */
   readonly workloads: Map<number, Parts>
 }
 
-function note({ sightings, workloads }: Tally, parts: Parts, attempt: Omit<Attempt, 'dropped'>): void {
-  if (attempt.ids.length > 0) sightings.push({ parts, ids: attempt.ids })
+function recordAttempt(
+  { occurrences, workloads }: SearchProgress,
+  parts: Parts,
+  attempt: Omit<Attempt, 'dropped'>,
+): void {
+  if (attempt.ids.length > 0) occurrences.push({ parts, ids: attempt.ids })
   else
     for (const workload of attempt.workloads)
       if (parts.length < (workloads.get(workload)?.length ?? Number.POSITIVE_INFINITY)) workloads.set(workload, parts)
 }
 
-function count(tally: Tally, required: Parts, parts: Parts, outcome: Outcome): void {
+function count(progress: SearchProgress, required: Parts, parts: Parts, outcome: Outcome): void {
   const key = partsKey(parts)
-  if (parts.length === 0 || tally.keys.has(key)) return
-  tally.keys.add(key)
-  tally.refused += Number(outcome.isRefused)
-  tally.rendered += Number(outcome.isRendered)
-  for (const id of outcome.branches) tally.reached.add(id)
-  for (const attempt of outcome.attempts) note(tally, [...required, ...without(parts, attempt.dropped)], attempt)
+  if (parts.length === 0 || progress.keys.has(key)) return
+  progress.keys.add(key)
+  progress.refused += Number(outcome.isRefused)
+  progress.rendered += Number(outcome.isRendered)
+  for (const id of outcome.branches) progress.reached.add(id)
+  for (const attempt of outcome.attempts)
+    recordAttempt(progress, [...required, ...without(parts, attempt.dropped)], attempt)
 }
 
 /** The first candidate is the required values alone. */
-function startTally({ trialOf, ownBranches }: Trials, required: Parts): Tally {
+function startTally({ trialOf, ownBranches }: Trials, required: Parts): SearchProgress {
   const { branches, failures, workloads } = trialOf(required)
-  const tally: Tally = {
-    ...{ runs: 0, refused: 0, rendered: 0, keys: new Set(), sightings: [], workloads: new Map() },
+  const progress: SearchProgress = {
+    ...{ runs: 0, refused: 0, rendered: 0, keys: new Set(), occurrences: [], workloads: new Map() },
     reached: new Set([...ownBranches, ...branches]),
   }
-  note(tally, required, { ids: failures.map(idOf), workloads })
-  return tally
+  recordAttempt(progress, required, { ids: failures.map(idOf), workloads })
+  return progress
 }
 
-function problemOf({ keys, refused, rendered }: Tally): string | undefined {
+function problemOf({ keys, refused, rendered }: SearchProgress): string | undefined {
   if (rendered > 0) return undefined
   if (keys.size === 0) return 'the chart has no values to vary'
   return refused === keys.size ? 'the chart refused every candidate' : 'no candidate rendered an object'
@@ -142,20 +147,24 @@ function problemOf({ keys, refused, rendered }: Tally): string | undefined {
 type FollowUp = Pick<Searched, 'bugs'> & Pick<ValuesSearch, 'simulated' | 'unexamined'>
 
 /** A helper thread gets no results, so it has nothing to follow up. */
-function followUp(tally: Tally, required: Parts, { isStatic, onProgress, trialsOf }: SearchOptions): FollowUp {
-  const toSimulate = isStatic ? [] : [...new Set(tally.workloads.values())]
-  if (tally.runs === 0 || tally.sightings.length + toSimulate.length === 0)
+function followUp(
+  progress: SearchProgress,
+  required: Parts,
+  { isStatic, onProgress, trialsOf }: SearchOptions,
+): FollowUp {
+  const toSimulate = isStatic ? [] : [...new Set(progress.workloads.values())]
+  if (progress.runs === 0 || progress.occurrences.length + toSimulate.length === 0)
     return { bugs: [], simulated: 0, unexamined: 0 }
   const trials = trialsOf(isStatic)
   const simulated = toSimulate
     .toSorted((one, other) => one.length - other.length)
-    .map((parts, index): Sighting => {
+    .map((parts, index): Occurrence => {
       onProgress(`simulating candidate ${index + 1} of ${toSimulate.length}`)
       return { parts, ids: trials.trialOf(parts).failures.map(idOf) }
     })
   const onShrink = (number: number): void => onProgress(`shrinking failure ${number}`)
-  const maxEffort = EFFORT_PER_RUN * Math.max(tally.runs, defaultRunsOf(trials))
-  const triaged = bugsAmong(trials, [...tally.sightings, ...simulated], required, maxEffort, onShrink)
+  const maxEffort = EFFORT_PER_RUN * Math.max(progress.runs, defaultRunsOf(trials))
+  const triaged = bugsAmong(trials, [...progress.occurrences, ...simulated], required, maxEffort, onShrink)
   return { ...triaged, simulated: trials.simulations() }
 }
 
@@ -163,9 +172,10 @@ export function searchChart(options: SearchOptions): Searched {
   const trials = options.trialsOf(true)
   const { executor, id, timeShares, seed, stopAfter = Number.POSITIVE_INFINITY, onProgress } = options
   const own = trials.trialOf([])
-  if (own.obstacle && own.refusal === undefined) return notSearched('the chart does not render with its own values')
+  if (own.renderError && own.rejection === undefined)
+    return notSearched('the chart does not render with its own values')
   const { systematic, random } = candidatesOf(trials.renderer, seed)
-  const required = own.obstacle ? requiredParts(trials, systematic.map(partsOf)) : []
+  const required = own.renderError ? requiredParts(trials, systematic.map(partsOf)) : []
   if (!required) return notSearched('the chart refuses its own values, and no generated values satisfy it')
   const runs = Math.min(options.runs ?? Math.min(systematic.length + RANDOM_RUNS, defaultRunsOf(trials)), stopAfter)
   const partsAt = (index: number): Parts => partsOf(systematic[index] ?? random(index - systematic.length))
@@ -173,19 +183,19 @@ export function searchChart(options: SearchOptions): Searched {
     onProgress(`candidate ${index + 1}${options.runs === undefined ? ` of ${runs}` : ''}`)
     return outcomeOf(trials, required, partsAt(index))
   }
-  const tally = startTally(trials, required)
+  const progress = startTally(trials, required)
   for (const [index, outcome] of executor.results({ id, count: runs, compute, ...(timeShares && { timeShares }) })) {
-    tally.runs = index + 1
-    count(tally, required, partsAt(index), outcome)
+    progress.runs = index + 1
+    count(progress, required, partsAt(index), outcome)
   }
-  const { bugs, simulated, unexamined } = followUp(tally, required, options)
+  const { bugs, simulated, unexamined } = followUp(progress, required, options)
   const { branches } = trials.renderer
-  const unreached = branches.filter((branch) => !tally.reached.has(branch.id))
-  const problem = problemOf(tally)
+  const unreached = branches.filter((branch) => !progress.reached.has(branch.id))
+  const problem = problemOf(progress)
   return {
     summary: {
-      ...{ runs: tally.runs, systematic: systematic.length, candidates: tally.keys.size },
-      ...{ refused: tally.refused, simulated, unexamined, branches: branches.length },
+      ...{ runs: progress.runs, systematic: systematic.length, candidates: progress.keys.size },
+      ...{ refused: progress.refused, simulated, unexamined, branches: branches.length },
       branchesReached: branches.length - unreached.length,
       unreached: unreached.map(({ place, isElse }) => ({ ...place, isElse })),
       ...(problem && { problem }),

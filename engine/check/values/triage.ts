@@ -6,7 +6,7 @@ import { simplest } from './shrink.ts'
 import { candidateOf, idOf, includes, isSetting, type Parts, partKey, partsKey, type Trials } from './trials.ts'
 
 /** A candidate, with the ids of its failures. */
-export interface Sighting {
+export interface Occurrence {
   readonly parts: Parts
   readonly ids: readonly number[]
 }
@@ -19,7 +19,7 @@ export interface Bug {
 /** The fewest parts that show a failure. */
 interface Cause extends Bug {
   readonly id: number
-  readonly isChartsFault: boolean
+  readonly isChartBug: boolean
 }
 
 /** A failure that one generated value has caused may be the chart's fault with another. */
@@ -52,7 +52,7 @@ function causeOf(
   parts: Parts,
   id: number,
   known: readonly Cause[],
-  all: readonly Sighting[],
+  all: readonly Occurrence[],
 ): Cause | undefined {
   const fails = (some: Parts): boolean => failureIn(trials, some, id) !== undefined
   const others = all.filter(({ ids }) => ids.includes(id)).map((one) => new Set(one.parts.map(partKey)))
@@ -63,7 +63,7 @@ function causeOf(
   const named = namedParts(start, failureIn(trials, start, id)!)
   const kept = fewestParts(fails(named) ? named : start, withBudget(fails, MAX_TRIALS_PER_SHRINK))
   const failure = failureIn(trials, kept, id)!
-  return { id, parts: kept, failure, isChartsFault: trials.judge.isChartsFault(candidateOf(kept), failure) }
+  return { id, parts: kept, failure, isChartBug: trials.evaluator.isChartBug(candidateOf(kept), failure) }
 }
 
 /** A simpler value must not bring a failure of its own. */
@@ -75,7 +75,7 @@ function simplified(trials: Trials, cause: Cause): Bug {
   const parts = simplest(cause.parts, withBudget(failsAlike, MAX_TRIALS_PER_SHRINK))
   if (partsKey(parts) === partsKey(cause.parts)) return cause
   const failure = failureIn(trials, parts, cause.id)!
-  return trials.judge.isChartsFault(candidateOf(parts), failure) ? { parts, failure } : cause
+  return trials.evaluator.isChartBug(candidateOf(parts), failure) ? { parts, failure } : cause
 }
 
 /** An error hides others: the API server does not validate an object that it cannot decode, and a rejected workload has no Pods. */
@@ -86,7 +86,7 @@ function withoutCulprits(parts: Parts, causes: readonly Cause[], required: Parts
   return parts.filter((part) => !includes(culprits, [part]))
 }
 
-const weightOf = ({ parts }: Sighting): number =>
+const weightOf = ({ parts }: Occurrence): number =>
   parts.length + parts.filter((part) => isSetting(part) && part.origin === 'generated').length
 
 export interface Triaged {
@@ -98,19 +98,19 @@ export interface Triaged {
 /** @param required Every candidate starts with these parts. */
 export function bugsAmong(
   trials: Trials,
-  sightings: readonly Sighting[],
+  occurrences: readonly Occurrence[],
   required: Parts,
   maxEffort: number,
   onProgress: (bugs: number) => void,
 ): Triaged {
-  const queue = sightings.toSorted((one, other) => weightOf(one) - weightOf(other))
+  const queue = occurrences.toSorted((one, other) => weightOf(one) - weightOf(other))
   const causes: Cause[] = []
   const retried = new Set<string>()
   const isSpent = (): boolean => trials.effort() >= maxEffort
   for (const { parts, ids } of queue) {
     for (const id of ids) {
       const same = causes.filter((cause) => cause.id === id)
-      const isExplained = same.some((cause) => cause.isChartsFault || includes(parts, cause.parts))
+      const isExplained = same.some((cause) => cause.isChartBug || includes(parts, cause.parts))
       if (isExplained || same.length >= MAX_CAUSES_PER_FAILURE || isSpent()) continue
       onProgress(causes.length + 1)
       const cause = causeOf(trials, parts, id, causes, queue)
@@ -126,7 +126,7 @@ export function bugsAmong(
   }
   const open = queue.flatMap(({ ids }) => ids).filter((id) => !causes.some((cause) => cause.id === id))
   return {
-    bugs: causes.filter(({ isChartsFault }) => isChartsFault).map((cause) => simplified(trials, cause)),
+    bugs: causes.filter(({ isChartBug }) => isChartBug).map((cause) => simplified(trials, cause)),
     unexamined: isSpent() ? new Set(open).size : 0,
   }
 }

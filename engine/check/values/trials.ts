@@ -3,7 +3,7 @@ import { memoizeByString } from '../../std/cache.ts'
 import { draw } from '../../std/draw.ts'
 import { stringifyJson } from '../../std/int64.ts'
 import type { Candidate, Setting } from './candidate.ts'
-import type { Failure, Judge } from './judge/judge.ts'
+import type { Evaluator, Failure } from './judge/judge.ts'
 import { shapesIn } from './judge/workloads.ts'
 import type { ChartRenderer, RenderedCandidate } from './renderer.ts'
 
@@ -42,9 +42,9 @@ export const idOf = ({ key }: Failure): number => digestOf(key)
 export interface Trial {
   /** Those that the user's own values do not have. */
   readonly failures: readonly Failure[]
-  readonly refusal: string | undefined
+  readonly rejection: string | undefined
   /** The refusal or the error that left it without manifests. Empty if there is none. */
-  readonly obstacle: string
+  readonly renderError: string
   readonly hasObjects: boolean
   /** A digest for each kind of workload that the user's own values do not produce. */
   readonly workloads: readonly number[]
@@ -54,20 +54,20 @@ export interface Trial {
 
 export interface Trials {
   readonly renderer: ChartRenderer
-  readonly judge: Judge
+  readonly evaluator: Evaluator
   /** The branches that the user's own values take. */
   readonly ownBranches: ReadonlySet<number>
   readonly trialOf: (parts: Parts) => Trial
   /** Like the `obstacle` of a trial, but only renders. */
-  readonly obstacleOf: (parts: Parts) => string
+  readonly renderErrorOf: (parts: Parts) => string
   /** For how many trials so far a cluster was simulated. */
   readonly simulations: () => number
   /** The work of the trials so far. One with few parts counts as about 1. */
   readonly effort: () => number
 }
 
-const obstacleIn = ({ refusal, manifests, findings }: RenderedCandidate): string =>
-  refusal ?? ((manifests.length === 0 && findings.find(({ severity }) => severity !== 'note')?.message) || '')
+const obstacleIn = ({ rejection, manifests, findings }: RenderedCandidate): string =>
+  rejection ?? ((manifests.length === 0 && findings.find(({ severity }) => severity !== 'note')?.message) || '')
 
 function memoizeByParts<Answer extends object | string>(compute: (parts: Parts) => Answer): (parts: Parts) => Answer {
   let current: Parts = []
@@ -81,24 +81,32 @@ function memoizeByParts<Answer extends object | string>(compute: (parts: Parts) 
 /** Many settings change many objects, which must all be rendered and validated again. */
 const PARTS_PER_EFFORT = 64
 
-export function trialsOf(renderer: ChartRenderer, judge: Judge): Trials {
-  const own = judge.failuresOf(candidateOf([]))
+export function trialsOf(renderer: ChartRenderer, evaluator: Evaluator): Trials {
+  const own = evaluator.failuresOf(candidateOf([]))
   const [ownKeys, ownBranches] = [new Set(own.failures.map(({ key }) => key)), own.rendered.branches]
   const ownShapes = new Set(shapesIn(own.rendered.manifests))
   let [simulations, effort] = [0, 0]
   const trialOf = memoizeByParts((parts): Trial => {
-    const { failures, rendered, isSimulated } = parts.length === 0 ? own : judge.failuresOf(candidateOf(parts))
+    const { failures, rendered, isSimulated } = parts.length === 0 ? own : evaluator.failuresOf(candidateOf(parts))
     simulations += Number(isSimulated)
     effort += 1 + parts.length / PARTS_PER_EFFORT
     return {
       failures: failures.filter(({ key }) => !ownKeys.has(key)),
-      refusal: rendered.refusal,
-      obstacle: obstacleIn(rendered),
+      rejection: rendered.rejection,
+      renderError: obstacleIn(rendered),
       hasObjects: rendered.manifests.length > 0,
       workloads: [...new Set(shapesIn(rendered.manifests))].filter((shape) => !ownShapes.has(shape)).map(digestOf),
       branches: [...rendered.branches].filter((id) => !ownBranches.has(id)).sort((one, other) => one - other),
     }
   })
-  const obstacleOf = memoizeByParts((parts) => obstacleIn(renderer.render(candidateOf(parts))))
-  return { renderer, judge, ownBranches, trialOf, obstacleOf, simulations: () => simulations, effort: () => effort }
+  const renderErrorOf = memoizeByParts((parts) => obstacleIn(renderer.render(candidateOf(parts))))
+  return {
+    renderer,
+    evaluator,
+    ownBranches,
+    trialOf,
+    renderErrorOf,
+    simulations: () => simulations,
+    effort: () => effort,
+  }
 }

@@ -12,7 +12,7 @@ import { SIMULATED_MINOR } from './version.ts'
 export type Difference = { readonly path: FieldPath } & (
   | {
       /** `absent` is a field that the version lacks, and `refused` a value. `unsimulated` works there, and not in the simulation. */
-      readonly is: 'absent' | 'refused' | 'dropped' | 'deprecated' | 'unsimulated'
+      readonly effect: 'absent' | 'refused' | 'dropped' | 'deprecated' | 'unsimulated'
       readonly history: History
       readonly gate?: string | undefined
       /** Describes the value. Absent if the difference is the field itself. */
@@ -20,9 +20,9 @@ export type Difference = { readonly path: FieldPath } & (
       readonly simulatedAs?: JsonValue | undefined
     }
   /** A mistake in something that the simulated API server will not see. */
-  | { readonly is: 'invalid' | 'unknown'; readonly message: string; readonly fix?: string | undefined }
+  | { readonly effect: 'invalid' | 'unknown'; readonly message: string; readonly fix?: string | undefined }
   /** It has no effect, and the simulated API server might refuse it. */
-  | { readonly is: 'ignored' }
+  | { readonly effect: 'ignored' }
 )
 
 interface Walk {
@@ -63,10 +63,10 @@ function checkEnum({ minor, found, validates }: Walk, id: string, value: JsonVal
     const fix = `Use one of ${Object.keys(values)
       .filter((one) => isAvailableIn(values[one]!, minor))
       .join(', ')}.`
-    if (validates) found.push({ is: 'invalid', path, message: `${what} is not supported`, fix })
-  } else if (!isAvailableIn(history, minor)) found.push({ is: 'refused', path, history, what })
+    if (validates) found.push({ effect: 'invalid', path, message: `${what} is not supported`, fix })
+  } else if (!isAvailableIn(history, minor)) found.push({ effect: 'refused', path, history, what })
   else if (!validates && !isAvailableIn(history, SIMULATED_MINOR))
-    found.push({ is: 'unsimulated', path, history, what })
+    found.push({ effect: 'unsimulated', path, history, what })
 }
 
 function checkValue(walk: Walk, id: string, value: JsonValue, parent: JsonObject, at: FieldPath): void {
@@ -81,9 +81,10 @@ function checkValue(walk: Walk, id: string, value: JsonValue, parent: JsonObject
   const { gate, what, simulatedAs } = rule
   const [history, path] = [gateHistory(gate), rule.at ? [...at, rule.at] : at]
   const isDropped = rule.isDropped && stateIn(history, minor) === 'g'
-  if (!isAvailableIn(history, minor)) found.push({ is: isDropped ? 'dropped' : 'refused', path, history, gate, what })
+  if (!isAvailableIn(history, minor))
+    found.push({ effect: isDropped ? 'dropped' : 'refused', path, history, gate, what })
   else if (!validates && !isAvailableIn(history, SIMULATED_MINOR))
-    found.push({ is: 'unsimulated', path, history, what, simulatedAs })
+    found.push({ effect: 'unsimulated', path, history, what, simulatedAs })
 }
 
 /** Records how the version treats a field that it has, and returns how to walk its value. */
@@ -92,12 +93,12 @@ function enterField(walk: Walk, { history, gate }: FieldHistory, value: JsonValu
   const state = stateIn(history, minor)
   const matters = !walk.isDiscarded && hasEffect(String(path.at(-1)), value)
   if (state === 'g') {
-    found.push(matters ? { is: 'dropped', path, history, gate } : { is: 'ignored', path })
+    found.push(matters ? { effect: 'dropped', path, history, gate } : { effect: 'ignored', path })
     return { ...walk, isDiscarded: true }
   }
-  if (state === 'd' && matters) found.push({ is: 'deprecated', path, history })
+  if (state === 'd' && matters) found.push({ effect: 'deprecated', path, history })
   if (walk.validates || isAvailableIn(history, SIMULATED_MINOR)) return walk
-  found.push(matters ? { is: 'unsimulated', path, history } : { is: 'ignored', path })
+  found.push(matters ? { effect: 'unsimulated', path, history } : { effect: 'ignored', path })
   return { ...walk, validates: true }
 }
 
@@ -111,14 +112,14 @@ function walkObject(walk: Walk, type: string, object: JsonObject, path: FieldPat
     const at = [...path, name]
     if (!field) {
       const meant = similarName(name, [...fields.keys()])
-      found.push({ is: 'unknown', path: at, message: 'unknown field', fix: meant && `Did you mean "${meant}"?` })
-    } else if (stateIn(field.history, minor) === '-') found.push({ is: 'absent', path: at, ...field })
+      found.push({ effect: 'unknown', path: at, message: 'unknown field', fix: meant && `Did you mean "${meant}"?` })
+    } else if (stateIn(field.history, minor) === '-') found.push({ effect: 'absent', path: at, ...field })
     else walkField(at.length === 1 && name === 'status' ? { ...walk, isDiscarded: true } : walk, type, object, at)
   }
   if (!validates || walk.isDiscarded) return
   for (const [name, { isRequired, history }] of fields)
     if (isRequired && isAvailableIn(history, minor) && (own(object, name) ?? null) === null)
-      found.push({ is: 'invalid', path: [...path, name], message: 'Required value' })
+      found.push({ effect: 'invalid', path: [...path, name], message: 'Required value' })
 }
 
 function walkField(outer: Walk, owner: string, parent: JsonObject, path: FieldPath): void {
@@ -144,7 +145,8 @@ function walkValue(walk: Walk, type: string, value: JsonValue, path: FieldPath):
   if (value === null || type === 'any') return
   const [expected, shape] = [shapeOfType(type), shapeOfValue(value)]
   if (expected !== shape) {
-    if (walk.validates) walk.found.push({ is: 'invalid', path, message: `expected a ${expected}, found a ${shape}` })
+    if (walk.validates)
+      walk.found.push({ effect: 'invalid', path, message: `expected a ${expected}, found a ${shape}` })
   } else if (isList(value))
     for (const [index, one] of value.entries()) walkValue(walk, type.slice(1), one, [...path, index])
   else if (isMap(value) && type.startsWith('{'))

@@ -49,10 +49,10 @@ function hintFor({ rule, message }: Finding, manifest: Manifest): string | undef
   if (!kind) return undefined
   if (!builtInKindOf(manifest))
     return rule === 'unknown-kind' && kind.history.includes('+') ? hint(kind.history, 'API') : undefined
-  const named = differencesOf(manifest.object, kind.type, SIMULATED_MINOR, false).find(({ is, path }) =>
-    is === 'absent'
+  const named = differencesOf(manifest.object, kind.type, SIMULATED_MINOR, false).find(({ effect, path }) =>
+    effect === 'absent'
       ? message.includes(`"${pathText(path)}"`)
-      : is === 'refused' && message.startsWith(pathText(path.slice(0, -1))),
+      : effect === 'refused' && message.startsWith(pathText(path.slice(0, -1))),
   )
   if (!named || !('history' in named) || isAvailableIn(named.history, SIMULATED_MINOR)) return undefined
   return hint(named.history, named.what ? 'value' : 'field')

@@ -81,14 +81,14 @@ function availability({ history, gate }: Versioned, minor: number): string {
 }
 
 /** How the tool and other versions treat a manifest. */
-export interface Circumstances {
+export interface ApplyContext {
   /** The tool that applies the manifest lets the API server drop unknown fields. */
   readonly isLenient: boolean
   /** Whether a version takes everything that the manifest has at and below a path. */
   readonly worksIn: (minor: number, path: FieldPath) => boolean
 }
 
-function fieldFix({ history, gate, what, path }: Versioned, minor: number, { worksIn }: Circumstances): string {
+function fieldFix({ history, gate, what, path }: Versioned, minor: number, { worksIn }: ApplyContext): string {
   const later = minorsWith(history, '+d').filter((one) => one > minor)
   const next = later.find((one) => worksIn(one, path))
   if (next !== later[0])
@@ -105,17 +105,17 @@ function versionedFinding(
   manifest: Manifest,
   one: Versioned,
   minor: number,
-  circumstances: Circumstances,
+  applyContext: ApplyContext,
 ): Finding | undefined {
-  const { isLenient } = circumstances
+  const { isLenient } = applyContext
   const [field, server] = [pathText(one.path), `Kubernetes ${minorText(minor)}`]
   const report = (severity: Finding['severity'], rule: string, text: string): Finding =>
     findingAt(manifest, one.path, severity, {
       rule,
       message: `${field}: ${server} ${text}; ${availability(one, minor)}`,
-      fix: fieldFix(one, minor, circumstances),
+      fix: fieldFix(one, minor, applyContext),
     })
-  switch (one.is) {
+  switch (one.effect) {
     case 'absent':
       return report(
         isLenient ? 'warning' : 'error',
@@ -145,11 +145,11 @@ export function differenceFinding(
   manifest: Manifest,
   one: Difference,
   minor: number,
-  circumstances: Circumstances,
+  applyContext: ApplyContext,
 ): Finding | undefined {
-  if ('history' in one) return versionedFinding(manifest, one, minor, circumstances)
-  if (one.is === 'ignored') return undefined
-  const isDropped = one.is === 'unknown' && circumstances.isLenient
+  if ('history' in one) return versionedFinding(manifest, one, minor, applyContext)
+  if (one.effect === 'ignored') return undefined
+  const isDropped = one.effect === 'unknown' && applyContext.isLenient
   return findingAt(manifest, one.path, isDropped ? 'warning' : 'error', {
     rule: isDropped ? 'unknown-field' : 'invalid-manifest',
     message: `${pathText(one.path)}: ${one.message}`,

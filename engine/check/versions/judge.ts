@@ -40,11 +40,11 @@ function replaced(value: JsonValue, [step, ...rest]: FieldPath, to: JsonValue | 
   return next === undefined ? withoutKey(value, String(step)) : { ...value, [step]: next }
 }
 
-const KEPT: readonly Difference['is'][] = ['refused', 'deprecated', 'invalid']
+const KEPT: readonly Difference['effect'][] = ['refused', 'deprecated', 'invalid']
 
 const simulatedForm = (object: JsonObject, differences: readonly Difference[]): JsonObject =>
   differences
-    .filter(({ is }) => !KEPT.includes(is))
+    .filter(({ effect }) => !KEPT.includes(effect))
     .reduceRight(
       (result, one) => replaced(result, one.path, 'simulatedAs' in one ? one.simulatedAs : undefined) as JsonObject,
       object,
@@ -59,10 +59,10 @@ const notSimulated = (manifest: Manifest, path: FieldPath, minor: number): Assum
 
 const missingName = (manifest: Manifest): readonly Difference[] =>
   nameOf(manifest) === undefined && !jsonAtPath(manifest.object, 'metadata', 'generateName')
-    ? [{ is: 'invalid', path: ['metadata', 'name'], message: 'Required value' }]
+    ? [{ effect: 'invalid', path: ['metadata', 'name'], message: 'Required value' }]
     : []
 
-const NOT_TAKEN: readonly Difference['is'][] = ['absent', 'refused', 'dropped']
+const NOT_TAKEN: readonly Difference['effect'][] = ['absent', 'refused', 'dropped']
 
 export function verdictOn(manifest: Manifest, minor: number, isLenient: boolean): Verdict {
   const [{ object }, kind] = [manifest, kindHistoryOf(manifest)]
@@ -74,12 +74,14 @@ export function verdictOn(manifest: Manifest, minor: number, isLenient: boolean)
     ...differencesOf(object, kind.type, minor, !isSimulated),
     ...(isSimulated ? [] : missingName(manifest)),
   ]
-  const unsimulated = isSimulated ? differences.filter(({ is }) => is === 'unsimulated').map(({ path }) => path) : [[]]
+  const unsimulated = isSimulated
+    ? differences.filter(({ effect }) => effect === 'unsimulated').map(({ path }) => path)
+    : [[]]
   // The simulated API server warns of the deprecations up to its own version.
   const isWarnedOf = isSimulated && (kind.deprecated ?? 0) <= SIMULATED_MINOR
   const worksIn = (other: number, path: FieldPath): boolean =>
     !differencesOf(object, kind.type, other, false).some(
-      (one) => NOT_TAKEN.includes(one.is) && path.every((step, index) => step === one.path[index]),
+      (one) => NOT_TAKEN.includes(one.effect) && path.every((step, index) => step === one.path[index]),
     )
   return {
     findings: [

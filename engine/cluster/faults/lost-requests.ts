@@ -6,7 +6,7 @@ import type { World } from '../world.ts'
 export interface LostRequest {
   readonly world: World
   /** The request took effect and only the response was lost. */
-  readonly answer: boolean
+  readonly responseOnly: boolean
 }
 
 /** Consumes one pending loss for this client; undefined if its request is not lost. */
@@ -23,7 +23,7 @@ export function loseRequest(world: World, client: string): LostRequest | undefin
   }
   return {
     world: { ...world, faults: { ...world.faults, pendingLosses, ...lostResponses } },
-    answer: lost.responseOnly,
+    responseOnly: lost.responseOnly,
   }
 }
 

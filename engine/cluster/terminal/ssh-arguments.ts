@@ -40,7 +40,7 @@ export function parseSshArguments(argv: readonly string[]): Destination | string
   const { flags, lists, operands } = args
   const [target, ...words] = operands
   if (target === undefined) return USAGE
-  const isGiven = (letter: string): boolean => flags.has(letter) || letter in lists
+  const isGiven = (flag: string): boolean => flags.has(flag) || flag in lists
   if ([...TUNNELS].some(isGiven))
     return 'ssh: kubefold does not model tunnels; "kubectl port-forward" makes one to a Pod'
   const [, login, name = '', urlPort] =
@@ -56,7 +56,7 @@ export function parseSshArguments(argv: readonly string[]): Destination | string
     isQuiet: flags.has('q'),
     ignoresInput: flags.has('n'),
     ignored: [
-      ...[...IGNORED].filter(isGiven).map((letter) => `-${letter}`),
+      ...[...IGNORED].filter(isGiven).map((flag) => `-${flag}`),
       ...(lists.o ?? []).filter((text) => !SETTINGS.test(text)).map((text) => `-o ${text}`),
     ],
   }

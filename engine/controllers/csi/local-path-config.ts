@@ -54,7 +54,7 @@ export function helperPodSpec(text: string | undefined): HelperPodSpec | string 
   if (text === undefined) return { containers: [{ name: 'helper-pod', image: 'busybox' }] }
   const invalid = 'helperPod.yaml in ConfigMap local-path-config is invalid'
   const parsed = parseYaml(text)
-  if (!parsed.ok) return `${invalid}: ${parsed.problem.says}`
+  if (!parsed.ok) return `${invalid}: ${parsed.problem.fullMessage}`
   const spec = isMap(parsed.value) ? parsed.value.spec : undefined
   return isMap(spec) && isList(spec.containers) && isMap(spec.containers[0])
     ? (spec as HelperPodSpec)

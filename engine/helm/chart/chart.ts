@@ -63,7 +63,7 @@ export interface Chart {
 
 function readTable(text: string, context: string, aliases: AliasUse = newAliasUse()): JsonObject {
   const read = parseYaml(text, { allowsRepeated: true, aliases })
-  if (!read.ok) return fail(`${context}: error converting YAML to JSON: yaml: ${read.problem.says}`)
+  if (!read.ok) return fail(`${context}: error converting YAML to JSON: yaml: ${read.problem.fullMessage}`)
   const { value } = read
   if (value === null) return {}
   const kind = isList(value) ? 'array' : typeof value

@@ -67,7 +67,7 @@ const wrongKind = (value: Value, expectedType: string): string =>
 /** A decoding error is returned as a value, and the template continues. */
 function decodeYaml(text: string, isExpected: (value: Value) => boolean, expectedType: string): Value | DecodeError {
   const read = parseYaml(text, { allowsRepeated: true })
-  if (!read.ok) return { [ERROR]: `error converting YAML to JSON: yaml: ${read.problem.says}` }
+  if (!read.ok) return { [ERROR]: `error converting YAML to JSON: yaml: ${read.problem.fullMessage}` }
   const value = fromJson(read.value)
   if (value === null || isExpected(value)) return value
   return { [ERROR]: `error unmarshaling JSON: while decoding JSON: ${wrongKind(value, expectedType)}` }

@@ -82,7 +82,7 @@ function parsePatch(text: string): JsonValue | KubectlError {
     ? typeof parsed.value === 'string'
       ? JSON.stringify(parsed.value)
       : parsed.value
-    : kubectlError(`unable to parse ${goQuote(text)}: yaml: ${parsed.problem.says}`)
+    : kubectlError(`unable to parse ${goQuote(text)}: yaml: ${parsed.problem.fullMessage}`)
 }
 
 function run(invocation: Invocation): CommandResult {

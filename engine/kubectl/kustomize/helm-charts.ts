@@ -85,7 +85,7 @@ function valuesText(
   if (valuesMerge === 'replace') return formatYaml(valuesInline)
   const read = isKubectlError(file) ? file : parseYaml(String(file))
   if (isKubectlError(read)) return read
-  if (!read.ok) return kubectlError(`could not parse values file into rnode: yaml: ${read.problem.says}`)
+  if (!read.ok) return kubectlError(`could not parse values file into rnode: yaml: ${read.problem.fullMessage}`)
   const own: JsonValue = isMap(read.value) ? read.value : {}
   const [base, overlay] = valuesMerge === 'merge' ? [valuesInline, own] : [own, valuesInline]
   return formatYaml(mergePatch(base, overlay) as JsonValue)

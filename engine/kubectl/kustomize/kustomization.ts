@@ -60,7 +60,7 @@ export function readKustomization(session: Session, path: string): JsonObject | 
     )
   const text = String(readFile(session.client, joinPath(directory, found[0]!)))
   const parsed = parseYaml(text, { allowsRepeated: true })
-  if (!parsed.ok) return kubectlError(`invalid Kustomization: yaml: ${parsed.problem.says}`)
+  if (!parsed.ok) return kubectlError(`invalid Kustomization: yaml: ${parsed.problem.fullMessage}`)
   if (text.trim() === '' || !isMap(parsed.value)) return kubectlError('kustomization.yaml is empty')
   const kustomization = Object.fromEntries(
     Object.entries(parsed.value).map(([field, value]) => [canonicalFieldName(field), value]),

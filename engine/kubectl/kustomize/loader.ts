@@ -94,7 +94,7 @@ export function parseResources(text: string, file: string): readonly Resource[] 
     // Unlike kubectl, kustomize adds no final newline, which changes a block scalar at the end of the file.
     const isUnterminated = !text.endsWith('\n') && text.endsWith(part.text.slice(0, -1))
     const parsed = parseYaml(isUnterminated ? part.text.slice(0, -1) : part.text, { keepsWords: true, aliases })
-    if (!parsed.ok) return kubectlError(`${MALFORMED}: yaml: ${parsed.problem.says} in File: ${file}`)
+    if (!parsed.ok) return kubectlError(`${MALFORMED}: yaml: ${parsed.problem.fullMessage} in File: ${file}`)
     if (parsed.empty || parsed.value === null) continue
     const found = expandDocument(parsed.value)
     if (isKubectlError(found)) return found

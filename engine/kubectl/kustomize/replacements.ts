@@ -244,7 +244,7 @@ function readReplacement(root: Loader, replacement: JsonObject): readonly JsonOb
   const text = loadFile(root, String(path))
   if (isKubectlError(text)) return text
   const parsed = parseYaml(String(text))
-  if (!parsed.ok) return kubectlError(`error converting YAML to JSON: yaml: ${parsed.problem.says}`)
+  if (!parsed.ok) return kubectlError(`error converting YAML to JSON: yaml: ${parsed.problem.fullMessage}`)
   const { value } = parsed
   if (isScalar(value)) {
     const kind = value === null ? 'invalid' : typeof value === 'number' ? 'float64' : typeof value

@@ -150,7 +150,7 @@ function loadTransformerConfig(root: Loader, path: string): Partial<TransformerC
   const text = loadFile(root, path)
   if (isKubectlError(text)) return text
   const parsed = parseYaml(String(text))
-  if (!parsed.ok) return kubectlError(`error converting YAML to JSON: yaml: ${parsed.problem.says}`)
+  if (!parsed.ok) return kubectlError(`error converting YAML to JSON: yaml: ${parsed.problem.fullMessage}`)
   const value: JsonObject = isMap(parsed.value) ? parsed.value : {}
   const decodeError = validateStruct(value, { structure: 'TransformerConfig', path: [] })
   if (decodeError) return kubectlError(`error unmarshaling JSON: while decoding JSON: json: ${decodeError}`)

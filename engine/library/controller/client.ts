@@ -114,7 +114,7 @@ function send(session: Session, call: Call): KubernetesObject | ApiError {
   if (isCrashing(world, definition.name)) throw lostConnection()
   const lost = loseRequest(world, definition.name)
   session.world = lost?.world ?? world
-  if (lost && !lost.answer) return lostConnection()
+  if (lost && !lost.responseOnly) return lostConnection()
   const [after, result] = serve(session.world, definition, call)
   if (call.method !== 'GET') session.world = countWriteTowardCrash(after, definition.name)
   return lost ? lostConnection() : result

@@ -64,7 +64,7 @@ function typeError(config: JsonObject): string | undefined {
 
 function decodeError(text: string): string | undefined {
   const parsed = parseYaml(text)
-  if (!parsed.ok) return `yaml: ${parsed.problem.says}`
+  if (!parsed.ok) return `yaml: ${parsed.problem.fullMessage}`
   const config = isMap(parsed.value) ? parsed.value : {}
   const { apiVersion = '', kind = '' } = config
   if (kind === 'KubeletConfiguration' && apiVersion === 'kubelet.config.k8s.io/v1beta1') return typeError(config)

@@ -41,7 +41,7 @@ function readConfiguration(host: NodeHost): JsonObject | string {
   const text = path === undefined ? '' : host.files().read(path)
   if (typeof text !== 'string') return `failed complete: open ${path}: no such file or directory`
   const parsed = parseYaml(text)
-  if (!parsed.ok) return `failed complete: failed to decode: yaml: ${parsed.problem.says}`
+  if (!parsed.ok) return `failed complete: failed to decode: yaml: ${parsed.problem.fullMessage}`
   const config = isMap(parsed.value) ? parsed.value : {}
   const [mode, cidr] = [stringAt(config, 'mode'), stringAt(config, 'clusterCIDR')]
   if (mode && !MODES.includes(mode))

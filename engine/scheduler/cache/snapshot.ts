@@ -202,18 +202,18 @@ function removeUsage(usage: Usage, index: number): Usage {
 }
 
 function countAffinityGroup(
-  choosy: Snapshot['podsWithAffinity'],
+  groups: Snapshot['podsWithAffinity'],
   cachedPod: CachedPod,
   sign: 1 | -1,
 ): Snapshot['podsWithAffinity'] {
-  if (!hasPodAffinity(cachedPod)) return choosy
+  if (!hasPodAffinity(cachedPod)) return groups
   const { groupKey, attributes } = cachedPod
-  const pods = (getSorted(choosy, groupKey)?.pods ?? 0) + sign
-  return pods > 0 ? setSorted(choosy, groupKey, { attributes, pods }) : deleteSorted(choosy, groupKey)
+  const pods = (getSorted(groups, groupKey)?.pods ?? 0) + sign
+  return pods > 0 ? setSorted(groups, groupKey, { attributes, pods }) : deleteSorted(groups, groupKey)
 }
 
 /**
- * Adds a Pod to a node, or to `strays` if the node is unknown. Pass `assumed` to update the assumed Pods in the same
+ * Adds a Pod to a node, or to `podsOnUnknownNodes` if the node is unknown. Pass `assumed` to update the assumed Pods in the same
  * copy.
  */
 export function addPod(
@@ -285,14 +285,14 @@ export function confirmPod(snapshot: Snapshot, key: Key, pod: Pod): Snapshot {
 
 type Images = NodeInfo['images']
 
-function countImages(spread: Sorted<ImageSummary>, images: Images, sign: 1 | -1): Sorted<ImageSummary> {
+function countImages(summaries: Sorted<ImageSummary>, images: Images, sign: 1 | -1): Sorted<ImageSummary> {
   for (const name in images) {
-    const cached = getSorted(spread, name)
+    const cached = getSorted(summaries, name)
     const nodes = (cached?.nodes ?? 0) + sign
     const size = cached?.size ?? images[name]!
-    spread = nodes > 0 ? setSorted(spread, name, { size, nodes }) : deleteSorted(spread, name)
+    summaries = nodes > 0 ? setSorted(summaries, name, { size, nodes }) : deleteSorted(summaries, name)
   }
-  return spread
+  return summaries
 }
 
 /** Adds the Pods that were observed before their node. */
@@ -309,19 +309,19 @@ function addEarlyPods(snapshot: Snapshot, name: string): Snapshot {
   return snapshot
 }
 
-export function addNode(snapshot: Snapshot, facts: NodeInfo): Snapshot {
+export function addNode(snapshot: Snapshot, nodeInfo: NodeInfo): Snapshot {
   const slot = snapshot.freeSlots[0] ?? snapshot.nextSlot
   const grown: Snapshot = {
     ...snapshot,
-    slots: setSorted(snapshot.slots, facts.name, slot),
+    slots: setSorted(snapshot.slots, nodeInfo.name, slot),
     freeSlots: snapshot.freeSlots.slice(1),
     nextSlot: Math.max(snapshot.nextSlot, slot + 1),
-    nodeInfos: setSorted(snapshot.nodeInfos, slot, facts),
+    nodeInfos: setSorted(snapshot.nodeInfos, slot, nodeInfo),
     usage: setSorted(snapshot.usage, slot, EMPTY_USAGE),
-    zones: withNode(snapshot.zones, zoneName(facts.labels), slot),
-    images: countImages(snapshot.images, facts.images, 1),
+    zones: withNode(snapshot.zones, zoneName(nodeInfo.labels), slot),
+    images: countImages(snapshot.images, nodeInfo.images, 1),
   }
-  return snapshot.podsOnUnknownNodes.size > 0 ? addEarlyPods(grown, facts.name) : grown
+  return snapshot.podsOnUnknownNodes.size > 0 ? addEarlyPods(grown, nodeInfo.name) : grown
 }
 
 function moveZone(zones: Zones, slot: number, from: string, to: string): Zones {
@@ -341,11 +341,11 @@ export function updateNode(snapshot: Snapshot, before: NodeInfo, after: NodeInfo
   }
 }
 
-/** The Pods of a removed node stay in `strays` until they are deleted or the node returns. */
+/** The Pods of a removed node stay in `podsOnUnknownNodes` until they are deleted or the node returns. */
 export function removeNode(snapshot: Snapshot, name: string): Snapshot {
   const slot = getSorted(snapshot.slots, name)
   if (slot === undefined) return snapshot
-  const facts = getSorted(snapshot.nodeInfos, slot)!
+  const nodeInfo = getSorted(snapshot.nodeInfos, slot)!
   const { pods, cachedPods } = getSorted(snapshot.usage, slot)!
   let { podsWithAffinity, podsOnUnknownNodes } = snapshot
   for (const [index, cachedPod] of cachedPods.entries()) {
@@ -358,8 +358,8 @@ export function removeNode(snapshot: Snapshot, name: string): Snapshot {
     freeSlots: [slot, ...snapshot.freeSlots],
     nodeInfos: deleteSorted(snapshot.nodeInfos, slot),
     usage: deleteSorted(snapshot.usage, slot),
-    zones: withoutNode(snapshot.zones, zoneName(facts.labels), slot),
-    images: countImages(snapshot.images, facts.images, -1),
+    zones: withoutNode(snapshot.zones, zoneName(nodeInfo.labels), slot),
+    images: countImages(snapshot.images, nodeInfo.images, -1),
     podsWithAffinity,
     podsOnUnknownNodes,
   }

@@ -170,23 +170,23 @@ function choose(cycle: Cycle, { slots, isBare }: FilteredNodes, evaluated: numbe
 /** Returns the next node of the ranking, if the previous Pod filled its node. */
 function nextBest(
   { ranking, signature, cluster, state }: Cycle,
-  verdict: NodeEvaluator['filterNode'],
+  filterNode: NodeEvaluator['filterNode'],
 ): string | undefined {
   if (!ranking || !isFresh(ranking, signature, state.view.now)) return undefined
   const chosenSlot = getSorted(cluster.snapshot.slots, ranking.chosenNode)
-  return chosenSlot !== undefined && verdict(chosenSlot) ? ranking.nodes[0] : undefined
+  return chosenSlot !== undefined && filterNode(chosenSlot) ? ranking.nodes[0] : undefined
 }
 
 /** Tries the nominated or hinted node. */
 function tryPreferredNode(
   cycle: Cycle,
   hinted: string | undefined,
-  verdict: NodeEvaluator['filterNode'],
+  filterNode: NodeEvaluator['filterNode'],
 ): ExtendedResult | undefined {
   const { podInfo, cluster, state, ranking } = cycle
   const name = podInfo.pod.status?.nominatedNodeName || hinted
   const slot = name ? getSorted(cluster.snapshot.slots, name) : undefined
-  if (slot === undefined || verdict(slot)) return undefined
+  if (slot === undefined || filterNode(slot)) return undefined
   const remaining = findNodesThatPassExtenders(cycle, [slot])
   if (hasFailed(remaining) || remaining.slots.length === 0) return undefined
   const fit = choose(cycle, remaining, 1, state.start)
@@ -201,13 +201,13 @@ const errorOutcome = (start: number, error: string): ScheduleOutcome => ({
   error,
 })
 
-function searchAll(cycle: Cycle, verdict: NodeEvaluator['filterNode']): ScheduleOutcome | ExtendedResult {
+function searchAll(cycle: Cycle, filterNode: NodeEvaluator['filterNode']): ScheduleOutcome | ExtendedResult {
   const { state, podInfo, cluster, extenders } = cycle
   const { profile, start } = state
   const candidates = namedSlots(cluster, profile, podInfo) ?? cluster.order
   let error: string | undefined
   const filterAndRecordError: NodeEvaluator['filterNode'] = (slot) => {
-    const results = verdict(slot)
+    const results = filterNode(slot)
     error ??= results?.failure.error
     return results
   }
@@ -221,7 +221,7 @@ function searchAll(cycle: Cycle, verdict: NodeEvaluator['filterNode']): Schedule
   const remaining = findNodesThatPassExtenders(cycle, found.feasible)
   if (hasFailed(remaining)) return errorOutcome(next, remaining.error)
   if (remaining.slots.length > 0) return choose(cycle, remaining, found.evaluated, next)
-  const results: NodeEvaluator['filterNode'] = (slot) => verdict(slot) ?? remaining.statuses.get(slot)
+  const results: NodeEvaluator['filterNode'] = (slot) => filterNode(slot) ?? remaining.statuses.get(slot)
   return buildFitError(candidates, results, excludedNodesStatus(profile, podInfo), next)
 }
 
@@ -235,12 +235,12 @@ export function schedulePodWithExtenders(
   const cluster = algorithm.cluster(state)
   const evaluator = algorithm.evaluatorFor(profile, podInfo, cluster)
   if ('failure' in evaluator) return preFilterError(state.start, evaluator)
-  const verdict = withNominatedPods(nominations, evaluator, profile, podInfo, cluster, algorithm)
+  const filterNode = withNominatedPods(nominations, evaluator, profile, podInfo, cluster, algorithm)
   const hasNoExtenders = ctx.extenders.length === 0
   const signature = hasNoExtenders ? signatureOf(profile, ctx.configuration, podInfo) : undefined
   const extenders = ctx.extenders.filter((extender) => isInterested(extender, podInfo.pod))
   const cycle: Cycle = { ...ctx, extenders, state, podInfo, cluster, signature }
   const hinted = podInfo.pod.status?.nominatedNodeName ? undefined : nextBest(cycle, evaluator.filterNode)
-  const outcome = tryPreferredNode(cycle, hinted, verdict) ?? searchAll(cycle, verdict)
+  const outcome = tryPreferredNode(cycle, hinted, filterNode) ?? searchAll(cycle, filterNode)
   return hinted && outcome.fits ? { ...outcome, hinted } : outcome
 }

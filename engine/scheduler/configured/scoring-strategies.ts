@@ -49,6 +49,6 @@ export function scorerOf({ type, resources = [], requestedToCapacityRatio }: Sco
   const counted = resources.length > 0 ? resources : CPU_AND_MEMORY
   if (type !== 'RequestedToCapacityRatio')
     return weightedMean(counted, type === 'MostAllocated' ? mostAllocated : leastAllocated)
-  const rating = requestedToCapacityRatioScore(requestedToCapacityRatio?.shape ?? [])
-  return weightedMean(counted, rating, (points) => points > 0, Math.round)
+  const scoreResource = requestedToCapacityRatioScore(requestedToCapacityRatio?.shape ?? [])
+  return weightedMean(counted, scoreResource, (points) => points > 0, Math.round)
 }

@@ -120,9 +120,9 @@ function allocateOnNode(
 const MAX_SUBREQUESTS = 8
 
 /** Earlier `firstAvailable` subrequests score higher. */
-function scoreNode(prepared: PreFilterState, node: NodeInfo): number {
-  const { claims } = prepared
-  const fresh = allocateOnNode(prepared, node)
+function scoreNode(preFilterState: PreFilterState, node: NodeInfo): number {
+  const { claims } = preFilterState
+  const fresh = allocateOnNode(preFilterState, node)
   if ('reasons' in fresh) return 0
   const allocations = [...claims.flatMap(({ status }) => status?.allocation ?? []), ...fresh]
   const names = new Set(allocations.flatMap(({ devices }) => (devices?.results ?? []).map(({ request }) => request)))
@@ -148,18 +148,20 @@ const devices: Plugin<PreFilterState, PreFilterState> = {
   dependsOn: 'cluster',
   preEnqueue: (pod, view) => (deviceClaimsOf(pod, view).every(exists) ? undefined : 'a claim is missing'),
   preFilter({ pod }, { view }) {
-    const prepared = preFilter(pod, view)
-    return 'reasons' in prepared || prepared.claims.length + prepared.served.size > 0 ? prepared : undefined
+    const preFilterState = preFilter(pod, view)
+    return 'reasons' in preFilterState || preFilterState.claims.length + preFilterState.served.size > 0
+      ? preFilterState
+      : undefined
   },
-  filter(_, { nodeInfo }, prepared) {
-    const found = allocateOnNode(prepared, nodeInfo)
+  filter(_, { nodeInfo }, preFilterState) {
+    const found = allocateOnNode(preFilterState, nodeInfo)
     return 'reasons' in found ? found : undefined
   },
   preScore({ pod }, { view }) {
-    const prepared = preFilter(pod, view)
-    return 'reasons' in prepared ? undefined : prepared
+    const preFilterState = preFilter(pod, view)
+    return 'reasons' in preFilterState ? undefined : preFilterState
   },
-  score: (_, { nodeInfo }, prepared) => scoreNode(prepared, nodeInfo),
+  score: (_, { nodeInfo }, preFilterState) => scoreNode(preFilterState, nodeInfo),
   normalizeScore: (scores, count) => defaultNormalizeScore(scores, count, false),
   // A new object disables caching, because free devices change with every Pod.
   cacheKey: () => ({}),

@@ -28,6 +28,6 @@ export const interPodAffinity = (args: InterPodAffinityArgs): Plugin<AffinityFil
   preFilter: ({ pod }, cluster) => (isApplicable(pod, cluster) ? affinityFilterStateOf(cluster, pod) : undefined),
   filter: (_, { slot }, state) => filterByAffinity(slot, state),
   preScore: ({ pod }, cluster) => (isApplicable(pod, cluster) ? affinityScoreStateOf(args, pod, cluster) : undefined),
-  scoreAll: (scores, feasible, rated) => scoreAll(scores, feasible, rated),
+  scoreAll: (scores, feasible, preScoreState) => scoreAll(scores, feasible, preScoreState),
   queueingHint: (event, pod) => affinityQueueingHint(event, pod),
 })

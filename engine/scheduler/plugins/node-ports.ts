@@ -29,8 +29,8 @@ function portsFreed({ change, before }: NodeOrPodEvent, pod: Pod): boolean {
 export const nodePorts: Plugin = {
   name: 'NodePorts',
   dependsOn: 'nodeAndPods',
-  preFilter: ({ usage: load }) => (load.ports.length > 0 ? true : undefined),
-  filter: ({ usage: load }, { usage }) => (hasConflict(load.ports, usage.ports) ? PORT_IN_USE : undefined),
+  preFilter: ({ usage: podUsage }) => (podUsage.ports.length > 0 ? true : undefined),
+  filter: ({ usage: podUsage }, { usage }) => (hasConflict(podUsage.ports, usage.ports) ? PORT_IN_USE : undefined),
   queueingHint: (event, pod) =>
     event.of === 'Node' ? event.change === 'Add' : event.of === 'AssignedPod' && portsFreed(event, pod),
 }

@@ -101,7 +101,7 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<ResourceReq
   return {
     name: 'NodeResourcesFit',
     dependsOn: 'nodeAndPods',
-    preFilter: ({ usage: load }) => requested(load.requests),
+    preFilter: ({ usage: podUsage }) => requested(podUsage.requests),
     filter: (_, nodeState, requested) => fitsRequest(nodeState, requested),
     score: ({ scoringRequests }, nodeState) => score(scoringRequests, nodeState),
     queueingHint: (event, pod) => fitQueueingHint(event, pod, requestedBy(pod)),

@@ -88,11 +88,11 @@ const ESCAPE: Readonly<Record<string, string>> = {
   '\u2029': '\\P',
 }
 
-function escapeCharacter(letter: string): string {
-  const known = ESCAPE[letter]
+function escapeCharacter(char: string): string {
+  const known = ESCAPE[char]
   if (known) return known
-  if (PRINTABLE.test(letter) && letter !== '\ufeff') return letter
-  const code = letter.codePointAt(0)!
+  if (PRINTABLE.test(char) && char !== '\ufeff') return char
+  const code = char.codePointAt(0)!
   if (code <= 0xff) return `\\x${code.toString(16).toUpperCase().padStart(2, '0')}`
   return code <= 0xffff
     ? `\\u${code.toString(16).toUpperCase().padStart(4, '0')}`
@@ -112,10 +112,10 @@ function folded(letters: readonly string[], { column, indent, key }: Place, inne
   let out = ''
   let at = column
   let spaces = false
-  for (const [index, letter] of letters.entries()) {
-    if (letter !== ' ') {
-      out += letter
-      at += [...letter].length
+  for (const [index, char] of letters.entries()) {
+    if (char !== ' ') {
+      out += char
+      at += [...char].length
       spaces = false
       continue
     }
@@ -138,7 +138,7 @@ const doubleQuoted = (text: string, place: Place): string =>
 
 const singleQuoted = (text: string, place: Place): string =>
   `'${folded(
-    [...text].map((letter) => (letter === "'" ? "''" : letter)),
+    [...text].map((char) => (char === "'" ? "''" : char)),
     { ...place, column: place.column + 1 },
     true,
     false,

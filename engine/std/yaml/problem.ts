@@ -12,7 +12,7 @@ export interface YamlProblem {
   readonly column?: number
   readonly message: string
   /** go-yaml's text, with its own line number: `line 3: did not find expected key`. */
-  readonly says: string
+  readonly fullMessage: string
 }
 
 export interface YamlFailure {
@@ -22,8 +22,8 @@ export interface YamlFailure {
 
 /** Throws a problem. `reportedLine` is the number that go-yaml prints, or 0 where it prints none. */
 export function fail(message: string, { line, column }: Position, reportedLine = 0): never {
-  const says = reportedLine === 0 ? message : `line ${reportedLine}: ${message}`
-  throw Object.assign(new Error(says), { yamlProblem: { line, column, message, says } })
+  const fullMessage = reportedLine === 0 ? message : `line ${reportedLine}: ${message}`
+  throw Object.assign(new Error(fullMessage), { yamlProblem: { line, column, message, fullMessage } })
 }
 
 /** Runs `read` and returns the problem that it throws, if any, as a value. */

@@ -87,13 +87,13 @@ const CHECKED_TYPES = ['null', 'bool', 'int', 'float', 'timestamp']
 export function resolveScalar(node: YamlNode, keepsWords: boolean): Scalar {
   const { kind, text, tag } = node
   if (tag === '') return kind === 'plain' ? inferScalar(text, keepsWords) : text
-  const wanted = tag.startsWith(CORE_TAG_PREFIX) ? tag.slice(CORE_TAG_PREFIX.length) : ''
-  if (wanted === 'binary') return decodeBinary(node)
-  if (!CHECKED_TYPES.includes(wanted)) return text
+  const declaredType = tag.startsWith(CORE_TAG_PREFIX) ? tag.slice(CORE_TAG_PREFIX.length) : ''
+  if (declaredType === 'binary') return decodeBinary(node)
+  if (!CHECKED_TYPES.includes(declaredType)) return text
   const value = inferScalar(text, false)
   const found = typeOf(value, text)
-  if (found === wanted || (found === 'int' && wanted === 'float')) return value
-  return fail(`cannot decode !!${found} \`${text}\` as a !!${wanted}`, node)
+  if (found === declaredType || (found === 'int' && declaredType === 'float')) return value
+  return fail(`cannot decode !!${found} \`${text}\` as a !!${declaredType}`, node)
 }
 
 /** Formats a float as a key: the shortest text that identifies the nearest float32. */

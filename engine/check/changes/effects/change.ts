@@ -70,24 +70,24 @@ export function changeOf(transition: Transition): Change {
   }
 }
 
-export interface Moment {
+export interface TimelineEntry {
   readonly at: Millis
   readonly text: string
 }
 
-export function removalMoment({ delivery }: Change, manifest: Manifest, { at, isRecreated }: Removal): Moment {
+export function removalEntry({ delivery }: Change, manifest: Manifest, { at, isRecreated }: Removal): TimelineEntry {
   return { at, text: `${delivery.tool} deletes ${titleOf(manifest)}${isRecreated ? ' and creates it again' : ''}` }
 }
 
 /** The time is that of the tool's first log entry about the object. */
-export function writeMoment({ before, delivered }: Change, manifest: Manifest, text: string): Moment {
+export function writeEntry({ before, delivered }: Change, manifest: Manifest, text: string): TimelineEntry {
   const title = titleOf(manifest)
   const entry = delivered.log.find((one) => `${one.text} `.includes(`${title} `))
   return { at: entry?.at ?? before.world.now, text }
 }
 
 /** The moments in order of time, and then the outcome, when the cluster is steady again. */
-export function timeline(change: Change, moments: readonly Moment[], outcome: string): readonly string[] {
+export function timeline(change: Change, moments: readonly TimelineEntry[], outcome: string): readonly string[] {
   const { before, delivery, duration = 0 } = change
   const end = { at: Math.max(before.world.now + duration, ...moments.map(({ at }) => at)), text: outcome }
   return timelineOf({ startedAt: before.world.now }, `${delivery.action} starts`, [...moments, end])

@@ -5,14 +5,14 @@ import { storeOf } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
 import { joinNames, quote } from '../../lints/wording.ts'
 import type { Entry, Inventory, Workload } from '../../manifests/inventory.ts'
-import { type Change, type Moment, removalMoment } from './change.ts'
+import { type Change, removalEntry, type TimelineEntry } from './change.ts'
 import { statefulSpecOf, templateNamesOf } from './mounts.ts'
 
 export type ClaimSpec = NonNullable<PersistentVolumeClaim['spec']>
 
-export interface Fate {
+export interface ClaimOutcome {
   /** Absent if the claims stay in the cluster. */
-  readonly deletion?: Moment
+  readonly deletion?: TimelineEntry
   /** The claims are deleted, and their volumes are not known to be retained. */
   readonly isLost: boolean
   /** A sentence about the data, without its full stop. */
@@ -55,15 +55,15 @@ function reclaimPolicy(change: Change, claim: Pick<Entry, 'namespace' | 'name'>,
   return used && (used.object.reclaimPolicy ?? 'Delete')
 }
 
-export const KEPT: Fate = { isLost: false, text: 'The old data stays in the cluster, unused' }
+export const KEPT: ClaimOutcome = { isLost: false, text: 'The old data stays in the cluster, unused' }
 
 /** The fate of a claim that is deleted at `deletion`. */
 export function deletedFate(
   change: Change,
   claim: Pick<Entry, 'namespace' | 'name'>,
   spec: ClaimSpec | undefined,
-  deletion: Moment,
-): Fate {
+  deletion: TimelineEntry,
+): ClaimOutcome {
   const policy = reclaimPolicy(change, claim, spec ?? {})
   if (policy === 'Retain')
     return { deletion, isLost: false, text: 'The old data stays on a released volume, whose reclaim policy is Retain' }
@@ -73,26 +73,26 @@ export function deletedFate(
   return { deletion, isLost: true, text }
 }
 
-function namespaceDeletion(change: Change, namespace: string): Moment | undefined {
+function namespaceDeletion(change: Change, namespace: string): TimelineEntry | undefined {
   const declared = change.old.find('Namespace', '', namespace)
   const removal = declared && change.removalOf(declared.manifest)
-  return removal && removalMoment(change, declared.manifest, removal)
+  return removal && removalEntry(change, declared.manifest, removal)
 }
 
 /** The fate of a claim that is an object of its own. */
-export function fateOfClaim(change: Change, namespace: string, name: string): Fate {
+export function outcomeOfClaim(change: Change, namespace: string, name: string): ClaimOutcome {
   const claim = change.old.find<PersistentVolumeClaim>('PersistentVolumeClaim', namespace, name)
   const removal = claim && change.removalOf(claim.manifest)
-  const deletion = removal ? removalMoment(change, claim.manifest, removal) : namespaceDeletion(change, namespace)
+  const deletion = removal ? removalEntry(change, claim.manifest, removal) : namespaceDeletion(change, namespace)
   return deletion ? deletedFate(change, { namespace, name }, claim?.object.spec, deletion) : KEPT
 }
 
 /** The fate of the claims that a StatefulSet has made from a template. */
-export function fateOfTemplate(change: Change, workload: Workload, template: string): Fate {
+export function outcomeOfTemplate(change: Change, workload: Workload, template: string): ClaimOutcome {
   const { manifest, namespace, name } = workload
   const removal = change.removalOf(manifest)
   const isOwner = statefulSpecOf(workload).persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete'
-  const owned = removal && isOwner ? removalMoment(change, manifest, removal) : undefined
+  const owned = removal && isOwner ? removalEntry(change, manifest, removal) : undefined
   const deletion = owned
     ? { ...owned, text: `${owned.text}; its claims follow, because whenDeleted is Delete` }
     : namespaceDeletion(change, namespace)

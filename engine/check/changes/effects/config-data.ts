@@ -35,8 +35,10 @@ export function changedData({ old, next, before, after }: Change): readonly Chan
     const { manifest, namespace, name } = entry
     const stored = storedIn(after.world, manifest)
     if (!stored || !old.find(kindOf(manifest), namespace, name)) return []
-    const [was, is] = [dataOf(storedIn(before.world, manifest)), dataOf(stored)]
-    const keys = [...new Set([...is.keys(), ...was.keys()])].filter((key) => was.get(key) !== is.get(key))
+    const [oldData, newData] = [dataOf(storedIn(before.world, manifest)), dataOf(stored)]
+    const keys = [...new Set([...newData.keys(), ...oldData.keys()])].filter(
+      (key) => oldData.get(key) !== newData.get(key),
+    )
     return keys.length > 0 ? [{ entry, keys }] : []
   })
 }

@@ -13,7 +13,7 @@ import {
   titleOf,
 } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
-import { type Change, type Removal, removalMoment, timeline } from './change.ts'
+import { type Change, type Removal, removalEntry, timeline } from './change.ts'
 import { claimsText } from './claim-fate.ts'
 import { claimsFromTemplate, templateNamesOf } from './mounts.ts'
 import { protectionAdvice, recreationFix } from './protection.ts'
@@ -138,7 +138,7 @@ function ownerFindings(change: Change, manifest: Manifest): readonly Finding[] {
     findingAt(change.inNewRevision(manifest) ?? manifest, ['metadata', 'name'], loss.severity, {
       rule: 'data-loss',
       message: `${change.delivery.action} deletes it, and with it ${loss.contents}${cause && `.${cause}`}`,
-      because: timeline(change, [removalMoment(change, manifest, removal)], loss.outcome),
+      because: timeline(change, [removalEntry(change, manifest, removal)], loss.outcome),
       fix: removal.isRecreated ? recreationFix(change) : `To keep it, ${protectionAdvice(change)}.`,
     }),
   ]

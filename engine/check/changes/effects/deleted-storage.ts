@@ -4,8 +4,15 @@ import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/types
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, titleOf } from '../../manifests/identity.ts'
 import type { Entry, Workload } from '../../manifests/inventory.ts'
-import { type Change, removalMoment, timeline, writeMoment } from './change.ts'
-import { boundVolumeName, claimsText, deletedFate, fateOfClaim, fateOfTemplate, templateSpecOf } from './claim-fate.ts'
+import { type Change, removalEntry, timeline, writeEntry } from './change.ts'
+import {
+  boundVolumeName,
+  claimsText,
+  deletedFate,
+  outcomeOfClaim,
+  outcomeOfTemplate,
+  templateSpecOf,
+} from './claim-fate.ts'
 import { claimsFromTemplate, mountsClaim, statefulSpecOf, successorOf, templateNamesOf } from './mounts.ts'
 import { protectionAdvice, recreationFix } from './protection.ts'
 
@@ -23,9 +30,9 @@ function claimFindings(change: Change, claim: Entry<PersistentVolumeClaim>): rea
   const { manifest, namespace, name } = claim
   const removal = change.removalOf(manifest)
   if (!removal) return []
-  const fate = fateOfClaim(change, namespace, name)
+  const claimOutcome = outcomeOfClaim(change, namespace, name)
   const isMoved = change.inOtherApplication(manifest) !== undefined
-  const isError = fate.isLost && (isMoved || !isRemovedWithItsUsers(change, claim))
+  const isError = claimOutcome.isLost && (isMoved || !isRemovedWithItsUsers(change, claim))
   const how = removal.isRecreated
     ? ' and creates it again'
     : isMoved
@@ -38,8 +45,8 @@ function claimFindings(change: Change, claim: Entry<PersistentVolumeClaim>): rea
   return [
     findingAt(change.inNewRevision(manifest) ?? manifest, NAME, isError ? 'error' : 'warning', {
       rule: 'data-loss',
-      message: `${change.delivery.action} deletes the claim${how}. ${fate.text}`,
-      because: timeline(change, [removalMoment(change, manifest, removal)], outcome),
+      message: `${change.delivery.action} deletes the claim${how}. ${claimOutcome.text}`,
+      because: timeline(change, [removalEntry(change, manifest, removal)], outcome),
       fix: removal.isRecreated ? recreationFix(change) : `To keep the claim, ${protectionAdvice(change)}.`,
     }),
   ]
@@ -62,7 +69,7 @@ function volumeFindings(change: Change, { manifest, object, name }: Entry<Persis
     findingAt(change.inNewRevision(manifest) ?? manifest, NAME, isError ? 'error' : 'warning', {
       rule: 'data-loss',
       message: `${change.delivery.action} deletes the volume${claim ? ` of ${titleOf(claim.manifest)}` : ''}. ${data}`,
-      because: timeline(change, [removalMoment(change, manifest, removal)], outcome),
+      because: timeline(change, [removalEntry(change, manifest, removal)], outcome),
       fix: removal.isRecreated ? recreationFix(change) : `To keep the volume, ${protectionAdvice(change)}.`,
     }),
   ]
@@ -78,26 +85,26 @@ function statefulSetFindings(change: Change, workload: Workload, isReported: IsR
   )
   if (!removal || templates.length === 0) return []
   const claims = templates.flatMap((template) => claimsFromTemplate(workload, template))
-  const fates = templates.map((template) => fateOfTemplate(change, workload, template))
-  const fate = fates.find(({ isLost }) => isLost) ?? fates[0]!
+  const fates = templates.map((template) => outcomeOfTemplate(change, workload, template))
+  const claimOutcome = fates.find(({ isLost }) => isLost) ?? fates[0]!
   const users = [...change.next.workloads, ...change.others.workloads]
   const isStillUsed = users.some((one) => claims.some((claim) => mountsClaim(one, namespace, claim)))
-  if (isStillUsed && !fate.deletion) return []
-  const what = fate.deletion
+  if (isStillUsed && !claimOutcome.deletion) return []
+  const what = claimOutcome.deletion
     ? `and with it ${claimsText(claims)}`
     : `which leaves ${claimsText(claims)} without a workload`
   const place = change.inNewRevision(manifest) ?? manifest
-  const isError = fate.isLost && (isStillUsed || successorOf(change, workload) !== undefined)
+  const isError = claimOutcome.isLost && (isStillUsed || successorOf(change, workload) !== undefined)
   return [
-    findingAt(place, fate.deletion ? [...RETENTION, 'whenDeleted'] : NAME, isError ? 'error' : 'warning', {
+    findingAt(place, claimOutcome.deletion ? [...RETENTION, 'whenDeleted'] : NAME, isError ? 'error' : 'warning', {
       rule: 'data-loss',
-      message: `${change.delivery.action} deletes the StatefulSet, ${what}. ${fate.text}`,
+      message: `${change.delivery.action} deletes the StatefulSet, ${what}. ${claimOutcome.text}`,
       because: timeline(
         change,
-        [fate.deletion ?? removalMoment(change, manifest, removal)],
-        fate.deletion ? 'the claims are gone' : 'no Pod mounts the claims',
+        [claimOutcome.deletion ?? removalEntry(change, manifest, removal)],
+        claimOutcome.deletion ? 'the claims are gone' : 'no Pod mounts the claims',
       ),
-      fix: fate.deletion
+      fix: claimOutcome.deletion
         ? 'To keep the claims, set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain and deploy that before this change.'
         : 'Keep the StatefulSet, or back up the data and delete the claims afterwards.',
     }),
@@ -117,12 +124,12 @@ function scaleDownFindings(change: Change, from: Workload): readonly Finding[] {
   const templates = templateNamesOf(from)
   const claims = templates.flatMap(dropped)
   if (claims.length === 0) return []
-  const scaled = writeMoment(
+  const scaled = writeEntry(
     change,
     to.manifest,
     `${titleOf(to.manifest)} goes from ${from.replicas} to ${to.replicas} replicas`,
   )
-  const fate = deletedFate(
+  const claimOutcome = deletedFate(
     change,
     { namespace: to.namespace, name: claims[0]! },
     templateSpecOf(from, templates[0]!),
@@ -131,7 +138,7 @@ function scaleDownFindings(change: Change, from: Workload): readonly Finding[] {
   return [
     findingAt(to.manifest, ['spec', 'replicas'], 'warning', {
       rule: 'data-loss',
-      message: `scaling down deletes ${claimsText(claims)}, because whenScaled is Delete. ${fate.text}`,
+      message: `scaling down deletes ${claimsText(claims)}, because whenScaled is Delete. ${claimOutcome.text}`,
       because: timeline(change, [scaled], 'the claims of the removed Pods are gone'),
       fix: 'Move the data off these replicas first, or set persistentVolumeClaimRetentionPolicy.whenScaled to Retain.',
     }),

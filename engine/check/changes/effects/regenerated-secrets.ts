@@ -5,7 +5,7 @@ import { joinNames, quote } from '../../lints/wording.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, objectIdOf, titleOf } from '../../manifests/identity.ts'
 import type { Entry } from '../../manifests/inventory.ts'
-import { type Change, storedIn, timeline, writeMoment } from './change.ts'
+import { type Change, storedIn, timeline, writeEntry } from './change.ts'
 import { type ChangedData, dataOf, fieldOfKey, usesOf } from './config-data.ts'
 import { type Mount, mountsOf } from './mounts.ts'
 
@@ -69,7 +69,7 @@ export function regenerationFindings(change: Change, { entry, keys: all }: Chang
   if (keys.length === 0) return []
   const { tool, action } = change.delivery
   const named = `${keys.length > 1 ? 'keys' : 'key'} ${joinNames(keys.map(quote))}`
-  const written = writeMoment(change, entry.manifest, `${titleOf(entry.manifest)} gets a new value for ${named}`)
+  const written = writeEntry(change, entry.manifest, `${titleOf(entry.manifest)} gets a new value for ${named}`)
   const isPassword = passwords.length > 0
   return [
     findingAt(entry.manifest, fieldOfKey(entry, keys[0]!), isPassword ? 'warning' : 'note', {

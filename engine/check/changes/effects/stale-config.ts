@@ -5,7 +5,7 @@ import { joinNames, quote, unique } from '../../lints/wording.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, kindOf, titleOf } from '../../manifests/identity.ts'
 import { inventoryOf, type Workload } from '../../manifests/inventory.ts'
-import { type Change, storedIn, timeline, writeMoment } from './change.ts'
+import { type Change, storedIn, timeline, writeEntry } from './change.ts'
 import { type ChangedData, fieldOfKey, type Use, usesOf } from './config-data.ts'
 import { hasReloadingSidecar, isRestartedOnChange } from './reloaders.ts'
 import { isUpdatedByHand, rollsOut } from './rollouts.ts'
@@ -88,7 +88,7 @@ function staleFindings(
     ? `the running Pods of ${title} do not pick up the change of ${named}: they are not replaced, and ${HOW[first.type]}`
     : `the Pods of ${title} are not replaced. The kubelet updates the mounted file of ${named}, but the program may not reload it`
   const container = (first ?? uses[0]!).container.name
-  const written = writeMoment(change, entry.manifest, `${titleOf(entry.manifest)} is updated`)
+  const written = writeEntry(change, entry.manifest, `${titleOf(entry.manifest)} is updated`)
   const outcome = `container "${container}" of ${title} has not restarted${first ? ', and has the old data' : ''}`
   return [
     findingAt(entry.manifest, fieldOfKey(entry, keys[0]!), first && !isUpdatedByHand(workload) ? 'warning' : 'note', {

@@ -3,7 +3,7 @@ import { type Attempt, attemptsOf, isForAnother, serviceOf } from '../../calls/a
 import { blockedLookup, type CallProblem, describeFailure, unknownHost } from '../../calls/describe.ts'
 import { dnsDenialOf } from '../../calls/outcome.ts'
 import { policyTitle } from '../../calls/policy-fix.ts'
-import type { Surroundings } from '../../calls/surroundings.ts'
+import type { Inventories } from '../../calls/surroundings.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { titleOf } from '../../manifests/identity.ts'
 import { inventoryOf } from '../../manifests/inventory.ts'
@@ -17,13 +17,13 @@ export interface ClosedCall {
 }
 
 interface Side {
-  readonly surroundings: Surroundings
+  readonly inventories: Inventories
   readonly attempts: readonly Attempt[]
 }
 
 function sideOf({ manifests }: State): Side {
   const inventory = inventoryOf(manifests)
-  return { surroundings: [inventory], attempts: inventory.workloads.flatMap((one) => attemptsOf(one, [inventory])) }
+  return { inventories: [inventory], attempts: inventory.workloads.flatMap((one) => attemptsOf(one, [inventory])) }
 }
 
 const keyOf = ({ call }: Attempt): string => `${titleOf(call.from.manifest)} ${call.host}:${call.port}`
@@ -50,20 +50,20 @@ function closed(
   }
 }
 
-function closedCall(attempt: Attempt, earlier: Attempt, { surroundings, attempts }: Side): readonly ClosedCall[] {
+function closedCall(attempt: Attempt, earlier: Attempt, { inventories, attempts }: Side): readonly ClosedCall[] {
   const { call, outcome } = attempt
-  if (outcome.is === 'open' || outcome.is === 'outside') return []
-  if (outcome.is === 'blocked') {
+  if (outcome.type === 'open' || outcome.type === 'outside') return []
+  if (outcome.type === 'blocked') {
     const ports = outcome.ports.map(({ port, protocol }) => `${port}/${protocol}`)
     const end = { to: titleOf(outcome.backend.manifest), ports, cause: policyTitle(outcome.denials[0]!.policies[0]!) }
-    return isForAnother(attempt, attempts) ? [] : [closed(attempt, describeFailure(call, outcome, surroundings), end)]
+    return isForAnother(attempt, attempts) ? [] : [closed(attempt, describeFailure(call, outcome, inventories), end)]
   }
   const service = serviceOf(earlier)!
   const to = titleOf(service.manifest)
   const problem =
-    outcome.is === 'unknown'
+    outcome.type === 'unknown'
       ? unknownHost(call, service, `Keep ${to}, or change the address too.`, outcome.alias)
-      : describeFailure(call, outcome, surroundings)
+      : describeFailure(call, outcome, inventories)
   const ports = call.port === undefined || call.isSecret ? [] : [`${call.port}/${call.protocol ?? 'TCP'}`]
   return [closed(attempt, problem, { to, ports })]
 }
@@ -71,13 +71,13 @@ function closedCall(attempt: Attempt, earlier: Attempt, { surroundings, attempts
 export function closedCalls(before: State, after: State): readonly ClosedCall[] {
   const old = sideOf(before)
   const working = old.attempts.filter(
-    ({ call, outcome }) => outcome.is === 'open' && !dnsDenialOf(call.from, old.surroundings),
+    ({ call, outcome }) => outcome.type === 'open' && !dnsDenialOf(call.from, old.inventories),
   )
   if (working.length === 0) return []
   const [earlier, next] = [new Map(working.map((one) => [keyOf(one), one])), sideOf(after)]
   const lasting = next.attempts.filter((one) => earlier.has(keyOf(one)))
   const lookups = [...new Map(lasting.toReversed().map((one) => [one.call.from, one])).values()].flatMap((attempt) => {
-    const denial = dnsDenialOf(attempt.call.from, next.surroundings)
+    const denial = dnsDenialOf(attempt.call.from, next.inventories)
     const end = denial && { to: DNS, ports: ['53/UDP', '53/TCP'], cause: policyTitle(denial.policies[0]!) }
     return end ? [closed(attempt, blockedLookup(attempt.call, denial), end)] : []
   })

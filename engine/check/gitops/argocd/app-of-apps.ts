@@ -66,8 +66,9 @@ export function installationsOf(
     .filter(isArgoDeployer)
     .map(fieldOf)
     .find((one) => sourcesOf(one).some((source) => isChart(textAt(source, 'path'))))
-  const told = (...field: readonly string[]): string => (bootstrap ? textAt(bootstrap, ...field) : '')
-  const name = told('metadata', 'name') || String(chartField(textOf(files, join(path, 'Chart.yaml')), 'name') ?? 'root')
+  const bootstrapField = (...field: readonly string[]): string => (bootstrap ? textAt(bootstrap, ...field) : '')
+  const name =
+    bootstrapField('metadata', 'name') || String(chartField(textOf(files, join(path, 'Chart.yaml')), 'name') ?? 'root')
   const syncOptions = bootstrap
     ? itemsAt(at(bootstrap, 'spec'), 'syncPolicy', 'syncOptions').map((one) => textAt(one))
     : []
@@ -77,11 +78,11 @@ export function installationsOf(
       source: {
         repoURL: THIS_REPOSITORY,
         path: relative(files.realPath(root), files.realPath(path)) || '.',
-        helm: { valueFiles, releaseName: told('spec', 'source', 'helm', 'releaseName') },
+        helm: { valueFiles, releaseName: bootstrapField('spec', 'source', 'helm', 'releaseName') },
       },
       destination: {
         server: LOCAL_SERVER,
-        namespace: told('spec', 'destination', 'namespace') || (options.namespace ?? 'argocd'),
+        namespace: bootstrapField('spec', 'destination', 'namespace') || (options.namespace ?? 'argocd'),
       },
       syncPolicy: { syncOptions },
     }

@@ -30,7 +30,7 @@ import { loadDirectorySource } from './directory-source.ts'
 import { at, errorAt, type Field, fieldOf, isFinding, placeAt, textAt, textsByKey } from './field.ts'
 import { loadHelmSource } from './helm-source.ts'
 import { loadKustomizeSource } from './kustomize-source.ts'
-import { type Following, locateRepository, sourcesOf } from './repositories.ts'
+import { type ArgoContext, locateRepository, sourcesOf } from './repositories.ts'
 import { type Source, withOverrides } from './source.ts'
 import { missingPath } from './tree.ts'
 
@@ -83,8 +83,8 @@ function render(source: Source): Part {
   return kustomizationFile(files, folder) ? as('kustomize', loadKustomizeSource(source)) : lacks('kustomization.yaml')
 }
 
-function loadSource(following: Following, application: Field, written: Field): Part {
-  const { title, scope } = following
+function loadSource(context: ArgoContext, application: Field, written: Field): Part {
+  const { title, scope } = context
   const { files } = scope.context
   const [path, chart] = [textAt(written, 'path'), textAt(written, 'chart')]
   if (!textAt(written, 'repoURL'))
@@ -104,7 +104,7 @@ function loadSource(following: Following, application: Field, written: Field): P
       `the path "${path}" is not within the repository`,
       'Make it relative to the root.',
     )
-  const root = locateRepository(following, written)
+  const root = locateRepository(context, written)
   const usesPlugin = (settings: Field): boolean => namedTools(settings).includes('plugin')
   const plugin = (settings: Field): Part =>
     failed([
@@ -123,7 +123,7 @@ function loadSource(following: Following, application: Field, written: Field): P
     ])
   const settings = withOverrides(files, folder, textAt(application, 'metadata', 'name'), written)
   if (isFinding(settings)) return failed([settings])
-  return usesPlugin(settings) ? plugin(settings) : render({ ...following, application, settings, root, folder })
+  return usesPlugin(settings) ? plugin(settings) : render({ ...context, application, settings, root, folder })
 }
 
 /** Argo CD applies the last definition of an object. Between sources that is a way to override; within one it is a mistake. */
@@ -208,11 +208,11 @@ function renderedAgain(part: Part, operation: Operation, attempt: number): Loade
 export function followApplication(deployer: Deployer, scope: Scope): Target {
   const [application, title] = [fieldOf(deployer), titleOf(deployer)]
   const spec = at(application, 'spec')
-  const following: Following = { scope, title, assumptions: [] }
+  const context: ArgoContext = { scope, title, assumptions: [] }
   const sources = sourcesOf(application)
   const parts =
     sources.length > 0
-      ? sources.map((source) => loadSource(following, application, source))
+      ? sources.map((source) => loadSource(context, application, source))
       : [invalid(spec, title, 'spec has neither source nor sources', 'Add a source.')]
   const { variables } = scope.context.config
   const preparation = {
@@ -257,7 +257,7 @@ export function followApplication(deployer: Deployer, scope: Scope): Target {
       ...prepared.flatMap((part) => part.findings),
       ...findings,
     ],
-    assumptions: [...following.assumptions, ...prepared.flatMap((part) => part.assumptions)],
+    assumptions: [...context.assumptions, ...prepared.flatMap((part) => part.assumptions)],
     skipped: prepared.flatMap((part) => part.skipped),
     missedApiVersions: parts.flatMap(({ missedApiVersions = [] }) => missedApiVersions),
   }

@@ -4,7 +4,7 @@ import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/jso
 import { own } from '../../../std/own.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { errorAt, type Field, placeAt } from './field.ts'
-import type { Following } from './repositories.ts'
+import type { ArgoContext } from './repositories.ts'
 import type { Renderer } from './templates.ts'
 
 export interface Parameters {
@@ -14,7 +14,7 @@ export interface Parameters {
   readonly origins: readonly Field[]
 }
 
-export interface Generation extends Following {
+export interface Generation extends ArgoContext {
   readonly isGoTemplate: boolean
   readonly render: Renderer
   /** Counts the work of all generators, also for combinations that yield nothing. */

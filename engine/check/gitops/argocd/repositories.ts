@@ -14,7 +14,7 @@ import { at, type Field, fieldOf, itemsAt, placeAt, textAt } from './field.ts'
 import { fixedFolderOf, isGlob, nearestPath } from './tree.ts'
 
 /** What following one Application or ApplicationSet needs, and collects. */
-export interface Following {
+export interface ArgoContext {
   readonly scope: Scope
   /** `Application argocd/web` */
   readonly title: string
@@ -108,7 +108,7 @@ const DEFAULT_BRANCH = /^(|HEAD|(refs\/heads\/)?(main|master|trunk))$/
 
 /** The root of the repository of a source or a git generator. For a `chart`, the folder of that chart. */
 export function locateRepository(
-  { scope, title, assumptions }: Following,
+  { scope, title, assumptions }: ArgoContext,
   source: Field,
   revisionKey = 'targetRevision',
 ): string | Finding {

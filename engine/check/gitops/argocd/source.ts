@@ -9,9 +9,9 @@ import type { Finding } from '../../manifests/finding.ts'
 import { type FileTree, isFile } from '../../sources/file-tree.ts'
 import { join } from '../../sources/paths.ts'
 import { type Field, fieldOfFile, isFinding, textAt } from './field.ts'
-import type { Following } from './repositories.ts'
+import type { ArgoContext } from './repositories.ts'
 
-export interface Source extends Following {
+export interface Source extends ArgoContext {
   readonly application: Field
   /** The entry of `source` or `sources`. */
   readonly settings: Field

@@ -15,7 +15,7 @@ import { textOf } from '../../sources/text.ts'
 import { isChart } from '../../sources/walk.ts'
 import { pathInSource } from '../repository.ts'
 import type { Deployer, Scope } from '../tool.ts'
-import type { Notes } from './data-objects.ts'
+import type { Diagnostics } from './data-objects.ts'
 import { listAt, type Reference, referenceAt, textAt, valueAt } from './objects.ts'
 import { findSource, locate, missingPath, missingSource, remoteOf, sourceFolder } from './sources.ts'
 import { placeInValues } from './values.ts'
@@ -33,9 +33,9 @@ interface ChartSpec {
   readonly base: readonly string[]
 }
 
-function requireSource(scope: Scope, reference: Reference, notes: Notes): Manifest | undefined {
-  const source = findSource(scope, reference, notes)
-  if (!source) notes.findings.push(missingSource(scope, reference))
+function requireSource(scope: Scope, reference: Reference, diagnostics: Diagnostics): Manifest | undefined {
+  const source = findSource(scope, reference, diagnostics)
+  if (!source) diagnostics.findings.push(missingSource(scope, reference))
   return source
 }
 
@@ -45,31 +45,31 @@ function withValuesFiles(
   spec: ChartSpec,
   root: string,
   path: string,
-  notes: Notes,
+  diagnostics: Diagnostics,
 ): FoundChart | undefined {
   const { owner, base } = spec
   const fields = [
     [...base, 'valuesFile'],
     ...listAt(owner, ...base, 'valuesFiles').map((_, at) => [...base, 'valuesFiles', at]),
   ]
-  const before = notes.findings.length
+  const before = diagnostics.findings.length
   const read = fields.flatMap((field) => {
     const name = textAt(owner, ...field)
     if (name === undefined) return []
     const file = pathInSource(root, name)
     if (!isFile(files, file)) {
       if (valueAt(owner, ...base, 'ignoreMissingValuesFiles') !== true)
-        notes.findings.push(missingPath(files, owner, field, root, name))
+        diagnostics.findings.push(missingPath(files, owner, field, root, name))
       return []
     }
     const text = textOf(files, file)
     const values = catchTemplateOrLimitError(() => readValues(text, `failed to parse ${name}`))
     if (!isTemplateError(values))
       return [{ file, values, placeOf: (at: readonly string[]) => placeInValues(file, text, at) }]
-    notes.findings.push(findingAt(owner, field, 'error', { rule: 'invalid-values', message: values.message }))
+    diagnostics.findings.push(findingAt(owner, field, 'error', { rule: 'invalid-values', message: values.message }))
     return []
   })
-  if (notes.findings.length > before) return undefined
+  if (diagnostics.findings.length > before) return undefined
   const defaults = join(path, 'values.yaml')
   if (read.length === 0 || read[0]!.file === defaults) return { files, path, layers: read.slice(1) }
   return { files: isFolder(files, path) ? withFile(files, defaults, '') : files, path, layers: read }
@@ -80,37 +80,39 @@ function chartInRepository(
   spec: ChartSpec,
   reference: Reference,
   name: string,
-  notes: Notes,
+  diagnostics: Diagnostics,
 ): FoundChart | undefined {
   const { owner, base } = spec
-  const source = requireSource(scope, reference, notes)
+  const source = requireSource(scope, reference, diagnostics)
   if (!source) return undefined
   const version = textAt(owner, ...base, 'version')
   const repository = textAt(source, 'spec', 'url') ?? ''
   const remote = { type: 'chart', repository, name, version: version === '*' ? undefined : version } as const
-  const path = locate(scope, remote, owner, owner.placeOf([...base, version ? 'version' : 'chart']), notes)
-  return path === undefined ? undefined : withValuesFiles(scope.context.files, spec, path, path, notes)
+  const path = locate(scope, remote, owner, owner.placeOf([...base, version ? 'version' : 'chart']), diagnostics)
+  return path === undefined ? undefined : withValuesFiles(scope.context.files, spec, path, path, diagnostics)
 }
 
-function chartOfSpec(scope: Scope, spec: ChartSpec, notes: Notes): FoundChart | undefined {
+function chartOfSpec(scope: Scope, spec: ChartSpec, diagnostics: Diagnostics): FoundChart | undefined {
   const { owner, base } = spec
   const { files } = scope.context
   const field = [...base, 'chart']
   const name = textAt(owner, ...field)
   if (name === undefined) {
     const fix = 'Name the chart in spec.chart.spec.chart, or refer to one with spec.chartRef.'
-    notes.findings.push(findingAt(owner, base, 'error', { rule: 'missing-chart', message: 'no chart is named', fix }))
+    diagnostics.findings.push(
+      findingAt(owner, base, 'error', { rule: 'missing-chart', message: 'no chart is named', fix }),
+    )
     return undefined
   }
   const written = referenceAt(owner, [...base, 'sourceRef'], 'HelmRepository')
   const reference = base.length === 1 ? { ...written, namespace: namespaceOf(owner) } : written
-  if (reference.kind === 'HelmRepository') return chartInRepository(scope, spec, reference, name, notes)
-  const source = sourceFolder(scope, reference, name, notes)
+  if (reference.kind === 'HelmRepository') return chartInRepository(scope, spec, reference, name, diagnostics)
+  const source = sourceFolder(scope, reference, name, diagnostics)
   if (!source) return undefined
   const path = pathInSource(source.root, name)
-  if (isChart(files, path) || isFile(files, path)) return withValuesFiles(files, spec, source.root, path, notes)
+  if (isChart(files, path) || isFile(files, path)) return withValuesFiles(files, spec, source.root, path, diagnostics)
   const message = `${pathText(field)}: "${name}" has no Chart.yaml`
-  notes.findings.push(
+  diagnostics.findings.push(
     isFolder(files, path)
       ? findingAt(owner, field, 'error', { rule: 'path-not-found', message, fix: 'Name the folder of a chart.' })
       : missingPath(files, owner, field, source.root, name),
@@ -119,18 +121,18 @@ function chartOfSpec(scope: Scope, spec: ChartSpec, notes: Notes): FoundChart | 
 }
 
 /** Undefined after a finding has been noted. */
-export function findChart(deployer: Deployer, scope: Scope, notes: Notes): FoundChart | undefined {
+export function findChart(deployer: Deployer, scope: Scope, diagnostics: Diagnostics): FoundChart | undefined {
   const { files } = scope.context
   if (!valueAt(deployer, 'spec', 'chartRef'))
-    return chartOfSpec(scope, { owner: deployer, base: ['spec', 'chart', 'spec'] }, notes)
+    return chartOfSpec(scope, { owner: deployer, base: ['spec', 'chart', 'spec'] }, diagnostics)
   const reference = referenceAt(deployer, ['spec', 'chartRef'])
   if (reference.kind === 'ExternalArtifact') {
-    const source = sourceFolder(scope, reference, '.', notes)
+    const source = sourceFolder(scope, reference, '.', diagnostics)
     return source && { files, path: source.root, layers: [] }
   }
-  const source = requireSource(scope, reference, notes)
+  const source = requireSource(scope, reference, diagnostics)
   if (!source) return undefined
-  if (reference.kind === 'HelmChart') return chartOfSpec(scope, { owner: source, base: ['spec'] }, notes)
-  const path = locate(scope, remoteOf(source), deployer, source.placeOf(['spec', 'ref']), notes)
+  if (reference.kind === 'HelmChart') return chartOfSpec(scope, { owner: source, base: ['spec'] }, diagnostics)
+  const path = locate(scope, remoteOf(source), deployer, source.placeOf(['spec', 'ref']), diagnostics)
   return path === undefined ? undefined : { files, path, layers: [] }
 }

@@ -20,7 +20,7 @@ import {
 } from './objects.ts'
 
 /** Collects what the steps for one deployer report. */
-export interface Notes {
+export interface Diagnostics {
   readonly findings: Finding[]
   readonly assumptions: Assumption[]
 }
@@ -74,7 +74,11 @@ function suspicionOf(scope: Scope, reference: Reference): readonly [Severity, st
 }
 
 /** `absent` if Flux does without the object; `unknown` if it is assumed to exist outside the input. */
-export function findData(scope: Scope, reference: Reference, notes: Notes): Manifest | 'absent' | 'unknown' {
+export function findData(
+  scope: Scope,
+  reference: Reference,
+  diagnostics: Diagnostics,
+): Manifest | 'absent' | 'unknown' {
   const { from, path } = reference
   const deployed = findDeployed(scope, reference)
   if (deployed) return deployed
@@ -83,10 +87,12 @@ export function findData(scope: Scope, reference: Reference, notes: Notes): Mani
   const [severity, fix] = (isOptional(reference) ? undefined : suspicionOf(scope, reference)) ?? []
   const message = `${pathText(path)}: ${subjectOf(reference)} is not deployed to this cluster`
   if (severity)
-    notes.findings.push(findingAt(from, [...path, 'name'], severity, { rule: 'missing-object', message, fix: fix! }))
+    diagnostics.findings.push(
+      findingAt(from, [...path, 'name'], severity, { rule: 'missing-object', message, fix: fix! }),
+    )
   const isAbsent = isOptional(reference) && !writtenSecrets(scope, reference).includes(reference.name)
   if (severity !== 'error')
-    notes.assumptions.push({
+    diagnostics.assumptions.push({
       topic: 'objects',
       subject: subjectOf(reference),
       message: `Flux reads values from these objects, which are not in the input. ${isAbsent ? 'They are optional and were left out.' : 'They were assumed to exist.'}`,

@@ -22,7 +22,7 @@ import { prepare } from '../../sources/prepare.ts'
 import { withAdjustment } from '../../values/render/adjust.ts'
 import type { Deployer, Scope, Target } from '../tool.ts'
 import { findChart } from './charts.ts'
-import type { Notes } from './data-objects.ts'
+import type { Diagnostics } from './data-objects.ts'
 import { type Applied, listAt, textAt, valueAt } from './objects.ts'
 import { overlayOf, patchSettings } from './overlays.ts'
 import { targetOf, withCommonMetadata } from './targets.ts'
@@ -101,11 +101,13 @@ const asGap = (deployer: Deployer, finding: Finding): Finding =>
       )
 
 export function followHelmRelease(deployer: Applied, scope: Scope): Target {
-  const notes: Notes = { findings: [], assumptions: [] }
-  const chart = findChart(deployer, scope, notes)
-  const { layers, areKnown } = valuesOf(deployer, scope, notes)
-  const lacksValues = notes.findings.some(({ severity, rule }) => severity === 'error' && rule !== 'missing-source')
-  if (!chart || lacksValues) return targetOf(deployer, notes, { type: 'helm' })
+  const diagnostics: Diagnostics = { findings: [], assumptions: [] }
+  const chart = findChart(deployer, scope, diagnostics)
+  const { layers, areKnown } = valuesOf(deployer, scope, diagnostics)
+  const lacksValues = diagnostics.findings.some(
+    ({ severity, rule }) => severity === 'error' && rule !== 'missing-source',
+  )
+  if (!chart || lacksValues) return targetOf(deployer, diagnostics, { type: 'helm' })
   const install = (field: string): unknown => valueAt(deployer, 'spec', 'install', field)
   const rendered = loadChart(chart.files, chart.path, {
     name: releaseNameOf(deployer),
@@ -135,7 +137,7 @@ export function followHelmRelease(deployer: Applied, scope: Scope): Target {
       prepare: (loaded) => prepared(files, deployer, loaded, true),
       client: helmController(deployer),
     })
-  return targetOf(deployer, notes, {
+  return targetOf(deployer, diagnostics, {
     type: 'helm',
     ...(!isRemotePath(chart.path) && { path: chart.path }),
     manifests,

@@ -14,7 +14,7 @@ import { prepare } from '../../sources/prepare.ts'
 import { pathInSource } from '../repository.ts'
 import type { Deployer, Scope, Target } from '../tool.ts'
 import { buildPath } from './build.ts'
-import type { Notes } from './data-objects.ts'
+import type { Diagnostics } from './data-objects.ts'
 import { type Applied, isInCluster, referenceAt, textAt } from './objects.ts'
 import { substituted, variablesOf } from './post-build.ts'
 import { leftOut, missingPath, type SourceFolder, sourceFolder } from './sources.ts'
@@ -22,20 +22,24 @@ import { targetOf, withCommonMetadata } from './targets.ts'
 
 const PATH: readonly string[] = ['spec', 'path']
 
-function findFolder(deployer: Deployer, scope: Scope, notes: Notes): readonly [SourceFolder, string] | undefined {
+function findFolder(
+  deployer: Deployer,
+  scope: Scope,
+  diagnostics: Diagnostics,
+): readonly [SourceFolder, string] | undefined {
   const { files } = scope.context
   const path = textAt(deployer, ...PATH) ?? '.'
   if (path.includes('${')) {
     const because = `its path "${path}" holds a variable without a value`
-    notes.findings.push(leftOut(deployer, PATH, because, 'a path holds a variable', 'set it under "variables"'))
+    diagnostics.findings.push(leftOut(deployer, PATH, because, 'a path holds a variable', 'set it under "variables"'))
     return undefined
   }
-  const source = sourceFolder(scope, referenceAt(deployer, ['spec', 'sourceRef']), path, notes)
+  const source = sourceFolder(scope, referenceAt(deployer, ['spec', 'sourceRef']), path, diagnostics)
   if (!source) return undefined
   const folder = pathInSource(source.root, path)
   if (isFolder(files, folder)) return [source, folder]
   const message = `spec.path: "${path}" is a file`
-  notes.findings.push(
+  diagnostics.findings.push(
     files.stat(folder)
       ? findingAt(deployer, PATH, 'error', { rule: 'path-not-found', message, fix: 'Name its folder.' })
       : missingPath(files, deployer, PATH, source.root, path),
@@ -60,10 +64,10 @@ function withoutNamespace(deployer: Deployer, manifests: readonly Manifest[]): r
 
 export function followKustomization(deployer: Deployer, scope: Scope): Target {
   const { config } = scope.context
-  const notes: Notes = { findings: [], assumptions: [] }
-  const [source, folder] = findFolder(deployer, scope, notes) ?? []
-  if (!source || folder === undefined) return targetOf(deployer, notes, { type: 'kustomize' })
-  const variables = variablesOf(deployer, scope, notes)
+  const diagnostics: Diagnostics = { findings: [], assumptions: [] }
+  const [source, folder] = findFolder(deployer, scope, diagnostics) ?? []
+  if (!source || folder === undefined) return targetOf(deployer, diagnostics, { type: 'kustomize' })
+  const variables = variablesOf(deployer, scope, diagnostics)
   // An unknown parent may add `postBuild`, and the Config's variables may stand for a step of the user's pipeline.
   const hasPlaceholders = !variables && (!isInCluster(deployer) || Object.keys(config.variables).length > 0)
   const built = prepare(buildPath(scope.context, deployer, source, folder), {
@@ -71,14 +75,14 @@ export function followKustomization(deployer: Deployer, scope: Scope): Target {
     variables: hasPlaceholders ? config.variables : undefined,
   })
   const results = variables
-    ? substituted(deployer, built.manifests, variables, notes)
+    ? substituted(deployer, built.manifests, variables, diagnostics)
     : built.manifests.map((manifest) => ({ manifest, hasStandIns: false }))
   const manifests = results.map(({ manifest, hasStandIns }): Applied => {
     const { object, placeOf } = withCommonMetadata(deployer, manifest)
     return Object.assign(lazyManifest(object, placeOf), { hasStandIns, isInCluster: isInCluster(deployer) })
   })
   const findings = [...built.findings, ...withoutNamespace(deployer, manifests)]
-  return targetOf(deployer, notes, {
+  return targetOf(deployer, diagnostics, {
     ...built,
     type: 'kustomize',
     path: folder,

@@ -15,7 +15,7 @@ import { withObject } from '../../sources/positions.ts'
 import { standInValue } from '../../sources/stand-in-values.ts'
 import { isSubstitutionDisabled, slotAt, UNRESOLVED } from '../../sources/variables.ts'
 import type { Deployer, Scope } from '../tool.ts'
-import { type Data, dataOf, findData, type Notes } from './data-objects.ts'
+import { type Data, type Diagnostics, dataOf, findData } from './data-objects.ts'
 import { envsubst, SUBSTITUTION } from './envsubst.ts'
 import { isInCluster, isKustomization, mapAt, referencesAt, textAt } from './objects.ts'
 
@@ -28,16 +28,16 @@ export interface Variables {
 const NAME = /^[A-Za-z_]\w*$/
 
 /** Undefined if Flux substitutes nothing. */
-export function variablesOf(deployer: Deployer, scope: Scope, notes: Notes): Variables | undefined {
+export function variablesOf(deployer: Deployer, scope: Scope, diagnostics: Diagnostics): Variables | undefined {
   const values = new Map<string, string | undefined>()
   const define = (name: string, value: string | undefined, from: Manifest, path: readonly string[]): void => {
     if (NAME.test(name)) return void values.set(name, value?.replaceAll('\n', ''))
     const message = `${titleOf(deployer)} cannot use "${name}" as the name of a variable`
     const fix = 'Use only letters, digits and underscores, and do not start with a digit.'
-    notes.findings.push(findingAt(from, [...path, name], 'error', { rule: 'flux-substitution', message, fix }))
+    diagnostics.findings.push(findingAt(from, [...path, name], 'error', { rule: 'flux-substitution', message, fix }))
   }
   const sources = referencesAt(deployer, ['spec', 'postBuild', 'substituteFrom']).map((one) =>
-    findData(scope, one, notes),
+    findData(scope, one, diagnostics),
   )
   for (const source of sources)
     if (typeof source !== 'string') for (const [name, value] of dataOf(source)) define(name, value, source, ['data'])
@@ -54,7 +54,7 @@ export function variablesOf(deployer: Deployer, scope: Scope, notes: Notes): Var
 interface Substitution {
   readonly deployer: Deployer
   readonly variables: Variables
-  readonly notes: Notes
+  readonly diagnostics: Diagnostics
   /** The variables that have been reported. */
   readonly reported: Set<string>
   readonly budget: Budget
@@ -66,7 +66,7 @@ interface Substitution {
 const UNKNOWN = /\uE000([^\uE001]*)\uE001/g
 
 function report(
-  { manifest, notes }: Substitution,
+  { manifest, diagnostics }: Substitution,
   path: readonly string[],
   severity: Severity,
   message: string,
@@ -74,11 +74,11 @@ function report(
 ): void {
   const rule = severity === 'error' ? 'flux-substitution' : 'unset-variable'
   const field = pathText(path.map((key) => (/^\d+$/.test(key) ? Number(key) : key)))
-  notes.findings.push(findingAt(manifest, path, severity, { rule, message: `${field}: ${message}`, fix }))
+  diagnostics.findings.push(findingAt(manifest, path, severity, { rule, message: `${field}: ${message}`, fix }))
 }
 
 function lookUp(state: Substitution, path: readonly string[], name: string, hasDefault: boolean): string | undefined {
-  const { deployer, variables, notes, reported, manifest } = state
+  const { deployer, variables, diagnostics, reported, manifest } = state
   const value = variables.values.get(name)
   if (value !== undefined || hasDefault) return value ?? ''
   // Flux's own CRDs mention variables in their descriptions.
@@ -87,7 +87,7 @@ function lookUp(state: Substitution, path: readonly string[], name: string, hasD
   const isFirst = !reported.has(name)
   reported.add(name)
   if (isFirst && isUnknown)
-    notes.assumptions.push({
+    diagnostics.assumptions.push({
       topic: 'input',
       subject: `\${${name}}`,
       message: UNRESOLVED,
@@ -163,13 +163,13 @@ export function substituted(
   deployer: Deployer,
   manifests: readonly Manifest[],
   variables: Variables,
-  notes: Notes,
+  diagnostics: Diagnostics,
 ): readonly { readonly manifest: Manifest; readonly hasStandIns: boolean }[] {
   const [reported, budget] = [new Set<string>(), newBudget(SUBSTITUTION)]
   return manifests.map((manifest) => {
     const { object } = manifest
     if (isSubstitutionDisabled(object) || !hasExpression(object)) return { manifest, hasStandIns: false }
-    const state: Substitution = { deployer, variables, notes, reported, budget, manifest, hasStandIns: false }
+    const state: Substitution = { deployer, variables, diagnostics, reported, budget, manifest, hasStandIns: false }
     const result = substituteIn(state, object, []) as JsonObject
     return { manifest: withObject(manifest, result), hasStandIns: state.hasStandIns }
   })

@@ -13,7 +13,7 @@ import { refusedPath } from '../../sources/refused-paths.ts'
 import { isThisRepository, pathInSource } from '../repository.ts'
 import type { Scope } from '../tool.ts'
 import { generatedArtifact } from './artifact-generator.ts'
-import type { Notes } from './data-objects.ts'
+import type { Diagnostics } from './data-objects.ts'
 import {
   FLUX_SYSTEM,
   findDeployed,
@@ -61,7 +61,7 @@ const notDeployed = (reference: Reference, severity: Finding['severity'], fix: s
   })
 
 /** A source that the cluster does not deploy is looked for in the whole input, nearest first. */
-export function findSource(scope: Scope, reference: Reference, notes: Notes): Manifest | undefined {
+export function findSource(scope: Scope, reference: Reference, diagnostics: Diagnostics): Manifest | undefined {
   const deployed = findDeployed(scope, reference)
   const isKnown = isClusterKnown(scope, reference.from)
   if (deployed || (isKnown && namespaceHint(scope, reference))) return deployed
@@ -70,7 +70,7 @@ export function findSource(scope: Scope, reference: Reference, notes: Notes): Ma
   const [nearest] = findDiscovered(scope, reference).toSorted((a, b) => nearness(b) - nearness(a))
   if (nearest && isKnown && kindOf(reference.from) === 'HelmRelease' && reference.name !== FLUX_SYSTEM) {
     const severity = parentOf(nearest.place.file) === parentOf(file) ? 'error' : 'warning'
-    notes.findings.push(
+    diagnostics.findings.push(
       notDeployed(reference, severity, `Add ${nearest.place.file} to a kustomization of this cluster.`),
     )
   }
@@ -107,11 +107,11 @@ export function locate(
   remote: RemoteSource,
   from: Manifest,
   versioned: Place,
-  notes: Notes,
+  diagnostics: Diagnostics,
 ): string | undefined {
   const located = locateRemote(context.files, remote, versioned, titleOf(from))
   if (typeof located === 'string') return located
-  notes.findings.push(located)
+  diagnostics.findings.push(located)
   return undefined
 }
 
@@ -165,15 +165,20 @@ export function missingPath(files: FileTree, from: Manifest, field: FieldPath, r
 }
 
 /** The source that `flux bootstrap` or Terraform creates is often not committed. Its paths show that it is this repository. */
-function uncommittedSource(scope: Scope, reference: Reference, path: string, notes: Notes): SourceFolder | undefined {
+function uncommittedSource(
+  scope: Scope,
+  reference: Reference,
+  path: string,
+  diagnostics: Diagnostics,
+): SourceFolder | undefined {
   const missing = missingSource(scope, reference)
   const isBootstrap = reference.name === FLUX_SYSTEM
   const mayBeHere = isBootstrap && nearestPath(scope.context.files, scope.root, path) !== undefined
   const isGit = isBootstrap || reference.kind === 'GitRepository' || reference.name === ''
   const root = isGit ? (localRoot(scope, reference, '?', path) ?? (mayBeHere ? scope.root : undefined)) : undefined
-  if (root === undefined || missing.severity === 'error') notes.findings.push(missing)
+  if (root === undefined || missing.severity === 'error') diagnostics.findings.push(missing)
   else if (reference.name !== '')
-    notes.assumptions.push({
+    diagnostics.assumptions.push({
       topic: 'input',
       subject: subjectOf(reference),
       message: 'is not in the input and was assumed to be this repository',
@@ -187,7 +192,7 @@ function repositoryFolder(
   reference: Reference,
   source: Manifest,
   path: string,
-  notes: Notes,
+  diagnostics: Diagnostics,
 ): string | undefined {
   const remote = remoteOf(source)
   const root = localRoot(scope, reference, remote.url, path)
@@ -198,36 +203,41 @@ function repositoryFolder(
   const place = source.placeOf(['spec', 'ref'])
   const folder = root === undefined ? undefined : pathInSource(root, path)
   if (folder === undefined || folder === root || !scope.context.files.stat(folder))
-    return locate(scope, remote, reference.from, place, notes)
+    return locate(scope, remote, reference.from, place, diagnostics)
   const message = 'names a published version of this repository; the working tree was checked in its place'
-  notes.assumptions.push({ topic: 'input', subject: titleOf(source), message, place })
+  diagnostics.assumptions.push({ topic: 'input', subject: titleOf(source), message, place })
   return root
 }
 
 /** Undefined after a finding has been noted. `path` is what the referring object wants in the source. */
-export function sourceFolder(scope: Scope, reference: Reference, path: string, notes: Notes): SourceFolder | undefined {
+export function sourceFolder(
+  scope: Scope,
+  reference: Reference,
+  path: string,
+  diagnostics: Diagnostics,
+): SourceFolder | undefined {
   const { from, kind } = reference
   const artifact = kind === 'ExternalArtifact' ? generatedArtifact(scope, reference) : undefined
   if (artifact) {
-    const base = sourceFolder(scope, artifact.source, join(artifact.folder, `./${path}`), notes)
+    const base = sourceFolder(scope, artifact.source, join(artifact.folder, `./${path}`), diagnostics)
     return base && { root: pathInSource(base.root, artifact.folder), ignore: artifact.ignore }
   }
   if (kind === 'Bucket' || kind === 'ExternalArtifact') {
     const because = `kubefold cannot read the content of ${subjectOf(reference)}`
-    notes.findings.push(
+    diagnostics.findings.push(
       leftOut(from, reference.path, because, 'a Flux source cannot be read', 'check its content on its own'),
     )
     return undefined
   }
-  const source = findSource(scope, reference, notes)
-  if (!source) return uncommittedSource(scope, reference, path, notes)
-  const root = repositoryFolder(scope, reference, source, path, notes)
+  const source = findSource(scope, reference, diagnostics)
+  if (!source) return uncommittedSource(scope, reference, path, diagnostics)
+  const root = repositoryFolder(scope, reference, source, path, diagnostics)
   if (root === undefined) return undefined
   const includes = listAt(source, 'spec', 'include').length > 0
   if (!includes || scope.context.files.stat(pathInSource(root, path)))
     return { root, ignore: (textAt(source, 'spec', 'ignore') ?? '').split('\n') }
   const because = `GitRepository "${nameOf(source)}" includes other repositories, which is not modelled`
-  notes.findings.push(
+  diagnostics.findings.push(
     leftOut(from, reference.path, because, 'a Flux source cannot be read', 'check its content on its own'),
   )
   return undefined

@@ -6,7 +6,7 @@ import { titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { lazyManifest } from '../../sources/positions.ts'
 import type { Deployer, Target } from '../tool.ts'
-import type { Notes } from './data-objects.ts'
+import type { Diagnostics } from './data-objects.ts'
 import { mapAt, textAt, valueAt } from './objects.ts'
 
 export function withCommonMetadata(deployer: Deployer, manifest: Manifest): Manifest {
@@ -33,9 +33,9 @@ export const unlessSuspended = (deployer: Deployer, finding: Finding): Finding =
 
 type Content = Pick<Target, 'type'> & Partial<Target>
 
-export function targetOf(deployer: Deployer, notes: Notes, content: Content): Target {
+export function targetOf(deployer: Deployer, diagnostics: Diagnostics, content: Content): Target {
   const kubeConfig = (field: string): string | undefined => textAt(deployer, 'spec', 'kubeConfig', field, 'name')
-  const assumptions = [...notes.assumptions, ...(content.assumptions ?? [])]
+  const assumptions = [...diagnostics.assumptions, ...(content.assumptions ?? [])]
   if (isSuspended(deployer)) {
     const message = 'is suspended, and was checked as if it were resumed'
     assumptions.push({
@@ -52,7 +52,9 @@ export function targetOf(deployer: Deployer, notes: Notes, content: Content): Ta
     skipped: [],
     destination: kubeConfig('secretRef') ?? kubeConfig('configMapRef'),
     ...content,
-    findings: [...notes.findings, ...(content.findings ?? [])].map((finding) => unlessSuspended(deployer, finding)),
+    findings: [...diagnostics.findings, ...(content.findings ?? [])].map((finding) =>
+      unlessSuspended(deployer, finding),
+    ),
     assumptions,
   }
 }

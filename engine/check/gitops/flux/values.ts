@@ -24,7 +24,7 @@ import { textOf } from '../../sources/text.ts'
 import { slotAt } from '../../sources/variables.ts'
 import { valuesSetBy } from '../set-values.ts'
 import type { Scope } from '../tool.ts'
-import { dataOf, findData, isOptional, type Notes } from './data-objects.ts'
+import { type Diagnostics, dataOf, findData, isOptional } from './data-objects.ts'
 import { type Applied, mapAt, type Reference, referencesAt, subjectOf, textAt, valueAt } from './objects.ts'
 
 export interface Values {
@@ -41,17 +41,17 @@ interface Entry {
   readonly text?: string | undefined
 }
 
-function entryOf(scope: Scope, reference: Reference, notes: Notes): readonly Entry[] {
+function entryOf(scope: Scope, reference: Reference, diagnostics: Diagnostics): readonly Entry[] {
   const { from, path } = reference
   const key = textAt(from, ...path, 'valuesKey') ?? 'values.yaml'
-  const holder = findData(scope, reference, notes)
+  const holder = findData(scope, reference, diagnostics)
   if (typeof holder === 'string') return holder === 'absent' ? [] : [{ reference, key }]
   const data = dataOf(holder)
   if (!data.has(key) && isOptional(reference)) return []
   // A Secret without data is a slot that a controller or a person fills in.
   if (!data.has(key) && (data.size > 0 || reference.kind !== 'Secret')) {
     const meant = similarName(key, [...data.keys()])
-    notes.findings.push(
+    diagnostics.findings.push(
       findingAt(from, [...path, 'valuesKey'], 'error', {
         rule: 'missing-key',
         message: `${pathText(path)}: ${subjectOf(reference)} has no key "${key}"`,
@@ -88,18 +88,28 @@ function placeInHolder(
 }
 
 /** A parser's message can quote its input, so it is not shown for a Secret. */
-function unusable(reference: Reference, fault: string, secretFault: string, notes: Notes): readonly ValuesLayer[] {
+function unusable(
+  reference: Reference,
+  fault: string,
+  secretFault: string,
+  diagnostics: Diagnostics,
+): readonly ValuesLayer[] {
   const { from, path, kind } = reference
   const message = `${pathText(path)}: Flux cannot use these values: ${kind === 'Secret' ? secretFault : fault}`
-  notes.findings.push(findingAt(from, path, 'error', { rule: 'invalid-values', message }))
+  diagnostics.findings.push(findingAt(from, path, 'error', { rule: 'invalid-values', message }))
   return []
 }
 
-function documentLayer(scope: Scope, { reference, key, holder, text }: Entry, notes: Notes): readonly ValuesLayer[] {
+function documentLayer(
+  scope: Scope,
+  { reference, key, holder, text }: Entry,
+  diagnostics: Diagnostics,
+): readonly ValuesLayer[] {
   if (!holder || text === undefined) return []
   const subject = `key "${key}" of ${subjectOf(reference)}`
   const read = catchTemplateOrLimitError(() => readValues(text, subject))
-  if (isTemplateError(read)) return unusable(reference, read.message, `${subject} is not a valid YAML mapping`, notes)
+  if (isTemplateError(read))
+    return unusable(reference, read.message, `${subject} is not a valid YAML mapping`, diagnostics)
   const values = isEncrypted(read as JsonObject) ? (withoutEncryption(read as JsonObject) as ValueMap) : read
   return [{ values, placeOf: (path) => placeInHolder(scope, holder, key, text, path) }]
 }
@@ -108,7 +118,7 @@ function pathLayer(
   entry: Entry,
   target: string,
   earlier: readonly ValuesLayer[],
-  notes: Notes,
+  diagnostics: Diagnostics,
 ): readonly ValuesLayer[] {
   const { reference, holder, key } = entry
   const { from, path } = reference
@@ -127,21 +137,21 @@ function pathLayer(
   const merged = earlier.map(({ values }) => values).reduce<ValueMap>(mergeMaps, {})
   const values = catchTemplateOrLimitError(() => valuesSetBy(merged, setIn))
   const secretFault = `key "${key}" of ${subjectOf(reference)} and its targetPath are not valid for helm --set. Escape any commas in the value`
-  if (isTemplateError(values)) return unusable(reference, values.message, secretFault, notes)
+  if (isTemplateError(values)) return unusable(reference, values.message, secretFault, diagnostics)
   return [{ values, placeOf: () => holder?.placeOf(['data', key]) ?? from.placeOf(path.map(String)) }]
 }
 
-export function valuesOf(deployer: Applied, scope: Scope, notes: Notes): Values {
-  const entries = referencesAt(deployer, ['spec', 'valuesFrom']).flatMap((one) => entryOf(scope, one, notes))
+export function valuesOf(deployer: Applied, scope: Scope, diagnostics: Diagnostics): Values {
+  const entries = referencesAt(deployer, ['spec', 'valuesFrom']).flatMap((one) => entryOf(scope, one, diagnostics))
   const targetOf = ({ reference }: Entry): string | undefined => textAt(deployer, ...reference.path, 'targetPath')
   const layers: ValuesLayer[] = [
-    ...entries.filter((entry) => !targetOf(entry)).flatMap((entry) => documentLayer(scope, entry, notes)),
+    ...entries.filter((entry) => !targetOf(entry)).flatMap((entry) => documentLayer(scope, entry, diagnostics)),
     {
       values: fromJson(mapAt(deployer, 'spec', 'values')) as ValueMap,
       placeOf: (path) => deployer.placeOf(['spec', 'values', ...path]),
     },
   ]
-  for (const entry of entries.filter(targetOf)) layers.push(...pathLayer(entry, targetOf(entry)!, layers, notes))
+  for (const entry of entries.filter(targetOf)) layers.push(...pathLayer(entry, targetOf(entry)!, layers, diagnostics))
   const isKnown = ({ text, holder }: Entry): boolean =>
     text !== undefined && !/^sops:/m.test(text) && !holder?.hasStandIns
   return { layers, areKnown: !deployer.hasStandIns && entries.every(isKnown) }

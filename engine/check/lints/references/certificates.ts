@@ -12,15 +12,15 @@ import { placeText } from '../../manifests/finding.ts'
 import { groupOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { Context, Problem, Result } from '../lint.ts'
-import type { Scene } from '../scene.ts'
+import type { LintInput } from '../scene.ts'
 import { joinNames, quote } from '../wording.ts'
 import { checkEdges, isPlaceholder, notInInput } from './missing-targets.ts'
 import { problemAt, viewOf } from './view.ts'
 
 const ALLOW_INJECTION = `${CERT_MANAGER}/allow-direct-injection`
 
-function refusedInjection({ target, path }: NamedEdge, scene: Scene): readonly Problem[] {
-  const secrets = target.kind === 'Secret' ? viewOf(scene).cluster.find(target) : []
+function refusedInjection({ target, path }: NamedEdge, lintInput: LintInput): readonly Problem[] {
+  const secrets = target.kind === 'Secret' ? viewOf(lintInput).cluster.find(target) : []
   const allows = ({ object }: Manifest): boolean =>
     textAt(rootOf(object), 'metadata', 'annotations', ALLOW_INJECTION) === 'true'
   if (secrets.length === 0 || secrets.some(allows)) return []
@@ -54,8 +54,8 @@ const covers = (name: string, host: string): boolean =>
   isPlaceholder(name) || [host, host.replace(/^[^.]*/, '*')].includes(name.toLowerCase())
 
 /** The Certificates whose Secrets the Pods of a Service use. */
-function servedCertificates(scene: Scene, { target }: NamedEdge): readonly Manifest[] {
-  const { cluster } = viewOf(scene)
+function servedCertificates(lintInput: LintInput, { target }: NamedEdge): readonly Manifest[] {
+  const { cluster } = viewOf(lintInput)
   return cluster
     .find(target)
     .flatMap(cluster.podsOf)
@@ -66,12 +66,12 @@ function servedCertificates(scene: Scene, { target }: NamedEdge): readonly Manif
 }
 
 /** The API server verifies the name `SERVICE.NAMESPACE.svc`. A Pod that holds a CA may issue its own certificate. */
-export function uncoveredServices(manifest: Manifest, { scene }: Context): Result {
+export function uncoveredServices(manifest: Manifest, { lintInput }: Context): Result {
   if (namedEdgesOf(manifest, 'ca-source').length === 0) return undefined
   if (fieldAt(specOf(manifest), 'insecureSkipTLSVerify').value === true) return undefined
   return namedEdgesOf(manifest, 'webhook').flatMap((edge) => {
     const host = `${edge.target.name}.${edge.target.namespace}.svc`
-    const served = servedCertificates(scene, edge)
+    const served = servedCertificates(lintInput, edge)
     const certificate = served.find((one) => fieldAt(specOf(one), 'isCA').value !== true)
     if (!certificate || served.flatMap(dnsNamesOf).some((name) => covers(name, host))) return []
     const details = [`Its dnsNames: ${joinNames(dnsNamesOf(certificate).map(quote)) || 'none'}`]

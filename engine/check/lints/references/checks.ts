@@ -5,7 +5,7 @@ import { isRoute } from '../../graph/routes.ts'
 import { pathText, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { Context, Result } from '../lint.ts'
-import type { Scene } from '../scene.ts'
+import type { LintInput } from '../scene.ts'
 import { missingGrant, refusedRoute } from './gateways.ts'
 import { checkEdges, notInInput } from './missing-targets.ts'
 import { missingContainers, missingKeys } from './parts.ts'
@@ -17,7 +17,7 @@ const backendOf = ({ from, target }: NamedEdge): string =>
 export const missingBackends = checkEdges(
   'backend',
   (edge) => `${backendOf(edge)} is not in the manifests`,
-  (edge, scene) => [...missingServicePort(edge, scene, backendOf(edge)), ...missingGrant(edge, scene)],
+  (edge, lintInput) => [...missingServicePort(edge, lintInput, backendOf(edge)), ...missingGrant(edge, lintInput)],
 )
 
 export const missingParents = checkEdges(
@@ -26,8 +26,8 @@ export const missingParents = checkEdges(
   refusedRoute,
 )
 
-export const missingWebhookServices = checkEdges('webhook', notInInput, (edge, scene) =>
-  missingServicePort(edge, scene, targetTitle(edge.target)),
+export const missingWebhookServices = checkEdges('webhook', notInInput, (edge, lintInput) =>
+  missingServicePort(edge, lintInput, targetTitle(edge.target)),
 )
 
 export const missingGoverningService = checkEdges(
@@ -46,18 +46,18 @@ export const missingIssuers = checkEdges('issuer', notInInput)
 
 const atField = (edge: NamedEdge): string => `${pathText(edge.path)}: ${notInInput(edge)}`
 
-export const missingCredentials = checkEdges('credentials', atField, (edge, scene) => [
-  ...missingKeys(edge, scene),
-  ...missingGrant(edge, scene),
+export const missingCredentials = checkEdges('credentials', atField, (edge, lintInput) => [
+  ...missingKeys(edge, lintInput),
+  ...missingGrant(edge, lintInput),
 ])
 
 const missingWorkloads = checkEdges('scale-target', atField, missingContainers)
 
 const withMissingObjects = memoize(
-  ({ findings = [] }: Scene) =>
+  ({ findings = [] }: LintInput) =>
     new Set(findings.filter(({ rule }) => rule === 'missing-object').map(({ object }) => object)),
 )
 
 /** Where a HorizontalPodAutoscaler certainly has no target, the planning of the cluster has reported it. */
 export const missingScaleTargets = (manifest: Manifest, context: Context): Result =>
-  !withMissingObjects(context.scene).has(titleOf(manifest)) && missingWorkloads(manifest, context)
+  !withMissingObjects(context.lintInput).has(titleOf(manifest)) && missingWorkloads(manifest, context)

@@ -16,8 +16,8 @@ const read = (objects) => readManifests(objects.map((one) => JSON.stringify(one)
 function reported(lint, objects, settings = {}) {
   const manifests = read(objects)
   const { history, applied } = applyManifests(beginHistory('', 1, CLUSTER), manifests)
-  const scene = { world: history.world, applied, manifests, isStatic: true, isRelease: true, ...settings }
-  return findLints(scene, [{ all: false, [lint]: true }])
+  const lintInput = { world: history.world, applied, manifests, isStatic: true, isRelease: true, ...settings }
+  return findLints(lintInput, [{ all: false, [lint]: true }])
     .map(({ message, because, fix }) => [message, ...because, fix].join(' '))
     .join('\n')
 }

@@ -19,11 +19,11 @@ const NAME_LABELS: ReadonlyMap<string, readonly string[]> = new Map([
   ['Prometheus', ['prometheus', 'operator.prometheus.io/name']],
 ])
 
-export function internalExternalUrl(resource: Manifest, { scene }: Context): Result {
+export function internalExternalUrl(resource: Manifest, { lintInput }: Context): Result {
   const labels = groupOf(resource) === 'monitoring.coreos.com' ? NAME_LABELS.get(kindOf(resource)) : undefined
   const url = labels && partAt(specOf(resource), 'externalUrl')
   if (!labels || !url) return undefined
-  const { own, inventory } = viewOf(scene)
+  const { own, inventory } = viewOf(lintInput)
   const [, name = '', namespace] = /^https?:\/\/([^./:]+)\.([^./:]+)(?:\.svc[^/:]*)?(?:[:/]|$)/.exec(url.value) ?? []
   if (namespace !== namespaceOf(resource) || own.find({ kind: 'Service', group: '', namespace, name }).length === 0)
     return undefined

@@ -12,18 +12,18 @@ import { GATEWAY_API, isMeshRoute } from '../../graph/routes.ts'
 import { groupOf, kindOf, namespaceOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { Problem } from '../lint.ts'
-import type { Scene } from '../scene.ts'
+import type { LintInput } from '../scene.ts'
 import { joinNames, quote, unique } from '../wording.ts'
 import { isPlaceholder } from './missing-targets.ts'
 import { hasUnseenObjects, isPlaced, problemAt, viewOf } from './view.ts'
 
-function allowsNamespace(scene: Scene, listener: Field, { from, target }: NamedEdge): boolean {
+function allowsNamespace(lintInput: LintInput, listener: Field, { from, target }: NamedEdge): boolean {
   const [namespaces, name] = [fieldAt(listener, 'allowedRoutes', 'namespaces'), namespaceOf(from)]
   const mode = textAt(namespaces, 'from') ?? 'Same'
-  if (!isPlaced(scene, from)) return true
+  if (!isPlaced(lintInput, from)) return true
   if (mode !== 'Selector') return mode !== 'Same' || name === target.namespace
   const selector = selectorIn(fieldAt(namespaces, 'selector'))
-  const defined = viewOf(scene).cluster.find({ kind: 'Namespace', group: '', namespace: '', name })
+  const defined = viewOf(lintInput).cluster.find({ kind: 'Namespace', group: '', namespace: '', name })
   const keys = [
     ...Object.keys(selector?.matchLabels ?? {}),
     ...(selector?.matchExpressions ?? []).map(({ key }) => key),
@@ -59,7 +59,7 @@ interface Condition {
 const listed = (listeners: readonly Field[], field: string): string =>
   joinNames(unique(listeners.map((one) => JSON.stringify(fieldAt(one, field).value ?? ''))))
 
-function conditionsOf(scene: Scene, edge: NamedEdge): readonly Condition[] {
+function conditionsOf(lintInput: LintInput, edge: NamedEdge): readonly Condition[] {
   const { from, listener: section, port, path } = edge
   const [gateway, hosts] = [targetTitle(edge.target), textsAt(rootOf(from.object), 'spec', 'hostnames')]
   const refusal = (listeners: readonly Field[], what: string): string =>
@@ -84,7 +84,7 @@ function conditionsOf(scene: Scene, edge: NamedEdge): readonly Condition[] {
         ),
     },
     {
-      isMet: (one) => allowsNamespace(scene, one, edge),
+      isMet: (one) => allowsNamespace(lintInput, one, edge),
       problem: (all) =>
         problemAt(
           path,
@@ -105,11 +105,11 @@ function conditionsOf(scene: Scene, edge: NamedEdge): readonly Condition[] {
 }
 
 /** One listener that accepts the route is enough. Outside an environment, another application's Gateway only tells its listeners' names. */
-export function refusedRoute(edge: NamedEdge, scene: Scene): readonly Problem[] {
-  const { anywhere, cluster } = viewOf(scene)
+export function refusedRoute(edge: NamedEdge, lintInput: LintInput): readonly Problem[] {
+  const { anywhere, cluster } = viewOf(lintInput)
   let listeners = anywhere.find(edge.target).flatMap(({ object }) => itemsAt(rootOf(object), 'spec', 'listeners'))
   if (listeners.length === 0) return []
-  const conditions = conditionsOf(scene, edge)
+  const conditions = conditionsOf(lintInput, edge)
   for (const { isMet, problem } of cluster.find(edge.target).length > 0 ? conditions : conditions.slice(0, 1)) {
     if (!listeners.some(isMet)) return [problem(listeners)]
     listeners = listeners.filter(isMet)
@@ -129,11 +129,11 @@ function permits(grant: Manifest, { from, target }: NamedEdge): boolean {
 }
 
 /** A grant belongs to the owner of the target, so it is only missed where the input has the target. A mesh needs none. */
-export function missingGrant(edge: NamedEdge, scene: Scene): readonly Problem[] {
+export function missingGrant(edge: NamedEdge, lintInput: LintInput): readonly Problem[] {
   const { from, target, path } = edge
-  const { anywhere, cluster } = viewOf(scene)
+  const { anywhere, cluster } = viewOf(lintInput)
   if (groupOf(from) !== GATEWAY_API || target.namespace === namespaceOf(from) || isMeshRoute(from)) return []
-  if (!isPlaced(scene, from) || hasUnseenObjects(scene, target.namespace)) return []
+  if (!isPlaced(lintInput, from) || hasUnseenObjects(lintInput, target.namespace)) return []
   if (cluster.find(target).length + cluster.generated(target).length === 0) return []
   const grants = anywhere.siblings({ kind: 'ReferenceGrant', group: GATEWAY_API, namespace: target.namespace })
   if (grants.some((grant) => permits(grant, edge))) return []

@@ -14,9 +14,9 @@ import { isOfKind, labelsOf, scopeOf } from '../../graph/lookup.ts'
 import { kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { isMisspelling } from '../../manifests/similar-name.ts'
-import type { IndexedScene } from '../indexed-scene.ts'
+import type { IndexedLintInput } from '../indexed-scene.ts'
 import type { Context, Problem } from '../lint.ts'
-import type { Scene } from '../scene.ts'
+import type { LintInput } from '../scene.ts'
 import { lacksService, mayCreateNamed, serviceNamed } from '../surroundings.ts'
 import { hasUnseenObjects, isPlaced, problemAt, RELEASE_LABELS, viewOf } from './view.ts'
 
@@ -36,8 +36,8 @@ const isConfusable = (one: string, other: string): boolean =>
   one === `Cluster${other}` || other === `Cluster${one}` || (WORKLOAD_KIND.test(one) && WORKLOAD_KIND.test(other))
 
 /** An object with the same name, in another namespace or of a kind that is easily confused. */
-function namesake(scene: Scene, { from, target, purpose }: NamedEdge): Evidence | undefined {
-  const { own, cluster } = viewOf(scene)
+function namesake(lintInput: LintInput, { from, target, purpose }: NamedEdge): Evidence | undefined {
+  const { own, cluster } = viewOf(lintInput)
   // Many applications have a ServiceAccount, a Role or a Secret of the same name, each for its own use.
   const lookup = /^(?:Service|Gateway|Cluster.*)$|Issuer$|Store$/.test(target.kind) ? cluster : own
   const intended = new Set(namedEdgesOf(from, purpose).flatMap((edge) => lookup.find(edge.target)))
@@ -47,26 +47,26 @@ function namesake(scene: Scene, { from, target, purpose }: NamedEdge): Evidence 
       isConfusable(kindOf(one), target.kind) && ['', target.namespace || namespaceOf(from)].includes(scopeOf(one)),
   )
   // A Role and a ClusterRole often share a name, each with its own binding.
-  const isBound = confused && purpose === 'role' && referencedIn(scene).has(`${purpose} ${titleOf(confused)}`)
+  const isBound = confused && purpose === 'role' && referencedIn(lintInput).has(`${purpose} ${titleOf(confused)}`)
   if (confused && !isBound)
     return { fix: `The input has a ${kindOf(confused)} of that name. Correct the kind in the reference.` }
-  const moved = others.find((one) => isOfKind(one, target) && isPlaced(scene, one))
-  if (!moved || (!isPlaced(scene, from) && target.namespace === namespaceOf(from))) return undefined
+  const moved = others.find((one) => isOfKind(one, target) && isPlaced(lintInput, one))
+  if (!moved || (!isPlaced(lintInput, from) && target.namespace === namespaceOf(from))) return undefined
   return {
     fix: `The input has it in namespace "${namespaceOf(moved)}". Correct the namespace of the ${target.kind} or of the reference.`,
   }
 }
 
 /** Keyed by purpose and title. */
-const referencedIn = memoize((scene: Scene): ReadonlySet<string> => {
-  const edges = viewOf(scene).inventory.manifests.flatMap(edgesOf).filter(isNamed)
+const referencedIn = memoize((lintInput: LintInput): ReadonlySet<string> => {
+  const edges = viewOf(lintInput).inventory.manifests.flatMap(edgesOf).filter(isNamed)
   return new Set(edges.map(({ purpose, target }) => `${purpose} ${targetTitle(target)}`))
 })
 
 const extendsName = (long: string, short: string): boolean => long.startsWith(`${short}-`) || long.endsWith(`-${short}`)
 
-function misspelling(scene: Scene, { target }: NamedEdge): Evidence | undefined {
-  const names = viewOf(scene)
+function misspelling(lintInput: LintInput, { target }: NamedEdge): Evidence | undefined {
+  const names = viewOf(lintInput)
     .cluster.siblings(target)
     .flatMap((one) => nameOf(one) ?? [])
   const meant = names.find((name) => isMisspelling(target.name, name))
@@ -74,14 +74,14 @@ function misspelling(scene: Scene, { target }: NamedEdge): Evidence | undefined 
 }
 
 /** The same name with a prefix or a suffix, as kustomize and charts add them, on an object that nothing else uses in this way. */
-function renamed(scene: Scene, { target, purpose }: NamedEdge): Evidence | undefined {
-  const { own } = viewOf(scene)
+function renamed(lintInput: LintInput, { target, purpose }: NamedEdge): Evidence | undefined {
+  const { own } = viewOf(lintInput)
   const generated = generatedObjects(own.inNamespace(target.namespace)).filter(({ kind }) => kind === target.kind)
   const meant = [...own.siblings(target).flatMap((one) => nameOf(one) ?? []), ...generated.map(({ name }) => name)]
     .filter(
       (name) => extendsName(name, target.name) || extendsName(target.name, name) || isMisspelling(name, target.name),
     )
-    .find((name) => !referencedIn(scene).has(`${purpose} ${targetTitle({ ...target, name })}`))
+    .find((name) => !referencedIn(lintInput).has(`${purpose} ${targetTitle({ ...target, name })}`))
   return meant === undefined ? undefined : { fix: `Did you mean "${meant}"?` }
 }
 
@@ -89,8 +89,8 @@ function renamed(scene: Scene, { target, purpose }: NamedEdge): Evidence | undef
 const SUPPLIED_BY_USERS = /^(?:Secret|Gateway|ClusterIssuer|.*Store)$/
 
 /** Many StatefulSets need no DNS names, and name a Service that nobody meant to create. A headless one for their Pods shows the intent. */
-function headlessService(scene: Scene, { from, target }: NamedEdge): Evidence | undefined {
-  const { own } = viewOf(scene)
+function headlessService(lintInput: LintInput, { from, target }: NamedEdge): Evidence | undefined {
+  const { own } = viewOf(lintInput)
   const meant = own
     .siblings(target)
     .find(
@@ -99,9 +99,9 @@ function headlessService(scene: Scene, { from, target }: NamedEdge): Evidence | 
   return meant && { fix: `Did you mean "${nameOf(meant)}"?` }
 }
 
-function sameRelease(scene: Scene, { from, target }: NamedEdge): Evidence | undefined {
-  const { own, inventory } = viewOf(scene)
-  if (!scene.isRelease || SUPPLIED_BY_USERS.test(target.kind) || inventory.workloads.length === 0) return undefined
+function sameRelease(lintInput: LintInput, { from, target }: NamedEdge): Evidence | undefined {
+  const { own, inventory } = viewOf(lintInput)
+  if (!lintInput.isRelease || SUPPLIED_BY_USERS.test(target.kind) || inventory.workloads.length === 0) return undefined
   if (
     target.namespace !== '' &&
     own.selected({ kind: 'Pod', namespaces: [target.namespace], selector: {} }).length === 0
@@ -114,13 +114,13 @@ function sameRelease(scene: Scene, { from, target }: NamedEdge): Evidence | unde
     : undefined
 }
 
-function describedCluster(scene: IndexedScene, { from, target, purpose }: NamedEdge): Evidence | undefined {
+function describedCluster(lintInput: IndexedLintInput, { from, target, purpose }: NamedEdge): Evidence | undefined {
   const { kind, namespace, name } = target
-  if (kind === 'Service' && lacksService(scene, namespace, name)) return {}
-  if (purpose === 'role' && !scene.isIncomplete(namespaceOf(from))) return {}
-  if (scene.isClosed && namespace !== 'kube-system') return { reason: 'It is not in cluster.existing either.' }
-  const { cluster } = viewOf(scene)
-  if (!scene.unrenderedIn || namespace === 'kube-system') return undefined
+  if (kind === 'Service' && lacksService(lintInput, namespace, name)) return {}
+  if (purpose === 'role' && !lintInput.isIncomplete(namespaceOf(from))) return {}
+  if (lintInput.isClosed && namespace !== 'kube-system') return { reason: 'It is not in cluster.existing either.' }
+  const { cluster } = viewOf(lintInput)
+  if (!lintInput.unrenderedIn || namespace === 'kube-system') return undefined
   const isDeclaredKind = purpose === 'parent' || purpose === 'issuer' || purpose === 'scale-target'
   const others = isDeclaredKind ? cluster.siblings(target) : []
   return others.length > 0
@@ -130,44 +130,47 @@ function describedCluster(scene: IndexedScene, { from, target, purpose }: NamedE
     : undefined
 }
 
-function mayBeCreated(scene: Scene, { from, target }: NamedEdge): boolean {
-  const { cluster, inventory } = viewOf(scene)
+function mayBeCreated(lintInput: LintInput, { from, target }: NamedEdge): boolean {
+  const { cluster, inventory } = viewOf(lintInput)
   const resource = `${target.kind.toLowerCase()}s`
   if (target.kind === 'Secret' && possibleCreator({ ...inventory, manifests: [] }, resource)) return true
   return cluster.inNamespace(target.namespace).some((one) => one !== from && mayCreateNamed(one, resource, target.name))
 }
 
-function isPresent(scene: Scene, target: Target): boolean {
-  const { anywhere } = viewOf(scene)
+function isPresent(lintInput: LintInput, target: Target): boolean {
+  const { anywhere } = viewOf(lintInput)
   if (anywhere.find(target).length > 0 || anywhere.generated(target).length > 0) return true
   if (isDefaultRole(target) || isAlwaysPresent(target)) return true
-  return target.kind === 'Service' && serviceNamed(scene, target.namespace, target.name) !== undefined
+  return target.kind === 'Service' && serviceNamed(lintInput, target.namespace, target.name) !== undefined
 }
 
-function evidenceOf(scene: IndexedScene, edge: NamedEdge): Evidence | undefined {
+function evidenceOf(lintInput: IndexedLintInput, edge: NamedEdge): Evidence | undefined {
   const { target, isOptional } = edge
-  if (isOptional || scene.hasUnreadInput) return undefined
+  if (isOptional || lintInput.hasUnreadInput) return undefined
   if (isPlaceholder(target.name) || isPlaceholder(target.namespace)) return undefined
   // Pods that run as the same ServiceAccount agree with the binding. The rule missing-object judges their reference.
-  if (edge.purpose === 'subject' && referencedIn(scene).has(`dependency ${targetTitle(target)}`)) return undefined
-  const isCertain = target.kind === 'Service' && lacksService(scene, target.namespace, target.name)
-  const isOpen = !isCertain && (hasUnseenObjects(scene, target.namespace) || mayBeCreated(scene, edge))
-  if (isOpen) return misspelling(scene, edge) ?? (edge.purpose === 'parent' ? namesake(scene, edge) : undefined)
+  if (edge.purpose === 'subject' && referencedIn(lintInput).has(`dependency ${targetTitle(target)}`)) return undefined
+  const isCertain = target.kind === 'Service' && lacksService(lintInput, target.namespace, target.name)
+  const isOpen = !isCertain && (hasUnseenObjects(lintInput, target.namespace) || mayBeCreated(lintInput, edge))
+  if (isOpen) return misspelling(lintInput, edge) ?? (edge.purpose === 'parent' ? namesake(lintInput, edge) : undefined)
   if (edge.purpose === 'governing-service')
     return (
-      misspelling(scene, edge) ?? namesake(scene, edge) ?? headlessService(scene, edge) ?? describedCluster(scene, edge)
+      misspelling(lintInput, edge) ??
+      namesake(lintInput, edge) ??
+      headlessService(lintInput, edge) ??
+      describedCluster(lintInput, edge)
     )
   return (
-    misspelling(scene, edge) ??
-    namesake(scene, edge) ??
-    renamed(scene, edge) ??
-    describedCluster(scene, edge) ??
-    sameRelease(scene, edge)
+    misspelling(lintInput, edge) ??
+    namesake(lintInput, edge) ??
+    renamed(lintInput, edge) ??
+    describedCluster(lintInput, edge) ??
+    sameRelease(lintInput, edge)
   )
 }
 
-function missingTarget(scene: IndexedScene, edge: NamedEdge, message: string): readonly Problem[] {
-  const evidence = evidenceOf(scene, edge)
+function missingTarget(lintInput: IndexedLintInput, edge: NamedEdge, message: string): readonly Problem[] {
+  const evidence = evidenceOf(lintInput, edge)
   return evidence ? [problemAt(edge.path, message, evidence.fix, evidence.reason ? [evidence.reason] : [])] : []
 }
 
@@ -178,9 +181,9 @@ export const checkEdges =
   (
     purpose: Purpose,
     messageOf: (edge: NamedEdge) => string,
-    inspect: (edge: NamedEdge, scene: IndexedScene) => readonly Problem[] = () => [],
+    inspect: (edge: NamedEdge, lintInput: IndexedLintInput) => readonly Problem[] = () => [],
   ) =>
-  (manifest: Manifest, { scene }: Context): readonly Problem[] =>
+  (manifest: Manifest, { lintInput }: Context): readonly Problem[] =>
     namedEdgesOf(manifest, purpose).flatMap((edge) =>
-      isPresent(scene, edge.target) ? inspect(edge, scene) : missingTarget(scene, edge, messageOf(edge)),
+      isPresent(lintInput, edge.target) ? inspect(edge, lintInput) : missingTarget(lintInput, edge, messageOf(edge)),
     )

@@ -5,7 +5,7 @@ import { containersOf } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { didYouMean } from '../../schema/did-you-mean.ts'
 import type { Problem } from '../lint.ts'
-import type { Scene } from '../scene.ts'
+import type { LintInput } from '../scene.ts'
 import { joinNames, quote, unique } from '../wording.ts'
 import { isInjected } from './ports.ts'
 import { problemAt, viewOf } from './view.ts'
@@ -26,8 +26,8 @@ const missingParts = (
       ),
     )
 
-export function missingContainers(edge: NamedEdge, scene: Scene): readonly Problem[] {
-  const { cluster } = viewOf(scene)
+export function missingContainers(edge: NamedEdge, lintInput: LintInput): readonly Problem[] {
+  const { cluster } = viewOf(lintInput)
   const workloads = cluster.find(edge.target).flatMap((one) => cluster.workloadOf(one) ?? [])
   const names = workloads.flatMap(containersOf).map(({ container }) => container.name)
   return missingParts(
@@ -42,8 +42,8 @@ const keysOf = ({ object: { data, stringData } }: Manifest): readonly string[] =
   [data, stringData].flatMap((values) => (isMap(values) ? Object.keys(values) : []))
 
 /** A Secret without data is filled in at run time. */
-export function missingKeys(edge: NamedEdge, scene: Scene): readonly Problem[] {
-  const { cluster } = viewOf(scene)
+export function missingKeys(edge: NamedEdge, lintInput: LintInput): readonly Problem[] {
+  const { cluster } = viewOf(lintInput)
   const generated = cluster.generated(edge.target)
   if (edge.isOptional || generated.some(({ keys }) => !keys)) return []
   const names = [...cluster.find(edge.target).flatMap(keysOf), ...generated.flatMap(({ keys = [] }) => keys)]

@@ -14,8 +14,8 @@ import { type Entry, inventoryOf, type Workload } from '../../manifests/inventor
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { Context, Problem, Result } from '../lint.ts'
 import { admitsOnlyPods } from '../network-policies.ts'
-import type { Scene } from '../scene.ts'
-import { surroundingsOf } from '../surroundings.ts'
+import type { LintInput } from '../scene.ts'
+import { clusterIndexOf } from '../surroundings.ts'
 import { joinNames, unique } from '../wording.ts'
 import { containerPortsOf, isInjected, isPort, portText, scrapedWorkloads } from './ports.ts'
 import { hasUnseenObjects, problemAt, viewOf } from './view.ts'
@@ -44,8 +44,8 @@ function allows({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, one: Con
 const restrictsIngress = ({ spec }: NetworkPolicy): boolean =>
   !spec?.policyTypes?.length || spec.policyTypes.includes('Ingress')
 
-function ingressPoliciesOf(scene: Scene, { namespace, labels }: Workload): readonly Entry<NetworkPolicy>[] {
-  return viewOf(scene)
+function ingressPoliciesOf(lintInput: LintInput, { namespace, labels }: Workload): readonly Entry<NetworkPolicy>[] {
+  return viewOf(lintInput)
     .anywhere.siblings({ kind: 'NetworkPolicy', group: 'networking.k8s.io', namespace })
     .filter((one) => matchesSelector(selectorEdgeOf(one)?.selector, labels))
     .flatMap((one) => (decodedOf(one) as Entry<NetworkPolicy> | undefined) ?? [])
@@ -63,8 +63,8 @@ interface Traffic {
   readonly port: ContainerPort
 }
 
-function trafficFrom(scene: Scene, source: Manifest): readonly Traffic[] {
-  const { cluster } = viewOf(scene)
+function trafficFrom(lintInput: LintInput, source: Manifest): readonly Traffic[] {
+  const { cluster } = viewOf(lintInput)
   const to = (
     path: FieldPath,
     workloads: readonly Workload[],
@@ -98,15 +98,15 @@ function trafficFrom(scene: Scene, source: Manifest): readonly Traffic[] {
   ]
 }
 
-export function blockedPorts(source: Manifest, { scene }: Context): Result {
-  const { cluster } = viewOf(scene)
-  return trafficFrom(scene, source).flatMap(({ path, workload, port }): readonly Problem[] => {
+export function blockedPorts(source: Manifest, { lintInput }: Context): Result {
+  const { cluster } = viewOf(lintInput)
+  return trafficFrom(lintInput, source).flatMap(({ path, workload, port }): readonly Problem[] => {
     const { namespace, manifest, spec } = workload
-    const policies = ingressPoliciesOf(scene, workload)
-    if (policies.length === 0 || spec.hostNetwork || isOpen(policies, port) || hasUnseenObjects(scene, namespace))
+    const policies = ingressPoliciesOf(lintInput, workload)
+    if (policies.length === 0 || spec.hostNetwork || isOpen(policies, port) || hasUnseenObjects(lintInput, namespace))
       return []
     const isolating = policies.filter(({ manifest, name }) => cluster.named(name).includes(manifest))
-    if (isolating.length === 0 || hasOtherPolicies(surroundingsOf(scene).inventories, namespace)) return []
+    if (isolating.length === 0 || hasOtherPolicies(clusterIndexOf(lintInput).inventories, namespace)) return []
     // The lint blocked-webhook reports this.
     if (kindOf(source).endsWith('WebhookConfiguration') && admitsOnlyPods(policies.map(({ object }) => object)))
       return []
@@ -129,10 +129,10 @@ function mayHave(workload: Workload, rule: NetworkPolicyPort): boolean {
 
 /** The ports of the Pods that Services forward to, each with the port of its Service. */
 function servedPorts(
-  scene: Scene,
+  lintInput: LintInput,
   workload: Workload,
 ): readonly { readonly port: ContainerPort; readonly front: number }[] {
-  return viewOf(scene)
+  return viewOf(lintInput)
     .cluster.siblings({ kind: 'Service', group: '', namespace: workload.namespace })
     .filter((service) => matchesSelector(selectorEdgeOf(service)?.selector, workload.labels))
     .flatMap(servicePortsOf)
@@ -144,7 +144,7 @@ function servedPorts(
 
 /** Allowing a spare port is harmless, so it is only reported while a port that the Pods use is closed. */
 function unknownPort(
-  scene: Scene,
+  lintInput: LintInput,
   workloads: readonly Workload[],
   [rule, path]: readonly [NetworkPolicyPort, FieldPath],
   isClosed: (workload: Workload, port: ContainerPort) => boolean,
@@ -152,7 +152,7 @@ function unknownPort(
   const { port, protocol = 'TCP' } = rule
   if (port === undefined || workloads.length === 0 || isInjected(port) || workloads.some((one) => mayHave(one, rule)))
     return []
-  const served = workloads.flatMap((workload) => servedPorts(scene, workload).map((one) => ({ ...one, workload })))
+  const served = workloads.flatMap((workload) => servedPorts(lintInput, workload).map((one) => ({ ...one, workload })))
   if (served.some((one) => allows(rule, one.port))) return []
   const declared = workloads.flatMap((workload) =>
     containerPortsOf(workload).map((one) => ({ workload, port: one, front: 0 })),
@@ -169,18 +169,18 @@ function unknownPort(
   return [problemAt([...path, 'port'], message, fix, details)]
 }
 
-export function unknownPolicyPorts({ spec }: NetworkPolicy, { scene, manifest }: Context): Result {
-  const { cluster } = viewOf(scene)
+export function unknownPolicyPorts({ spec }: NetworkPolicy, { lintInput, manifest }: Context): Result {
+  const { cluster } = viewOf(lintInput)
   const namespaces = [namespaceOf(manifest)]
   const isBroad = (selector: NetworkPolicy['spec']['podSelector']): boolean =>
     Object.keys(selector?.matchLabels ?? {}).length === 0
   const placed = (ports: readonly NetworkPolicyPort[] = [], ...path: FieldPath) =>
     ports.map((port, index) => [port, ['spec', ...path, 'ports', index]] as const)
-  const selected = isBroad(spec.podSelector) && scene.isIncomplete(namespaces[0]) ? [] : cluster.podsOf(manifest)
+  const selected = isBroad(spec.podSelector) && lintInput.isIncomplete(namespaces[0]) ? [] : cluster.podsOf(manifest)
   const ingress = (spec.ingress ?? [])
     .flatMap(({ ports }, index) => placed(ports, 'ingress', index))
     .flatMap((one) =>
-      unknownPort(scene, selected, one, (workload, port) => !isOpen(ingressPoliciesOf(scene, workload), port)),
+      unknownPort(lintInput, selected, one, (workload, port) => !isOpen(ingressPoliciesOf(lintInput, workload), port)),
     )
   const egress = (spec.egress ?? []).flatMap(({ to = [], ports = [] }, index) => {
     const peers = to.map(({ podSelector, namespaceSelector }) =>
@@ -192,7 +192,7 @@ export function unknownPolicyPorts({ spec }: NetworkPolicy, { scene, manifest }:
     const workloads = unique(peers.flat().flatMap((one) => cluster.workloadOf(one.manifest) ?? []))
     const isUseless = !ports.some((rule) => workloads.some((workload) => mayHave(workload, rule)))
     return isUseless
-      ? placed(ports, 'egress', index).flatMap((one) => unknownPort(scene, workloads, one, () => true))
+      ? placed(ports, 'egress', index).flatMap((one) => unknownPort(lintInput, workloads, one, () => true))
       : []
   })
   return [...ingress, ...egress]

@@ -7,7 +7,7 @@ import { containersOf, type Workload } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { didYouMean } from '../../schema/did-you-mean.ts'
 import type { Context, Problem, Result } from '../lint.ts'
-import type { Scene } from '../scene.ts'
+import type { LintInput } from '../scene.ts'
 import { missingPort, serviceNamed } from '../surroundings.ts'
 import { joinNames, quote, unique } from '../wording.ts'
 import { problemAt, viewOf } from './view.ts'
@@ -32,8 +32,12 @@ export const isInjected = (name: Port): boolean =>
     : /istio|envoy|linkerd|dapr|vault-agent|consul-/.test(name)
 
 /** @param subject How the message names the Service. */
-export function missingServicePort({ target, port }: NamedEdge, scene: Scene, subject: string): readonly Problem[] {
-  const service = serviceNamed(scene, target.namespace, target.name)
+export function missingServicePort(
+  { target, port }: NamedEdge,
+  lintInput: LintInput,
+  subject: string,
+): readonly Problem[] {
+  const service = serviceNamed(lintInput, target.namespace, target.name)
   const problem = service && port && missingPort(service, port.value)
   if (!problem) return []
   const meant = service.spec?.ports?.find(({ targetPort }) => targetPort === port.value)
@@ -80,12 +84,12 @@ function unknownContainerPort(workloads: readonly Workload[], { value, path }: S
 }
 
 /** A monitor for the whole cluster also selects objects that the input does not have, unless it names its own release. */
-export function unknownMonitorPorts(monitor: Manifest, { scene }: Context): Result {
+export function unknownMonitorPorts(monitor: Manifest, { lintInput }: Context): Result {
   const edge = selectorEdgeOf(monitor)
   if (edge?.purpose !== 'monitor') return undefined
   const isSpecific = Object.keys(edge.selector.matchLabels ?? {}).length > 0
-  if (edge.namespaces ? !isSpecific && !scene.isRelease : !isSpecific || !scene.isRelease) return undefined
-  const { anywhere, cluster } = viewOf(scene)
+  if (edge.namespaces ? !isSpecific && !lintInput.isRelease : !isSpecific || !lintInput.isRelease) return undefined
+  const { anywhere, cluster } = viewOf(lintInput)
   const selected = anywhere.selected(edge)
   return (cluster.selected(edge).length > 0 ? (edge.ports ?? []) : []).flatMap((port) =>
     port.of === 'Service'

@@ -7,9 +7,9 @@ import { selectorEdgeOf } from '../../graph/edges.ts'
 import type { Labelled } from '../../graph/lookup.ts'
 import { nameOf, pathText, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
-import { type IndexedScene, selectsNothing, usesControllerLabels } from '../indexed-scene.ts'
+import { type IndexedLintInput, selectsNothing, usesControllerLabels } from '../indexed-scene.ts'
 import type { Context, Result } from '../lint.ts'
-import type { Scene } from '../scene.ts'
+import type { LintInput } from '../scene.ts'
 import { formatSelector, joinNames, quote } from '../wording.ts'
 import { type Evidence, isPlaceholder } from './missing-targets.ts'
 import { hasUnseenObjects, isPlaced, problemAt, RELEASE_LABELS, viewOf } from './view.ts'
@@ -17,11 +17,11 @@ import { hasUnseenObjects, isPlaced, problemAt, RELEASE_LABELS, viewOf } from '.
 const labelsIn = ({ matchLabels = {} }: LabelSelector): readonly (readonly [string, string])[] =>
   Object.entries(matchLabels ?? {})
 
-function inOtherNamespace(scene: Scene, edge: SelectorEdge): Evidence | undefined {
-  if (labelsIn(edge.selector).length === 0 || !isPlaced(scene, edge.from)) return undefined
-  const moved = viewOf(scene)
+function inOtherNamespace(lintInput: LintInput, edge: SelectorEdge): Evidence | undefined {
+  if (labelsIn(edge.selector).length === 0 || !isPlaced(lintInput, edge.from)) return undefined
+  const moved = viewOf(lintInput)
     .own.selected({ ...edge, namespaces: undefined })
-    .find(({ manifest }) => isPlaced(scene, manifest))
+    .find(({ manifest }) => isPlaced(lintInput, manifest))
   const remedy =
     edge.purpose === 'monitor'
       ? 'List that namespace in spec.namespaceSelector.matchNames.'
@@ -38,8 +38,8 @@ function differenceTo({ manifest, labels }: Labelled, { selector, kind }: Select
   return { fix: `Did you mean ${owner}? There, the label ${joinNames(text)}.` }
 }
 
-function nearlyMatched(scene: Scene, edge: SelectorEdge): Evidence | undefined {
-  const { own, inventory } = viewOf(scene)
+function nearlyMatched(lintInput: LintInput, edge: SelectorEdge): Evidence | undefined {
+  const { own, inventory } = viewOf(lintInput)
   const { from, selector, kind } = edge
   const wanted = labelsIn(selector)
   const matching = ({ labels }: Labelled): number => wanted.filter(([key, value]) => labels[key] === value).length
@@ -50,7 +50,7 @@ function nearlyMatched(scene: Scene, edge: SelectorEdge): Evidence | undefined {
     .toSorted((one, other) => matching(other) - matching(one) || hasSameName(other) - hasSameName(one))
   const misspelt = candidates.find(({ labels }) => isNear(selector.matchLabels ?? {}, labels))
   if (misspelt) return differenceTo(misspelt, edge)
-  if (edge.namespaces?.some((namespace) => hasUnseenObjects(scene, namespace))) return undefined
+  if (edge.namespaces?.some((namespace) => hasUnseenObjects(lintInput, namespace))) return undefined
   // A ServiceMonitor selects by the labels of the Service, which are often confused with those of its Pods.
   const selectsItsPods = ({ manifest }: Labelled): boolean =>
     kind === 'Service' && own.podsOf(manifest).some(({ labels }) => matchesSelector(selector, labels))
@@ -62,33 +62,37 @@ function nearlyMatched(scene: Scene, edge: SelectorEdge): Evidence | undefined {
   const hasCreator = possibleCreator(inventory, kind === 'Pod' ? 'pods' : 'services') !== undefined
   // The Pods that a workload creates at run time often get the labels of its release.
   const isOwn = !hasCreator || kind === 'Service' || hasSameName(closest) === 1
-  if (scene.isRelease && namesRelease && isOwn) return differenceTo(closest, edge)
+  if (lintInput.isRelease && namesRelease && isOwn) return differenceTo(closest, edge)
   if (hasCreator) return undefined
-  const meant = candidates.find(hasSameName) ?? (scene.isRelease && matching(closest) > 0 ? closest : undefined)
+  const meant = candidates.find(hasSameName) ?? (lintInput.isRelease && matching(closest) > 0 ? closest : undefined)
   return meant && differenceTo(meant, edge)
 }
 
-function evidenceOf(scene: IndexedScene, edge: SelectorEdge): Evidence | undefined {
+function evidenceOf(lintInput: IndexedLintInput, edge: SelectorEdge): Evidence | undefined {
   const { selector, namespaces, purpose, kind } = edge
-  if (scene.hasUnreadInput || usesControllerLabels(selector) || viewOf(scene).anywhere.selected(edge).length > 0)
+  if (
+    lintInput.hasUnreadInput ||
+    usesControllerLabels(selector) ||
+    viewOf(lintInput).anywhere.selected(edge).length > 0
+  )
     return undefined
   // Custom resources have Pod templates too.
-  if (kind === 'Pod' && namespaces?.some((one) => scene.selectPods(one, selector).length > 0)) return undefined
+  if (kind === 'Pod' && namespaces?.some((one) => lintInput.selectPods(one, selector).length > 0)) return undefined
   if ([...labelsIn(selector).flat(), ...(namespaces ?? [])].some(isPlaceholder)) return undefined
-  const evidence = inOtherNamespace(scene, edge) ?? nearlyMatched(scene, edge)
+  const evidence = inOtherNamespace(lintInput, edge) ?? nearlyMatched(lintInput, edge)
   if (evidence || !namespaces) return evidence
   const isDescribed = (namespace: string): boolean =>
     purpose === 'monitor'
-      ? scene.isClosed === true && namespace !== 'kube-system' && !scene.isIncomplete(namespace)
-      : selectsNothing(scene, namespace, selector)
+      ? lintInput.isClosed === true && namespace !== 'kube-system' && !lintInput.isIncomplete(namespace)
+      : selectsNothing(lintInput, namespace, selector)
   return namespaces.every(isDescribed) ? {} : undefined
 }
 
 export const emptySelector =
   (purpose: SelectorEdge['purpose']) =>
-  (manifest: Manifest, { scene }: Pick<Context, 'scene'>): Result => {
+  (manifest: Manifest, { lintInput }: Pick<Context, 'lintInput'>): Result => {
     const edge = selectorEdgeOf(manifest)
-    const evidence = edge?.purpose === purpose ? evidenceOf(scene, edge) : undefined
+    const evidence = edge?.purpose === purpose ? evidenceOf(lintInput, edge) : undefined
     if (!edge || !evidence) return undefined
     const { path, selector, kind, namespaces } = edge
     const where = namespaces ? `namespace ${joinNames(namespaces.map(quote))}` : 'any namespace'

@@ -6,7 +6,7 @@ import type { FieldPath } from '../../manifests/identity.ts'
 import { type Inventory, inventoryOf } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { Problem } from '../lint.ts'
-import type { Scene } from '../scene.ts'
+import type { LintInput } from '../scene.ts'
 import { ownManifests } from '../surroundings.ts'
 
 export interface View {
@@ -19,24 +19,24 @@ export interface View {
   readonly anywhere: Lookup
 }
 
-export const viewOf = memoize((scene: Scene): View => {
-  const { neighbours = [], existing, unrenderedIn } = scene
-  const inventory = inventoryOf(ownManifests(scene))
+export const viewOf = memoize((lintInput: LintInput): View => {
+  const { neighbours = [], existing, unrenderedIn } = lintInput
+  const inventory = inventoryOf(ownManifests(lintInput))
   const anywhere = lookupIn([inventory, ...neighbours])
   const cluster = unrenderedIn ? anywhere : lookupIn([inventory, ...(existing ? [existing] : [])])
   return { inventory, own: lookupIn([inventory]), cluster, anywhere }
 })
 
 /** Whether the namespace of an object is settled. A plain manifest without one goes where `kubectl apply -n` puts it. */
-export const isPlaced = (scene: Scene, manifest: Manifest): boolean =>
-  scene.isRelease === true ||
-  scene.unrenderedIn !== undefined ||
+export const isPlaced = (lintInput: LintInput, manifest: Manifest): boolean =>
+  lintInput.isRelease === true ||
+  lintInput.unrenderedIn !== undefined ||
   scopeOf(manifest) === '' ||
   typeof jsonAtPath(manifest.object, 'metadata', 'namespace') === 'string'
 
 /** Whether something that was not read or rendered may add objects to the namespace. */
-export const hasUnseenObjects = (scene: Scene, namespace: string): boolean =>
-  scene.hasUnreadInput === true || (scene.unrenderedIn?.(namespace).length ?? 0) > 0
+export const hasUnseenObjects = (lintInput: LintInput, namespace: string): boolean =>
+  lintInput.hasUnreadInput === true || (lintInput.unrenderedIn?.(namespace).length ?? 0) > 0
 
 /** The labels in which charts put the name of their release. */
 export const RELEASE_LABELS = ['app.kubernetes.io/instance', 'release']

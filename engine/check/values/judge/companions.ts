@@ -8,7 +8,7 @@ import { usesOf } from '../uses/uses.ts'
 import { subjectOf } from './failure.ts'
 import { isOverride } from './namespaces.ts'
 import { adding, FEATURE_SWITCHES, isBlank, isRenaming, leavesOf, overlaps, startsWith, without } from './settings.ts'
-import { fieldIn, isCuredBy, type Trial } from './trial.ts'
+import { type FailureCase, fieldIn, isCuredBy } from './trial.ts'
 import { shapesIn } from './workloads.ts'
 
 const MAX_COMPANIONS = 10
@@ -20,7 +20,7 @@ const fillingsFor = (blank: JsonValue): readonly JsonValue[] =>
   isList(blank) ? [['example'], [{ name: 'example' }]] : isMap(blank) ? [{ example: 'example' }] : ['example', 1]
 
 /** Helm removes the defaults that are null, but a user can still set them. */
-const allValues = ({ chart, values }: Trial): readonly (readonly [ValuePath, JsonValue])[] => [
+const allValues = ({ chart, values }: FailureCase): readonly (readonly [ValuePath, JsonValue])[] => [
   ...leavesOf(values),
   ...leavesOf(toJson(chart.values)).filter(
     ([path, value]) => value === null && jsonAtPath(values, ...path) === undefined,
@@ -28,16 +28,16 @@ const allValues = ({ chart, values }: Trial): readonly (readonly [ValuePath, Jso
 ]
 
 /** The values beside the settings, or up to `levels` further out, nearest first. */
-function valuesNear(trial: Trial, levels: number): readonly (readonly [ValuePath, JsonValue])[] {
-  const paths = trial.candidate.settings.filter((one) => !isRenaming(one)).map(({ path }) => path)
-  const leaves = allValues(trial).filter(([path]) => !paths.some((other) => overlaps(path, other)))
+function valuesNear(failureCase: FailureCase, levels: number): readonly (readonly [ValuePath, JsonValue])[] {
+  const paths = failureCase.candidate.settings.filter((one) => !isRenaming(one)).map(({ path }) => path)
+  const leaves = allValues(failureCase).filter(([path]) => !paths.some((other) => overlaps(path, other)))
   const scopes = Array.from({ length: levels + 1 }, (_, level) => paths.map((path) => path.slice(0, -1 - level)))
   const within = (scope: ValuePath) =>
     leaves.filter(([path]) => startsWith(path, scope) && path.length <= scope.length + 2)
   return [...new Set(scopes.flatMap((level) => level.toSorted((a, b) => b.length - a.length).flatMap(within)))]
 }
 
-function readByFailingTemplate({ chart, candidate, failure, render }: Trial): (path: ValuePath) => boolean {
+function readByFailingTemplate({ chart, candidate, failure, render }: FailureCase): (path: ValuePath) => boolean {
   const { file } = (subjectOf(failure.finding, render(candidate).manifests) ?? failure.finding).place
   const isIn = (template: string): boolean => file.endsWith(template.replace(/^[^/]*/, ''))
   const uses = usesOf(chart).filter(({ rendered, place }) => isIn(rendered) || isIn(place.template))
@@ -45,18 +45,18 @@ function readByFailingTemplate({ chart, candidate, failure, render }: Trial): (p
 }
 
 /** A field is empty because a blank value beside the settings is. */
-export function needsBlankValue(trial: Trial): boolean {
-  const { message, rule } = trial.failure.finding
+export function needsBlankValue(failureCase: FailureCase): boolean {
+  const { message, rule } = failureCase.failure.finding
   const isRejection = rule === 'invalid-manifest' || rule === 'not-in-version' || rule === 'helm-render'
   if (isRejection && !IS_EMPTY.test(message)) return false
   const isNamed = (path: ValuePath): boolean => message.toLowerCase().includes(path.at(-1)!.toLowerCase())
-  const isRead = readByFailingTemplate(trial)
-  const blanks = valuesNear(trial, 1).filter(
+  const isRead = readByFailingTemplate(failureCase)
+  const blanks = valuesNear(failureCase, 1).filter(
     ([path, value]) => isBlank(value) && !/Override$/.test(path.at(-1)!) && (!isRejection || isRead(path)),
   )
   // A value such as `existingSecret` replaces a part of the chart, so it hides a bug in that part.
   const isReplacement = (path: ValuePath): boolean => /^(?:existing|custom|extra)/.test(path.at(-1)!)
-  const isSwitchedOff = trial.candidate.settings.some(({ value }) => value === false)
+  const isSwitchedOff = failureCase.candidate.settings.some(({ value }) => value === false)
   const companions = [...blanks.filter(([path]) => isNamed(path)), ...blanks.filter(([path]) => !isNamed(path))]
     .filter(([path]) => isRejection || isSwitchedOff || !isReplacement(path))
     .slice(0, MAX_COMPANIONS)
@@ -64,82 +64,87 @@ export function needsBlankValue(trial: Trial): boolean {
   // A certificate needs its key too, so the strings are also filled together.
   const strings = companions.flatMap(([first]) => (typeof first!.value === 'string' ? first! : []))
   return [...companions.flat().map((one) => [one]), strings].some((settings) =>
-    isCuredBy(trial, adding(trial.candidate, ...settings), fieldIn(trial.failure.finding)),
+    isCuredBy(failureCase, adding(failureCase.candidate, ...settings), fieldIn(failureCase.failure.finding)),
   )
 }
 
 const isFeatureSwitch = (path: ValuePath): boolean => FEATURE_SWITCHES.includes(path.at(-1)!)
 
 /** An object refers to a feature that is off by default and that the candidate did not switch on, as a ServiceMonitor does to metrics. */
-export const needsOtherSwitch = (trial: Trial): boolean =>
-  valuesNear(trial, 2)
+export const needsOtherSwitch = (failureCase: FailureCase): boolean =>
+  valuesNear(failureCase, 2)
     .filter(([path, value]) => value === false && isFeatureSwitch(path))
     .slice(0, MAX_COMPANIONS)
-    .some(([path]) => isCuredBy(trial, adding(trial.candidate, { path, value: true, origin: 'switch' })))
+    .some(([path]) => isCuredBy(failureCase, adding(failureCase.candidate, { path, value: true, origin: 'switch' })))
 
 /** The last keys of a switch that only decides whether the chart creates an object. */
 const CREATES_OBJECT =
   /(?:^|\.)(?:create|install|(?:auto)?generate|manage)\w*$|(?:^|\.)(?:\w*(?:service|secret|configmap|serviceaccount|role|rolebinding|rbac|crds?)|cm|config)(?:\.enabled?)?$/i
 
 /** The candidate switches off an object or a component that the user would then supply. */
-export function switchesOffTarget({ candidate, failure, values }: Trial): boolean {
+export function switchesOffTarget({ candidate, failure, values }: FailureCase): boolean {
   const isOff = ({ path, value }: Setting): boolean => value === false && jsonAtPath(values, ...path) !== false
   const off = candidate.settings.filter(isOff)
   const isAboutConnection = /address|blocked|call|connection|not-ready|permission/.test(ruleNameOf(failure.finding))
   return off.some(({ path }) => isAboutConnection || CREATES_OBJECT.test(path.join('.')))
 }
 
-export const switchesOffRbac = ({ candidate }: Trial): boolean =>
+export const switchesOffRbac = ({ candidate }: FailureCase): boolean =>
   candidate.settings.some(
     ({ path, value }) => value === false && /(?:^|\.)rbac\.(?:create|enabled)$/i.test(path.join('.')),
   )
 
 /** A Pod in the node's network resolves Services only with this policy, and the chart has a value for it. */
-export const needsDnsPolicy = (trial: Trial): boolean =>
-  valuesNear(trial, 1)
+export const needsDnsPolicy = (failureCase: FailureCase): boolean =>
+  valuesNear(failureCase, 1)
     .filter(([path]) => /dnsPolicy$/i.test(path.at(-1)!))
     .some(([path]) =>
-      isCuredBy(trial, adding(trial.candidate, { path, value: 'ClusterFirstWithHostNet', origin: 'chart' })),
+      isCuredBy(
+        failureCase,
+        adding(failureCase.candidate, { path, value: 'ClusterFirstWithHostNet', origin: 'chart' }),
+      ),
     )
 
 /** The switch has a value beside it for the name of its Secret. In contrast, `existingSecret` replaces one that the chart creates. */
-export const leavesSecretToUser = (trial: Trial): boolean =>
-  trial.candidate.settings.some(({ value }) => value === true) &&
-  valuesNear(trial, 0)
+export const leavesSecretToUser = (failureCase: FailureCase): boolean =>
+  failureCase.candidate.settings.some(({ value }) => value === true) &&
+  valuesNear(failureCase, 0)
     .filter(([path]) => /secret\.?name$/i.test(path.join('.')) && !/existing/i.test(path.join()))
     .slice(0, MAX_COMPANIONS)
-    .some(([path]) => isCuredBy(trial, adding(trial.candidate, { path, value: 'example', origin: 'generated' })))
+    .some(([path]) =>
+      isCuredBy(failureCase, adding(failureCase.candidate, { path, value: 'example', origin: 'generated' })),
+    )
 
 /** The objects that stay behind have a value of their own for their namespace. */
-export function hasOwnNamespace(trial: Trial): boolean {
-  const override = trial.candidate.settings.find(isOverride)
-  if (!override || !trial.failure.finding.message.startsWith('it stays')) return false
-  const isRead = readByFailingTemplate(trial)
-  return allValues(trial)
+export function hasOwnNamespace(failureCase: FailureCase): boolean {
+  const override = failureCase.candidate.settings.find(isOverride)
+  if (!override || !failureCase.failure.finding.message.startsWith('it stays')) return false
+  const isRead = readByFailingTemplate(failureCase)
+  return allValues(failureCase)
     .filter(
       ([path, value]) =>
         isBlank(value) && /namespace$/i.test(path.at(-1) ?? '') && path.at(-1) !== override.path.at(-1),
     )
     .filter(([path]) => isRead(path))
     .slice(0, MAX_COMPANIONS)
-    .some(([path]) => isCuredBy(trial, adding(trial.candidate, { ...override, path })))
+    .some(([path]) => isCuredBy(failureCase, adding(failureCase.candidate, { ...override, path })))
 }
 
 /** A setting removes the workload that a monitor, a policy or a budget is for, which then does no harm. */
-export function removesWorkload(trial: Trial): boolean {
-  const { candidate, render } = trial
+export function removesWorkload(failureCase: FailureCase): boolean {
+  const { candidate, render } = failureCase
   const count = shapesIn(render(candidate).manifests).length
   return candidate.settings
     .map((setting) => without(candidate, setting))
-    .some((other) => shapesIn(render(other).manifests).length > count && isCuredBy(trial, other))
+    .some((other) => shapesIn(render(other).manifests).length > count && isCuredBy(failureCase, other))
 }
 
 const switchesIn = (condition: Condition): readonly ValuePath[] =>
-  condition.is === 'and' ? condition.of.flatMap(switchesIn) : condition.is === 'truthy' ? [condition.path] : []
+  condition.type === 'and' ? condition.of.flatMap(switchesIn) : condition.type === 'truthy' ? [condition.path] : []
 
 /** The values beside a switch are used by another feature, which is off. */
-export function servesOtherFeature(trial: Trial): boolean {
-  const { candidate, chart, values } = trial
+export function servesOtherFeature(failureCase: FailureCase): boolean {
+  const { candidate, chart, values } = failureCase
   const sections = candidate.settings.filter(({ path }) => path.length > 1).map(({ path }) => path.slice(0, -1))
   const isOff = (path: ValuePath): boolean =>
     jsonAtPath(values, ...path) === false && !candidate.settings.some((one) => overlaps(one.path, path))
@@ -150,5 +155,5 @@ export function servesOtherFeature(trial: Trial): boolean {
   return [...new Map(lists.map((paths) => [paths.join(' '), paths])).values()]
     .slice(0, MAX_COMPANIONS)
     .map((paths) => paths.map((path): Setting => ({ path, value: true, origin: 'switch' })))
-    .some((switches) => isCuredBy(trial, adding(candidate, ...switches)))
+    .some((switches) => isCuredBy(failureCase, adding(candidate, ...switches)))
 }

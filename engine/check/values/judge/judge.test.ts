@@ -4,7 +4,7 @@ import { DEFAULT_CONFIG } from '../../config/config.ts'
 import { bundledKinds } from '../../custom-resources/bundled.ts'
 import { configMap, deployment, load } from '../../sources/fixtures.ts'
 import { suspectCandidates } from './ignored-values.ts'
-import { judgeOf } from './judge.ts'
+import { evaluatorOf } from './judge.ts'
 
 const schemasOf = () => ({ definitions: [], catalog: new Map(), bundled: bundledKinds })
 
@@ -18,7 +18,7 @@ function judgeFor(values, templates, isStatic = true) {
   }).applications
   const options = { environment: { config: DEFAULT_CONFIG, existing: [] }, seed: 1, isStatic, schemasOf }
   const renderer = application.release.renderer()
-  return { ...judgeOf(application, renderer, options), renderer }
+  return { ...evaluatorOf(application, renderer, options), renderer }
 }
 
 const candidateOf = (values, more = {}) => ({
@@ -31,10 +31,10 @@ const candidateOf = (values, more = {}) => ({
 })
 
 /** Each failure as `who severity rule`. */
-const blame = (judge, candidate) =>
-  judge.failuresOf(candidate).failures.map((failure) => {
+const blame = (evaluator, candidate) =>
+  evaluator.failuresOf(candidate).failures.map((failure) => {
     const { severity, rule, lint } = failure.finding
-    return `${judge.isChartsFault(candidate, failure) ? 'chart' : 'values'} ${severity} ${rule ?? lint}`
+    return `${evaluator.isChartBug(candidate, failure) ? 'chart' : 'values'} ${severity} ${rule ?? lint}`
   })
 
 const when = (condition, text) => `{{ if ${condition} }}\n${text}\n{{ end }}`
@@ -85,26 +85,26 @@ describe('a switch', () => {
     ['a refusal', '{{ required "set a.host" .Values.a.host }}', undefined],
     ['advice', deployment('web', 'nginx:latest', 'securityContext: {privileged: true}'), undefined],
   ])('that leads to %s', (_, template, expected) => {
-    const judge = judgeFor('a: {enabled: false, host: ""}', { a: when(ON, template) })
-    expect(blame(judge, candidateOf({ 'a.enabled': true }))).toEqual(expected ? [expected] : [])
+    const evaluator = judgeFor('a: {enabled: false, host: ""}', { a: when(ON, template) })
+    expect(blame(evaluator, candidateOf({ 'a.enabled': true }))).toEqual(expected ? [expected] : [])
   })
 
   test('that turns off an object leaves it to the user, but one that turns off a feature does not', () => {
-    const judge = judgeFor('{secret: {create: true}, auth: {enabled: true}}', {
+    const evaluator = judgeFor('{secret: {create: true}, auth: {enabled: true}}', {
       a: web('envFrom: [{secretRef: {name: web}}]'),
       b: when('and .Values.secret.create .Values.auth.enabled', secret('web')),
     })
-    expect(blame(judge, candidateOf({ 'secret.create': false }))).toEqual(['values warning missing-object'])
-    expect(blame(judge, candidateOf({ 'auth.enabled': false }))).toEqual(['chart warning missing-object'])
+    expect(blame(evaluator, candidateOf({ 'secret.create': false }))).toEqual(['values warning missing-object'])
+    expect(blame(evaluator, candidateOf({ 'auth.enabled': false }))).toEqual(['chart warning missing-object'])
   })
 })
 
 test("what the user's own values have is no failure, and a key survives a change of names", () => {
-  const judge = judgeFor('{more: false, fullnameOverride: web}', {
+  const evaluator = judgeFor('{more: false, fullnameOverride: web}', {
     a: service('{{ .Values.fullnameOverride }} ', 'ports: [{port: 0}]'),
     b: when('.Values.more', service('{{ .Values.fullnameOverride }}-b', 'ports: [{port: 0}]')),
   })
-  const keys = (values) => judge.failuresOf(candidateOf(values)).failures.map(({ key }) => key)
+  const keys = (values) => evaluator.failuresOf(candidateOf(values)).failures.map(({ key }) => key)
   expect(keys({ fullnameOverride: 'other' })).toEqual([])
   expect(keys({ more: true })).not.toEqual([])
   expect(keys({ more: true, fullnameOverride: 'other' })).toEqual(keys({ more: true }))
@@ -134,8 +134,10 @@ describe('a generated value', () => {
   })
 
   test('is to blame if an alternative works', () => {
-    const judge = judgeFor('v: a', { a: service('web-{{ .Values.v }} ') })
-    expect(blame(judge, candidateOf({ v: 'x/y' }, { alternatives: ['b'] }))).toEqual(['values error invalid-manifest'])
+    const evaluator = judgeFor('v: a', { a: service('web-{{ .Values.v }} ') })
+    expect(blame(evaluator, candidateOf({ v: 'x/y' }, { alternatives: ['b'] }))).toEqual([
+      'values error invalid-manifest',
+    ])
   })
 })
 
@@ -292,8 +294,8 @@ describe('namespaceOverride', () => {
 test('a long release name makes a name invalid, or two names equal', () => {
   const cut = (suffix) =>
     configMap(`{{ printf "%s-configuration-${suffix}" .Release.Name | trunc 63 }} `, `{a: ${suffix}}`)
-  const judge = judgeFor('', { a: service('{{ .Release.Name }}-metrics-server'), b: cut('b'), c: cut('c') })
-  expect(blame(judge, { settings: [], releaseName: 'r'.repeat(53) })).toEqual([
+  const evaluator = judgeFor('', { a: service('{{ .Release.Name }}-metrics-server'), b: cut('b'), c: cut('c') })
+  expect(blame(evaluator, { settings: [], releaseName: 'r'.repeat(53) })).toEqual([
     'chart error duplicate-object',
     'chart error invalid-manifest',
   ])
@@ -305,15 +307,19 @@ test('what follows from two equal names is no failure of its own', () => {
       `name: ${app}`,
       `name: {{ printf "%s-component-${app}" .Release.Name | trunc 63 | trimSuffix "-" }} `,
     )
-  const judge = judgeFor('', { a: cut('a'), b: cut('b'), c: service('b', 'selector: {app: b}, ports: [{port: 80}]') })
-  expect(blame(judge, { settings: [], releaseName: 'r'.repeat(53) })).toEqual(['chart error duplicate-object'])
+  const evaluator = judgeFor('', {
+    a: cut('a'),
+    b: cut('b'),
+    c: service('b', 'selector: {app: b}, ports: [{port: 80}]'),
+  })
+  expect(blame(evaluator, { settings: [], releaseName: 'r'.repeat(53) })).toEqual(['chart error duplicate-object'])
 })
 
 test('a new workload is simulated once, and not with --static', () => {
   const templates = { a: when(ON, deployment('web', 'busybox:1.36', 'command: [sh, -c, "exit 1"]')) }
-  const judge = judgeFor('{a: {enabled: false}}', templates, false)
+  const evaluator = judgeFor('{a: {enabled: false}}', templates, false)
   const verdicts = [{ b: true }, { 'a.enabled': true }, { 'a.enabled': true, b: true }].map((values) =>
-    judge.failuresOf(candidateOf(values)),
+    evaluator.failuresOf(candidateOf(values)),
   )
   expect(
     verdicts.map(({ isSimulated, failures }) => [isSimulated, failures.map(({ finding }) => finding.rule)]),
@@ -327,9 +333,9 @@ test('a new workload is simulated once, and not with --static', () => {
 
 describe('a documented value', () => {
   const messages = (values, templates) => {
-    const judge = judgeFor(values, templates)
-    return suspectCandidates(judge.renderer)
-      .flatMap((candidate) => judge.failuresOf(candidate).failures)
+    const evaluator = judgeFor(values, templates)
+    return suspectCandidates(evaluator.renderer)
+      .flatMap((candidate) => evaluator.failuresOf(candidate).failures)
       .map(({ finding }) => `${finding.place.line} ${finding.message}`)
   }
 

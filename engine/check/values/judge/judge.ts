@@ -11,31 +11,31 @@ import { ignoredValues } from './ignored-values.ts'
 import { oncePerLongName } from './long-names.ts'
 import { namespaceFindings } from './namespaces.ts'
 import { candidateKey, outputsOf } from './outputs.ts'
-import { isChartsFault } from './triage.ts'
+import { isChartBug } from './triage.ts'
 import { validatorOf } from './validate.ts'
 import { simulatorOf } from './workloads.ts'
 
 export type { Failure }
 
-export interface Verdict {
+export interface Evaluation {
   /** Without those that the user's own values have. */
   readonly failures: readonly Failure[]
   readonly rendered: RenderedCandidate
   readonly isSimulated: boolean
 }
 
-export interface Judge {
-  readonly failuresOf: (candidate: Candidate) => Verdict
+export interface Evaluator {
+  readonly failuresOf: (candidate: Candidate) => Evaluation
   /** Whether a maintainer would fix the failure. The candidate should be shrunk, because each of its settings is taken for a cause. */
-  readonly isChartsFault: (candidate: Candidate, failure: Failure) => boolean
+  readonly isChartBug: (candidate: Candidate, failure: Failure) => boolean
 }
 
-const MAX_VERDICTS = 64
+const MAX_EVALUATIONS = 64
 
 const distinct = (failures: readonly Failure[]): readonly Failure[] =>
   failures.filter(({ key }, index) => failures.findIndex((other) => other.key === key) === index)
 
-export function judgeOf(application: Application, renderer: ChartRenderer, options: ApplicationOptions): Judge {
+export function evaluatorOf(application: Application, renderer: ChartRenderer, options: ApplicationOptions): Evaluator {
   const { name = renderer.chart.metadata.name, namespace = 'default' } = application.release ?? {}
   const render = outputsOf(renderer, namespace)
   const validator = lazy(() => validatorOf(application, render(UNCHANGED).manifests, options))
@@ -53,8 +53,8 @@ export function judgeOf(application: Application, renderer: ChartRenderer, optio
     return asFailures([...invalid, ...ignoredValues(candidate, renderer, render)])
   }
   const known = lazy(() => new Set(staticFailures(UNCHANGED).map(({ key }) => key)))
-  const verdicts = boundedCache<string, Verdict>(MAX_VERDICTS)
-  const failuresOf = (candidate: Candidate): Verdict => {
+  const verdicts = boundedCache<string, Evaluation>(MAX_EVALUATIONS)
+  const failuresOf = (candidate: Candidate): Evaluation => {
     const earlier = verdicts.get(candidateKey(candidate))
     if (earlier) return earlier
     const { rendered, hasFailed } = render(candidate)
@@ -64,11 +64,11 @@ export function judgeOf(application: Application, renderer: ChartRenderer, optio
     verdicts.set(candidateKey(candidate), verdict)
     return { ...verdict, isSimulated: simulated?.isSimulated ?? false }
   }
-  const trial = {
+  const failureCase = {
     chart: renderer.chart,
     values: renderer.values as JsonObject,
     render,
     failuresOf: (candidate: Candidate) => failuresOf(candidate).failures,
   }
-  return { failuresOf, isChartsFault: (candidate, failure) => isChartsFault({ ...trial, candidate, failure }) }
+  return { failuresOf, isChartBug: (candidate, failure) => isChartBug({ ...failureCase, candidate, failure }) }
 }

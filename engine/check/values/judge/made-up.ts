@@ -5,9 +5,9 @@ import type { Setting } from '../candidate.ts'
 import { subjectOf } from './failure.ts'
 import { isSameOutput } from './outputs.ts'
 import { FEATURE_SWITCHES, isBlank, isRenaming, overlaps, partsOf, replacing, without } from './settings.ts'
-import { fieldIn, isCuredBy, type Trial, unknownFieldOf } from './trial.ts'
+import { type FailureCase, fieldIn, isCuredBy, unknownFieldOf } from './trial.ts'
 
-const chosenIn = ({ candidate }: Trial): readonly Setting[] =>
+const chosenIn = ({ candidate }: FailureCase): readonly Setting[] =>
   candidate.settings.filter((one) => typeof one.value !== 'boolean' && !isRenaming(one))
 
 /** A blank default does not say whether the template expects a map, a list or a block of YAML. */
@@ -18,18 +18,20 @@ function otherShapes(value: JsonValue): readonly JsonValue[] {
   return [...blocks, { example: 'example' }, ['example'], [{ name: 'example' }]]
 }
 
-export function hasBetterValue(trial: Trial): boolean {
-  const { candidate, failure, render } = trial
+export function hasBetterValue(failureCase: FailureCase): boolean {
+  const { candidate, failure, render } = failureCase
   const isMalformed =
     failure.finding.rule === 'helm-render' || /cannot unmarshal (?:array|object|string)/.test(failure.finding.message)
   return candidate.settings.some((setting) => {
     const needsQuotes = (): boolean =>
       typeof setting.value === 'string' &&
-      isCuredBy(trial, replacing(candidate, setting, JSON.stringify(setting.value)))
+      isCuredBy(failureCase, replacing(candidate, setting, JSON.stringify(setting.value)))
     const shapes = isMalformed && setting.origin === 'generated' && !needsQuotes() ? otherShapes(setting.value) : []
     return [...(setting.alternatives ?? []), ...shapes]
       .map((value) => replacing(candidate, setting, value))
-      .some((other) => isCuredBy(trial, other) && !isSameOutput(render(other), render(without(candidate, setting))))
+      .some(
+        (other) => isCuredBy(failureCase, other) && !isSameOutput(render(other), render(without(candidate, setting))),
+      )
   })
 }
 
@@ -37,7 +39,7 @@ const TYPE_ERROR =
   /nil pointer|can't evaluate field|wrong type for value|can't iterate|can't index|cannot index|incompatible types|invalid value; expected|interface conversion|index out of range|of untyped nil|of nil|Cannot \w+ .*type/
 
 /** A template failed on the inside of a value that was generated without knowing its structure. */
-export function hasWrongStructure({ candidate, failure: { finding } }: Trial): boolean {
+export function hasWrongStructure({ candidate, failure: { finding } }: FailureCase): boolean {
   const text = [...(finding.because ?? []), finding.message].join('\n')
   const generated = candidate.settings.filter((one) => one.origin === 'generated' && !isRenaming(one))
   if (finding.rule !== 'helm-render' || generated.length === 0 || !TYPE_ERROR.test(text)) return false
@@ -50,7 +52,7 @@ export function hasWrongStructure({ candidate, failure: { finding } }: Trial): b
 }
 
 /** The maps and lists around the field that a finding names, outermost first, and then its value if it has one. */
-function surroundingsOf({ candidate, failure: { finding }, render }: Trial): readonly (JsonValue | undefined)[] {
+function surroundingsOf({ candidate, failure: { finding }, render }: FailureCase): readonly (JsonValue | undefined)[] {
   const object = subjectOf(finding, render(candidate).manifests)?.object
   const path = fieldIn(finding)
   if (!object || jsonAtPath(object, path[0] ?? '') === undefined) return []
@@ -66,12 +68,12 @@ const CONFLICT =
   /Forbidden|may not|may only|cannot (?:be|set)|can't be|must not|must be (?:less|greater)|only (?:one|allowed)|Required value/
 
 /** The field that the API server rejects holds a value of the candidate, unchanged, or conflicts with one beside it. */
-export function rejectsOwnValue(trial: Trial): boolean {
-  const { candidate, failure, values } = trial
+export function rejectsOwnValue(failureCase: FailureCase): boolean {
+  const { candidate, failure, values } = failureCase
   const { message } = failure.finding
-  const around = surroundingsOf(trial)
+  const around = surroundingsOf(failureCase)
   const [value, parent] = [around.at(-1), around.at(-2)]
-  const parts = chosenIn(trial).flatMap((one) => partsOf(one.value))
+  const parts = chosenIn(failureCase).flatMap((one) => partsOf(one.value))
   if (around.some((one) => isStructure(one) && parts.some((part) => jsonEquals(part, one)))) return true
   const unknown = unknownFieldOf(failure.finding)
   if (unknown !== undefined) {
@@ -89,18 +91,18 @@ export function rejectsOwnValue(trial: Trial): boolean {
   // If the message names another setting, the two conflict anywhere inside the field.
   const namesSetting = candidate.settings.some(({ path }) => message.split(/['`]/).includes(path.at(-1)!))
   const fields = fieldIn(failure.finding).slice(namesSetting ? 0 : -1)
-  const isOwnField = chosenIn(trial).some(({ path }) => fields.includes(path.at(-1)!))
+  const isOwnField = chosenIn(failureCase).some(({ path }) => fields.includes(path.at(-1)!))
   return CONFLICT.test(message) && (isOwnField || [parent, value].some(holdsSetting))
 }
 
 const MIN_NAME_LENGTH = 3
 
 /** The finding names a made-up string: an object that is meant to exist, or a key or port that it is meant to have. */
-export function namesOwnValue(trial: Trial): boolean {
-  const { message, because = [], rule } = trial.failure.finding
+export function namesOwnValue(failureCase: FailureCase): boolean {
+  const { message, because = [], rule } = failureCase.failure.finding
   const text = rule === 'not-ready' ? [message, ...because].join('\n') : message
   const words = new Set(text.split(/[^\w.-]+/).flatMap((word) => [word, word.replace(/\.$/, '')]))
-  return chosenIn(trial)
+  return chosenIn(failureCase)
     .flatMap(({ value }) =>
       partsOf(value).flatMap((part) => (isMap(part) ? Object.keys(part).filter((key) => /example/.test(key)) : [part])),
     )
@@ -113,15 +115,16 @@ export function namesOwnValue(trial: Trial): boolean {
 const IS_INCONSISTENT = /Required value|Forbidden|Not found|cannot be both|already allocated|must have at least/
 
 /** A list or a map of the candidate lacks a field, or combines fields that exclude each other. */
-export const isInconsistent = (trial: Trial): boolean =>
-  IS_INCONSISTENT.test(trial.failure.finding.message) && chosenIn(trial).some(({ value }) => isStructure(value))
+export const isInconsistent = (failureCase: FailureCase): boolean =>
+  IS_INCONSISTENT.test(failureCase.failure.finding.message) &&
+  chosenIn(failureCase).some(({ value }) => isStructure(value))
 
 /** The field is required for a mode that the candidate chose, or it holds an address that the candidate chose. */
-export const followsFromChoice = (trial: Trial): boolean =>
-  /Required value|provided IP|^namespaces /.test(trial.failure.finding.message) && namesOwnValue(trial)
+export const followsFromChoice = (failureCase: FailureCase): boolean =>
+  /Required value|provided IP|^namespaces /.test(failureCase.failure.finding.message) && namesOwnValue(failureCase)
 
 /** The candidate removes a default that other values rely on. A template that then writes invalid YAML is still wrong. */
-export function removesDefault({ candidate, failure: { finding }, values }: Trial): boolean {
+export function removesDefault({ candidate, failure: { finding }, values }: FailureCase): boolean {
   const removed = candidate.settings.filter(
     ({ path, value }) => isBlank(value) && !isBlank(jsonAtPath(values, ...path)),
   )
@@ -129,65 +132,67 @@ export function removesDefault({ candidate, failure: { finding }, values }: Tria
   return removed.some(({ value }) => value === null || unknownFieldOf(finding) === undefined)
 }
 
-const isCuredByOneItem = (trial: Trial, setting: Setting): boolean =>
+const isCuredByOneItem = (failureCase: FailureCase, setting: Setting): boolean =>
   isList(setting.value) &&
   setting.value.length > 1 &&
-  isCuredBy(trial, replacing(trial.candidate, setting, setting.value.slice(0, 1)))
+  isCuredBy(failureCase, replacing(failureCase.candidate, setting, setting.value.slice(0, 1)))
 
 /** The entries that the API server takes for duplicates are two of the candidate's own. */
-export function repeatsOwnValue(trial: Trial): boolean {
-  if (!/duplicate|hides previous|must be unique/i.test(trial.failure.finding.message)) return false
-  const settings = chosenIn(trial)
+export function repeatsOwnValue(failureCase: FailureCase): boolean {
+  if (!/duplicate|hides previous|must be unique/i.test(failureCase.failure.finding.message)) return false
+  const settings = chosenIn(failureCase)
   const numbers = settings.flatMap(({ value }) => partsOf(value)).filter((part) => typeof part === 'number' && part > 1)
-  return new Set(numbers).size < numbers.length || settings.some((one) => isCuredByOneItem(trial, one))
+  return new Set(numbers).size < numbers.length || settings.some((one) => isCuredByOneItem(failureCase, one))
 }
 
 /** A map of the candidate repeats a key that the template writes, or two settings are alternatives for one key. */
-export function repeatsKey(trial: Trial): boolean {
-  const key = /^duplicate key "([^"]*)"/.exec(trial.failure.finding.message)?.[1]
+export function repeatsKey(failureCase: FailureCase): boolean {
+  const key = /^duplicate key "([^"]*)"/.exec(failureCase.failure.finding.message)?.[1]
   if (key === undefined) return false
   const hasKey = ({ value }: Setting): boolean => partsOf(value).some((part) => isMap(part) && Object.hasOwn(part, key))
-  const { settings } = trial.candidate
+  const { settings } = failureCase.candidate
   const alternatives = settings.filter(({ path }) => path.at(-1) === key && !FEATURE_SWITCHES.includes(key))
   // A loop that leaves out the dash repeats the keys of its items too.
-  return alternatives.length > 1 || settings.some((one) => hasKey(one) && !isCuredByOneItem(trial, one))
+  return alternatives.length > 1 || settings.some((one) => hasKey(one) && !isCuredByOneItem(failureCase, one))
 }
 
 /** A made-up string is a part of a name that is too long, and a shorter one fits. */
-export const isTooLong = (trial: Trial): boolean =>
-  trial.failure.finding.message.includes('no more than') &&
-  trial.candidate.releaseName === undefined &&
-  chosenIn(trial)
+export const isTooLong = (failureCase: FailureCase): boolean =>
+  failureCase.failure.finding.message.includes('no more than') &&
+  failureCase.candidate.releaseName === undefined &&
+  chosenIn(failureCase)
     .filter(({ origin, value }) => origin === 'generated' && typeof value === 'string' && value !== '')
-    .some((setting) => isCuredBy(trial, replacing(trial.candidate, setting, 'a')))
+    .some((setting) => isCuredBy(failureCase, replacing(failureCase.candidate, setting, 'a')))
 
 /** A default of `false` stands for a number that is not set, so `true` is no valid value. */
-export const needsNumber = (trial: Trial): boolean =>
-  /of type (?:number|integer): "boolean"|unmarshal bool .*int\d*$/.test(trial.failure.finding.message) &&
-  trial.candidate.settings.some((one) => one.value === true && isCuredBy(trial, replacing(trial.candidate, one, 1)))
+export const needsNumber = (failureCase: FailureCase): boolean =>
+  /of type (?:number|integer): "boolean"|unmarshal bool .*int\d*$/.test(failureCase.failure.finding.message) &&
+  failureCase.candidate.settings.some(
+    (one) => one.value === true && isCuredBy(failureCase, replacing(failureCase.candidate, one, 1)),
+  )
 
 /** The candidate points a probe at a made-up port. */
-export const choosesProbePort = (trial: Trial): boolean =>
-  chosenIn(trial)
+export const choosesProbePort = (failureCase: FailureCase): boolean =>
+  chosenIn(failureCase)
     .filter(({ path }) => /probe|liveness|readiness|startup|health/i.test(path.join()))
     .flatMap(({ value }) => partsOf(value))
-    .some((part) => typeof part === 'number' && trial.failure.finding.message.includes(`uses port ${part},`))
+    .some((part) => typeof part === 'number' && failureCase.failure.finding.message.includes(`uses port ${part},`))
 
 /** The candidate supplies whole manifests, as through `extraObjects`. */
-export const suppliesObjects = (trial: Trial): boolean =>
-  chosenIn(trial)
+export const suppliesObjects = (failureCase: FailureCase): boolean =>
+  chosenIn(failureCase)
     .flatMap(({ value }) => partsOf(value))
     .some((part) =>
       typeof part === 'string' ? /^kind: /m.test(part) : isMap(part) && 'kind' in part && 'metadata' in part,
     )
 
 /** The rules of a NetworkPolicy are the candidate's own. */
-export const suppliesPolicy = (trial: Trial): boolean =>
-  /NetworkPolic/.test(`${trial.failure.finding.object} ${trial.failure.finding.message}`) &&
-  chosenIn(trial).some(({ path, value }) => isStructure(value) && /networkPolic/i.test(path.join()))
+export const suppliesPolicy = (failureCase: FailureCase): boolean =>
+  /NetworkPolic/.test(`${failureCase.failure.finding.object} ${failureCase.failure.finding.message}`) &&
+  chosenIn(failureCase).some(({ path, value }) => isStructure(value) && /networkPolic/i.test(path.join()))
 
 /** A string breaks the YAML because the template does not quote it, but its field would not accept it in quotes either. */
-export function isInvalidInQuotes({ candidate, render, failuresOf }: Trial): boolean {
+export function isInvalidInQuotes({ candidate, render, failuresOf }: FailureCase): boolean {
   return candidate.settings
     .filter(({ value, origin }) => origin === 'generated' && typeof value === 'string')
     .map((setting) => replacing(candidate, setting, JSON.stringify(setting.value)))

@@ -43,7 +43,7 @@ export function outputsOf(renderer: ChartRenderer, namespace: string): Render {
     if (known) return known
     const rendered = renderer.render(candidate)
     const manifests = prepare(rendered, { namespace, variables: undefined }).manifests.map(shared)
-    const hasFailed = rendered.refusal !== undefined || (manifests.length === 0 && rendered.findings.length > 0)
+    const hasFailed = rendered.rejection !== undefined || (manifests.length === 0 && rendered.findings.length > 0)
     const output = { rendered, manifests, hasFailed }
     outputs.set(key, output)
     return output

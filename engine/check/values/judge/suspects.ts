@@ -23,12 +23,12 @@ const textOf = (path: ValuePath): string => path.join('.')
 
 const fileOf = (template: string): string => template.replace(/^[^/]*\//, '')
 
-const isWritten = ({ usage }: ValueUse): boolean => usage.is === 'whole' || usage.is === 'printed'
+const isWritten = ({ usage }: ValueUse): boolean => usage.type === 'whole' || usage.type === 'printed'
 
 /** A test of a map does not read the values in it. */
 const reads = (use: ValueUse, path: ValuePath): boolean =>
   use.path.every((key, index) => index >= path.length || key === ANY || key === path[index]) &&
-  (use.path.length >= path.length || use.usage.is !== 'tested')
+  (use.path.length >= path.length || use.usage.type !== 'tested')
 
 /** A parent chart reads these, or a dependency does. */
 function isForOthers({ metadata }: Chart, [first, ...rest]: ValuePath): boolean {
@@ -69,10 +69,10 @@ const unread = (path: ValuePath): Suspect => ({
 function mismatched(uses: readonly ValueUse[], defaults: JsonValue): readonly Suspect[] {
   return uses.filter(isWritten).flatMap(({ path: written, guards, place, rendered }): readonly Suspect[] => {
     const guard = guards.at(-1)
-    if (guard?.is !== 'truthy' || guard.path.at(-1) !== written.at(-1) || written.includes(ANY)) return []
+    if (guard?.type !== 'truthy' || guard.path.at(-1) !== written.at(-1) || written.includes(ANY)) return []
     const { path } = guard
     const value = jsonAtPath(defaults, ...path)
-    const isUsed = uses.some((use) => use.rendered === rendered && use.usage.is !== 'tested' && reads(use, path))
+    const isUsed = uses.some((use) => use.rendered === rendered && use.usage.type !== 'tested' && reads(use, path))
     if (isUsed || value === undefined || !isBlank(value)) return []
     const cause = `${fileOf(place.template)}:${place.line} tests it, and then writes ${textOf(written)}`
     return [{ path, cause, fix: 'Test and write the same value.', template: fileOf(rendered), isTested: true }]

@@ -29,15 +29,15 @@ import {
   suppliesObjects,
   suppliesPolicy,
 } from './made-up.ts'
-import type { Trial } from './trial.ts'
+import type { FailureCase } from './trial.ts'
 
-type Excuse = (trial: Trial) => boolean
+type Exemption = (failureCase: FailureCase) => boolean
 
 /** A kind that was removed without a successor is behind a switch for the clusters that still have it. */
-const isForOlderClusters: Excuse = ({ failure }) => failure.finding.object?.startsWith('PodSecurityPolicy ') === true
+const isForOlderClusters: Exemption = ({ failure }) => failure.finding.object?.startsWith('PodSecurityPolicy ') === true
 
 /** The candidate switches on a dependency that is absent, and a template calls one of its named templates. */
-const needsSubchart: Excuse = ({ candidate, chart, failure }) => {
+const needsSubchart: Exemption = ({ candidate, chart, failure }) => {
   const name = /no template "([^".]+)\./.exec(failure.finding.message)?.[1]
   return (
     candidate.settings.some(({ path, value }) => value === true && path.join('.') === `${name}.enabled`) &&
@@ -47,9 +47,9 @@ const needsSubchart: Excuse = ({ candidate, chart, failure }) => {
 }
 
 /** A bundled schema lacks the field, and has no similar one that could be meant. */
-const mayBeNewField: Excuse = ({ failure }) => failure.finding.fix === IF_NEWER
+const mayBeNewField: Exemption = ({ failure }) => failure.finding.fix === IF_NEWER
 
-const FOR_REJECTIONS: readonly Excuse[] = [
+const FOR_REJECTIONS: readonly Exemption[] = [
   suppliesObjects,
   removesDefault,
   isInconsistent,
@@ -62,7 +62,7 @@ const FOR_REJECTIONS: readonly Excuse[] = [
   needsBlankValue,
 ]
 
-const FOR_LINTS: readonly Excuse[] = [
+const FOR_LINTS: readonly Exemption[] = [
   suppliesPolicy,
   suppliesObjects,
   removesDefault,
@@ -95,7 +95,7 @@ const NEED_WORKLOAD = [
 ]
 
 /** By rule, the cheapest first. */
-const EXCUSES: ReadonlyMap<string, readonly Excuse[]> = new Map<string, readonly Excuse[]>([
+const EXEMPTIONS: ReadonlyMap<string, readonly Exemption[]> = new Map<string, readonly Exemption[]>([
   ...NEED_CONTENT.map((rule) => [rule, [...FOR_LINTS, leavesSecretToUser, needsBlankValue]] as const),
   ...NEED_FEATURE.map((rule) => [rule, [...FOR_LINTS, needsOtherSwitch]] as const),
   ...NEED_WORKLOAD.map((rule) => [rule, [...FOR_LINTS, removesWorkload, needsOtherSwitch]] as const),
@@ -118,7 +118,7 @@ const EXCUSES: ReadonlyMap<string, readonly Excuse[]> = new Map<string, readonly
   ['namespace-override', [isForOlderClusters, suppliesObjects, hasOwnNamespace]],
 ])
 
-export function isChartsFault(trial: Trial): boolean {
-  if (trial.render(trial.candidate).rendered.refusal !== undefined) return false
-  return !(EXCUSES.get(ruleNameOf(trial.failure.finding)) ?? FOR_LINTS).some((excuses) => excuses(trial))
+export function isChartBug(failureCase: FailureCase): boolean {
+  if (failureCase.render(failureCase.candidate).rendered.rejection !== undefined) return false
+  return !(EXEMPTIONS.get(ruleNameOf(failureCase.failure.finding)) ?? FOR_LINTS).some((excuses) => excuses(failureCase))
 }

@@ -9,7 +9,7 @@ import type { Failure } from './failure.ts'
 import type { Render } from './outputs.ts'
 import { startsWith } from './settings.ts'
 
-export interface Trial {
+export interface FailureCase {
   readonly candidate: Candidate
   readonly failure: Failure
   readonly chart: Chart
@@ -32,8 +32,8 @@ export const fieldIn = (finding: Finding): readonly string[] =>
  *
  * @param filled A field that the other candidate fills with a guess. Errors inside it do not count.
  */
-export function isCuredBy(trial: Trial, other: Candidate, filled?: readonly string[]): boolean {
-  const { candidate, failure, render, failuresOf } = trial
+export function isCuredBy(failureCase: FailureCase, other: Candidate, filled?: readonly string[]): boolean {
+  const { candidate, failure, render, failuresOf } = failureCase
   if (render(other).hasFailed) return false
   const before = new Set(failuresOf(candidate).map(({ key }) => key))
   const hides = ({ key, finding }: Failure): boolean =>

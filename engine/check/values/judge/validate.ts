@@ -71,7 +71,7 @@ export function validatorOf(application: Application, own: readonly Manifest[], 
       ...planning.findings,
       ...missingOwnObjects(planning, releaseName),
     ]
-    const scene = { ...context, world: admitted.history.world, applied: admitted.applied, findings }
-    return [...findings, ...runLints({ ...scene, manifests: manifests.map(definitions.abridged) }, lints)]
+    const lintInput = { ...context, world: admitted.history.world, applied: admitted.applied, findings }
+    return [...findings, ...runLints({ ...lintInput, manifests: manifests.map(definitions.abridged) }, lints)]
   }
 }

@@ -52,9 +52,12 @@ test('required, fail and the schema refuse values; a fault that looks like them 
     ].join('\n'),
   })
   for (const [key, message] of Object.entries({ needs: 'need x', fails: ': no', n: 'want integer' }))
-    expect(render(setting({ [key]: true }))).toMatchObject({ refusal: expect.stringContaining(message), findings: [] })
+    expect(render(setting({ [key]: true }))).toMatchObject({
+      rejection: expect.stringContaining(message),
+      findings: [],
+    })
   const faults = ['faults', 'nil'].map((key) => render(setting({ [key]: true })))
-  expect(faults.map(({ refusal, findings }) => [refusal, findings[0]!.place.line])).toEqual([
+  expect(faults.map(({ rejection, findings }) => [rejection, findings[0]!.place.line])).toEqual([
     [undefined, 4],
     [undefined, 5],
   ])

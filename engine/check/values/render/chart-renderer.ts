@@ -85,8 +85,8 @@ function renderCandidate(release: LoadedRelease, series: Series, candidate: Cand
   }
   const [source, values] = [sourceWith(release.source, settings), valuesWith(release.values, settings)]
   const loaded = release.render({ source, values, apiVersions, rendering })
-  const { refusal, missedApiVersions } = rendering
-  const outcome = refusal === undefined ? loaded : { ...failed([]), refusal }
+  const { rejection, missedApiVersions } = rendering
+  const outcome = rejection === undefined ? loaded : { ...failed([]), rejection }
   return { ...outcome, branches, missedApiVersions: [...missedApiVersions] }
 }
 

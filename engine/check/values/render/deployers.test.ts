@@ -54,7 +54,7 @@ test('a candidate of a HelmRelease has its values, name, namespace, patches and 
 
 test('a HelmRelease whose values are refused renders with those of a candidate', () => {
   const render = renderIn(helmRelease('{}'))
-  expect(render({})).toMatchObject({ refusal: expect.stringContaining('set host'), manifests: [], findings: [] })
+  expect(render({})).toMatchObject({ rejection: expect.stringContaining('set host'), manifests: [], findings: [] })
   expect(titlesOf(render({ host: 'a' }))).toEqual(['ConfigMap/shop-site'])
 })
 
@@ -68,7 +68,7 @@ const withSources = (...sources) => ({
 test('a candidate of an Application has its values, its other sources and its namespace', () => {
   const sources = withSources('path: web, helm: {valuesObject: {size: 1}}', 'path: more')
   const render = renderIn({ ...sources, 'more/b.yaml': configMap('b') })
-  expect(render({})).toMatchObject({ refusal: expect.stringContaining('set host'), manifests: [], findings: [] })
+  expect(render({})).toMatchObject({ rejection: expect.stringContaining('set host'), manifests: [], findings: [] })
   const rendered = render({ host: 'a' })
   expect(titlesOf(rendered)).toEqual(['Namespace/shop', 'ConfigMap/site', 'ConfigMap/b'])
   expect(rendered.manifests[1].object).toMatchObject({

@@ -45,11 +45,11 @@ export function nodesAt(node: ValueNode, path: ValuePath): readonly ValueNode[] 
 }
 
 /** Whether a test has the wanted outcome, for at least one item if it is in a loop. */
-function gives(test: Test, wanted: boolean, value: JsonValue | undefined, depth: number): boolean {
+function gives(test: Test, desired: boolean, value: JsonValue | undefined, depth: number): boolean {
   const key = test.path[depth]
-  if (key === undefined) return (test.is === 'truthy' ? isSet(value) : value === test.value) === wanted
-  if (key === ANY) return itemsOf(value).some((item) => gives(test, wanted, item, depth + 1))
-  return gives(test, wanted, isMap(value) ? jsonAtPath(value, key) : undefined, depth + 1)
+  if (key === undefined) return (test.type === 'truthy' ? isSet(value) : value === test.value) === desired
+  if (key === ANY) return itemsOf(value).some((item) => gives(test, desired, item, depth + 1))
+  return gives(test, desired, isMap(value) ? jsonAtPath(value, key) : undefined, depth + 1)
 }
 
 function assignedValue({ fixed }: Assignment, node: ValueNode): JsonValue | undefined {
@@ -58,16 +58,16 @@ function assignedValue({ fixed }: Assignment, node: ValueNode): JsonValue | unde
 }
 
 /** Whether a condition can have the wanted outcome as things are. What the analysis cannot tell can have both. */
-export function mayBe(assignment: Assignment, condition: Condition, wanted = true): boolean {
-  if (condition.is === 'unknown' || condition.is === 'capability') return true
-  if (condition.is === 'not') return mayBe(assignment, condition.of, !wanted)
+export function mayBe(assignment: Assignment, condition: Condition, desired = true): boolean {
+  if (condition.type === 'unknown' || condition.type === 'capability') return true
+  if (condition.type === 'not') return mayBe(assignment, condition.of, !desired)
   if ('of' in condition) {
-    const test = (one: Condition) => mayBe(assignment, one, wanted)
-    return (condition.is === 'and') === wanted ? condition.of.every(test) : condition.of.some(test)
+    const test = (one: Condition) => mayBe(assignment, one, desired)
+    return (condition.type === 'and') === desired ? condition.of.every(test) : condition.of.some(test)
   }
   const nodes = nodesAt(assignment.root, condition.path)
-  if (nodes.length === 0) return !wanted
-  return nodes.some((node) => gives(condition, wanted, assignedValue(assignment, node), node.path.length))
+  if (nodes.length === 0) return !desired
+  return nodes.some((node) => gives(condition, desired, assignedValue(assignment, node), node.path.length))
 }
 
 /** Runs `change`, and undoes it if it fails. */
@@ -99,24 +99,24 @@ function fix(assignment: Assignment, node: ValueNode, setting: Setting | undefin
   })
 }
 
-function satisfyTest(assignment: Assignment, test: Test, wanted: boolean): boolean {
+function satisfyTest(assignment: Assignment, test: Test, desired: boolean): boolean {
   const nodes = nodesAt(assignment.root, test.path)
-  if (nodes.length === 0) return !wanted
+  if (nodes.length === 0) return !desired
   return nodes.some((node) => {
-    const works = (value: JsonValue | undefined) => gives(test, wanted, value, node.path.length)
+    const works = (value: JsonValue | undefined) => gives(test, desired, value, node.path.length)
     if (works(assignedValue(assignment, node))) return assignment.fixed.has(node) || fix(assignment, node, undefined)
     return choicesOf(node).some((setting) => works(setting.value) && fix(assignment, node, setting))
   })
 }
 
-function satisfy(assignment: Assignment, condition: Condition, wanted: boolean): boolean {
-  if (condition.is === 'unknown' || condition.is === 'capability') return true
-  if (condition.is === 'not') return satisfy(assignment, condition.of, !wanted)
-  if (!('of' in condition)) return satisfyTest(assignment, condition, wanted)
-  const achieve = (one: Condition) => satisfy(assignment, one, wanted)
-  if ((condition.is === 'and') === wanted) return attempt(assignment, () => condition.of.every(achieve))
-  const known = condition.of.filter((one) => one.is !== 'unknown')
-  const holding = known.find((one) => mayBe(assignment, one, wanted))
+function satisfy(assignment: Assignment, condition: Condition, desired: boolean): boolean {
+  if (condition.type === 'unknown' || condition.type === 'capability') return true
+  if (condition.type === 'not') return satisfy(assignment, condition.of, !desired)
+  if (!('of' in condition)) return satisfyTest(assignment, condition, desired)
+  const achieve = (one: Condition) => satisfy(assignment, one, desired)
+  if ((condition.type === 'and') === desired) return attempt(assignment, () => condition.of.every(achieve))
+  const known = condition.of.filter((one) => one.type !== 'unknown')
+  const holding = known.find((one) => mayBe(assignment, one, desired))
   return (holding !== undefined && achieve(holding)) || known.some(achieve) || known.length < condition.of.length
 }
 

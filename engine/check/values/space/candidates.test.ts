@@ -40,7 +40,7 @@ test('a switch comes with the values that it requires and the APIs that it asks 
       '{{ if and .Values.enabled (.Capabilities.APIVersions.Has "example.com/v1") }}data: {a: {{ required "token" .Values.token }} }{{ end }}',
     ),
   )
-  expect(systematic.map((one) => renderer.render(one).refusal).filter(Boolean)).toEqual([])
+  expect(systematic.map((one) => renderer.render(one).rejection).filter(Boolean)).toEqual([])
   expect(systematic[0]!.apiVersions).toEqual(['example.com/v1'])
   expect(unreached).toBe(0)
 })

@@ -105,7 +105,7 @@ function fillsOf(node: ValueNode): readonly Setting[] {
   const examples = isShapeEnough
     ? []
     : node.examples.map(withOneBudget).filter((one) => !hasGaps(one) && agrees(node, one))
-  const isCopied = [node, node.children.get(ANY)].some((one) => one?.uses.some(({ usage }) => usage.is === 'whole'))
+  const isCopied = [node, node.children.get(ANY)].some((one) => one?.uses.some(({ usage }) => usage.type === 'whole'))
   const partial = isCopied ? [] : [assembled(node, id, 'minimal'), ...(volumes ? [] : [itemPerField(node, id)])]
   return [
     ...examples.slice(0, 1).map((one) => settingOf(node, one, 'chart')),
@@ -122,7 +122,7 @@ const rivalOf = (node: ValueNode): ValueNode | undefined => sibling(node, own(EX
 /** Removes a default, if the templates test for it wherever they use it. */
 function removalOf(node: ValueNode): readonly Setting[] {
   const { current, uses } = node
-  const isTested = uses.some(({ usage }) => usage.is === 'tested') && uses.some(isOutput)
+  const isTested = uses.some(({ usage }) => usage.type === 'tested') && uses.some(isOutput)
   if (!isTested || !isOptional(node) || typeof current === 'number') return []
   if (isMap(current) && settableBelow(node).some((one) => one.uses.length > 0 || isSwitchName(one))) return []
   const empty = isList(current) ? [] : typeof current === 'string' ? '' : null
@@ -177,12 +177,12 @@ const NEEDS_LOAD_BALANCER =
 export function needsOf(node: ValueNode, value: JsonValue): readonly Condition[] {
   if (!isSet(value)) return []
   const volumes = isMounts(node) ? volumesOf(node) : undefined
-  if (volumes) return [{ is: 'truthy', path: volumes.path }]
+  if (volumes) return [{ type: 'truthy', path: volumes.path }]
   const rival = rivalOf(node)
-  if (rival) return [{ is: 'not', of: { is: 'truthy', path: rival.path } }]
+  if (rival) return [{ type: 'not', of: { type: 'truthy', path: rival.path } }]
   const type = sibling(node, 'type') ?? (node.parent && sibling(node.parent, 'type'))
   const isExposing = [nameOf(node), fieldOf(node).name].some((name) => NEEDS_LOAD_BALANCER.test(name))
   if (!type || !isExposing || !SERVICE_TYPES.some((one) => one === type.current)) return []
   const types = /nodePort/i.test(node.path.join()) ? ['LoadBalancer', 'NodePort'] : ['LoadBalancer']
-  return [{ is: 'or', of: types.map((one) => ({ is: 'equal', path: type.path, value: one })) }]
+  return [{ type: 'or', of: types.map((one) => ({ type: 'equal', path: type.path, value: one })) }]
 }

@@ -35,7 +35,7 @@ const WELL_KNOWN =
 
 /** A template with the wrong indentation writes to the wrong field. A value that suits that field would hide the bug. */
 function isMisplaced(node: ValueNode, expected: Expected): boolean {
-  if (!isCollection(expected) || !node.uses.some(({ usage }) => usage.is === 'whole')) return false
+  if (!isCollection(expected) || !node.uses.some(({ usage }) => usage.type === 'whole')) return false
   if (isList(node.current) && expected.fields.length > 0) return true
   const shapes = WELL_KNOWN.test(nameOf(node)) ? shapesFor(nameOf(node), node.id) : []
   const usual = shapes.filter((form) => fitsDefault(node, form))
@@ -54,7 +54,7 @@ export const fieldOf: (node: ValueNode) => Field = memoize((node: ValueNode): Fi
 })
 
 const copiedInto = (node: ValueNode | undefined): Expected | undefined =>
-  node?.uses.some(({ usage }) => usage.is === 'whole') ? fieldOf(node).expected : undefined
+  node?.uses.some(({ usage }) => usage.type === 'whole') ? fieldOf(node).expected : undefined
 
 const isCollection = (expected: Expected | undefined): boolean =>
   expected?.types.some((type) => type === 'array' || type === 'object') ?? false
@@ -77,7 +77,7 @@ function fitsField(node: ValueNode, value: JsonValue): boolean {
 }
 
 function fitsUses(node: ValueNode, value: JsonValue): boolean {
-  const has = (kind: string) => node.uses.some(({ usage }) => usage.is === kind)
+  const has = (kind: string) => node.uses.some(({ usage }) => usage.type === kind)
   if (isScalar(value)) {
     if (node.children.size > 0 || has('ranged') || passesThrough(node, TAKES_LIST)) return false
     return typeof value === 'string'
@@ -159,7 +159,7 @@ export const withOneBudget = (value: JsonValue): JsonValue =>
 
 /** A loop over a missing list renders, but leaves the key before it empty. */
 function isDispensable(node: ValueNode): boolean {
-  const kinds = node.uses.map(({ usage }) => usage.is)
+  const kinds = node.uses.map(({ usage }) => usage.type)
   return isOptional(node) && (kinds.includes('tested') || !kinds.includes('ranged'))
 }
 
@@ -168,7 +168,7 @@ export function assembled(node: ValueNode, id: number, detail: Detail): JsonValu
   const item = node.children.get(ANY)
   if (node.path.filter((key) => key === ANY).length > MAX_LOOPS || node.path.length > MAX_PATH) return undefined
   if (item) {
-    const isKeyed = node.uses.some(({ usage }) => usage.is === 'ranged' && usage.hasKey)
+    const isKeyed = node.uses.some(({ usage }) => usage.type === 'ranged' && usage.hasKey)
     const model = [node.current, ...node.examples].find((one) => isList(one) || isMap(one))
     const items = itemIds(id).map((one, index) => {
       const forms = formsOf(item, one, detail)
@@ -202,11 +202,11 @@ export function itemPerField(node: ValueNode, id: number): JsonValue | undefined
 /** The strings and numbers that templates compare the value with. */
 export const comparedWith = ({ uses }: ValueNode): readonly JsonValue[] =>
   uses
-    .flatMap(({ usage }) => (usage.is === 'compared' ? usage.literals : []))
+    .flatMap(({ usage }) => (usage.type === 'compared' ? usage.literals : []))
     .filter((one) => one !== null && isScalar(one))
 
 const isOnlyTested = ({ uses }: ValueNode): boolean =>
-  uses.length > 0 && uses.every(({ usage }) => usage.is === 'tested')
+  uses.length > 0 && uses.every(({ usage }) => usage.type === 'tested')
 
 const isSwitch = (node: ValueNode): boolean =>
   isSwitchName(node) || (isOnlyTested(node) && node.current === undefined && node.examples.length === 0)
@@ -219,7 +219,7 @@ function guesses(node: ValueNode, id: number): readonly JsonValue[] {
   const words = [`extra-${id}a`, `extra-${id}b`]
   const isFreeForm = isOnlyTested(node) || (expected !== undefined && !isCollection(expected))
   const collections = isFreeForm || passesThrough(node, TAKES_LIST) ? [words, keyed(id, words)] : []
-  const isPrinted = node.uses.every(({ usage }) => usage.is !== 'whole')
+  const isPrinted = node.uses.every(({ usage }) => usage.type !== 'whole')
   const isBlock = passesThrough(node, /^n?indent$/)
   if (isBlock && !isFreeForm) return collections
   const scalars = isPrinted || isFreeForm ? [`extra-${id}`, 1, '30s'] : []
@@ -239,7 +239,7 @@ export function formsOf(node: ValueNode, id: number, detail: Detail): readonly J
   const isMerged = name === 'spec' || (name === ANY && !isItem && isCollection(expected))
   const typed = isMerged ? [] : [ofType(expected, name, id)].filter((one) => one !== undefined)
   const built = [assembled(node, id, detail)].filter((one) => one !== undefined)
-  const isCopied = node.uses.some(({ usage }) => usage.is === 'whole')
+  const isCopied = node.uses.some(({ usage }) => usage.type === 'whole')
   const enums = node.schemas.flatMap((schema) => itemsOf(schema.enum)).filter(isSet)
   const tiers = [
     isSwitch(node) ? [true] : [],

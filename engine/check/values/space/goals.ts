@@ -42,8 +42,8 @@ const ESSENTIAL = /^(hosts?|hostnames?|paths|parentRefs|minAvailable|values)$/
 
 /** A route without hosts, or a field that is written empty, fails through the user's omission. */
 function isObligatory(node: ValueNode, use: ValueUse): boolean {
-  if (use.usage.is === 'required') return true
-  const isWritten = use.usage.is === 'printed' && use.target !== undefined && use.path.length === node.path.length
+  if (use.usage.type === 'required') return true
+  const isWritten = use.usage.type === 'printed' && use.target !== undefined && use.path.length === node.path.length
   return ESSENTIAL.test(nameOf(node)) || (isWritten && node.current !== undefined && !toleratesMissing(use, node.path))
 }
 
@@ -51,7 +51,8 @@ function obligationsOf(node: ValueNode, root: ValueNode): readonly Goal[] {
   if (isSet(node.current) || node.current === false || node.current === 0) return []
   const setting = choicesOf(node).find(({ value }) => isSet(value))
   const defaults = newAssignment(root)
-  const isNew = ({ guards, usage }: ValueUse) => usage.is === 'required' || !guards.every((one) => mayBe(defaults, one))
+  const isNew = ({ guards, usage }: ValueUse) =>
+    usage.type === 'required' || !guards.every((one) => mayBe(defaults, one))
   const uses = setting ? usesBelow(node).filter((use) => isObligatory(node, use) && isNew(use)) : []
   return uses.map(({ guards }) => ({ guards, node, setting: setting! }))
 }

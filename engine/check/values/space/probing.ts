@@ -35,24 +35,24 @@ export function probe(
   const failing: (readonly Setting[])[] = []
   let renders = 0
   /** Why nothing is rendered, or undefined. */
-  const obstacleOf = (settings: readonly Setting[]): string | undefined => {
+  const renderErrorOf = (settings: readonly Setting[]): string | undefined => {
     renders++
-    const { refusal, manifests, findings, missedApiVersions } = renderer.render(candidateOf(space, settings))
+    const { rejection, manifests, findings, missedApiVersions } = renderer.render(candidateOf(space, settings))
     const missed = missedApiVersions.filter((one) => !PLATFORM_API.test(one) && !apiVersions.includes(one))
     apiVersions.push(...new Set(missed))
-    if (missed.length > 0 && renders < MAX_RENDERS) return obstacleOf(settings)
+    if (missed.length > 0 && renders < MAX_RENDERS) return renderErrorOf(settings)
     const error = manifests.length === 0 ? findings.find(({ severity }) => severity === 'error') : undefined
     // The line of a YAML error moves with other settings.
-    return refusal === undefined ? error?.message.replace(/line \d+.*/s, '') : REFUSED + refusal
+    return rejection === undefined ? error?.message.replace(/line \d+.*/s, '') : REFUSED + rejection
   }
-  if (obstacleOf([]) !== undefined) return { space, failing }
+  if (renderErrorOf([]) !== undefined) return { space, failing }
   for (const pack of packsOf(space)) {
     let settings = pack.filter((one) => !masking.has(one))
     while (renders < MAX_RENDERS && settings.length > 0) {
-      const obstacle = obstacleOf(settings)
-      if (obstacle === undefined) break
-      const length = firstBad(0, settings.length, (count) => obstacleOf(settings.slice(0, count)) === obstacle)
-      if (!obstacle.startsWith(REFUSED)) failing.push(settings.slice(0, length))
+      const renderError = renderErrorOf(settings)
+      if (renderError === undefined) break
+      const length = firstBad(0, settings.length, (count) => renderErrorOf(settings.slice(0, count)) === renderError)
+      if (!renderError.startsWith(REFUSED)) failing.push(settings.slice(0, length))
       masking.add(settings[length - 1]!)
       settings = settings.toSpliced(length - 1, 1)
     }

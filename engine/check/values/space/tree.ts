@@ -43,22 +43,22 @@ export const usesBelow = (node: ValueNode): readonly ValueUse[] => [
   ...[...node.children.values()].flatMap(usesBelow),
 ]
 
-export const isOutput = ({ usage }: ValueUse): boolean => usage.is === 'printed' || usage.is === 'whole'
+export const isOutput = ({ usage }: ValueUse): boolean => usage.type === 'printed' || usage.type === 'whole'
 
 function asksFor(condition: Condition, path: ValuePath): boolean {
-  if (condition.is === 'and' || condition.is === 'or') return condition.of.some((one) => asksFor(one, path))
-  if (condition.is === 'not') return condition.of.is === 'not' && asksFor(condition.of.of, path)
-  if (condition.is !== 'truthy' && condition.is !== 'equal') return false
+  if (condition.type === 'and' || condition.type === 'or') return condition.of.some((one) => asksFor(one, path))
+  if (condition.type === 'not') return condition.of.type === 'not' && asksFor(condition.of.of, path)
+  if (condition.type !== 'truthy' && condition.type !== 'equal') return false
   return path.every((key, index) => key === condition.path[index] || condition.path[index] === ANY)
 }
 
 /** Whether a template copes if the value at `path`, which is that of the use or above it, is missing. */
 export const toleratesMissing = ({ usage, guards, functions, path: read }: ValueUse, path: ValuePath): boolean =>
   (read.length === path.length &&
-    usage.is !== 'required' &&
-    usage.is !== 'printed' &&
-    usage.is !== 'whole' &&
-    usage.is !== 'compared') ||
+    usage.type !== 'required' &&
+    usage.type !== 'printed' &&
+    usage.type !== 'whole' &&
+    usage.type !== 'compared') ||
   functions.some((name) => name === 'default' || name === 'coalesce') ||
   guards.some((guard) => asksFor(guard, path))
 

@@ -5,11 +5,11 @@ import { memoize } from '../../../std/cache.ts'
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import type { ParsedChart } from '../../sources/chart-cache.ts'
 import { analyzeChart } from '../uses/uses.ts'
-import { type ReadNode, readTreeOf, type Tops, topsOf } from './read-tree.ts'
+import { type ReadNode, readTreeOf, type TopLevelKeys, topLevelKeysOf } from './read-tree.ts'
 
 export interface ChartReads {
   readonly root: ReadNode
-  readonly tops: Tops
+  readonly topLevelKeys: TopLevelKeys
   /** Words that follow `.Values` in a text. The text may be a fragment that the analysis cannot parse. */
   readonly mentioned: ReadonlySet<string>
 }
@@ -42,16 +42,16 @@ const mentionsIn = (text: string): readonly string[] =>
 
 function readsWith({ chart, absent }: ParsedChart, given: readonly string[]): ChartReads {
   const { uses, scopes, isComplete, quotedTemplates, hasOtherTplScope, usesInTexts } = analyzeChart(chart)
-  const tops = topsOf(scopes.map(({ prefix }) => prefix))
+  const topLevelKeys = topLevelKeysOf(scopes.map(({ prefix }) => prefix))
   const texts = [...new Set([...ownTemplatesOf(chart, hasOtherTplScope), ...quotedTemplates, ...given])]
   const embedded = usesInTexts(texts)
   // In the templates of another program, such as Alertmanager, `.` is not the scope of the chart.
   const namesTop = texts.some((text) => /\.Values(?![.\w])/.test(text))
-  const inTexts = (embedded ?? []).filter(({ path }) => namesTop || !tops.has(path))
+  const inTexts = (embedded ?? []).filter(({ path }) => namesTop || !topLevelKeys.has(path))
   const missing = scopes.filter((scope) => absent.has(scope.chart.raw)).map(({ prefix }) => prefix)
   const isKnown = isComplete && embedded && !quotedTemplates.some((text) => COMPUTED_KEY.test(text))
-  const root = readTreeOf([...uses, ...inTexts], isKnown ? missing : [[]], tops)
-  return { root, tops, mentioned: new Set(texts.flatMap(mentionsIn)) }
+  const root = readTreeOf([...uses, ...inTexts], isKnown ? missing : [[]], topLevelKeys)
+  return { root, topLevelKeys, mentioned: new Set(texts.flatMap(mentionsIn)) }
 }
 
 const readsWithDefaults = memoize((parsed: ParsedChart): ChartReads => readsWith(parsed, []))

@@ -20,32 +20,36 @@ function nodeAt(root: ReadNode, path: ValuePath): ReadNode {
 const idOf = (path: readonly unknown[]): string => path.join('\n')
 
 /** The keys under which subcharts have their values, and the empty path of the chart itself. */
-export interface Tops {
+export interface TopLevelKeys {
   readonly has: (path: readonly unknown[]) => boolean
 }
 
-export function topsOf(prefixes: readonly ValuePath[]): Tops {
+export function topLevelKeysOf(prefixes: readonly ValuePath[]): TopLevelKeys {
   const ids = new Set(prefixes.map(idOf))
   return { has: (path) => ids.has(idOf(path)) }
 }
 
 /** Helm copies `global` into the values of every subchart. */
-function withSharedGlobal(path: ValuePath, tops: Tops): ValuePath {
+function withSharedGlobal(path: ValuePath, topLevelKeys: TopLevelKeys): ValuePath {
   const index = path.indexOf('global')
-  return index > 0 && tops.has(path.slice(0, index)) ? path.slice(index) : path
+  return index > 0 && topLevelKeys.has(path.slice(0, index)) ? path.slice(index) : path
 }
 
 /** @param unknown Paths below which anything may be read. */
-export function readTreeOf(uses: readonly ValueUse[], unknown: readonly ValuePath[], tops: Tops): ReadNode {
+export function readTreeOf(
+  uses: readonly ValueUse[],
+  unknown: readonly ValuePath[],
+  topLevelKeys: TopLevelKeys,
+): ReadNode {
   const root = newNode()
   const markWhole = (path: ValuePath): void => {
-    nodeAt(root, withSharedGlobal(path, tops)).isWhole = true
-    if (tops.has(path)) nodeAt(root, ['global']).isWhole = true
+    nodeAt(root, withSharedGlobal(path, topLevelKeys)).isWhole = true
+    if (topLevelKeys.has(path)) nodeAt(root, ['global']).isWhole = true
   }
   for (const { path, usage, functions } of uses) {
-    const seesEachKey = usage.is === 'ranged' || functions.at(-1) === 'len'
-    if (usage.is === 'whole' || usage.is === 'printed') markWhole(path)
-    else nodeAt(root, withSharedGlobal(seesEachKey ? [...path, ANY] : path, tops))
+    const seesEachKey = usage.type === 'ranged' || functions.at(-1) === 'len'
+    if (usage.type === 'whole' || usage.type === 'printed') markWhole(path)
+    else nodeAt(root, withSharedGlobal(seesEachKey ? [...path, ANY] : path, topLevelKeys))
   }
   for (const path of unknown) markWhole(path)
   return root

@@ -74,7 +74,7 @@ function unreadIn(
     )
   return Object.entries(value).flatMap(([key, item]) => {
     const [at, inner] = [[...path, key], levelBelow(level, key)]
-    const found = below(key === 'global' && reads.tops.has(path) ? [reads.root] : nodes, key)
+    const found = below(key === 'global' && reads.topLevelKeys.has(path) ? [reads.root] : nodes, key)
     if (found.length > 0) return unreadIn(reads, found, inner, item, at)
     const defaults = inner.defaults.filter((one) => one !== undefined)
     const isIntended = item === null || NOT_A_VALUE.test(key) || reads.mentioned.has(key) || isRequired(level, key)
@@ -88,7 +88,7 @@ function unreadInLayer(parsed: ParsedChart, reads: ChartReads, layer: GivenLayer
   if (layer.origin !== 'defaults' && reads.root.isWhole) return nearMissesIn(parsed, value)
   if (layer.origin !== 'defaults') return unreadIn(reads, [reads.root], top, value, [])
   const found = unreadIn(reads, [reads.root], { ...top, defaults: [] }, value, [])
-  return found.filter(({ path }) => path.length > 1 && reads.tops.has(path.slice(0, 1)))
+  return found.filter(({ path }) => path.length > 1 && reads.topLevelKeys.has(path.slice(0, 1)))
 }
 
 /** All that can be told if the chart passes on its values as a whole. */

@@ -4,28 +4,28 @@ import type { Condition } from './use.ts'
 /** A boolean if the outcome is the same for all values. */
 export type Truth = Condition | boolean
 
-export const UNKNOWN: Condition = { is: 'unknown' }
+export const UNKNOWN: Condition = { type: 'unknown' }
 
 /** Variables let a template double a condition in each action. */
 const MAX_SIZE = 80
 
 const sizeOf = (condition: Condition): number => {
-  if (condition.is === 'not') return 1 + sizeOf(condition.of)
+  if (condition.type === 'not') return 1 + sizeOf(condition.of)
   return 'of' in condition ? condition.of.reduce((sum, one) => sum + sizeOf(one), 1) : 1
 }
 
 export function not(truth: Truth): Truth {
   if (typeof truth === 'boolean') return !truth
-  if (truth.is === 'unknown') return truth
-  return truth.is === 'not' ? truth.of : { is: 'not', of: truth }
+  if (truth.type === 'unknown') return truth
+  return truth.type === 'not' ? truth.of : { type: 'not', of: truth }
 }
 
-function combined(is: 'and' | 'or', truths: readonly Truth[]): Truth {
-  if (truths.includes(is === 'or')) return is === 'or'
-  const parts = truths.flatMap((one) => (typeof one === 'boolean' ? [] : one.is === is ? one.of : [one]))
+function combined(type: 'and' | 'or', truths: readonly Truth[]): Truth {
+  if (truths.includes(type === 'or')) return type === 'or'
+  const parts = truths.flatMap((one) => (typeof one === 'boolean' ? [] : one.type === type ? one.of : [one]))
   const of = [...new Set(parts)]
-  if (of.length <= 1) return of[0] ?? is === 'and'
-  return of.length > MAX_SIZE || sizeOf({ is, of }) > MAX_SIZE ? UNKNOWN : { is, of }
+  if (of.length <= 1) return of[0] ?? type === 'and'
+  return of.length > MAX_SIZE || sizeOf({ type, of }) > MAX_SIZE ? UNKNOWN : { type, of }
 }
 
 export const and = (truths: readonly Truth[]): Truth => combined('and', truths)
@@ -36,4 +36,4 @@ export const undecided = (truth: Truth): Condition => (typeof truth === 'boolean
 
 /** The guards that state a condition. */
 export const guardsOf = (truth: Truth): readonly Condition[] =>
-  typeof truth === 'boolean' ? [] : truth.is === 'and' ? truth.of : [truth]
+  typeof truth === 'boolean' ? [] : truth.type === 'and' ? truth.of : [truth]

@@ -36,7 +36,7 @@ import {
 const computed: Model = (analysis, args, name) => {
   const references = args.flatMap(({ options }) => referencesIn(analysis, options))
   const pieces = references.map((one): Option => ({ ...withFunctions(one, [name]), isConverted: true }))
-  return pieces.length === 0 ? OPAQUE : termOf({ is: 'text', pieces: [...pieces, { is: 'opaque' }] })
+  return pieces.length === 0 ? OPAQUE : termOf({ type: 'text', pieces: [...pieces, { type: 'opaque' }] })
 }
 
 const named = (term: Term, name: string): Term => ({
@@ -44,7 +44,7 @@ const named = (term: Term, name: string): Term => ({
   options: term.options.map((one) => ('functions' in one ? withFunctions(one, [name]) : one)),
 })
 
-const isBlank = (option: Option): boolean => option.is === 'literal' && String(option.value).trim() === ''
+const isBlank = (option: Option): boolean => option.type === 'literal' && String(option.value).trim() === ''
 
 const CONVERSIONS: Readonly<Record<string, (text: string) => string>> = {
   toString: (text: string) => text,
@@ -57,13 +57,14 @@ const CONVERSIONS: Readonly<Record<string, (text: string) => string>> = {
 export function converted(analysis: Analysis, term: Term, name: string): Term {
   const convert = (option: Option, isPiece: boolean): readonly Option[] => {
     spend(analysis.steps)
-    if (option.is === 'reference') return [{ ...withFunctions(option, [name]), isConverted: true }]
-    if (option.is === 'serialized') return [withFunctions(option, [name])]
-    if (option.is === 'text' && !isPiece)
+    if (option.type === 'reference') return [{ ...withFunctions(option, [name]), isConverted: true }]
+    if (option.type === 'serialized') return [withFunctions(option, [name])]
+    if (option.type === 'text' && !isPiece)
       return [{ ...option, pieces: option.pieces.flatMap((piece) => convert(piece, true)) }]
     const fold = own(CONVERSIONS, name)
-    if (option.is === 'literal' && fold && option.value !== null) return [{ ...option, value: fold(`${option.value}`) }]
-    if (option.is === 'literal' && isPiece && isBlank(option)) return [option]
+    if (option.type === 'literal' && fold && option.value !== null)
+      return [{ ...option, value: fold(`${option.value}`) }]
+    if (option.type === 'literal' && isPiece && isBlank(option)) return [option]
     return computed(analysis, [termOf(option)], name).options
   }
   return { options: term.options.flatMap((option) => convert(option, false)) }
@@ -73,12 +74,12 @@ const conversion: Model = (analysis, [term = NIL], name) => converted(analysis, 
 
 const deserialize: Model = (analysis, [term = NIL]) => {
   const restore = (option: Option): readonly Term[] => {
-    if (option.is !== 'serialized') return isBlank(option) ? [] : [consume(analysis, [option])]
+    if (option.type !== 'serialized') return isBlank(option) ? [] : [consume(analysis, [option])]
     return [{ options: option.of.options.map((one) => withConditions(one, option.when)) }]
   }
   const bases = term.options.flatMap((option) => {
-    if (option.is !== 'text') return restore(option)
-    const isPlain = option.pieces.every((one) => one.is === 'serialized' || isBlank(one))
+    if (option.type !== 'text') return restore(option)
+    const isPlain = option.pieces.every((one) => one.type === 'serialized' || isBlank(one))
     return isPlain ? option.pieces.flatMap(restore) : [consume(analysis, [option])]
   })
   return mapOf(analysis.steps.spent, [], bases.length > 0 ? bases : [OPAQUE])
@@ -104,14 +105,14 @@ function isOneOf(analysis: Analysis, term: Term, others: readonly Term[]): Truth
   const literals = literalsIn(others)
   if (!literals && others.length === 1 && literalOf(term) !== undefined) return isOneOf(analysis, others[0]!, [term])
   for (const one of literals ? [term] : [term, ...others])
-    touch(analysis, one, { is: 'compared', literals: literals ?? [] })
+    touch(analysis, one, { type: 'compared', literals: literals ?? [] })
   spend(analysis.steps, others.length * term.options.length)
   return literals ? or(literals.map((value) => equals(analysis, term, value))) : UNKNOWN
 }
 
 const ordering: Model = (analysis, args, name) => {
   const literals = args.flatMap((term) => literalOf(term) ?? [])
-  for (const term of args) touch(analysis, named(term, name), { is: 'compared', literals })
+  for (const term of args) touch(analysis, named(term, name), { type: 'compared', literals })
   const [left = NIL, right = NIL] = args
   const isPositive = literalOf(right) === (name === 'gt' ? 0 : name === 'ge' ? 1 : Number.NaN)
   return booleanOf(isPositive ? undecided(truthOf(analysis, left)) : UNKNOWN)
@@ -125,7 +126,7 @@ const has: Model = (analysis, args, name) => {
 /** `contains "NodePort" .Values.service.type` is a common way to compare. Other strings can match too. */
 const matching: Model = (analysis, args, name) => {
   const [word, text] = [literalOf(args[0] ?? NIL), args[1] ?? NIL]
-  const isComparison = typeof word === 'string' && /^\w+$/.test(word) && onlyOption(text)?.is === 'reference'
+  const isComparison = typeof word === 'string' && /^\w+$/.test(word) && onlyOption(text)?.type === 'reference'
   if (!isComparison) return computed(analysis, args, name)
   consume(analysis, computed(analysis, args, name).options)
   return booleanOf(undecided(isOneOf(analysis, text, [literal(word)])))
@@ -145,7 +146,7 @@ const MAX_FOLDED_OPTIONS = 8
 function choicesOf(args: readonly Term[]): readonly (readonly string[])[] | undefined {
   let choices: readonly (readonly string[])[] = [[]]
   for (const { options } of args) {
-    const texts = options.flatMap((one) => (one.is === 'literal' && typeof one.value === 'string' ? [one.value] : []))
+    const texts = options.flatMap((one) => (one.type === 'literal' && typeof one.value === 'string' ? [one.value] : []))
     if (texts.length < options.length) return undefined
     choices = choices.flatMap((before) => [...new Set(texts)].map((text) => [...before, text]))
     const isLong = choices.some((one) => one.length > MAX_FOLDED_OPTIONS || one.join('').length > MAX_FOLDED_LENGTH)
@@ -167,7 +168,7 @@ const onItems =
   (exact: (items: readonly Term[]) => Term, otherwise: Model): Model =>
   (analysis, args, name) => {
     const list = onlyOption(args[0] ?? NIL)
-    if (list?.is !== 'list' || !list.isExact) return otherwise(analysis, args, name)
+    if (list?.type !== 'list' || !list.isExact) return otherwise(analysis, args, name)
     spend(analysis.steps, list.items.length)
     return exact(list.items)
   }
@@ -233,7 +234,7 @@ const MODELS: Readonly<Record<string, Model>> = {
   },
   required: (analysis, [message = NIL, term = NIL]) => {
     consume(analysis, message.options)
-    touch(analysis, term, { is: 'required' })
+    touch(analysis, term, { type: 'required' })
     return term
   },
   fail: (analysis, [message = NIL], name) => consume(analysis, computed(analysis, [message], name).options),
@@ -250,7 +251,7 @@ const MODELS: Readonly<Record<string, Model>> = {
 
 export function applyFunction(analysis: Analysis, name: string, args: readonly Term[]): Term {
   for (const { options } of args) spend(analysis.steps, options.length)
-  if (SERIALIZER.test(name)) return termOf({ is: 'serialized', of: args[0] ?? NIL, functions: [name] })
+  if (SERIALIZER.test(name)) return termOf({ type: 'serialized', of: args[0] ?? NIL, functions: [name] })
   const plain = name.replace(/^must(.)/, (_, first: string) => first.toLowerCase())
   return (own(MODELS, plain) ?? computed)(analysis, args, plain)
 }

@@ -54,7 +54,7 @@ interface Variable {
   term: Term
   /** The number of guards at its declaration. */
   readonly guardCount: number
-  readonly born: number
+  readonly createdAtStep: number
 }
 
 /** One run of a template. */
@@ -99,7 +99,7 @@ function variableOf({ analysis, variables }: Frame, name: string): Variable | un
 function bind(frame: Frame, name: string, term: Term, assigns: boolean): void {
   const { guards, steps, writes } = frame.analysis
   const variable = assigns ? variableOf(frame, name) : undefined
-  if (!variable) return void frame.variables.push({ name, term, guardCount: guards.length, born: steps.spent })
+  if (!variable) return void frame.variables.push({ name, term, guardCount: guards.length, createdAtStep: steps.spent })
   const truth = and([...guards.slice(variable.guardCount), !frame.hasJumped || UNKNOWN])
   spend(steps, term.options.length + variable.term.options.length)
   if (truth === true) variable.term = term
@@ -109,10 +109,10 @@ function bind(frame: Frame, name: string, term: Term, assigns: boolean): void {
     variable.term = { ...union([only(truth, term), only(not(truth), variable.term)]), truth: undecided(isSet) }
   }
   const widen = (): void => {
-    if (variable.term.options.some(({ is }) => is === 'literal' || is === 'list'))
+    if (variable.term.options.some(({ type }) => type === 'literal' || type === 'list'))
       variable.term = { ...variable.term, ...union([variable.term, OPAQUE]) }
   }
-  writes.push({ born: variable.born, term, widen })
+  writes.push({ createdAtStep: variable.createdAtStep, term, widen })
 }
 
 /** A recursive template is followed this many times. Then everything that it is given counts as read. */
@@ -121,8 +121,8 @@ const MAX_RECURSION = 2
 function include(analysis: Analysis, name: Term, data: Term): Term {
   consume(analysis, name.options)
   const results = name.options.map((option) => {
-    const definition = option.is === 'literal' ? analysis.definitions.get(String(option.value)) : undefined
-    if (!definition) return option.is === 'literal' && !analysis.lacksTemplates ? OPAQUE : release(analysis, data)
+    const definition = option.type === 'literal' ? analysis.definitions.get(String(option.value)) : undefined
+    if (!definition) return option.type === 'literal' && !analysis.lacksTemplates ? OPAQUE : release(analysis, data)
     const isTooDeep = analysis.calls.filter((one) => one === definition.name).length >= MAX_RECURSION
     return isTooDeep ? release(analysis, data, true) : run(analysis, definition, data)
   })
@@ -165,11 +165,11 @@ function callFunction(frame: Frame, name: string, lazyArgs: readonly (() => Term
 }
 
 function callMethod(analysis: Analysis, receiver: Term, name: string, args: readonly Term[]): Term {
-  const [first, argument] = [receiver.options.find(({ is }) => is !== 'literal'), literalOf(args[0] ?? OPAQUE)]
-  if (first?.is === 'apiVersions' && typeof argument === 'string')
-    return booleanOf({ is: 'capability', apiVersion: argument })
+  const [first, argument] = [receiver.options.find(({ type }) => type !== 'literal'), literalOf(args[0] ?? OPAQUE)]
+  if (first?.type === 'apiVersions' && typeof argument === 'string')
+    return booleanOf({ type: 'capability', apiVersion: argument })
   const files = onlyOption(receiver)
-  const file = files?.is === 'files' && name === 'Get' ? own(files.files, String(argument)) : undefined
+  const file = files?.type === 'files' && name === 'Get' ? own(files.files, String(argument)) : undefined
   if (file !== undefined) return literal(file)
   return applyFunction(analysis, name, [select(analysis, receiver, name), ...args])
 }
@@ -230,11 +230,11 @@ function write(frame: Frame, { options }: Term, outer?: Target): void {
   if (frame.hasJumped) guards.push(UNKNOWN)
   frame.written.push(guards.length === 0 ? { options } : OPAQUE)
   for (const option of options) {
-    const isText = option.is === 'text'
+    const isText = option.type === 'text'
     const conditions = isText && option.when ? [...guards, ...option.when] : guards
     for (const piece of isText ? option.pieces : [option]) {
       spend(frame.analysis.steps)
-      const target = piece.is === 'literal' || piece.is === 'opaque' ? undefined : within(outer, piece.target)
+      const target = piece.type === 'literal' || piece.type === 'opaque' ? undefined : within(outer, piece.target)
       frame.output.push(withConditions(target ? { ...piece, target } : piece, conditions))
     }
   }
@@ -265,7 +265,7 @@ function repeat(analysis: Analysis, body: () => void): void {
     const count = analysis.writes.length
     body()
     spend(analysis.steps, analysis.writes.length - count)
-    return analysis.writes.slice(count).filter(({ born }) => born < start)
+    return analysis.writes.slice(count).filter(({ createdAtStep }) => createdAtStep < start)
   }
   const first = pass()
   if (first.length === 0) return
@@ -342,14 +342,14 @@ function runNodes(frame: Frame, nodes: readonly Node[], dot: Term): void {
 
 /** In a text, `false` and `0` are not empty. */
 const asPiece = (piece: Option): Option =>
-  piece.is === 'literal' && typeof piece.value !== 'string'
+  piece.type === 'literal' && typeof piece.value !== 'string'
     ? { ...piece, value: String(piece.value ?? '<no value>') }
     : piece
 
 /** Returns the output of a template. */
 export function run(analysis: Analysis, { name, source, nodes }: Definition, dot: Term, site?: Site): Term {
   const guardCount = analysis.guards.length
-  const variables = [{ name: '$', term: dot, guardCount, born: analysis.steps.spent }]
+  const variables = [{ name: '$', term: dot, guardCount, createdAtStep: analysis.steps.spent }]
   const empty = { cursor: newCursor(), output: [], written: [], hasJumped: false }
   const frame: Frame = { analysis, source, site, variables, guardCount, ...empty }
   analysis.calls.push(name)
@@ -358,6 +358,6 @@ export function run(analysis: Analysis, { name, source, nodes }: Definition, dot
   const [first, second] = frame.written
   if (!first) return literal('')
   const pieces = frame.output.map(asPiece)
-  const isLiteral = !second && first.options.every(({ is }) => is === 'literal')
-  return isLiteral ? { options: pieces } : termOf({ is: 'text', pieces })
+  const isLiteral = !second && first.options.every(({ type }) => type === 'literal')
+  return isLiteral ? { options: pieces } : termOf({ type: 'text', pieces })
 }

@@ -16,18 +16,18 @@ function put(analysis: Analysis, table: Table, key: Term, value: Term, mayKeepOl
 }
 
 const dict: Model = (analysis, args) => {
-  const table: Table = { fields: new Map(), rest: [], bases: [], born: analysis.steps.spent }
+  const table: Table = { fields: new Map(), rest: [], bases: [], createdAtStep: analysis.steps.spent }
   for (let index = 0; index < args.length; index += 2) put(analysis, table, args[index]!, args[index + 1] ?? NIL, false)
-  return termOf({ is: 'map', table })
+  return termOf({ type: 'map', table })
 }
 
 /** What is stored in the values themselves, or in an unknown map, can be read under another path. */
 function change(analysis: Analysis, map: Term, stored: Term, write: (table: Table) => void): Term {
   for (const option of map.options) {
-    if (option.is === 'map') {
+    if (option.type === 'map') {
       write(option.table)
-      analysis.writes.push({ born: option.table.born, term: stored })
-    } else if (option.is !== 'literal') release(analysis, stored)
+      analysis.writes.push({ createdAtStep: option.table.createdAtStep, term: stored })
+    } else if (option.type !== 'literal') release(analysis, stored)
   }
   return { options: map.options }
 }
@@ -37,7 +37,9 @@ const merge: Model = (analysis, [into = NIL, ...others]) => {
     spend(analysis.steps, table.bases.length)
     table.bases = [...new Set([...table.bases, ...others])]
   })
-  return result.options.every(({ is }) => is === 'map') ? result : mapOf(analysis.steps.spent, [], [into, ...others])
+  return result.options.every(({ type }) => type === 'map')
+    ? result
+    : mapOf(analysis.steps.spent, [], [into, ...others])
 }
 
 const index: Model = (analysis, [term = NIL, ...keys]) => keys.reduce((map, key) => selectBy(analysis, map, key), term)
@@ -62,7 +64,7 @@ export const MAP_FUNCTIONS: Readonly<Record<string, Model>> = {
   },
   hasKey: (analysis, [map = NIL, key = NIL], name) => {
     const { options } = selectBy(analysis, map, key)
-    const tested = options.map((one) => (one.is === 'reference' ? withFunctions(one, [name]) : one))
+    const tested = options.map((one) => (one.type === 'reference' ? withFunctions(one, [name]) : one))
     return booleanOf(undecided(test(analysis, { options: tested })))
   },
   pluck: (analysis, [key = NIL, ...maps]) =>
@@ -81,13 +83,13 @@ export const MAP_FUNCTIONS: Readonly<Record<string, Model>> = {
     return mapOf(analysis.steps.spent, [], [map, NIL])
   },
   deepCopy: (analysis, [term = NIL]) =>
-    term.options.every(({ is }) => is === 'literal') ? term : mapOf(analysis.steps.spent, [], [term]),
+    term.options.every(({ type }) => type === 'literal') ? term : mapOf(analysis.steps.spent, [], [term]),
   keys: (analysis, maps) => {
     for (const map of maps) rangeOver(analysis, map, true)
     for (const { options } of maps)
       consume(
         analysis,
-        options.filter(({ is }) => is === 'text'),
+        options.filter(({ type }) => type === 'text'),
       )
     return OPAQUE
   },

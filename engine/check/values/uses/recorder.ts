@@ -23,7 +23,7 @@ const ANALYSIS_DEPTH: Limit = { what: 'levels of nesting to find the values that
 /** A change to a variable or a map, which the next iteration of a loop can see. */
 export interface Write {
   /** The step at which the variable or map was created. */
-  readonly born: number
+  readonly createdAtStep: number
   readonly term: Term
   /** Makes the changed value less certain. */
   readonly widen?: () => void
@@ -83,7 +83,7 @@ const RECORD_STEPS = 4
 export function record(analysis: Analysis, reference: Reference & Option, usage: Usage): void {
   const { path, site, functions, when = [], target } = reference
   spend(analysis.steps, RECORD_STEPS + path.length)
-  const how = usage.is === 'compared' ? usage.literals.join() : usage.is
+  const how = usage.type === 'compared' ? usage.literals.join() : usage.type
   const key = `${path.join('\n')} ${site.source.name} ${site.at} ${how} ${target?.kind} ${target?.keys.at(-1)}`
   const similar = analysis.uses.get(key) ?? []
   const count = analysis.guards.length + when.length
@@ -122,10 +122,10 @@ const under = (key: string, { options }: Term): readonly Option[] =>
   options.map((option) => ({ ...option, target: { kind: undefined, keys: [key] } }))
 
 function partsOf(option: Option): readonly Option[] {
-  if (option.is === 'text') return option.pieces
-  if (option.is === 'serialized') return option.of.options
-  if (option.is === 'list') return option.items.flatMap((item) => under(ANY, item))
-  if (option.is !== 'map') return []
+  if (option.type === 'text') return option.pieces
+  if (option.type === 'serialized') return option.of.options
+  if (option.type === 'list') return option.items.flatMap((item) => under(ANY, item))
+  if (option.type !== 'map') return []
   const { fields, rest, bases } = option.table
   return [
     ...[...fields].flatMap(([key, term]) => under(key, term)),
@@ -142,12 +142,12 @@ export function referencesIn(
 ): readonly (Reference & Option)[] {
   const [found, seen] = [[] as (Reference & Option)[], new Set<Table>()]
   const visit = (option: Option, functions: readonly string[]): void => {
-    if (option.is === 'reference') return void found.push(withFunctions(option, functions))
-    if (option.is === 'map' && (seen.size === seen.add(option.table).size || !enters(option.table))) return
-    const applied = option.is === 'serialized' ? [...option.functions, ...functions] : functions
+    if (option.type === 'reference') return void found.push(withFunctions(option, functions))
+    if (option.type === 'map' && (seen.size === seen.add(option.table).size || !enters(option.table))) return
+    const applied = option.type === 'serialized' ? [...option.functions, ...functions] : functions
     for (const part of partsOf(option)) {
       spend(analysis.steps)
-      if (part.is === 'literal' || part.is === 'opaque') continue
+      if (part.type === 'literal' || part.type === 'opaque') continue
       const target = within(option.target, part.target)
       nested(analysis, () => visit({ ...withConditions(part, option.when), ...(target && { target }) }, applied))
     }
@@ -160,7 +160,7 @@ export function referencesIn(
 export const SERIALIZER = /^(to|mustTo)(Yaml|YamlPretty|Json|PrettyJson|RawJson|Toml)$/
 
 const usageOf = ({ functions }: Reference): Usage =>
-  functions.some((name) => SERIALIZER.test(name)) ? { is: 'whole' } : { is: 'printed' }
+  functions.some((name) => SERIALIZER.test(name)) ? { type: 'whole' } : { type: 'printed' }
 
 /** Records that the options are written to a manifest. */
 export function emit(analysis: Analysis, options: readonly Option[]): void {
@@ -182,7 +182,7 @@ export function release(analysis: Analysis, { options }: Term, keepsScopes = fal
     return true
   }
   for (const { target: _, ...reference } of referencesIn(analysis, options, enters))
-    record(analysis, reference, { is: 'whole' })
+    record(analysis, reference, { type: 'whole' })
   return OPAQUE
 }
 
@@ -190,11 +190,11 @@ export function release(analysis: Analysis, { options }: Term, keepsScopes = fal
 export function touch(analysis: Analysis, { options }: Term, usage: Usage, seen = new Set<Table>()): void {
   for (const option of options) {
     spend(analysis.steps)
-    if (option.is === 'reference') {
-      const isShallow = !option.isConverted || usage.is === 'compared'
+    if (option.type === 'reference') {
+      const isShallow = !option.isConverted || usage.type === 'compared'
       record(analysis, option, isShallow ? usage : usageOf(option))
-    } else if (option.is === 'text' || option.is === 'serialized') consume(analysis, [option])
-    else if (option.is === 'map' && seen.size < seen.add(option.table).size)
+    } else if (option.type === 'text' || option.type === 'serialized') consume(analysis, [option])
+    else if (option.type === 'map' && seen.size < seen.add(option.table).size)
       for (const base of option.table.bases) nested(analysis, () => touch(analysis, base, usage, seen))
   }
 }
@@ -211,13 +211,13 @@ const MAX_TRUTH_DEPTH = 3
 
 function truthOfOption(analysis: Analysis, option: Option, depth: number): Truth {
   spend(analysis.steps)
-  if (option.is === 'literal') return Boolean(option.value)
-  if (option.is === 'reference') return { is: 'truthy', path: option.path }
-  if (option.is === 'list') return option.isExact ? option.items.length > 0 : UNKNOWN
+  if (option.type === 'literal') return Boolean(option.value)
+  if (option.type === 'reference') return { type: 'truthy', path: option.path }
+  if (option.type === 'list') return option.isExact ? option.items.length > 0 : UNKNOWN
   if (depth >= MAX_TRUTH_DEPTH) return UNKNOWN
   const inner = (one: Option): Truth => and([...(one.when ?? []), truthOfOption(analysis, one, depth + 1)])
-  if (option.is === 'text') return undecided(or(option.pieces.map(inner)))
-  if (option.is !== 'map' || option.table.fields.size + option.table.rest.length > 0) return UNKNOWN
+  if (option.type === 'text') return undecided(or(option.pieces.map(inner)))
+  if (option.type !== 'map' || option.table.fields.size + option.table.rest.length > 0) return UNKNOWN
   return undecided(or(option.table.bases.flatMap(({ options }) => options.map(inner))))
 }
 
@@ -226,24 +226,24 @@ export const truthOf = (analysis: Analysis, term: Term): Truth =>
 
 /** Records a test of the term, and returns when it is not empty. */
 export function test(analysis: Analysis, term: Term): Truth {
-  touch(analysis, term, { is: 'tested' })
+  touch(analysis, term, { type: 'tested' })
   return truthOf(analysis, term)
 }
 
 /** When a term equals a literal. */
 export function equals(analysis: Analysis, term: Term, value: Literal): Truth {
-  if (term.truth !== undefined && term.options.every(({ is }) => is === 'opaque')) {
+  if (term.truth !== undefined && term.options.every(({ type }) => type === 'opaque')) {
     if (value === true) return undecided(term.truth)
     if (value === false || value === 0) return undecided(not(term.truth))
   }
   const ofOption = (option: Option): Truth => {
-    if (option.is === 'literal') return option.value === value || (option.value === null && UNKNOWN)
-    if (option.is !== 'reference') return UNKNOWN
+    if (option.type === 'literal') return option.value === value || (option.value === null && UNKNOWN)
+    if (option.type !== 'reference') return UNKNOWN
     const isBoolean = option.isConverted && (value === 'true' || value === 'false')
-    return { is: 'equal', path: option.path, value: isBoolean ? value === 'true' : value }
+    return { type: 'equal', path: option.path, value: isBoolean ? value === 'true' : value }
   }
   return overOptions(term, (option) => {
-    if (option.is !== 'text') return ofOption(option)
+    if (option.type !== 'text') return ofOption(option)
     spend(analysis.steps, option.pieces.length)
     if (value === '') return not(truthOfOption(analysis, option, 0))
     return undecided(overOptions({ options: option.pieces }, ofOption))

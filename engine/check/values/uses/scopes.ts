@@ -33,19 +33,19 @@ function readDependency(analysis: Analysis, parent: Position, dependency: Depend
   const site = siteOf(parent, name)
   spend(analysis.steps, site.source.text.length >> 6)
   const read = (path: ValuePath, usage: Usage): void =>
-    record(analysis, { is: 'reference', path, site, functions: [], when: parent.guards }, usage)
+    record(analysis, { type: 'reference', path, site, functions: [], when: parent.guards }, usage)
   const conditions = String(condition)
     .split(',')
     .filter((one) => one.trim() !== '')
     .map((one) => [...parent.prefix, ...one.trim().split('.')])
   const tagged = [tags].flat().map((tag) => ['tags', String(tag)])
-  for (const path of [...conditions, ...tagged]) read(path, { is: 'tested' })
+  for (const path of [...conditions, ...tagged]) read(path, { type: 'tested' })
   for (const spec of [dependency['import-values'] ?? []].flat()) {
     const child = isMap(spec) ? String(spec.child) : `exports.${spec}`
-    read([...parent.prefix, alias || name, ...child.split('.').filter(Boolean)], { is: 'whole' })
+    read([...parent.prefix, alias || name, ...child.split('.').filter(Boolean)], { type: 'whole' })
   }
   const switches = conditions.length > 0 ? conditions.slice(0, 1) : tagged
-  return guardsOf(or(switches.map((path) => ({ is: 'truthy', path }))))
+  return guardsOf(or(switches.map((path) => ({ type: 'truthy', path }))))
 }
 
 function subchartsOf(analysis: Analysis, parent: Position): readonly Position[] {
@@ -72,16 +72,16 @@ function collect(analysis: Analysis, position: Position, into: Scope[]): Term {
   const struct = (fields: Readonly<Record<string, Term>>, others: readonly string[]): Term =>
     mapOf(0, [...Object.entries(fields), ...others.map((key) => [key, OPAQUE] as const)])
   const fields = Object.entries({
-    Values: termOf({ is: 'reference', path: prefix, site: siteOf(position, ''), functions: [], isTop: true }),
+    Values: termOf({ type: 'reference', path: prefix, site: siteOf(position, ''), functions: [], isTop: true }),
     Release: OPAQUE,
     Chart: struct({ Name: literal(name) }, CHART_FIELDS),
     Template: struct({ BasePath: literal(`${folder}/templates`) }, ['Name']),
-    Capabilities: struct({ APIVersions: termOf({ is: 'apiVersions' }) }, ['KubeVersion', 'HelmVersion']),
-    Files: termOf({ is: 'files', files: chart.files }),
+    Capabilities: struct({ APIVersions: termOf({ type: 'apiVersions' }) }, ['KubeVersion', 'HelmVersion']),
+    Files: termOf({ type: 'files', files: chart.files }),
     Subcharts: mapOf(0, subcharts),
   })
-  const table: Table = { fields: new Map(fields), rest: [], bases: [], born: 0, isScope: true }
-  const top = termOf({ is: 'map', table })
+  const table: Table = { fields: new Map(fields), rest: [], bases: [], createdAtStep: 0, isScope: true }
+  const top = termOf({ type: 'map', table })
   into.push({ ...position, top })
   return top
 }

@@ -27,15 +27,15 @@ function inTable(analysis: Analysis, table: Table, key: string, seen: Set<Table>
 }
 
 function inOption(analysis: Analysis, option: Option, key: string, seen: Set<Table> | undefined): Term {
-  if (option.is === 'map') return inTable(analysis, option.table, key, seen ?? new Set())
-  if (option.is === 'list') return union(option.items)
-  if (option.is === 'literal' && option.value === null) return NIL
-  if (option.is !== 'reference' || option.isConverted) return consume(analysis, [option])
+  if (option.type === 'map') return inTable(analysis, option.table, key, seen ?? new Set())
+  if (option.type === 'list') return union(option.items)
+  if (option.type === 'literal' && option.value === null) return NIL
+  if (option.type !== 'reference' || option.isConverted) return consume(analysis, [option])
   if (option.isTop && key === 'AsMap') return termOf(option)
   if (option.isTop && VALUES_METHOD.test(key)) return consume(analysis, [option])
   spend(analysis.steps, option.path.length >> 3)
   const path = option.isTop && key === 'global' ? [key] : [...option.path, key]
-  return termOf({ is: 'reference', path, site: analysis.site, functions: [] })
+  return termOf({ type: 'reference', path, site: analysis.site, functions: [] })
 }
 
 /** The value under a key, which may be `ANY`. */
@@ -53,8 +53,8 @@ export function selectBy(analysis: Analysis, term: Term, key: Term): Term {
   consume(analysis, key.options)
   const list = onlyOption(term)
   const at = (option: Option): Term => {
-    if (option.is === 'literal' && typeof option.value === 'string') return select(analysis, term, option.value)
-    const isKnown = option.is === 'literal' && list?.is === 'list' && list.isExact
+    if (option.type === 'literal' && typeof option.value === 'string') return select(analysis, term, option.value)
+    const isKnown = option.type === 'literal' && list?.type === 'list' && list.isExact
     return (isKnown ? list.items[Number(option.value)] : undefined) ?? select(analysis, term, ANY)
   }
   return union(key.options.map(at))
@@ -64,8 +64,8 @@ export function selectBy(analysis: Analysis, term: Term, key: Term): Term {
 export function rangeOver(analysis: Analysis, { options }: Term, hasKey: boolean, seen = new Set<Table>()): void {
   for (const option of options) {
     spend(analysis.steps)
-    if (option.is === 'reference' && !option.isConverted) record(analysis, option, { is: 'ranged', hasKey })
-    else if (option.is === 'map' && seen.size < seen.add(option.table).size)
+    if (option.type === 'reference' && !option.isConverted) record(analysis, option, { type: 'ranged', hasKey })
+    else if (option.type === 'map' && seen.size < seen.add(option.table).size)
       for (const base of option.table.bases) nested(analysis, () => rangeOver(analysis, base, hasKey, seen))
   }
 }
@@ -75,9 +75,9 @@ const MAX_UNROLLED = 64
 /** The keys and items of a list or map that a template spells out. */
 export function entriesOf(term: Term): readonly (readonly [key: Term, item: Term])[] | undefined {
   const option = onlyOption(term)
-  if (option?.is === 'list' && option.isExact && option.items.length <= MAX_UNROLLED)
+  if (option?.type === 'list' && option.isExact && option.items.length <= MAX_UNROLLED)
     return option.items.map((item, index) => [literal(index), item])
-  if (option?.is !== 'map') return undefined
+  if (option?.type !== 'map') return undefined
   const { fields, rest, bases } = option.table
   if (rest.length + bases.length > 0 || fields.size > MAX_UNROLLED) return undefined
   return [...fields].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, item]) => [literal(key), item])
@@ -85,6 +85,6 @@ export function entriesOf(term: Term): readonly (readonly [key: Term, item: Term
 
 /** Any item of a list or map. */
 export function itemOf(analysis: Analysis, term: Term): Term {
-  const options = select(analysis, term, ANY).options.filter((one) => one.is !== 'literal' || one.value !== null)
+  const options = select(analysis, term, ANY).options.filter((one) => one.type !== 'literal' || one.value !== null)
   return options.length > 0 ? { options } : OPAQUE
 }

@@ -20,13 +20,13 @@ export interface Table {
   /** The maps that were copied or merged into it. */
   bases: readonly Term[]
   /** The step at which it was created. */
-  readonly born: number
+  readonly createdAtStep: number
   /** Whether it is the `$` of a chart. */
   readonly isScope?: boolean
 }
 
 export interface Reference {
-  readonly is: 'reference'
+  readonly type: 'reference'
   readonly path: ValuePath
   readonly site: Site
   readonly functions: readonly string[]
@@ -38,17 +38,17 @@ export interface Reference {
 
 type Shape =
   | Reference
-  | { readonly is: 'literal'; readonly value: Literal }
-  | { readonly is: 'map'; readonly table: Table }
+  | { readonly type: 'literal'; readonly value: Literal }
+  | { readonly type: 'map'; readonly table: Table }
   /** If it is not exact, the items are possible ones in any order. */
-  | { readonly is: 'list'; readonly items: readonly Term[]; readonly isExact: boolean }
+  | { readonly type: 'list'; readonly items: readonly Term[]; readonly isExact: boolean }
   /** The result of `toYaml` or `toJson`, which `fromYaml` turns back. */
-  | { readonly is: 'serialized'; readonly of: Term; readonly functions: readonly string[] }
+  | { readonly type: 'serialized'; readonly of: Term; readonly functions: readonly string[] }
   /** Something that is computed from all of its pieces, such as the output of a named template. */
-  | { readonly is: 'text'; readonly pieces: readonly Option[] }
-  | { readonly is: 'files'; readonly files: Files }
+  | { readonly type: 'text'; readonly pieces: readonly Option[] }
+  | { readonly type: 'files'; readonly files: Files }
   /** `opaque` contains no value of the chart whose use is still to be recorded. */
-  | { readonly is: 'apiVersions' | 'opaque' }
+  | { readonly type: 'apiVersions' | 'opaque' }
 
 export type Option = Shape & {
   /** The conditions under which the term is this option. */
@@ -65,24 +65,27 @@ export interface Term {
 
 export const termOf = (option: Option): Term => ({ options: [option] })
 
-export const OPAQUE: Term = termOf({ is: 'opaque' })
+export const OPAQUE: Term = termOf({ type: 'opaque' })
 
-export const literal = (value: Literal): Term => termOf({ is: 'literal', value })
+export const literal = (value: Literal): Term => termOf({ type: 'literal', value })
 
 export const NIL: Term = literal(null)
 
 export const booleanOf = (truth: Truth): Term => (typeof truth === 'boolean' ? literal(truth) : { ...OPAQUE, truth })
 
-export const listOf = (items: readonly Term[], isExact: boolean): Term => termOf({ is: 'list', items, isExact })
+export const listOf = (items: readonly Term[], isExact: boolean): Term => termOf({ type: 'list', items, isExact })
 
-export const mapOf = (born: number, fields: Iterable<readonly [string, Term]>, bases: readonly Term[] = []): Term =>
-  termOf({ is: 'map', table: { fields: new Map(fields), rest: [], bases, born } })
+export const mapOf = (
+  createdAtStep: number,
+  fields: Iterable<readonly [string, Term]>,
+  bases: readonly Term[] = [],
+): Term => termOf({ type: 'map', table: { fields: new Map(fields), rest: [], bases, createdAtStep } })
 
 export const onlyOption = ({ options }: Term): Option | undefined => (options.length === 1 ? options[0] : undefined)
 
 export function literalOf(term: Term): Literal | undefined {
   const only = onlyOption(term)
-  return only?.is === 'literal' ? only.value : undefined
+  return only?.type === 'literal' ? only.value : undefined
 }
 
 const MAX_CONDITIONS = 24
@@ -99,13 +102,13 @@ export const only = (truth: Truth, { options }: Term): Term => ({
 })
 
 function identityOf(option: Option): unknown {
-  if (option.is === 'reference') return `${option.isConverted ? 'text' : 'data'} ${option.path.join('\n')}`
-  if (option.is === 'literal') return `literal ${typeof option.value} ${option.value}`
-  if (option.is === 'map') return option.table
-  if (option.is === 'list') return option.items
-  if (option.is === 'text') return option.pieces
-  if (option.is === 'serialized') return option.of
-  return option.is === 'files' ? option.files : option.is
+  if (option.type === 'reference') return `${option.isConverted ? 'text' : 'data'} ${option.path.join('\n')}`
+  if (option.type === 'literal') return `literal ${typeof option.value} ${option.value}`
+  if (option.type === 'map') return option.table
+  if (option.type === 'list') return option.items
+  if (option.type === 'text') return option.pieces
+  if (option.type === 'serialized') return option.of
+  return option.type === 'files' ? option.files : option.type
 }
 
 /** Beyond this, options that differ only in their conditions are joined. */

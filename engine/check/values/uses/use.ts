@@ -7,27 +7,27 @@ export const ANY = '*'
 
 /** When a part of a template runs. Paths start at the top of the root chart's values, and may contain `ANY`. */
 export type Condition =
-  | { readonly is: 'truthy'; readonly path: ValuePath }
-  | { readonly is: 'equal'; readonly path: ValuePath; readonly value: JsonValue }
+  | { readonly type: 'truthy'; readonly path: ValuePath }
+  | { readonly type: 'equal'; readonly path: ValuePath; readonly value: JsonValue }
   /** `.Capabilities.APIVersions.Has`. */
-  | { readonly is: 'capability'; readonly apiVersion: string }
-  | { readonly is: 'not'; readonly of: Condition }
-  | { readonly is: 'and' | 'or'; readonly of: readonly Condition[] }
+  | { readonly type: 'capability'; readonly apiVersion: string }
+  | { readonly type: 'not'; readonly of: Condition }
+  | { readonly type: 'and' | 'or'; readonly of: readonly Condition[] }
   /** The analysis cannot tell. */
-  | { readonly is: 'unknown' }
+  | { readonly type: 'unknown' }
 
 export type Usage =
   /** Only whether it is empty or present matters: `if`, `with`, `not`, `empty`, `hasKey`, `len`, `kindIs`. */
-  | { readonly is: 'tested' }
+  | { readonly type: 'tested' }
   /** `eq`, `ne`, `has` with a literal list, `lt` and the like. `literals` is empty if the other side is computed. */
-  | { readonly is: 'compared'; readonly literals: readonly JsonValue[] }
+  | { readonly type: 'compared'; readonly literals: readonly JsonValue[] }
   /** `hasKey` is set if the loop declares a variable for the key or index. Reads of the items have `ANY` in their path. */
-  | { readonly is: 'ranged'; readonly hasKey: boolean }
+  | { readonly type: 'ranged'; readonly hasKey: boolean }
   /** Written as text, or passed to a function of strings or numbers. */
-  | { readonly is: 'printed' }
+  | { readonly type: 'printed' }
   /** Everything below it is read: `toYaml`, `toJson`, or a function whose result the analysis does not follow. */
-  | { readonly is: 'whole' }
-  | { readonly is: 'required' }
+  | { readonly type: 'whole' }
+  | { readonly type: 'required' }
 
 /** Where a value is written in a manifest. */
 export interface Target {

@@ -7,16 +7,16 @@ const head = (name, rest = '') => `apiVersion: v2\nname: ${name}\nversion: 1.0.0
 const chartOf = (template, more = {}) => loadChart({ 'Chart.yaml': head('web'), 'templates/a.yaml': template, ...more })
 
 function show(condition) {
-  if (condition.is === 'not') return `!${show(condition.of)}`
-  if (condition.of) return `${condition.is}(${condition.of.map(show)})`
-  if (condition.is === 'equal') return `${condition.path.join('.')}=${condition.value}`
+  if (condition.type === 'not') return `!${show(condition.of)}`
+  if (condition.of) return `${condition.type}(${condition.of.map(show)})`
+  if (condition.type === 'equal') return `${condition.path.join('.')}=${condition.value}`
   return condition.path?.join('.') ?? condition.apiVersion ?? '?'
 }
 
 const reads = (template, more) =>
   usesOf(chartOf(template, more))
-    .filter(({ usage }) => usage.is !== 'tested')
-    .map(({ path, usage, guards }) => [`${path.join('.')} ${usage.is}`, ...guards.map(show)].join(' & '))
+    .filter(({ usage }) => usage.type !== 'tested')
+    .map(({ path, usage, guards }) => [`${path.join('.')} ${usage.type}`, ...guards.map(show)].join(' & '))
 
 test.each([
   ['{{ with .Values.a }}{{ .b }}{{ $.Values.c }}{{ end }}', ['a.b printed & a', 'c printed & a']],

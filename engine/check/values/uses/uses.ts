@@ -92,7 +92,7 @@ export const analyzeChart: (chart: Chart) => ChartUses = memoize((chart: Chart):
     isComplete: isValid === true,
     quotedTemplates: [...analysis.quotedTemplates],
     hasOtherTplScope: analysis.tplScopes.some(({ options }) =>
-      options.some((one) => one.is === 'reference' || (one.is === 'map' && !one.table.fields.has('Values'))),
+      options.some((one) => one.type === 'reference' || (one.type === 'map' && !one.table.fields.has('Values'))),
     ),
     usesInTexts: (texts) => {
       const uses =

@@ -125,7 +125,7 @@ export function readCustomProfile({ client }: Session, file: string): JsonObject
   const parsed = parseYaml(String(text))
   const invalidSpec = (reason: string): KubectlError =>
     kubectlError(`${file} does not contain a valid container spec: ${reason}`)
-  if (!parsed.ok) return invalidSpec(`error converting YAML to JSON: yaml: ${parsed.problem.says}`)
+  if (!parsed.ok) return invalidSpec(`error converting YAML to JSON: yaml: ${parsed.problem.fullMessage}`)
   const decoded = isMap(parsed.value) ? decode(parsed.value, CONTAINER, 'Ignore') : undefined
   const error = decoded
     ? decoded.error

@@ -90,7 +90,7 @@ export function parseConfigFile(text: string): ConfigFile {
       return {
         documents,
         warnings,
-        error: `could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: ${parsed.problem.says}`,
+        error: `could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: ${parsed.problem.fullMessage}`,
       }
     if (parsed.empty) continue
     const document = readDocument(isMap(parsed.value) ? parsed.value : {}, warnings)

@@ -75,7 +75,7 @@ function forbiddenReferenceOf({ spec }: Pod): string | undefined {
 /** Decodes a manifest or returns the error. Memoized, because manifests are read repeatedly. */
 const decodeManifest = memoizeByString((text: string): Draft | string => {
   const parsed = parseYaml(text)
-  if (!parsed.ok) return `couldn't parse as pod(yaml: ${parsed.problem.says})`
+  if (!parsed.ok) return `couldn't parse as pod(yaml: ${parsed.problem.fullMessage})`
   if (!isMap(parsed.value) || !parsed.value.kind)
     return `couldn't parse as pod(Object 'Kind' is missing in '${JSON.stringify(parsed.value)}')`
   if (parsed.value.kind !== 'Pod') return `couldn't parse as pod(invalid pod: ${JSON.stringify(parsed.value)})`

@@ -1,7 +1,7 @@
 /** Desired against observed Pods, with the controller's actions. For an autoscaler, also its metric and its formula. */
 
 import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../ui/chart.ts'
-import { clockTime, durationText, timeTicks } from '../../../../ui/format.ts'
+import { clockTime, shortDuration, timeTicks } from '../../../../ui/format.ts'
 import { Table } from '../../../../ui/table.ts'
 import type { Language } from '../../page/strings.ts'
 import { Cursor, pointerHandlers } from '../chart.tsx'
@@ -151,7 +151,7 @@ function timeLabels(
     return timeTicks(start, data.end, width).flatMap((at) => (at % 1000 === 0 ? [[x(at), clockTime(at)] as const] : []))
   const lengths = lengthsOf(data)
   return spans.flatMap(({ from, to }, index) =>
-    to - from < MIN_LABEL_WIDTH ? [] : [[(from + to) / 2, durationText(lengths[index]!).replace(' ', '')] as const],
+    to - from < MIN_LABEL_WIDTH ? [] : [[(from + to) / 2, shortDuration(lengths[index]!).replace(' ', '')] as const],
   )
 }
 

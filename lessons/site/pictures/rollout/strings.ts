@@ -1,5 +1,5 @@
 /** The text of the rollout chart. */
-import { durationText } from '../../../../ui/format.ts'
+import { shortDuration } from '../../../../ui/format.ts'
 import type { RolloutData, RolloutState, Traffic } from './data.ts'
 
 export const percent = (share: number): string => `${Math.round(share * 100)}%`
@@ -38,11 +38,11 @@ const en = {
       ? `Revision ${revision} is not complete.`
       : completedAt === 0
         ? `Revision ${revision} is complete.`
-        : `Revision ${revision} took ${durationText(completedAt)}.`,
+        : `Revision ${revision} took ${shortDuration(completedAt)}.`,
   losses: ({ failingFor, lostRequests }: RolloutData) =>
     failingFor === 0
       ? 'No request fails.'
-      : `Requests fail for ${durationText(failingFor)}: at 100 per second, about ${Math.max(1, lostRequests)} would be lost.`,
+      : `Requests fail for ${shortDuration(failingFor)}: at 100 per second, about ${Math.max(1, lostRequests)} would be lost.`,
 }
 
 const zh: typeof en = {
@@ -76,11 +76,11 @@ const zh: typeof en = {
       ? `修订版本 ${revision} 尚未完成。`
       : completedAt === 0
         ? `修订版本 ${revision} 已完成。`
-        : `修订版本 ${revision} 用时 ${durationText(completedAt)}。`,
+        : `修订版本 ${revision} 用时 ${shortDuration(completedAt)}。`,
   losses: ({ failingFor, lostRequests }) =>
     failingFor === 0
       ? '没有请求失败。'
-      : `有 ${durationText(failingFor)} 出现请求失败：按每秒 100 个请求计算，约 ${Math.max(1, lostRequests)} 个会失败。`,
+      : `有 ${shortDuration(failingFor)} 出现请求失败：按每秒 100 个请求计算，约 ${Math.max(1, lostRequests)} 个会失败。`,
 }
 
 export const ROLLOUT_STRINGS = { en, 'zh-cn': zh } as const

@@ -1,7 +1,7 @@
 /** The rollout chart: old and new Pods stacked between the Deployment's limits, and failing requests below. */
 
 import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../ui/chart.ts'
-import { durationText, timeTicks } from '../../../../ui/format.ts'
+import { shortDuration, timeTicks } from '../../../../ui/format.ts'
 import { Table } from '../../../../ui/table.ts'
 import type { Language } from '../../page/strings.ts'
 import { Cursor, pointerHandlers } from '../chart.tsx'
@@ -142,7 +142,7 @@ function Chart(props: ViewProps<RolloutData>) {
         {service && <Requests spans={spans} service={service} language={language} />}
         {timeTicks(0, end, width).map((at) => (
           <text key={at} x={x(at)} y={bottom + 14} text-anchor="middle">
-            {at === 0 ? '0' : durationText(at)}
+            {at === 0 ? '0' : shortDuration(at)}
           </text>
         ))}
         <Cursor x={(current.from + current.to) / 2} top={TOP - 10} bottom={bottom} />
@@ -154,7 +154,7 @@ function Chart(props: ViewProps<RolloutData>) {
         ]}
       />
       <Stepper {...{ language, index, select }} count={samples.length}>
-        <span class="aside">{durationText(samples[index]!.at)} · </span>
+        <span class="aside">{shortDuration(samples[index]!.at)} · </span>
         {strings.state(current)} {current.traffic && strings.traffic(current.traffic)}
       </Stepper>
       <Limits state={current} language={language} />
@@ -167,7 +167,7 @@ function Text(props: ViewProps<RolloutData>) {
   const { samples } = props.data
   const last = samples.at(-1)!.value
   const rows = samples.map(({ at, value }) => [
-    durationText(at).replace(' ', '\u00a0'),
+    shortDuration(at).replace(' ', '\u00a0'),
     ...LAYERS.map((layer) => value[layer]),
     value.traffic ? percent(value.traffic.failing) : '–',
   ])

@@ -1,7 +1,7 @@
 /** The causal timeline: one lane per component. Every arrow starts or ends at the API server. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Legend } from '../../../../ui/chart.ts'
-import { durationText } from '../../../../ui/format.ts'
+import { shortDuration } from '../../../../ui/format.ts'
 import { Table } from '../../../../ui/table.ts'
 import type { Language } from '../../page/strings.ts'
 import type { PictureView, ViewProps } from '../picture.ts'
@@ -98,7 +98,7 @@ function WriteArrow({ geometry: { steps, x, y, apiY }, index }: StepProps) {
 
 function Marker({ geometry: { steps, x, y, bottom }, index }: StepProps) {
   const { action, at } = steps[index]!
-  const time = durationText(at)
+  const time = shortDuration(at)
   const isProblem = action === 'warning' || action === 'fault'
   return (
     <>
@@ -113,7 +113,7 @@ function Marker({ geometry: { steps, x, y, bottom }, index }: StepProps) {
       <text class="marker-text" x={x(index)} y={y(index)} dy="0.35em">
         {index + 1}
       </text>
-      {(index === 0 || time !== durationText(steps[index - 1]!.at)) && (
+      {(index === 0 || time !== shortDuration(steps[index - 1]!.at)) && (
         <text class="time" x={x(index)} y={bottom + 13}>
           {time}
         </text>
@@ -239,7 +239,7 @@ function Text({ data: { steps, omitted }, language }: ViewProps<TimelineData>) {
   const strings = TIMELINE_STRINGS[language]
   const rows = steps.map((step, index) => [
     index + 1,
-    durationText(step.at).replace(' ', '\u00a0'),
+    shortDuration(step.at).replace(' ', '\u00a0'),
     <Sentence key="sentence" text={sentenceOf(step, language)} />,
     step.cause === undefined ? '' : step.cause + 1,
   ])
