@@ -14,12 +14,12 @@ import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted, sortedValues } from '../std/sorted.ts'
 import { applyEffects, machineEnvironment } from './effects.ts'
-import { exchangeOver, trafficRecorder } from './exchanges.ts'
 import { arrivedAt, destinationOf, echoFrom, placeOfPod, queryNameserver, rulesOf } from './network.ts'
 import { packetLogOn, withPacketLog } from './packet-logs.ts'
 import { podNetworkOf } from './pod-network.ts'
 import { fetchBundled } from './presets/bundled-urls.ts'
 import { type ClusterContext, newClusterContext, type Routes, type Server } from './routes.ts'
+import { exchangeOver, trafficRecorder } from './traffic-recorder.ts'
 import { atOf, machineOf, storeOf, type World, withMachine } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')

@@ -2,8 +2,8 @@
 import type { Service } from '../../api/types.generated.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import { type Call, callsOf } from './calls.ts'
+import type { Inventories } from './inventories.ts'
 import { type Outcome, outcomeOf } from './outcome.ts'
-import type { Inventories } from './surroundings.ts'
 
 export interface Attempt {
   readonly call: Call

@@ -2,8 +2,8 @@
 import type { PlacedContainer, Workload } from '../manifests/inventory.ts'
 import { type Call, callsOfContainer } from './calls.ts'
 import { blockedLookup, type CallProblem, describeFailure } from './describe.ts'
+import type { Inventories } from './inventories.ts'
 import { dnsDenialOf, outcomeOf } from './outcome.ts'
-import type { Inventories } from './surroundings.ts'
 
 /** Containers often share their variables, so one counts only if the command uses it. */
 function isInCommand({ setting }: Call, { container: { command = [], args = [] } }: PlacedContainer): boolean {

@@ -2,8 +2,8 @@
 import { containersOf, type PlacedContainer, type Workload } from '../manifests/inventory.ts'
 import { type Address, addressesIn, isNotTarget, isQualified } from './addresses.ts'
 import { type Field, fieldsIn } from './fields.ts'
+import type { Inventories } from './inventories.ts'
 import { type Setting, type Settings, settingsOf } from './settings.ts'
-import type { Inventories } from './surroundings.ts'
 
 export interface Call extends Address {
   readonly from: Workload

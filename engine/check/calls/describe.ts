@@ -5,11 +5,11 @@ import type { Place } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
 import type { Entry } from '../manifests/inventory.ts'
 import type { Call } from './calls.ts'
+import type { Inventories } from './inventories.ts'
 import type { Blocked, Outcome } from './outcome.ts'
 import type { Denial } from './policies.ts'
 import { allowingFix, dnsFix, policyTitle } from './policy-fix.ts'
 import { backendsOf, ordinalIn, statefulSpecOf } from './resolve.ts'
-import type { Inventories } from './surroundings.ts'
 import type { ServiceName } from './unknown-host.ts'
 
 export interface CallProblem {

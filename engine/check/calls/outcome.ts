@@ -4,9 +4,9 @@ import { kindOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import type { Call } from './calls.ts'
 import { allowsDns } from './dns-policy.ts'
+import type { Inventories } from './inventories.ts'
 import { type Denial, denialsOf, hasOtherPolicies, isolatingPolicies, type TargetPort } from './policies.ts'
 import { type Resolution, type Resolved, resolve } from './resolve.ts'
-import type { Inventories } from './surroundings.ts'
 
 export interface Blocked {
   readonly type: 'blocked'

@@ -8,7 +8,7 @@ import { groupBy } from '../../std/group-by.ts'
 import { storedFormOf } from '../changes/plan/defaulted.ts'
 import { groupOf, kindOf, namespaceOf } from '../manifests/identity.ts'
 import type { Inventory, Workload } from '../manifests/inventory.ts'
-import { findIn, type Inventories } from './surroundings.ts'
+import { findIn, type Inventories } from './inventories.ts'
 
 export const NAME_LABEL = 'kubernetes.io/metadata.name'
 

@@ -8,7 +8,7 @@ import { DEFAULT_DNS, resolvConfOn } from '../../node/kubelet/network/pod-dns.ts
 import { kindOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import { isQualified } from './addresses.ts'
-import { findIn, type Inventories, selectedIn } from './surroundings.ts'
+import { findIn, type Inventories, selectedIn } from './inventories.ts'
 
 export type Resolution =
   /** /etc/hosts has the name, or a DNS server answers that the manifests do not describe. */

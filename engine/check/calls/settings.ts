@@ -6,7 +6,7 @@ import { own } from '../../std/own.ts'
 import type { FieldPath } from '../manifests/identity.ts'
 import type { Entry, PlacedContainer, Workload } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import { findIn, type Inventories } from './surroundings.ts'
+import { findIn, type Inventories } from './inventories.ts'
 
 export interface Setting {
   /** `variable DB_URL of container "web"` */

@@ -4,8 +4,8 @@ import { own } from '../../std/own.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import { isMisspelling } from '../manifests/similar-name.ts'
 import type { Call } from './calls.ts'
+import { allIn, findIn, hasNamespace, type Inventories, selectedIn } from './inventories.ts'
 import { backendsOf, ordinalIn, statefulSpecOf } from './resolve.ts'
-import { allIn, findIn, hasNamespace, type Inventories, selectedIn } from './surroundings.ts'
 
 export interface ServiceName {
   readonly namespace: string

@@ -8,7 +8,7 @@ import { jsonAtPath } from '../../std/json-value.ts'
 import { objectIdOf } from '../manifests/identity.ts'
 import type { DeliveryFailure } from './delivered.ts'
 import type { ReleaseOwner } from './delivery.ts'
-import { failureAt } from './refusals.ts'
+import { failureAt } from './rejections.ts'
 import { getLive, type Item, type Run } from './run.ts'
 
 /** That an object outside the input exists, and how it is labelled, is an assumption. Such an object only gives a warning. */

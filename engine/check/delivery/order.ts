@@ -13,7 +13,7 @@ import type { Manifest } from '../manifests/manifest.ts'
 import { type Reference, referencesOf } from '../manifests/references.ts'
 import type { DeliveryFailure } from './delivered.ts'
 import type { Step, ToolName } from './delivery.ts'
-import { failureAt } from './refusals.ts'
+import { failureAt } from './rejections.ts'
 import { orderFix } from './tools.ts'
 
 export const writtenBy = (steps: readonly Step[]): readonly Manifest[] =>

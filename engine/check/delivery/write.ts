@@ -8,7 +8,7 @@ import { type FieldPath, findingAt, isBuiltIn, nameOf, namespaceOf, titleOf } fr
 import { conditionOf } from '../manifests/pod-problems.ts'
 import type { DeliveryFailure } from './delivered.ts'
 import { differingPaths } from './differences.ts'
-import { failureAt, isImmutableError, isSmaller, refusalFailures } from './refusals.ts'
+import { failureAt, isImmutableError, isSmaller, refusalFailures } from './rejections.ts'
 import { sendWrite, type Write } from './requests.ts'
 import { announceWrite, deleteAndWait, getLive, type Item, note, type Run, storedIn, worldOf } from './run.ts'
 

@@ -5,7 +5,7 @@ import { groupBy } from '../../std/group-by.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import type { ReleaseOwner } from '../delivery/delivery.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
-import type { WantedRelease } from '../sources/context.ts'
+import type { RequestedRelease } from '../sources/context.ts'
 import type { FileTree } from '../sources/file-tree.ts'
 import { namespaceOf } from '../sources/links.ts'
 import { lazyManifest } from '../sources/positions.ts'
@@ -52,7 +52,7 @@ export function releasesIn(dump: readonly Manifest[]): readonly DumpedRelease[] 
 export function releaseOfChart(
   files: FileTree,
   releases: readonly DumpedRelease[],
-  { chart, name, namespace, isOnlyChart }: WantedRelease,
+  { chart, name, namespace, isOnlyChart }: RequestedRelease,
 ): ReleaseOwner | undefined {
   const possible = releases.filter((one) => (namespace ?? one.namespace) === one.namespace)
   const guesses = [

@@ -1,7 +1,7 @@
 /** The edges from a workload to the Services that its configuration names. Unlike other edges, they depend on the objects around it. */
 import { type Attempt, attemptsOf, serviceOf } from '../calls/attempts.ts'
+import type { Inventories } from '../calls/inventories.ts'
 import { dnsDenialOf, outcomeOf } from '../calls/outcome.ts'
-import type { Inventories } from '../calls/surroundings.ts'
 import type { Workload } from '../manifests/inventory.ts'
 import type { NamedEdge } from './edge.ts'
 

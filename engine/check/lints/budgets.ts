@@ -2,7 +2,7 @@
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
-import type { IndexedLintInput, Workload } from './indexed-scene.ts'
+import type { IndexedLintInput, Workload } from './indexed-input.ts'
 import { isWorkload } from './subjects.ts'
 
 type Scale = 'initial' | 'minimum'

@@ -1,11 +1,11 @@
 /** Lints about credentials in plain text, and about objects that must fit together. */
 import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, Service, ValidatingWebhook } from '../../api/types.generated.ts'
-import { type IndexedLintInput, selectorOfService } from './indexed-scene.ts'
+import { type IndexedLintInput, selectorOfService } from './indexed-input.ts'
 import type { Context, Lints } from './lint.ts'
+import { storedObject } from './lint-input.ts'
 import { admitsOnlyPods } from './network-policies.ts'
 import { missingGoverningService } from './references/checks.ts'
-import { storedObject } from './scene.ts'
 
 const CREDENTIAL_NAME =
   /(?:^|[_.-])(?:password|passwd|secret|token|credentials?|(?:access|account|api|auth|encryption|private|secret|signing)[_.-]?key)$/i

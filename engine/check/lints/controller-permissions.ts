@@ -10,10 +10,10 @@ import {
   ruleAllows,
 } from '../../apiserver/rbac.ts'
 import { memoize } from '../../std/cache.ts'
-import type { IndexedLintInput } from './indexed-scene.ts'
+import { clusterIndexOf } from './cluster-index.ts'
+import type { IndexedLintInput } from './indexed-input.ts'
 import type { Context, Lints, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
-import { clusterIndexOf } from './surroundings.ts'
 import { kindAndName } from './wording.ts'
 
 type Rules = readonly PolicyRule[]

@@ -11,8 +11,8 @@ import type {
 } from '../../api/types.generated.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import type { Context, Lints, Problem } from './lint.ts'
+import { storedObject, storedObjects } from './lint-input.ts'
 import { allContainers } from './pods.ts'
-import { storedObject, storedObjects } from './scene.ts'
 
 /** Popular images whose own user is not root. */
 const IMAGE_USERS: readonly (readonly [image: RegExp, uid: number])[] = [

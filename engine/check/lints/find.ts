@@ -5,13 +5,13 @@ import { groupBy } from '../../std/group-by.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { builtInKindOf, nameOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import { ownManifests } from './cluster-index.ts'
 import { annotationFindings, isIgnored } from './ignore.ts'
-import { indexLintInput } from './indexed-scene.ts'
+import { indexLintInput } from './indexed-input.ts'
 import type { Context, Problem, Result } from './lint.ts'
+import type { LintInput } from './lint-input.ts'
 import { type Choice, isEnabled, LINTS, type NamedLint } from './lints.ts'
-import type { LintInput } from './scene.ts'
 import { type Subject, subjectsOf } from './subjects.ts'
-import { ownManifests } from './surroundings.ts'
 
 function problemsOf(result: Result): readonly Problem[] {
   if (!result) return []

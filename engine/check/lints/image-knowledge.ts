@@ -4,7 +4,7 @@ import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { standInOf } from '../../node/programs/program-registry.ts'
 import { classifyImage } from '../images/classify.ts'
 import type { Problem } from './lint.ts'
-import type { LintInput } from './scene.ts'
+import type { LintInput } from './lint-input.ts'
 
 const NO_RULES: ImageSettings = { unknownImages: 'stand-in', rules: [] }
 

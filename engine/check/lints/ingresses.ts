@@ -6,7 +6,7 @@ import { memoize } from '../../std/cache.ts'
 import { matchesHostname, readCertificate } from '../../std/certificate.ts'
 import { addTo } from './label-index.ts'
 import type { Context, Result } from './lint.ts'
-import { storedObject, storedObjects } from './scene.ts'
+import { storedObject, storedObjects } from './lint-input.ts'
 
 /** Canary Ingresses, and those that are chosen by further conditions, repeat a route on purpose. */
 const sharesRoutes = ({ metadata }: Ingress): boolean =>

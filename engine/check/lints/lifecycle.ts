@@ -2,7 +2,7 @@
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type JsonValue, jsonEquals } from '../../std/json-value.ts'
 import { cronJobFailure } from './cronjobs.ts'
-import { balancingServicesOf } from './indexed-scene.ts'
+import { balancingServicesOf } from './indexed-input.ts'
 import type { Context, Lints, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
 import { PROBES, unservedProbePorts } from './probe-ports.ts'

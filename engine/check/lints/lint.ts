@@ -23,7 +23,7 @@ import type { BindingObject, RoleObject } from '../../apiserver/rbac.ts'
 import type { JsonObject } from '../../std/json-value.ts'
 import type { Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import type { IndexedLintInput, Workload } from './indexed-scene.ts'
+import type { IndexedLintInput, Workload } from './indexed-input.ts'
 
 /** The kinds of subject that a lint can inspect. `Role` and `RoleBinding` include their cluster-scoped variants. */
 export interface Subjects {

@@ -16,9 +16,9 @@ import { type Finding, headline } from '../manifests/finding.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { findLints, runLints } from './find.ts'
+import type { LintInput } from './lint-input.ts'
 import { type Choice, choiceProblem, GROUPS, isEnabled, LINTS, lintNamed, type NamedLint } from './lints.ts'
 import { lintReference } from './reference.ts'
-import type { LintInput } from './scene.ts'
 
 const CLUSTER = settle(newCluster({ seed: 1, machines: nodes(3) }), minutes(5))
 

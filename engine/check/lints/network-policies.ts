@@ -2,7 +2,7 @@
 import { matchesSelector } from '../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../api/types.generated.ts'
 import { allowsDns, DNS_NAMESPACE_LABELS, restrictsEgress } from '../calls/dns-policy.ts'
-import { selectsNothing } from './indexed-scene.ts'
+import { selectsNothing } from './indexed-input.ts'
 import type { Context, Result } from './lint.ts'
 import { formatSelector, joinNames, kindAndName } from './wording.ts'
 

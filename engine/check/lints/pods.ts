@@ -7,7 +7,7 @@ import type { World } from '../../cluster/world.ts'
 import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
-import { storedObject, storedObjects } from './scene.ts'
+import { storedObject, storedObjects } from './lint-input.ts'
 
 /** Owner references in manifests can form a cycle. */
 const MAX_OWNER_DEPTH = 5

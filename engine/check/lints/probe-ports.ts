@@ -1,10 +1,10 @@
 /** Compares the numeric ports of probes with the ports that a container is known to serve. */
 import type { ConfigMap, Container, Pod, Probe } from '../../api/types.generated.ts'
+import { definedObject } from './cluster-index.ts'
 import type { Context, Result } from './lint.ts'
+import type { LintInput } from './lint-input.ts'
 import { allContainers } from './pods.ts'
-import type { LintInput } from './scene.ts'
 import { isObservable } from './service-ports.ts'
-import { definedObject } from './surroundings.ts'
 import { joinNames, unique } from './wording.ts'
 
 export const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const

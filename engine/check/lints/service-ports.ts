@@ -8,10 +8,10 @@ import { jsonAtPath } from '../../std/json-value.ts'
 import { conditionOf } from '../manifests/pod-problems.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import { hasGuessedPorts } from './image-knowledge.ts'
-import { type IndexedLintInput, selectorOfService } from './indexed-scene.ts'
+import { type IndexedLintInput, selectorOfService } from './indexed-input.ts'
 import type { Context, Result } from './lint.ts'
+import { storedObjects } from './lint-input.ts'
 import { allContainers } from './pods.ts'
-import { storedObjects } from './scene.ts'
 import { joinNames, kindAndName, quote, unique } from './wording.ts'
 
 const podsBehind = (service: Service, lintInput: IndexedLintInput): readonly Pod[] =>

@@ -10,8 +10,8 @@ import { groupBy } from '../../std/group-by.ts'
 import { own } from '../../std/own.ts'
 import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
 import { type Millis, seconds } from '../../std/time.ts'
+import { storedObjects } from './lint-input.ts'
 import { allContainers } from './pods.ts'
-import { storedObjects } from './scene.ts'
 
 const ADMINISTRATOR = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
 

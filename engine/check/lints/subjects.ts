@@ -4,8 +4,8 @@ import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import type { Applied } from '../manifests/apply.ts'
+import { type LintInput, storedObject } from './lint-input.ts'
 import { podFromTemplate, podsOwnedBy, templatePathOf } from './pods.ts'
-import { type LintInput, storedObject } from './scene.ts'
 
 /** An applied manifest with its current state. */
 export interface Entry {

@@ -1,11 +1,11 @@
 /** Lints that compare the volumes of a Pod with the mounts of its containers. */
 import type { ConfigMap, Container, Pod, Secret, StatefulSet, Volume } from '../../api/types.generated.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
+import { clusterIndexOf, definedObject } from './cluster-index.ts'
 import type { Context, Lints, Result } from './lint.ts'
+import type { LintInput } from './lint-input.ts'
 import { allContainers } from './pods.ts'
-import type { LintInput } from './scene.ts'
 import { isBuiltIn } from './subjects.ts'
-import { clusterIndexOf, definedObject } from './surroundings.ts'
 import { joinNames, quote } from './wording.ts'
 
 type DataObject = ConfigMap & Pick<Secret, 'stringData'>

@@ -3,7 +3,7 @@
  * and shrinking follow on one thread and with caches of their own, so nothing depends on which candidates that thread has computed.
  */
 import type { Batch, Executor } from '../executor.ts'
-import { culpritOf, requiredParts } from './obstacles.ts'
+import { culpritOf, requiredParts } from './render-errors.ts'
 import type { ValuesSearch } from './result.ts'
 import { candidatesOf } from './space/candidates.ts'
 import { type Bug, bugsAmong, type Occurrence } from './triage.ts'

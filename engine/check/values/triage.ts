@@ -1,7 +1,7 @@
 /** Turns the failing candidates of a chart into its bugs: shrinks each distinct failure, and looks for others that it has hidden. */
 
 import { fewest, withBudget } from '../../search/shrink.ts'
-import type { Failure } from './judge/judge.ts'
+import type { Failure } from './judge/evaluator.ts'
 import { simplest } from './shrink.ts'
 import { candidateOf, idOf, includes, isSetting, type Parts, partKey, partsKey, type Trials } from './trials.ts'
 

@@ -3,7 +3,7 @@ import { memoizeByString } from '../../std/cache.ts'
 import { draw } from '../../std/draw.ts'
 import { stringifyJson } from '../../std/int64.ts'
 import type { Candidate, Setting } from './candidate.ts'
-import type { Evaluator, Failure } from './judge/judge.ts'
+import type { Evaluator, Failure } from './judge/evaluator.ts'
 import { shapesIn } from './judge/workloads.ts'
 import type { ChartRenderer, RenderedCandidate } from './renderer.ts'
 

@@ -14,7 +14,7 @@ import {
 } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { type Change, type Removal, removalEntry, timeline } from './change.ts'
-import { claimsText } from './claim-fate.ts'
+import { claimsText } from './claim-outcome.ts'
 import { claimsFromTemplate, templateNamesOf } from './mounts.ts'
 import { protectionAdvice, recreationFix } from './protection.ts'
 

@@ -12,7 +12,7 @@ import {
   outcomeOfClaim,
   outcomeOfTemplate,
   templateSpecOf,
-} from './claim-fate.ts'
+} from './claim-outcome.ts'
 import { claimsFromTemplate, mountsClaim, statefulSpecOf, successorOf, templateNamesOf } from './mounts.ts'
 import { protectionAdvice, recreationFix } from './protection.ts'
 

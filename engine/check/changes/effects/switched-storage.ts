@@ -14,7 +14,7 @@ import {
   outcomeOfClaim,
   outcomeOfTemplate,
   templateSpecOf,
-} from './claim-fate.ts'
+} from './claim-outcome.ts'
 import { type Mount, mountsOf, successorOf } from './mounts.ts'
 import { protectionAdvice } from './protection.ts'
 

@@ -1,9 +1,9 @@
 /** The calls that work before a change and fail after it, although the workload is still configured with the same address. */
 import { type Attempt, attemptsOf, isForAnother, serviceOf } from '../../calls/attempts.ts'
 import { blockedLookup, type CallProblem, describeFailure, unknownHost } from '../../calls/describe.ts'
+import type { Inventories } from '../../calls/inventories.ts'
 import { dnsDenialOf } from '../../calls/outcome.ts'
 import { policyTitle } from '../../calls/policy-fix.ts'
-import type { Inventories } from '../../calls/surroundings.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { titleOf } from '../../manifests/identity.ts'
 import { inventoryOf } from '../../manifests/inventory.ts'

@@ -14,10 +14,10 @@ import { isOfKind, labelsOf, scopeOf } from '../../graph/lookup.ts'
 import { kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { isMisspelling } from '../../manifests/similar-name.ts'
-import type { IndexedLintInput } from '../indexed-scene.ts'
+import { lacksService, mayCreateNamed, serviceNamed } from '../cluster-index.ts'
+import type { IndexedLintInput } from '../indexed-input.ts'
 import type { Context, Problem } from '../lint.ts'
-import type { LintInput } from '../scene.ts'
-import { lacksService, mayCreateNamed, serviceNamed } from '../surroundings.ts'
+import type { LintInput } from '../lint-input.ts'
 import { hasUnseenObjects, isPlaced, problemAt, RELEASE_LABELS, viewOf } from './view.ts'
 
 export interface Evidence {

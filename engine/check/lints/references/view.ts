@@ -5,9 +5,9 @@ import { type Lookup, lookupIn, scopeOf } from '../../graph/lookup.ts'
 import type { FieldPath } from '../../manifests/identity.ts'
 import { type Inventory, inventoryOf } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
+import { ownManifests } from '../cluster-index.ts'
 import type { Problem } from '../lint.ts'
-import type { LintInput } from '../scene.ts'
-import { ownManifests } from '../surroundings.ts'
+import type { LintInput } from '../lint-input.ts'
 
 export interface View {
   readonly inventory: Inventory

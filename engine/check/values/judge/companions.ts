@@ -6,9 +6,9 @@ import type { Setting, ValuePath } from '../candidate.ts'
 import type { Condition } from '../uses/use.ts'
 import { usesOf } from '../uses/uses.ts'
 import { subjectOf } from './failure.ts'
+import { type FailureCase, fieldIn, isCuredBy } from './failure-case.ts'
 import { isOverride } from './namespaces.ts'
 import { adding, FEATURE_SWITCHES, isBlank, isRenaming, leavesOf, overlaps, startsWith, without } from './settings.ts'
-import { type FailureCase, fieldIn, isCuredBy } from './trial.ts'
 import { shapesIn } from './workloads.ts'
 
 const MAX_COMPANIONS = 10

@@ -3,9 +3,9 @@ import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../../
 import { fieldPath } from '../../manifests/manifest.ts'
 import type { Setting } from '../candidate.ts'
 import { subjectOf } from './failure.ts'
+import { type FailureCase, fieldIn, isCuredBy, unknownFieldOf } from './failure-case.ts'
 import { isSameOutput } from './outputs.ts'
 import { FEATURE_SWITCHES, isBlank, isRenaming, overlaps, partsOf, replacing, without } from './settings.ts'
-import { type FailureCase, fieldIn, isCuredBy, unknownFieldOf } from './trial.ts'
 
 const chosenIn = ({ candidate }: FailureCase): readonly Setting[] =>
   candidate.settings.filter((one) => typeof one.value !== 'boolean' && !isRenaming(one))

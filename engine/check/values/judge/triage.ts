@@ -12,6 +12,7 @@ import {
   switchesOffRbac,
   switchesOffTarget,
 } from './companions.ts'
+import type { FailureCase } from './failure-case.ts'
 import {
   choosesProbePort,
   followsFromChoice,
@@ -29,7 +30,6 @@ import {
   suppliesObjects,
   suppliesPolicy,
 } from './made-up.ts'
-import type { FailureCase } from './trial.ts'
 
 type Exemption = (failureCase: FailureCase) => boolean
 

@@ -17,7 +17,7 @@ import { namespaceOf, titleOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import { isCustomResource } from '../manifests/unknown-kind.ts'
 import { addTo, indexByLabels, type PodSelection } from './label-index.ts'
-import { type LintInput, storedObjects } from './scene.ts'
+import { type LintInput, storedObjects } from './lint-input.ts'
 import { type Entry, entriesOf } from './subjects.ts'
 
 export type Workload = Deployment | ReplicaSet | StatefulSet

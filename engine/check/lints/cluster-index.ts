@@ -8,8 +8,8 @@ import { mayCreate } from '../cluster/operators.ts'
 import { groupOf, kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import { type IndexedLintInput, isInNeighbour, knowsAllPods } from './indexed-scene.ts'
-import { type LintInput, storedObject } from './scene.ts'
+import { type IndexedLintInput, isInNeighbour, knowsAllPods } from './indexed-input.ts'
+import { type LintInput, storedObject } from './lint-input.ts'
 import { joinNames } from './wording.ts'
 
 export const ownManifests = ({ manifests, applied, unvalidated = [] }: LintInput): readonly Manifest[] =>

@@ -3,8 +3,8 @@ import '../../../parts/index.ts'
 import { DEFAULT_CONFIG } from '../../config/config.ts'
 import { bundledKinds } from '../../custom-resources/bundled.ts'
 import { configMap, deployment, load } from '../../sources/fixtures.ts'
+import { evaluatorOf } from './evaluator.ts'
 import { suspectCandidates } from './ignored-values.ts'
-import { evaluatorOf } from './judge.ts'
 
 const schemasOf = () => ({ definitions: [], catalog: new Map(), bundled: bundledKinds })
 
