@@ -24,8 +24,8 @@ test.each([
     'couldn\'t get version/kind; json parse error: json: cannot unmarshal number into Go struct field .apiVersion of type string ({"apiVersion":1,"kind":"Config ...)',
   ],
   ['{"apiVersion":"a/b/c"}', 'unexpected GroupVersion string: a/b/c ({"apiVersion":"a/b/c"})'],
-])('%j is not recognized', (text, why) => {
-  expect(read(text)).toEqual({ problem: `the object provided is unrecognized (must be of type ConfigMap): ${why}` })
+])('%j is not recognized', (text, reason) => {
+  expect(read(text)).toEqual({ problem: `the object provided is unrecognized (must be of type ConfigMap): ${reason}` })
 })
 
 test('another kind or version is refused', () => {

@@ -47,8 +47,8 @@ const parseError = (text: string, layout: string, rest: string, element: string)
   problem: `parsing time ${quoted(text)} as ${quoted(layout)}: cannot parse ${quoted(rest)} as ${quoted(element)}`,
 })
 
-const outOfRange = (text: string, what: string): ReadTime => ({
-  problem: `parsing time ${quoted(text)}: ${what} out of range`,
+const outOfRange = (text: string, description: string): ReadTime => ({
+  problem: `parsing time ${quoted(text)}: ${description} out of range`,
 })
 
 /** Consumes one element. Returns the remaining text or an error. */

@@ -224,11 +224,11 @@ const UNION_DECODERS: Readonly<Record<string, Decoder>> = {
 }
 
 /** Decodes as a custom unmarshaler would: unknown fields are dropped silently and any error is fatal. */
-function readIsolated(is: FieldType, value: unknown, state: DecodeState): unknown {
+function readIsolated(fieldType: FieldType, value: unknown, state: DecodeState): unknown {
   const inner = freshState(undefined, undefined)
   inner.fields.push(...state.fields)
   inner.struct = state.struct
-  const result = readerOf(is)(value, inner)
+  const result = readerOf(fieldType)(value, inner)
   const error = inner.fatal ?? inner.saved
   return error === undefined ? result : saveFatalError(state, inStruct(error, state), result)
 }
@@ -266,16 +266,16 @@ const SCALAR_GO: Readonly<Record<Scalar, string>> = {
 }
 
 /** `v1.PodSpec`, `[]v1.Container`, `map[string]string`, as Go's reflection prints types. */
-export function goTypeOf(is: FieldType): string {
-  if ('type' in is) return is.type.split('.').slice(-2).join('.')
-  if (is.go !== undefined) return is.go
-  if ('list' in is) return `[]${goTypeOf(is.list)}`
-  return 'map' in is ? `map[string]${goTypeOf(is.map)}` : SCALAR_GO[is.scalar]
+export function goTypeOf(fieldType: FieldType): string {
+  if ('type' in fieldType) return fieldType.type.split('.').slice(-2).join('.')
+  if (fieldType.go !== undefined) return fieldType.go
+  if ('list' in fieldType) return `[]${goTypeOf(fieldType.list)}`
+  return 'map' in fieldType ? `map[string]${goTypeOf(fieldType.map)}` : SCALAR_GO[fieldType.scalar]
 }
 
-function readList(is: FieldType & { readonly list: FieldType }): Decoder {
-  const read = readerOf(is.list)
-  const go = goTypeOf(is)
+function readList(fieldType: FieldType & { readonly list: FieldType }): Decoder {
+  const read = readerOf(fieldType.list)
+  const go = goTypeOf(fieldType)
   return (value, state) => {
     if (value === null) return null
     if (!Array.isArray(value)) return saveTypeError(value, state, go, null)
@@ -311,9 +311,9 @@ function eachEntry(
   }
 }
 
-function readMap(is: FieldType & { readonly map: FieldType }): Decoder {
-  const read = readerOf(is.map)
-  const go = goTypeOf(is)
+function readMap(fieldType: FieldType & { readonly map: FieldType }): Decoder {
+  const read = readerOf(fieldType.map)
+  const go = goTypeOf(fieldType)
   return (value, state) => {
     if (value === null) return null
     if (!isObject(value)) return saveTypeError(value, state, go, null)
@@ -373,15 +373,15 @@ function readStruct(type: TypeName): Decoder {
   }
 }
 
-function readerOf(is: FieldType): Decoder {
-  if ('type' in is) return readStruct(is.type)
-  if ('list' in is) return readList(is)
-  if ('map' in is) return readMap(is)
-  return SCALAR_READERS[is.scalar](goTypeOf(is))
+function readerOf(fieldType: FieldType): Decoder {
+  if ('type' in fieldType) return readStruct(fieldType.type)
+  if ('list' in fieldType) return readList(fieldType)
+  if ('map' in fieldType) return readMap(fieldType)
+  return SCALAR_READERS[fieldType.scalar](goTypeOf(fieldType))
 }
 
 function fieldReader(written: SerializedField, { embedded }: Field): FieldReader {
-  return { ...written, embedded, read: readerOf(written.is) }
+  return { ...written, embedded, read: readerOf(written.fieldType) }
 }
 
 const structReader = lazyTable((type: TypeName): StructReader => {
@@ -416,8 +416,8 @@ export function decode(value: unknown, type: TypeName, mode: FieldValidation, du
 }
 
 /** Whether a value can be decoded as a field of this type. Unknown fields are ignored. */
-export function isDecodable(value: unknown, is: FieldType): boolean {
+export function isDecodable(value: unknown, fieldType: FieldType): boolean {
   const state = freshState(undefined, undefined)
-  readerOf(is)(value, state)
+  readerOf(fieldType)(value, state)
   return (state.fatal ?? state.saved) === undefined
 }

@@ -10,20 +10,23 @@ import type { FieldType, TypeName } from './schema.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
-const isCollection = (is: FieldType): boolean => 'list' in is || 'map' in is
+const isCollection = (fieldType: FieldType): boolean => 'list' in fieldType || 'map' in fieldType
 
-function normalizeChild(is: FieldType, value: unknown): unknown {
-  if ('type' in is) return withoutEmptyLists(is.type, value as object)
-  return 'list' in is ? defaultEach((item) => normalizeChild(is.list, item))(value as readonly unknown[]) : value
+function normalizeChild(fieldType: FieldType, value: unknown): unknown {
+  if ('type' in fieldType) return withoutEmptyLists(fieldType.type, value as object)
+  return 'list' in fieldType
+    ? defaultEach((item) => normalizeChild(fieldType.list, item))(value as readonly unknown[])
+    : value
 }
 
 export function withoutEmptyLists<T extends object>(type: TypeName, value: T): T {
   const fields = value as Fields
   let changed: Record<string, unknown> | undefined
-  for (const { name, is, absent } of serializedFieldsOf(type)) {
+  for (const { name, fieldType, absent } of serializedFieldsOf(type)) {
     const before = fields[name]
     if (typeof before !== 'object' || before === null) continue
-    const after = absent === null && isCollection(is) && !isNotEmpty(before) ? null : normalizeChild(is, before)
+    const after =
+      absent === null && isCollection(fieldType) && !isNotEmpty(before) ? null : normalizeChild(fieldType, before)
     if (after !== before) (changed ??= { ...fields })[name] = after
   }
   return (changed ?? value) as T

@@ -19,7 +19,7 @@ const LOOKAHEAD = 4
 
 /** The item's index in the old list, or `start` if it is not found. */
 function indexInPrevious(previous: readonly unknown[], item: unknown, start: number): number {
-  for (let at = start; at < start + LOOKAHEAD; at++) if (previous[at] === item) return at
+  for (let position = start; position < start + LOOKAHEAD; position++) if (previous[position] === item) return position
   return start
 }
 
@@ -29,14 +29,14 @@ function listNormalizer(normalize: Normalizer): Normalizer {
     if (!Array.isArray(value)) return value
     const previous: readonly unknown[] = Array.isArray(before) ? before : []
     let items: unknown[] | undefined
-    let at = 0
+    let position = 0
     for (let i = 0; i < value.length; i++) {
-      at = indexInPrevious(previous, value[i], at)
-      if (value[i] === previous[at] && value[i] !== undefined) {
-        at++
+      position = indexInPrevious(previous, value[i], position)
+      if (value[i] === previous[position] && value[i] !== undefined) {
+        position++
         continue
       }
-      const item = normalize(value[i], previous[at])
+      const item = normalize(value[i], previous[position])
       if (item !== value[i]) (items ??= value.slice())[i] = item
     }
     return items ?? value
@@ -57,12 +57,12 @@ function mapNormalizer(normalize: Normalizer): Normalizer {
 }
 
 /** Undefined for types that need no normalisation. */
-function normalizerOf(is: FieldType): Normalizer | undefined {
-  if ('type' in is) return structNormalizer(is.type)
-  if ('scalar' in is) return undefined
-  const inner = normalizerOf('list' in is ? is.list : is.map)
+function normalizerOf(fieldType: FieldType): Normalizer | undefined {
+  if ('type' in fieldType) return structNormalizer(fieldType.type)
+  if ('scalar' in fieldType) return undefined
+  const inner = normalizerOf('list' in fieldType ? fieldType.list : fieldType.map)
   if (!inner) return undefined
-  return 'list' in is ? listNormalizer(inner) : mapNormalizer(inner)
+  return 'list' in fieldType ? listNormalizer(inner) : mapNormalizer(inner)
 }
 
 interface Member {
@@ -80,7 +80,10 @@ const structOf = lazyTable((type: TypeName): Struct => {
   const fields = serializedFieldsOf(type)
   return {
     members: new Map(
-      fields.map(({ name, is, isWritten, absent }) => [name, { normalize: normalizerOf(is), isWritten, absent }]),
+      fields.map(({ name, fieldType, isWritten, absent }) => [
+        name,
+        { normalize: normalizerOf(fieldType), isWritten, absent },
+      ]),
     ),
     always: fields.flatMap(({ name, absent }) => (absent === undefined ? [] : [[name, absent] as const])),
   }

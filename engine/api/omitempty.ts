@@ -9,7 +9,7 @@ import { typeOf } from './schema-table.ts'
 
 export interface SerializedField {
   readonly name: string
-  readonly is: FieldType
+  readonly fieldType: FieldType
   /** Whether this value is serialised. */
   readonly isWritten: (value: unknown) => boolean
   /** The serialised value of an unset field, or undefined if it is omitted. */
@@ -24,7 +24,8 @@ export const isNotEmpty = (value: unknown): boolean =>
 const PLAIN = new Set<Scalar>(['string', 'boolean', 'int32', 'int64', 'double', 'bytes'])
 
 /** Plain scalars, lists and maps are omitted when empty. Other types are pointers, omitted only when unset. */
-const isPlain = (is: FieldType): boolean => !('type' in is) && (!('scalar' in is) || PLAIN.has(is.scalar))
+const isPlain = (fieldType: FieldType): boolean =>
+  !('type' in fieldType) && (!('scalar' in fieldType) || PLAIN.has(fieldType.scalar))
 
 const EMPTY_SCALARS: Readonly<Record<Scalar, unknown>> = {
   string: '',
@@ -41,20 +42,20 @@ const EMPTY_SCALARS: Readonly<Record<Scalar, unknown>> = {
 }
 
 /** Go's serialised zero value. */
-function zeroValue(is: FieldType): unknown {
-  if ('type' in is) {
-    const always = serializedFieldsOf(is.type).filter(({ absent }) => absent !== undefined)
+function zeroValue(fieldType: FieldType): unknown {
+  if ('type' in fieldType) {
+    const always = serializedFieldsOf(fieldType.type).filter(({ absent }) => absent !== undefined)
     return Object.fromEntries(always.map(({ name, absent }) => [name, absent]))
   }
-  return 'scalar' in is ? EMPTY_SCALARS[is.scalar] : null
+  return 'scalar' in fieldType ? EMPTY_SCALARS[fieldType.scalar] : null
 }
 
-function serializedField(name: string, { is, presence }: Field): SerializedField {
+function serializedField(name: string, { fieldType, presence }: Field): SerializedField {
   return {
     name,
-    is,
-    isWritten: presence || !isPlain(is) ? (value) => value !== undefined : isNotEmpty,
-    absent: presence === 'null' ? null : presence === 'always' ? zeroValue(is) : undefined,
+    fieldType,
+    isWritten: presence || !isPlain(fieldType) ? (value) => value !== undefined : isNotEmpty,
+    absent: presence === 'null' ? null : presence === 'always' ? zeroValue(fieldType) : undefined,
   }
 }
 

@@ -73,24 +73,28 @@ const isUnionType = (name: string): boolean => name.startsWith(PREFIXES.apiexten
 const EMPTY: Readonly<Partial<Record<Scalar, unknown>>> = { string: '', boolean: false, int32: 0, int64: 0, double: 0 }
 
 /** List items, map values and always-present fields default to their zero value. */
-function withDefault(schema: Json, is: FieldType, isAlwaysPresent: boolean): Json {
+function withDefault(schema: Json, fieldType: FieldType, isAlwaysPresent: boolean): Json {
   if (!isAlwaysPresent) return schema
-  if ('type' in is) return { ...schema, default: {} }
-  return 'scalar' in is && EMPTY[is.scalar] !== undefined ? { ...schema, default: EMPTY[is.scalar] } : schema
+  if ('type' in fieldType) return { ...schema, default: {} }
+  return 'scalar' in fieldType && EMPTY[fieldType.scalar] !== undefined
+    ? { ...schema, default: EMPTY[fieldType.scalar] }
+    : schema
 }
 
-function valueSchema(is: FieldType, isAlwaysPresent: boolean): Json {
-  if ('list' in is) return { type: 'array', items: itemSchema(is.list) }
-  if ('map' in is) return { type: 'object', additionalProperties: itemSchema(is.map) }
-  if ('type' in is) return withDefault({ allOf: [reference(openapiName(is.type))] }, is, isAlwaysPresent)
-  const plain = PLAIN_SCALARS[is.scalar]
-  if (plain) return withDefault({ ...plain, ...(is.enum && { enum: is.enum }) }, is, isAlwaysPresent)
-  return { allOf: [reference(SCALAR_NAMES[is.scalar] ?? anyName(is.go))] }
+function valueSchema(fieldType: FieldType, isAlwaysPresent: boolean): Json {
+  if ('list' in fieldType) return { type: 'array', items: itemSchema(fieldType.list) }
+  if ('map' in fieldType) return { type: 'object', additionalProperties: itemSchema(fieldType.map) }
+  if ('type' in fieldType)
+    return withDefault({ allOf: [reference(openapiName(fieldType.type))] }, fieldType, isAlwaysPresent)
+  const plain = PLAIN_SCALARS[fieldType.scalar]
+  if (plain)
+    return withDefault({ ...plain, ...(fieldType.enum && { enum: fieldType.enum }) }, fieldType, isAlwaysPresent)
+  return { allOf: [reference(SCALAR_NAMES[fieldType.scalar] ?? anyName(fieldType.go))] }
 }
 
 /** Values without a default stand in lists and maps as plain references. */
-function itemSchema(is: FieldType): Json {
-  const schema = valueSchema(is, true)
+function itemSchema(fieldType: FieldType): Json {
+  const schema = valueSchema(fieldType, true)
   const [only] = (schema.allOf as readonly Json[] | undefined) ?? []
   return only && schema.default === undefined ? only : schema
 }
@@ -108,7 +112,7 @@ const withDescription = (schema: Json, type: string, field?: string): Json =>
   Object.defineProperty({ ...schema }, 'description', { enumerable: true, get: () => descriptionOf(type, field) })
 
 const fieldSchema = (field: Field): Json => ({
-  ...valueSchema(field.is, field.presence === 'always'),
+  ...valueSchema(field.fieldType, field.presence === 'always'),
   ...(field.default !== undefined && { default: field.default }),
   ...listExtensions(field),
 })
@@ -136,17 +140,17 @@ function typeSchema(name: TypeName, kind: GroupVersionKind | undefined): Json {
   return withDescription(schema, name)
 }
 
-function collectReferences(is: FieldType, found: Set<TypeName>, scalars: Set<string>): void {
-  if ('list' in is) collectReferences(is.list, found, scalars)
-  else if ('map' in is) collectReferences(is.map, found, scalars)
-  else if ('type' in is) collectType(is.type, found, scalars)
-  else if (!PLAIN_SCALARS[is.scalar]) scalars.add(SCALAR_NAMES[is.scalar] ?? anyName(is.go))
+function collectReferences(fieldType: FieldType, found: Set<TypeName>, scalars: Set<string>): void {
+  if ('list' in fieldType) collectReferences(fieldType.list, found, scalars)
+  else if ('map' in fieldType) collectReferences(fieldType.map, found, scalars)
+  else if ('type' in fieldType) collectType(fieldType.type, found, scalars)
+  else if (!PLAIN_SCALARS[fieldType.scalar]) scalars.add(SCALAR_NAMES[fieldType.scalar] ?? anyName(fieldType.go))
 }
 
 function collectType(type: TypeName, found: Set<TypeName>, scalars: Set<string>): void {
   if (found.has(type)) return
   found.add(type)
-  for (const { is } of Object.values(typeOf(type).fields)) collectReferences(is, found, scalars)
+  for (const { fieldType } of Object.values(typeOf(type).fields)) collectReferences(fieldType, found, scalars)
 }
 
 const gvkOf = ({ group, version, kind }: ServedKind): GroupVersionKind => ({ group, version, kind })

@@ -46,22 +46,24 @@ function typeOrder(names: readonly string[], type: TypeName): readonly string[] 
 }
 
 /** Treats a JSONSchemaProps union as a schema. */
-const asSchema = (is: FieldType | undefined): FieldType | undefined =>
-  is && 'scalar' in is && is.go?.startsWith('v1.JSONSchemaPropsOr') ? { type: 'apiextensions.v1.JSONSchemaProps' } : is
+const asSchema = (fieldType: FieldType | undefined): FieldType | undefined =>
+  fieldType && 'scalar' in fieldType && fieldType.go?.startsWith('v1.JSONSchemaPropsOr')
+    ? { type: 'apiextensions.v1.JSONSchemaProps' }
+    : fieldType
 
-const innerType = (is: FieldType | undefined, name: string): FieldType | undefined => {
-  if (!is || 'scalar' in is) return undefined
-  if ('type' in is) return asSchema(own(typeOf(is.type).fields, name)?.is)
-  return 'list' in is ? is.list : is.map
+const innerType = (fieldType: FieldType | undefined, name: string): FieldType | undefined => {
+  if (!fieldType || 'scalar' in fieldType) return undefined
+  if ('type' in fieldType) return asSchema(own(typeOf(fieldType.type).fields, name)?.fieldType)
+  return 'list' in fieldType ? fieldType.list : fieldType.map
 }
 
-function ordered(value: unknown, is: FieldType | undefined, touched: Touched): unknown {
-  if (Array.isArray(value)) return value.map((item, i) => ordered(item, innerType(is, ''), touched?.[String(i)]))
+function ordered(value: unknown, fieldType: FieldType | undefined, touched: Touched): unknown {
+  if (Array.isArray(value)) return value.map((item, i) => ordered(item, innerType(fieldType, ''), touched?.[String(i)]))
   if (!isMap(value)) return value
   const names = Object.keys(value)
-  const inOrder = touched || !is || !('type' in is) ? nameOrder(names) : typeOrder(names, is.type)
+  const inOrder = touched || !fieldType || !('type' in fieldType) ? nameOrder(names) : typeOrder(names, fieldType.type)
   return Object.fromEntries(
-    inOrder.map((name) => [name, ordered(own(value, name), innerType(is, name), own(touched, name))]),
+    inOrder.map((name) => [name, ordered(own(value, name), innerType(fieldType, name), own(touched, name))]),
   )
 }
 

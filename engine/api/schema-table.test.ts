@@ -3,11 +3,19 @@ import type { FieldType } from './schema.ts'
 import { allServed, allTypes, fieldAt, hasType, kindFor, kindOfObject, servedKind, typeOf } from './schema-table.ts'
 import '../parts/index.ts'
 
-const typesIn = (is: FieldType): readonly string[] =>
-  'type' in is ? [is.type] : 'list' in is ? typesIn(is.list) : 'map' in is ? typesIn(is.map) : []
+const typesIn = (fieldType: FieldType): readonly string[] =>
+  'type' in fieldType
+    ? [fieldType.type]
+    : 'list' in fieldType
+      ? typesIn(fieldType.list)
+      : 'map' in fieldType
+        ? typesIn(fieldType.map)
+        : []
 
 test('every type that a field names is in the table', () => {
-  const named = allTypes().flatMap((type) => Object.values(typeOf(type).fields).flatMap(({ is }) => typesIn(is)))
+  const named = allTypes().flatMap((type) =>
+    Object.values(typeOf(type).fields).flatMap(({ fieldType }) => typesIn(fieldType)),
+  )
   expect(named.length).toBeGreaterThan(600)
   expect(named.filter((type) => !hasType(type))).toEqual([])
 })
@@ -28,8 +36,8 @@ test('the preferred version is found first, the others by name', () => {
 })
 
 test('a path leads through lists, maps and structs', () => {
-  expect(fieldAt('core.v1.Pod', ['spec', 'containers', 'image'])?.is).toEqual({ scalar: 'string' })
-  expect(fieldAt('core.v1.Pod', ['spec', 'containers', '0', 'resources', 'limits'])?.is).toMatchObject({
+  expect(fieldAt('core.v1.Pod', ['spec', 'containers', 'image'])?.fieldType).toEqual({ scalar: 'string' })
+  expect(fieldAt('core.v1.Pod', ['spec', 'containers', '0', 'resources', 'limits'])?.fieldType).toMatchObject({
     map: { scalar: 'quantity' },
   })
   expect(fieldAt('core.v1.Pod', ['spec', 'nope'])).toBeUndefined()
@@ -38,7 +46,7 @@ test('a path leads through lists, maps and structs', () => {
 test('a field records its merge strategy and serialisation', () => {
   const { ports, name, volumeMounts } = typeOf('core.v1.Container').fields
   expect(ports).toMatchObject({ listType: 'map', listKeys: ['containerPort', 'protocol'], patchKey: 'containerPort' })
-  expect(name).toEqual({ is: { scalar: 'string' }, required: true, presence: 'always', number: 1 })
+  expect(name).toEqual({ fieldType: { scalar: 'string' }, required: true, presence: 'always', number: 1 })
   expect(volumeMounts?.number).toBe(9)
   expect(typeOf('core.v1.Probe').fields.httpGet?.embedded).toBe('ProbeHandler')
   expect(typeOf('core.v1.ContainerPort').fields.protocol?.default).toBe('TCP')

@@ -159,27 +159,27 @@ export function subresourceType(owner: ServedKind, { kind, group, version }: Sub
 }
 
 /** One step into a value: a field of a struct, an element of a list, a value of a map. */
-function stepInto(is: FieldType, name: string): Field | FieldType | undefined {
-  if ('type' in is) return own(typeOf(is.type).fields, name)
-  if ('list' in is) return is.list
-  if ('map' in is) return is.map
+function stepInto(fieldType: FieldType, name: string): Field | FieldType | undefined {
+  if ('type' in fieldType) return own(typeOf(fieldType.type).fields, name)
+  if ('list' in fieldType) return fieldType.list
+  if ('map' in fieldType) return fieldType.map
   return undefined
 }
 
-const typeIn = (found: Field | FieldType): FieldType => ('is' in found ? found.is : found)
+const typeIn = (found: Field | FieldType): FieldType => ('fieldType' in found ? found.fieldType : found)
 
 /**
  * The field at a path such as `['spec', 'containers', 'image']`. List indexes are optional, and map keys are allowed.
  */
 export function fieldAt(type: TypeName, path: readonly string[]): Field | undefined {
-  let is: FieldType = { type }
+  let fieldType: FieldType = { type }
   let field: Field | undefined
   for (const name of path) {
-    while ('list' in is && !/^\d+$/.test(name)) is = is.list
-    const found = stepInto(is, name)
+    while ('list' in fieldType && !/^\d+$/.test(name)) fieldType = fieldType.list
+    const found = stepInto(fieldType, name)
     if (!found) return undefined
-    if ('is' in found) field = found
-    is = typeIn(found)
+    if ('fieldType' in found) field = found
+    fieldType = typeIn(found)
   }
   return field
 }

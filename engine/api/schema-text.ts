@@ -94,7 +94,7 @@ function fieldFrom(token: string, context: GroupVersionContext, before: number):
   const [, name, marks, wrappers = '', code = 's', names, keys, key, retains, atomic, number, value] =
     FIELD_TOKEN.exec(token)!
   const field: Field = {
-    is: typeFrom(wrappers, code, names!.split('=').slice(1), context),
+    fieldType: typeFrom(wrappers, code, names!.split('=').slice(1), context),
     ...MARKS[marks!],
     number: number === undefined ? before + 1 : Number(number),
     ...listShape(keys),

@@ -35,7 +35,7 @@ export type FieldType =
   | { readonly map: FieldType; readonly go?: string }
 
 export interface Field {
-  readonly is: FieldType
+  readonly fieldType: FieldType
   readonly required?: true
   /**
    * How an empty value is serialised. `pointer`: it is kept and only null is dropped. `always`: the field has no

@@ -46,16 +46,16 @@ interface PatchMeta {
   readonly key: string | undefined
 }
 
-const insideOf = (is: FieldType): TypeName | undefined => {
-  if ('type' in is) return is.type
-  if ('list' in is) return insideOf(is.list)
-  return 'map' in is ? insideOf(is.map) : undefined
+const insideOf = (fieldType: FieldType): TypeName | undefined => {
+  if ('type' in fieldType) return fieldType.type
+  if ('list' in fieldType) return insideOf(fieldType.list)
+  return 'map' in fieldType ? insideOf(fieldType.map) : undefined
 }
 
 const DEFAULT_PATCH_META: PatchMeta = { inside: undefined, merges: false, replaces: false, key: undefined }
 
 const ruleOf = (field: Field): PatchMeta => ({
-  inside: insideOf(field.is),
+  inside: insideOf(field.fieldType),
   merges: field.patch?.startsWith('merge') ?? false,
   replaces: field.patch === 'replace',
   key: field.patchKey,

@@ -20,31 +20,36 @@ const isEmptyValue = (value: JsonValue): boolean =>
   (isMap(value) && Object.keys(value).length === 0)
 
 /** The serialised zero value of an always-present field. */
-function zeroOf(is: FieldType): JsonValue {
-  if ('type' in is) return typedAs({}, is.type)
-  if ('list' in is || 'map' in is) return null
-  if (is.scalar === 'boolean') return false
-  if (is.scalar === 'time' || is.scalar === 'microTime' || is.scalar === 'any') return null
-  return ['int32', 'int64', 'double', 'intOrString'].includes(is.scalar) ? 0 : is.scalar === 'quantity' ? '0' : ''
+function zeroOf(fieldType: FieldType): JsonValue {
+  if ('type' in fieldType) return typedAs({}, fieldType.type)
+  if ('list' in fieldType || 'map' in fieldType) return null
+  if (fieldType.scalar === 'boolean') return false
+  if (fieldType.scalar === 'time' || fieldType.scalar === 'microTime' || fieldType.scalar === 'any') return null
+  return ['int32', 'int64', 'double', 'intOrString'].includes(fieldType.scalar)
+    ? 0
+    : fieldType.scalar === 'quantity'
+      ? '0'
+      : ''
 }
 
-function typedValue(value: JsonValue, is: FieldType): JsonValue {
-  if ('type' in is) return isMap(value) ? typedAs(value, is.type) : value
-  if ('list' in is) return isList(value) ? value.map((item) => typedValue(item, is.list)) : value
-  if ('map' in is)
+function typedValue(value: JsonValue, fieldType: FieldType): JsonValue {
+  if ('type' in fieldType) return isMap(value) ? typedAs(value, fieldType.type) : value
+  if ('list' in fieldType) return isList(value) ? value.map((item) => typedValue(item, fieldType.list)) : value
+  if ('map' in fieldType)
     return isMap(value)
-      ? Object.fromEntries(sortedKeysOf(value).map((key) => [key, typedValue(value[key]!, is.map)]))
+      ? Object.fromEntries(sortedKeysOf(value).map((key) => [key, typedValue(value[key]!, fieldType.map)]))
       : value
   return value
 }
 
 /** omitempty does not apply to structs. */
-const isStruct = (is: FieldType): boolean => 'type' in is || ('scalar' in is && is.scalar === 'intOrString')
+const isStruct = (fieldType: FieldType): boolean =>
+  'type' in fieldType || ('scalar' in fieldType && fieldType.scalar === 'intOrString')
 
 function fieldValue(value: JsonValue | undefined, field: Field): JsonValue | undefined {
-  if (value === undefined || value === null) return field.presence === 'always' ? zeroOf(field.is) : undefined
-  const typed = typedValue(value, field.is)
-  return field.presence === undefined && !isStruct(field.is) && isEmptyValue(typed) ? undefined : typed
+  if (value === undefined || value === null) return field.presence === 'always' ? zeroOf(field.fieldType) : undefined
+  const typed = typedValue(value, field.fieldType)
+  return field.presence === undefined && !isStruct(field.fieldType) && isEmptyValue(typed) ? undefined : typed
 }
 
 /** Fields tagged `omitzero`. */

@@ -15,9 +15,9 @@ const EMPTY_SCALARS: Readonly<Record<string, unknown>> = {
   quantity: '0',
 }
 
-function emptyOf(is: FieldType): unknown {
-  if ('scalar' in is) return EMPTY_SCALARS[is.scalar] ?? null
-  return 'type' in is ? zeroValueOf(is.type) : null
+function emptyOf(fieldType: FieldType): unknown {
+  if ('scalar' in fieldType) return EMPTY_SCALARS[fieldType.scalar] ?? null
+  return 'type' in fieldType ? zeroValueOf(fieldType.type) : null
 }
 
 type Value = Readonly<Record<string, unknown>>
@@ -27,5 +27,5 @@ const isWritten = ([, field]: readonly [string, Field]): boolean => field.presen
 /** Contains only always-present fields. Memoized per type. */
 export const zeroValueOf: (name: TypeName) => Value = lazyTable((name: TypeName) => {
   const written = Object.entries(typeOf(name).fields).filter(isWritten)
-  return Object.fromEntries(written.map(([field, { is }]) => [field, emptyOf(is)]))
+  return Object.fromEntries(written.map(([field, { fieldType }]) => [field, emptyOf(fieldType)]))
 })

@@ -165,18 +165,18 @@ function requestObjectOf(request: Request): unknown {
 const escapeHtml = (text: string): string =>
   text.replaceAll('&', '\\u0026').replaceAll('<', '\\u003c').replaceAll('>', '\\u003e')
 
-function buildAuditEvent(request: Request, response: Response, level: AuditLevel, at: ServerContext): Draft {
+function buildAuditEvent(request: Request, response: Response, level: AuditLevel, env: ServerContext): Draft {
   const path = pathOf(request)
   const { user, verb, resource, subresource, namespace, version = 'v1' } = request
   const [plural, group] = splitName(resource)
-  const [name, when] = [nameOf(request, response), microTimestamp(at.now)]
+  const [name, when] = [nameOf(request, response), microTimestamp(env.now)]
   const sent = requestObjectOf(request)
   const isLevel = (levels: readonly AuditLevel[]) => levels.includes(level)
   return {
     kind: 'Event',
     apiVersion: 'audit.k8s.io/v1',
     level,
-    auditID: randomUid(at.draw, 'audit', verb, path, at.now),
+    auditID: randomUid(env.draw, 'audit', verb, path, env.now),
     stage: 'ResponseComplete',
     requestURI: isStream(request) ? path + queryOf(request) : path,
     verb,
@@ -203,11 +203,11 @@ function buildAuditEvent(request: Request, response: Response, level: AuditLevel
   } as Draft
 }
 
-function appendAuditEvent(server: ApiServer, request: Request, response: Response, at: ServerContext): ApiServer {
+function appendAuditEvent(server: ApiServer, request: Request, response: Response, env: ServerContext): ApiServer {
   const config = server.auditAndEncryption!
   const rule = ruleFor(config, request)
   if (!rule || rule.level === 'None' || rule.omitStages?.includes('ResponseComplete')) return server
-  const line = escapeHtml(stringifyJson(buildAuditEvent(request, response, rule.level, at)))
+  const line = escapeHtml(stringifyJson(buildAuditEvent(request, response, rule.level, env)))
   return { ...server, auditAndEncryption: { ...config, auditLog: [...config.auditLog, `${line}\n`] } }
 }
 
@@ -236,10 +236,10 @@ export function applyAuditAndEncryption(
   before: ApiServer,
   handled: Handled,
   request: Request,
-  at: ServerContext,
+  env: ServerContext,
 ): Handled {
   if (!before.auditAndEncryption) return handled
   const [server, response] = reencryptIfStale(before, handled, request)
   if (isStreamRunning(request, response)) return [server, response]
-  return [appendAuditEvent(server, ...asUpgradeRequest(request, response), at), response]
+  return [appendAuditEvent(server, ...asUpgradeRequest(request, response), env), response]
 }

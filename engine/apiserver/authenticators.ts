@@ -21,14 +21,14 @@ const isPredictable = (secret: Secret, id: string, { hostKeys }: ServerContext):
   (secret.metadata.managedFields ?? []).some(({ manager }) => manager === 'kubeadm') &&
   tokenField(secret, 'token-secret') !== derivedSecret(id, hostKeys)
 
-export function userOfBootstrapToken(store: Store, text: string, at: ServerContext): User | undefined {
+export function userOfBootstrapToken(store: Store, text: string, env: ServerContext): User | undefined {
   const [, id, secret] = TOKEN.exec(text) ?? []
   const tokenSecret = id && getObject(store, 'secrets', `kube-system/bootstrap-token-${id}`)
   if (
     !tokenSecret ||
     !isBootstrapToken(tokenSecret) ||
-    usableToken(tokenSecret, 'authentication', at.now)?.secret !== secret ||
-    (at.isExternal && isPredictable(tokenSecret, id, at))
+    usableToken(tokenSecret, 'authentication', env.now)?.secret !== secret ||
+    (env.isExternal && isPredictable(tokenSecret, id, env))
   )
     return undefined
   const extra = tokenField(tokenSecret, 'auth-extra-groups').split(',').filter(Boolean)

@@ -76,23 +76,23 @@ function commitWrite(server: ApiServer, ctx: RequestContext): ApiServer {
 }
 
 /** Serves a request without first creating the bootstrap objects that it may read. */
-export function dispatch(server: ApiServer, request: Request, at: ServerContext): readonly [ApiServer, Response] {
+export function dispatch(server: ApiServer, request: Request, env: ServerContext): readonly [ApiServer, Response] {
   const found = resourceIn(server.store, request.resource, request.version)
   if (!found) return [server, errorResponse(noSuchResource())]
-  const resource = at.conversion ? withConversion(found, at.conversion) : found
+  const resource = env.conversion ? withConversion(found, env.conversion) : found
   const fastResult =
     request.trusted &&
     !server.hasDynamicAdmission &&
     optimizationsEnabled() &&
-    tryFastPath(server, request, resource, at)
+    tryFastPath(server, request, resource, env)
   if (fastResult) return fastResult
   const ctx = newRequestContext(server, request, resource)
   if (isStatus(ctx)) return [server, errorResponse(ctx)]
   const pipeline = handlerPipelineFor(request) ?? PIPELINES[request.verb]
   if (!pipeline) return [server, errorResponse(methodNotAllowed())]
-  const result = runPipeline(pipeline, ctx, server, at)
+  const result = runPipeline(pipeline, ctx, server, env)
   return [
     result.rejection ? advanceNameCounter(server, result) : commitWrite(server, result),
-    withComputedFields(responseOf(result), request, at),
+    withComputedFields(responseOf(result), request, env),
   ]
 }

@@ -43,8 +43,8 @@ interface WriteContext {
 }
 
 /** The general case, where other managers also own fields. */
-function managedFieldsWithOthers(old: Stored, now: Stored, { manager, time, shape }: WriteContext): Entries {
-  const versions = { old: withAllFields(old), now: withAllFields(now), shape }
+function managedFieldsWithOthers(old: Stored, updated: Stored, { manager, time, shape }: WriteContext): Entries {
+  const versions = { old: withAllFields(old), updated: withAllFields(updated), shape }
   const entries = expandManagedFields(old.metadata.managedFields, versions.old, shape)
   return managedAfterUpdate(entries, versions, manager, time, undefined)
 }
@@ -52,7 +52,7 @@ function managedFieldsWithOthers(old: Stored, now: Stored, { manager, time, shap
 /** The managedFields after a status-only change. */
 function managedFieldsAfterStatus(old: Stored, status: StatusFields, write: WriteContext): Entries {
   const { manager, time, shape } = write
-  const versions = { old: old.status!, now: status, shape: statusShape(shape) }
+  const versions = { old: old.status!, updated: status, shape: statusShape(shape) }
   return (
     compactAfterStatusChange(old.metadata.managedFields, versions, manager, time) ??
     managedFieldsWithOthers(old, { ...old, status }, write)
@@ -62,10 +62,10 @@ function managedFieldsAfterStatus(old: Stored, status: StatusFields, write: Writ
 /** Uses a kubelet's precomputed patch result if the stored status is unchanged. A no-op is left to the full pipeline. */
 function applyPrecomputedStatus(
   old: Stored,
-  { uid, of, status }: PrecomputedStatus,
+  { uid, baseStatus, status }: PrecomputedStatus,
   write: WriteContext,
 ): KubeObject | undefined {
-  if (uid !== old.metadata.uid || !equalJson(of, old.status) || equalJson(status, old.status)) return undefined
+  if (uid !== old.metadata.uid || !equalJson(baseStatus, old.status) || equalJson(status, old.status)) return undefined
   const { apiVersion, kind, spec } = old
   const managedFields = managedFieldsAfterStatus(old, status as StatusFields, write)
   const metadata = { ...old.metadata, managedFields, resourceVersion: write.resourceVersion }
@@ -74,11 +74,16 @@ function applyPrecomputedStatus(
 }
 
 /** A controller's status update of the current object. */
-function applyStatusUpdate(old: Stored, now: Stored, write: WriteContext): KubeObject | undefined {
-  if (now.metadata !== old.metadata || now.spec !== old.spec || !now.status || equalJson(now.status, old.status))
+function applyStatusUpdate(old: Stored, updated: Stored, write: WriteContext): KubeObject | undefined {
+  if (
+    updated.metadata !== old.metadata ||
+    updated.spec !== old.spec ||
+    !updated.status ||
+    equalJson(updated.status, old.status)
+  )
     return undefined
-  const managedFields = managedFieldsAfterStatus(old, now.status, write)
-  return { ...now, metadata: { ...old.metadata, managedFields, resourceVersion: write.resourceVersion } }
+  const managedFields = managedFieldsAfterStatus(old, updated.status, write)
+  return { ...updated, metadata: { ...old.metadata, managedFields, resourceVersion: write.resourceVersion } }
 }
 
 /** Whether the uid and resourceVersion match or are unset, and the object is not terminating. */
@@ -88,15 +93,15 @@ const meetsPreconditions = ({ uid, resourceVersion }: Partial<ObjectMeta>, old: 
   old.deletionTimestamp === undefined
 
 /** A controller's update of an object whose only manager it is. */
-function applySoleManagerUpdate(old: Stored, now: Stored, write: WriteContext): KubeObject | undefined {
+function applySoleManagerUpdate(old: Stored, updated: Stored, write: WriteContext): KubeObject | undefined {
   const { manager, time, shape, resourceVersion, strategy } = write
-  const managedFields = compactAfterCreatorUpdate(old.metadata.managedFields, { old, now, shape }, manager, time)
-  if (!managedFields || !meetsPreconditions(now.metadata, old.metadata)) return undefined
+  const managedFields = compactAfterCreatorUpdate(old.metadata.managedFields, { old, updated, shape }, manager, time)
+  if (!managedFields || !meetsPreconditions(updated.metadata, old.metadata)) return undefined
   const { uid, creationTimestamp, generation = 0 } = old.metadata
-  const bumpsGeneration = strategy.bumpsGeneration?.(now, old)
-  const metadata = { ...now.metadata, managedFields, resourceVersion, uid, creationTimestamp }
+  const bumpsGeneration = strategy.bumpsGeneration?.(updated, old)
+  const metadata = { ...updated.metadata, managedFields, resourceVersion, uid, creationTimestamp }
   if (bumpsGeneration !== undefined) metadata.generation = bumpsGeneration ? generation + 1 : generation
-  const next = { ...now, metadata }
+  const next = { ...updated, metadata }
   return isNoOpUpdate(next, old) ? undefined : next
 }
 
@@ -110,10 +115,10 @@ function updatedObjectOf(
   write: WriteContext,
 ) {
   if (precomputedStatus) return applyPrecomputedStatus(old, precomputedStatus, write)
-  const now = body as Stored
+  const updated = body as Stored
   if (subresource === 'status')
-    return PLAIN_STATUS_RESOURCES.includes(resource) ? applyStatusUpdate(old, now, write) : undefined
-  return STORED_VERBATIM.includes(resource) ? applySoleManagerUpdate(old, now, write) : undefined
+    return PLAIN_STATUS_RESOURCES.includes(resource) ? applyStatusUpdate(old, updated, write) : undefined
+  return STORED_VERBATIM.includes(resource) ? applySoleManagerUpdate(old, updated, write) : undefined
 }
 
 function updateFastPath(
@@ -145,12 +150,12 @@ export function tryFastPath(
   server: ApiServer,
   request: Request,
   resource: Resource,
-  at: ServerContext,
+  env: ServerContext,
 ): FastPathResult {
   const isBinding = request.subresource === 'binding'
   const isEventWrite = isEventWriteRequest(request)
   const isEligible = isBinding || isEventWrite || request.precomputedStatus || request.isNormalized
   if (!isEligible || !skipsAuthorization(request, server.store)) return undefined
   if (isEventWrite) return recordEvent(server, request)
-  return isBinding ? bindFastPath(server, request, resource, at) : updateFastPath(server, request, resource, at)
+  return isBinding ? bindFastPath(server, request, resource, env) : updateFastPath(server, request, resource, env)
 }

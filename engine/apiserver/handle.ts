@@ -10,5 +10,5 @@ import { dispatch } from './dispatch.ts'
 import type { Request, Response } from './request.ts'
 import type { ApiServer, ServerContext } from './server.ts'
 
-export const handle = (server: ApiServer, request: Request, at: ServerContext): readonly [ApiServer, Response] =>
-  dispatch(ensureBootstrappedFor(server, request, at), request, at)
+export const handle = (server: ApiServer, request: Request, env: ServerContext): readonly [ApiServer, Response] =>
+  dispatch(ensureBootstrappedFor(server, request, env), request, env)

@@ -6,9 +6,9 @@ import { isDryRun, type RequestContext } from './request-context.ts'
 import { storedName } from './resources.ts'
 import type { ServerContext } from './server.ts'
 
-export const kindContext = (ctx: RequestContext, at: ServerContext): KindContext => ({
-  now: at.now,
-  draw: at.draw,
+export const kindContext = (ctx: RequestContext, env: ServerContext): KindContext => ({
+  now: env.now,
+  draw: env.draw,
   get: <T extends KubeObject>(resource: string, key: string) =>
     getObject(ctx.store, storedName(resource), key) as T | undefined,
   list: <T extends KubeObject>(resource: string, namespace?: string) =>

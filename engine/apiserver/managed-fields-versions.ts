@@ -73,7 +73,7 @@ export function updateOtherVersionManagers(ctx: RequestContext, stored: Entries)
   if (entries.every(({ apiVersion }) => apiVersion === own)) return entries
   const known = dropUnknownVersions(ctx, entries)
   const others = known.map(({ apiVersion = '' }) => apiVersion).filter((apiVersion) => apiVersion !== own)
-  const changes = changesByVersion(others, { old: ctx.old, now: ctx.object, ignored: undefined }, converterOf(ctx))
+  const changes = changesByVersion(others, { old: ctx.old, updated: ctx.object, ignored: undefined }, converterOf(ctx))
   if (isConversionFailure(changes)) return undefined
   return known.flatMap((entry) => {
     const { changed, removed } = changes.get(entry.apiVersion ?? '') ?? {}

@@ -41,8 +41,8 @@ const passThrough: Stage = (ctx) => ctx
 /** Runs a stage for external clients only. Trusted requests run `trustedStage`. */
 const unlessTrusted =
   (stage: Stage, trustedStage: Stage = passThrough): Stage =>
-  (ctx, server, at) =>
-    (ctx.request.trusted ? trustedStage : stage)(ctx, server, at)
+  (ctx, server, env) =>
+    (ctx.request.trusted ? trustedStage : stage)(ctx, server, env)
 
 const checkOptions = unlessTrusted(checkAllOptions)
 const checkSize = unlessTrusted(checkStoredSize)
@@ -67,7 +67,7 @@ const PREPARE_STAGES: Pipeline = [
   prepareCreate,
 ]
 
-const prepareBody = cachePerBody((ctx, server, at) => runPipeline(PREPARE_STAGES, ctx, server, at))
+const prepareBody = cachePerBody((ctx, server, env) => runPipeline(PREPARE_STAGES, ctx, server, env))
 
 const CREATE_ON_UPDATE_STAGES: Pipeline = [updateManagedFields, admit, dropDisabled, prepareCreate, ...CREATE_STAGES]
 
@@ -85,10 +85,10 @@ export const UPDATE_STAGES: Pipeline = [
 ]
 
 /** Updates the object, or creates it if it does not exist. */
-const createOrUpdate: Stage = (ctx, server, at) =>
-  runPipeline(ctx.old ? UPDATE_STAGES : CREATE_ON_UPDATE_STAGES, ctx, server, at)
+const createOrUpdate: Stage = (ctx, server, env) =>
+  runPipeline(ctx.old ? UPDATE_STAGES : CREATE_ON_UPDATE_STAGES, ctx, server, env)
 
-const patchOrApply: Stage = (ctx, server, at) => (ctx.request.patchType === 'apply' ? apply : patch)(ctx, server, at)
+const patchOrApply: Stage = (ctx, server, env) => (ctx.request.patchType === 'apply' ? apply : patch)(ctx, server, env)
 
 const PATCH_STAGES: Pipeline = [patchOrApply, decode, ensureNamespace, checkName, applyDefaults, createOrUpdate]
 
@@ -120,11 +120,11 @@ export function runPipeline(
   stages: Pipeline,
   ctx: RequestContext,
   server: ApiServer,
-  at: ServerContext,
+  env: ServerContext,
 ): RequestContext {
   let current = ctx
   for (const stage of stages) {
-    const next = stage(current, server, at)
+    const next = stage(current, server, env)
     if (next === current) continue
     if (isStatus(next)) return { ...current, rejection: next }
     current = next

@@ -82,11 +82,11 @@ export const isHeld = (
 const quoted = (values: readonly string[]): string => `[${values.map(goQuote).join(' ')}]`
 
 function formatRule({ group, resource, name, path }: Permission, verbs: readonly string[]): string {
-  const what =
+  const description =
     path === undefined
       ? `APIGroups:${quoted([group])}, Resources:${quoted([resource])}`
       : `NonResourceURLs:${quoted([path])}`
-  return `{${what}${name === undefined ? '' : `, ResourceNames:${quoted([name])}`}, Verbs:${quoted(verbs)}}`
+  return `{${description}${name === undefined ? '' : `, ResourceNames:${quoted([name])}`}, Verbs:${quoted(verbs)}}`
 }
 
 /** Groups verbs by resource. */

@@ -35,7 +35,7 @@ export interface RequestContext {
   readonly rejection: Status | undefined
 }
 
-export type Stage = (ctx: RequestContext, server: ApiServer, at: ServerContext) => RequestContext | Status
+export type Stage = (ctx: RequestContext, server: ApiServer, env: ServerContext) => RequestContext | Status
 
 export const withWarnings = (ctx: RequestContext, warnings: readonly string[]): RequestContext =>
   warnings.length === 0 ? ctx : { ...ctx, warnings: [...ctx.warnings, ...warnings] }

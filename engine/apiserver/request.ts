@@ -49,12 +49,12 @@ export interface Options {
 }
 
 /**
- * The precomputed result of a status patch. It is used if the stored status still equals `of`; otherwise the patch is
+ * The precomputed result of a status patch. It is used if the stored status still equals `baseStatus`; otherwise the patch is
  * applied.
  */
 export interface PrecomputedStatus {
   readonly uid: string
-  readonly of: object
+  readonly baseStatus: object
   readonly status: object
 }
 

@@ -9,6 +9,7 @@ import type { At } from '../std/at.ts'
 import type { Millis } from '../std/time.ts'
 import type { ApiRequest, Change, EventSpec, View } from './controller.ts'
 
+/** The clock, the random source and the informer cache that a component reads. */
 export interface ClientContext extends At {
   readonly view: View
 }
@@ -18,6 +19,7 @@ export type ClientFact =
   | { readonly type: 'changes/delivered'; readonly changes: readonly Change[] }
   | { readonly type: 'response/arrived'; readonly tag: string; readonly object?: KubeObject; readonly status?: Status }
 
+/** An output of a component: send a request, record an Event, or start a timer that delivers a fact. */
 export type Effect<Fact> =
   | { readonly kind: 'request'; readonly request: ApiRequest; readonly tag?: string }
   | ({ readonly kind: 'record' } & EventSpec)

@@ -31,14 +31,14 @@ export interface View {
   readonly list: <T extends KubeObject>(this: View, resource: ResourceName, namespace?: string) => readonly T[]
   /** All objects of a resource, reference-equal until one changes. Use only as a memoization key. */
   readonly snapshot?: (this: View, resource: ResourceName) => Sorted<KubeObject>
-  /** The subtrees of that map that `by` would read, also for memoization. */
+  /** The subtrees of that map that `byIndex` would read, also for memoization. */
   readonly subtreesByIndex?: (
     this: View,
     resource: ResourceName,
     index: IndexName,
     value: string,
   ) => Subtrees<KubeObject>
-  /** By an index that the store keeps: `owner` (uid of any owner), `node` (name), `label` (`ns/key=value`), `service` (`ns/name`, for slices), `selector` (`ns/key=value`, for Services: their selector's first label), `orphan` (namespace, for what no controller owns and one may adopt). */
+  /** The objects that have this value in one of the store's indexes. */
   readonly byIndex: <T extends KubeObject>(
     this: View,
     resource: ResourceName,
@@ -47,9 +47,24 @@ export interface View {
   ) => readonly T[]
 }
 
+/** Performs a GET of a path. Returns undefined if no server handles it. */
 export type AggregatedApiGetter = (path: string) => { readonly code: number; readonly body: unknown } | undefined
 
-export type IndexName = 'owner' | 'node' | 'label' | 'service' | 'uses' | 'selector' | 'orphan'
+export type IndexName =
+  /** By the uid of any owner. */
+  | 'owner'
+  /** By node name. */
+  | 'node'
+  /** By `namespace/key=value`, for each label. */
+  | 'label'
+  /** EndpointSlices by the `namespace/name` of their Service. */
+  | 'service'
+  /** By `resource/key` of an object that is referenced, such as a Pod's claim. */
+  | 'uses'
+  /** Services by `namespace/key=value`, for the first label of their selector. */
+  | 'selector'
+  /** Objects without a controller, which one may adopt, by namespace. */
+  | 'orphan'
 
 /** An API request without a user. The controller's identity is added when it is sent. */
 export interface ApiRequest {
@@ -61,12 +76,17 @@ export interface ApiRequest {
   readonly body?: Draft | KubeObject
   readonly patchType?: PatchType
   readonly precomputedStatus?: PrecomputedStatus
+  /** The body is already in stored form, so the API server may skip decoding and defaulting. */
   readonly isNormalized?: true
   readonly options?: Options
   /** For a request from a machine, the `namespace/name` of the ServiceAccount to use instead of the kubelet's identity. */
   readonly serviceAccount?: string
 }
 
+/**
+ * One step of the plan that `reconcile` returns. It stands for a client call, a call of the event recorder, or a field
+ * of controller-runtime's `reconcile.Result`.
+ */
 export type Command =
   /**
    * Requests are sent in order. An error ends the plan and requeues the key with backoff, unless its reason is in
@@ -80,6 +100,7 @@ export type Command =
       readonly as?: string
       readonly ignoredErrors?: readonly Reason[]
       readonly batch?: number
+      /** Recorded if the request fails. */
       readonly onError?: EventSpec
       /**
        * Recorded on success. `%s` in the message is replaced by the object's name, which the server may have generated.
@@ -96,10 +117,11 @@ export type Command =
       readonly retriesOnConflict?: true
     }
   | ({ readonly kind: 'record' } & EventSpec)
+  /** Requeues the key after a delay. */
   | { readonly kind: 'requeueAfter'; readonly after: Millis }
   /** Requeues the key with backoff. */
   | { readonly kind: 'requeue' }
-  /** Stores plain data for this key until the next sync; undefined clears it. */
+  /** Sets the `savedState` of this key for later syncs; undefined clears it. It is lost when the controller restarts. */
   | { readonly kind: 'saveState'; readonly value: unknown }
 
 /** An Event to record. In an error Event, `%s` is replaced by the Status message. */
@@ -120,6 +142,7 @@ export interface EventSpec {
   readonly action?: string
 }
 
+/** A watch event: the creation, update or deletion of an object. */
 export interface Change {
   readonly resource: ResourceName
   readonly key: Key
@@ -132,6 +155,7 @@ export interface Change {
 /** In `watches`: every resource that is not built in. */
 export const CUSTOM = 'custom'
 
+/** A built-in controller: what it watches, and how it reconciles one key of its workqueue. */
 export interface Controller {
   /** Its identity: `deployment-controller` is `system:serviceaccount:kube-system:deployment-controller`. */
   readonly name: string

@@ -80,7 +80,7 @@ function buildSeriesWrite({ records, offsets }: EventHistory, firstWrite: EventW
   const { template, resourceVersion } = firstWrite.event
   const before = offsets
     .map((offset) => compactEventAt(records, offset))
-    .find((history) => history.resourceVersion === resourceVersion && isSimilar(history.template, template))
+    .find((earlier) => earlier.resourceVersion === resourceVersion && isSimilar(earlier.template, template))
   return before
     ? { involvedObject: firstWrite.involvedObject, event: incrementEvent(before, before, now), before }
     : firstWrite

@@ -32,6 +32,7 @@ interface CachedAggregate<Sum> {
   readonly sum: Sum
 }
 
+/** Returns a function that gives the aggregate of an owner's objects, such as the Pod counts of a ReplicaSet. */
 export function incrementalAggregate<Owner extends SelectingObject, T extends KubeObject, Sum>(
   spec: AggregateSpec<Owner, T, Sum>,
 ): (view: View, owner: Owner) => Sum {

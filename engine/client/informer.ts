@@ -59,6 +59,7 @@ export interface Plan {
   readonly next: number
 }
 
+/** All that a running controller holds in memory. */
 export interface ControllerState {
   /** Null when the cache is up to date. */
   readonly staleCache: StaleCache | null
@@ -67,6 +68,7 @@ export interface ControllerState {
   readonly batchedKeys: Sorted<true>
   /** The plan in progress for each key that a worker holds. */
   readonly plans: Sorted<Plan>
+  /** The value of the last `saveState` command for each key. */
   readonly savedStates: Sorted<unknown>
   readonly rateLimiter: TokenBucket
   /** A watch delivery is scheduled. */
@@ -160,7 +162,8 @@ export function deliverWatchEvents(
   const view = viewOf(store, at)
   let { queue, batchedKeys } = client
   for (const change of controllerEventsFor(stale.store, store)) {
-    const resource = watches[change.resource] || !watches[CUSTOM] ? change.resource : watchKeyOf(change.resource)
+    const mayBeCustom = !watches[change.resource] && watches[CUSTOM] !== undefined
+    const resource = mayBeCustom ? watchKeyOf(change.resource) : change.resource
     const keysOf = watches[resource]
     if (!keysOf || !matchesPredicate(controller, resource, changeMaskOf(change))) continue
     if (controller.skipsWhileIdle?.(change, view) || isIgnored(stale, controller, change)) continue
@@ -181,6 +184,7 @@ function applyOwnWrites(stale: StaleCache, rules: IndexRules): StaleCache {
   return { store: cached, ownWrites: emptySorted(), observed: stale.observed }
 }
 
+/** A key that a worker has taken, with the commands that `reconcile` returned for it. */
 export interface StartedWork {
   readonly client: ControllerState
   readonly key: Key
@@ -273,6 +277,7 @@ export function substitute<T>(value: T, text: string): T {
   return substituted.every(([, item], i) => item === entries[i]![1]) ? value : (Object.fromEntries(substituted) as T)
 }
 
+/** Sets the argument of an Event whose message is a template. */
 export const withEventArgument = (event: EventSpec, argument: string): EventSpec =>
   event.message.includes('%s') ? { ...event, argument } : event
 
@@ -281,6 +286,7 @@ function substituteInList(list: readonly unknown[], text: string): readonly unkn
   return substituted.every((item, i) => item === list[i]) ? list : substituted
 }
 
+/** Makes the controller's own writes visible in its stale cache. */
 export function recordOwnWrites(client: ControllerState, changes: readonly LoggedChange[]): ControllerState {
   if (!client.staleCache) return client
   const ownWrites = changes.reduce(
@@ -290,6 +296,7 @@ export function recordOwnWrites(client: ControllerState, changes: readonly Logge
   return { ...client, staleCache: { ...client.staleCache, ownWrites } }
 }
 
+/** Ends a successful plan and resets the key's backoff. */
 export function finishWork(client: ControllerState, key: Key): ControllerState {
   const queue = forgetKey(finishKey(client.queue, key), key)
   return { ...client, queue, plans: deleteSorted(client.plans, key) }
@@ -307,6 +314,7 @@ export const addWork = (client: ControllerState, key: Key): ControllerState => (
   batchedKeys: deleteSorted(client.batchedKeys, key),
 })
 
+/** The number of workers to wake: those that are free and would find a key. */
 export const idleWorkers = (client: ControllerState, controller: Controller): number =>
   Math.min(
     controller.workers - client.queue.processing - client.pendingWorkers,

@@ -36,10 +36,11 @@ export function skipWhileIdle(
   resource: ResourceName,
   { onlyDeleting, matching, owner: kind, owned = [], whileActive = [], always = [] }: WatchFilter = {},
 ): Controller {
+  const filter = matching ?? (onlyDeleting && isDeleting)
+  const isRelevant = (object: KubeObject | undefined): boolean => !filter || (object !== undefined && filter(object))
   const skipsWhileIdle = (change: Change, view: View): boolean => {
     const { resource: changed, after } = change
-    if (changed === resource)
-      return matching ? !(after && matching(after)) : onlyDeleting === true && !(after && isDeleting(after))
+    if (changed === resource) return !isRelevant(after)
     const owner = owned.includes(changed) ? ownerOf(change) : undefined
     return owner ? owner.kind !== kind : !always.includes(changed) && !hasAny(view, resource)
   }

@@ -319,7 +319,7 @@ const withVersion = (object: KubeObject, resourceVersion: string): KubeObject =>
     ? object
     : { ...object, metadata: { ...object.metadata, resourceVersion } }
 
-/** Writes an object under the next revision, which becomes its resourceVersion unless it bears it already. */
+/** Writes an object under the next revision, which becomes its resourceVersion. */
 export function put(
   store: Store,
   rules: IndexRules,
@@ -362,7 +362,7 @@ function withRemoval(store: Store, resource: ResourceName, key: Key, { metadata 
   return { ...store, deletionCounts }
 }
 
-/** Removes an object under the next revision. The history keeps it as it last was. */
+/** Removes an object under the next revision. The change log keeps its last state. */
 export function remove(store: Store, rules: IndexRules, resource: ResourceName, key: Key): Store {
   const before = getObject(store, resource, key)
   return before ? withRemoval(writeChange(store, rules, resource, key, undefined), resource, key, before) : store
@@ -370,9 +370,9 @@ export function remove(store: Store, rules: IndexRules, resource: ResourceName, 
 
 /** Memoized, so that every reader gets a reference-equal change. */
 const expandEventChange = memoize(
-  ({ revision, involvedObject, before, after: now }: CompactEventChange): LoggedChange => {
+  ({ revision, involvedObject, before, after: current }: CompactEventChange): LoggedChange => {
     const reference = involvedObjectOf(involvedObject)
-    const event = expandEvent(now, reference)
+    const event = expandEvent(current, reference)
     return changeOf(revision, EVENTS, keyOf(event), before && expandEvent(before, reference), event)
   },
 )
@@ -420,7 +420,7 @@ export function storeAt(store: Store, resource: ResourceName, revision: number):
   return { ...store, revision, collections: setSorted(store.collections, resource, { objects, indexes: {} }) }
 }
 
-/** Changes up to and including this revision are no longer in the history. */
+/** Changes up to and including this revision are no longer in the change log. */
 export const compactedTo = ({ revision, changeLog }: Store): number => revision - logSize(changeLog)
 
 export const withoutChangeLog = (store: Store): Store => ({ ...store, changeLog: EMPTY_LOG })
@@ -428,10 +428,13 @@ export const withoutChangeLog = (store: Store): Store => ({ ...store, changeLog:
 /** Derives changes by comparing two stores, as an informer does when it relists. */
 export function changesByListing(before: Store, after: Store): readonly LoggedChange[] {
   const changes: LoggedChange[] = []
-  visitDifferences(before.collections, after.collections, (resource, old = EMPTY_COLLECTION, now = EMPTY_COLLECTION) =>
-    visitDifferences(old.objects, now.objects, (key, oldObject, newObject) => {
-      changes.push(changeOf(after.revision, resource, key, oldObject, newObject))
-    }),
+  visitDifferences(
+    before.collections,
+    after.collections,
+    (resource, old = EMPTY_COLLECTION, current = EMPTY_COLLECTION) =>
+      visitDifferences(old.objects, current.objects, (key, oldObject, newObject) => {
+        changes.push(changeOf(after.revision, resource, key, oldObject, newObject))
+      }),
   )
   return changes
 }

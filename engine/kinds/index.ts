@@ -1,6 +1,6 @@
 /**
- * Every kind there is a strategy for. A kind that has none is served all the same, as its schema says:
- * without defaults that depend on other fields, without rules across fields, and with name and age as its columns.
+ * The registry of REST strategies. A kind without one is served from its schema alone: it has no defaults that depend
+ * on other fields, no cross-field validation, and only the Name and Age columns.
  */
 
 import type { AnyStrategy } from '../api/kind.ts'

@@ -28,7 +28,7 @@ interface PatchMeta {
 const NO_PATCH_META: PatchMeta = { inside: undefined, merges: false, replaces: false, retainsKeys: false, key: '' }
 
 function elementTypeOf(field: Field): TypeName | undefined {
-  let is = field.is
+  let is = field.fieldType
   while ('list' in is || 'map' in is) is = 'list' in is ? is.list : is.map
   return 'type' in is ? is.type : undefined
 }

@@ -286,7 +286,7 @@ function precomputeStatusPatch({ metadata, status = {} }: Node, patch: NodeStatu
   const [old, now] = [status.conditions ?? [], patch.conditions ?? []]
   const merged = old.map((stored) => now.find(({ type }) => type === stored.type) ?? stored)
   const conditions = [...merged, ...now.filter((condition) => !merged.includes(condition))]
-  return { uid: metadata.uid, of: status, status: { ...status, ...patch, conditions } }
+  return { uid: metadata.uid, baseStatus: status, status: { ...status, ...patch, conditions } }
 }
 
 type Conditions = NonNullable<NodeStatus['conditions']>

@@ -102,7 +102,7 @@ function fieldOf(field: GoField, merge: Merge, required: boolean, values: readon
   const presence = merge.presence ?? presenceOf(field)
   const patch = field.patch as Field['patch']
   return {
-    is: schemaType,
+    fieldType: schemaType,
     ...(required && { required }),
     ...(presence && { presence }),
     number: field.number,

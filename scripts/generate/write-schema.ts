@@ -41,7 +41,7 @@ const patchMark = ({ patch, patchKey }: Field): string =>
   (patch === 'replace' ? '%%' : patch?.includes('retainKeys') ? '%' : '')
 
 function encodeField(name: string, field: Field, previousNumber: number, home: GroupVersionContext): string {
-  const [code, names] = encodeType(field.is, home)
+  const [code, names] = encodeType(field.fieldType, home)
   const go = names
     .map((token) => `=${token}`)
     .join('')
@@ -76,7 +76,7 @@ function collectEnums(fieldType: FieldType, found: Map<string, readonly string[]
 
 function homeOf(groupVersion: string, types: readonly ObjectType[]): GroupVersionContext {
   const found = new Map<string, readonly string[]>()
-  for (const { fields } of types) for (const { is: fieldType } of Object.values(fields)) collectEnums(fieldType, found)
+  for (const { fields } of types) for (const { fieldType } of Object.values(fields)) collectEnums(fieldType, found)
   return { groupVersion, version: groupVersion.split('.')[1]!, enums: Object.fromEntries([...found].sort()) }
 }
 
@@ -176,7 +176,7 @@ const typeIn = (fieldType: FieldType): string | undefined =>
 function reachable(types: Schema['types'], names: readonly string[]): ReadonlySet<string> {
   const found = new Set(names)
   for (const name of found)
-    for (const { is: fieldType } of Object.values(types[name]!.fields)) {
+    for (const { fieldType } of Object.values(types[name]!.fields)) {
       const type = typeIn(fieldType)
       if (type) found.add(type)
     }

@@ -73,7 +73,7 @@ const parenthesize = (text: string): string => (/[ ]/.test(text) ? `(${text})` :
 const key = (name: string): string => (/^\w+$/.test(name) ? name : `'${name}'`)
 
 const fieldText = (name: string, field: Field, writer: Writer, forceRequired = false): string =>
-  `  readonly ${key(name)}${field.required || forceRequired ? '' : '?'}: ${typeText(field.is, writer)}`
+  `  readonly ${key(name)}${field.required || forceRequired ? '' : '?'}: ${typeText(field.fieldType, writer)}`
 
 function interfaceText(type: TypeName, { fields }: ObjectType, writer: Writer): string {
   const lines = Object.entries(fields).map(([name, field]) => fieldText(name, field, writer))

@@ -25,19 +25,25 @@ const evidence = Object.entries(EFFECTIVE_FIELDS).flatMap(([type, files]) =>
 
 const readerOf = new Map(evidence.map(({ type, field, file }) => [`${type}.${field}`, file]))
 
-const elementType = (is: FieldType): string | undefined =>
-  'type' in is ? is.type : 'list' in is ? elementType(is.list) : 'map' in is ? elementType(is.map) : undefined
+const elementType = (fieldType: FieldType): string | undefined =>
+  'type' in fieldType
+    ? fieldType.type
+    : 'list' in fieldType
+      ? elementType(fieldType.list)
+      : 'map' in fieldType
+        ? elementType(fieldType.map)
+        : undefined
 
 /** The fields below one that is warned about or dropped are covered by it. */
 function schemaFields(): readonly string[] {
   const types = new Set(ROOTS)
   const found = new Set<string>()
   for (const type of types)
-    for (const [field, { is }] of Object.entries(typeOf(type).fields)) {
+    for (const [field, { fieldType }] of Object.entries(typeOf(type).fields)) {
       const isShared = type === 'core.v1.EphemeralContainer' && field in typeOf('core.v1.Container').fields
       const name = `${isShared ? 'Container' : type.split('.').at(-1)}.${field}`
       if (!TYPE_META.test(name)) found.add(name)
-      const inner = elementType(is)
+      const inner = elementType(fieldType)
       const isCovered = name in WARNED_FIELDS || readerOf.get(name)?.endsWith('disabled-fields')
       if (inner && !isCovered && !GENERIC_TYPE.test(inner)) types.add(inner)
     }

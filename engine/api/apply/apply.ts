@@ -130,7 +130,7 @@ function computeOutcome(stored: Entries, applier: Manager, configuration: Config
   const own = entries.find((entry) => isSameManager(entry, applier))
   const others = entries.filter((entry) => entry !== own)
   const apiVersions = [applier, ...others].map(({ apiVersion = '' }) => apiVersion)
-  const changes = changesByVersion(apiVersions, { old: live, now: merged.value, ignored }, convert)
+  const changes = changesByVersion(apiVersions, { old: live, updated: merged.value, ignored }, convert)
   if (isConversionFailure(changes)) return changes
   const { changed, removed } = changes.get(applier.apiVersion)!
   return {

@@ -15,9 +15,9 @@ test('errors are found inside atomic maps and lists', () => {
 })
 
 test('associative list items without usable keys are rejected', () => {
-  const why = '.containers: element 0: associative list with keys'
-  expect(errorIn({ containers: [null] })).toBe(`${why} may not have a null element`)
-  expect(errorIn({ containers: ['x'] })).toBe(`${why} may not have non-map elements`)
+  const reason = '.containers: element 0: associative list with keys'
+  expect(errorIn({ containers: [null] })).toBe(`${reason} may not have a null element`)
+  expect(errorIn({ containers: ['x'] })).toBe(`${reason} may not have non-map elements`)
   expect(errorIn({ containers: [{ name: 'a', ports: [{ containerPort: ['x'] }] }] })).toContain(
     '.containers[name="a"].ports[containerPort=["x"],protocol="TCP"].containerPort: expected numeric',
   )

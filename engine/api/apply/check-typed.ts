@@ -83,7 +83,7 @@ function validateFields(value: JsonMap, struct: StructShape, path: string): read
 }
 
 function itemName(shape: KeyedShape | SetShape, item: Json): string | undefined {
-  return shape.is === 'keyed' ? itemElement(shape, item) : valueElement(item)
+  return shape.kind === 'keyed' ? itemElement(shape, item) : valueElement(item)
 }
 
 /** The error for an associative list item without usable keys. */
@@ -98,7 +98,7 @@ function itemKeyError({ keys, defaults }: KeyedShape, item: Json): string | unde
 function validateList(list: readonly Json[], shape: KeyedShape | SetShape, path: string): readonly string[] {
   const seen = new Set<string>()
   return list.flatMap((item, index) => {
-    const keyError = shape.is === 'keyed' && itemKeyError(shape, item)
+    const keyError = shape.kind === 'keyed' && itemKeyError(shape, item)
     if (keyError) return [`${path}: element ${index}: associative list with keys ${keyError}`]
     const name = itemName(shape, item)!
     if (seen.has(name)) return [`${path}: duplicate entries for key ${elementText(name)}`]
@@ -107,20 +107,20 @@ function validateList(list: readonly Json[], shape: KeyedShape | SetShape, path:
   })
 }
 
-function validateLeaf(value: Json, { of, inside }: LeafShape, path: string): readonly string[] {
+function validateLeaf(value: Json, { of, elementShape }: LeafShape, path: string): readonly string[] {
   const mismatch = EXPECTED[KINDS[of]](value)
-  if (mismatch !== undefined || !inside) return at(path, mismatch)
-  if (!Array.isArray(value)) return validateValue(value, inside(), path)
-  return value.flatMap((item, index) => validateValue(item, inside(), `${path}[${index}]`))
+  if (mismatch !== undefined || !elementShape) return at(path, mismatch)
+  if (!Array.isArray(value)) return validateValue(value, elementShape(), path)
+  return value.flatMap((item, index) => validateValue(item, elementShape(), `${path}[${index}]`))
 }
 
 function validateValue(value: Json, shape: Shape, path: string): readonly string[] {
-  if (value === null || value === undefined || (shape.is === 'map' && shape.isFree)) return NONE
-  if (shape.is === 'leaf') return validateLeaf(value, shape, path)
-  if (shape.is === 'keyed' || shape.is === 'set')
+  if (value === null || value === undefined || (shape.kind === 'map' && shape.isUntyped)) return NONE
+  if (shape.kind === 'leaf') return validateLeaf(value, shape, path)
+  if (shape.kind === 'keyed' || shape.kind === 'set')
     return Array.isArray(value) ? validateList(value, shape, path) : at(path, EXPECTED.list(value))
   if (!isMap(value)) return at(path, EXPECTED.map(value))
-  if (shape.is === 'struct') return validateFields(value, shape, path)
+  if (shape.kind === 'struct') return validateFields(value, shape, path)
   return Object.keys(value).flatMap((key) => validateValue(value[key], shape.item, `${path}.${key}`))
 }
 

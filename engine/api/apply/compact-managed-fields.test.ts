@@ -66,14 +66,14 @@ test('compact entries expand to the full managedFields', () => {
       const pods = statuses.map(podWith)
       let expanded = creator
       let compact = creator
-      for (const [index, now] of pods.slice(1).entries()) {
-        const versions = { old: pods[index]!, now, shape }
+      for (const [index, updated] of pods.slice(1).entries()) {
+        const versions = { old: pods[index]!, updated, shape }
         const time = String(Math.ceil(index / 2))
         expanded = managedAfterUpdate(expanded, versions, kubelet, time, undefined)
         compact =
           compactAfterStatusUpdate(compact, versions, kubelet, time) ??
           managedAfterUpdate(expandManagedFields(compact, versions.old, shape), versions, kubelet, time, undefined)
-        expect(expandManagedFields(compact, now, shape)).toEqual(expanded)
+        expect(expandManagedFields(compact, updated, shape)).toEqual(expanded)
         compactCount += compact.filter(({ since }) => since).length
       }
     }),
@@ -106,7 +106,7 @@ test('the sole manager of an object owns all its fields', () => {
       for (const [index, { annotations, ...fields }] of all.entries()) {
         const identity = { name: 'a', uid: '', resourceVersion: '', creationTimestamp: '' }
         const metadata = { ...identity, labels: { of: 'web' }, ...(annotations && { annotations }) }
-        const now = {
+        const updated = {
           apiVersion: 'discovery.k8s.io/v1',
           kind: 'EndpointSlice',
           metadata,
@@ -116,12 +116,12 @@ test('the sole manager of an object owns all its fields', () => {
         const time = String(Math.ceil(index / 2))
         expanded = managedAfterUpdate(
           expanded,
-          { old: old ?? empty, now, shape: sliceShape },
+          { old: old ?? empty, updated, shape: sliceShape },
           controller,
           time,
           undefined,
         )
-        const versions = old && { old, now, shape: sliceShape }
+        const versions = old && { old, updated, shape: sliceShape }
         compact = versions
           ? (compactAfterCreatorUpdate(compact, versions, controller, time) ??
             managedAfterUpdate(
@@ -132,9 +132,9 @@ test('the sole manager of an object owns all its fields', () => {
               undefined,
             ))
           : compactCreatorEntries(empty, controller, time)
-        expect(expandManagedFields(compact, now, sliceShape)).toEqual(expanded)
+        expect(expandManagedFields(compact, updated, sliceShape)).toEqual(expanded)
         compactCount += compact.filter(({ since }) => since).length
-        old = now
+        old = updated
       }
     }),
     { numRuns: 500 },

@@ -29,7 +29,7 @@ export type WithStatus = KubeObject & { readonly status?: StatusFields }
 
 interface Versions<Value> {
   readonly old: Value
-  readonly now: Value
+  readonly updated: Value
   readonly shape: Shape
 }
 
@@ -42,13 +42,13 @@ function ownerOfStatus(entries: Entries): ManagedFieldsEntry | undefined {
  * Whether a field returns to its baseline value. The writer would still own it, which a compact entry cannot express.
  * Conditions never do, because they carry timestamps.
  */
-function revertsToBaseline(since: Fields, old: object, now: object): boolean {
+function revertsToBaseline(since: Fields, old: object, updated: object): boolean {
   for (const name in since)
-    if ((now as Fields)[name] === since[name] && (old as Fields)[name] !== since[name]) return true
+    if ((updated as Fields)[name] === since[name] && (old as Fields)[name] !== since[name]) return true
   return false
 }
 
-export const statusShape = (shape: Shape): Shape => (shape as Extract<Shape, { is: 'struct' }>).fields.get('status')!
+export const statusShape = (shape: Shape): Shape => (shape as Extract<Shape, { kind: 'struct' }>).fields.get('status')!
 
 interface CachedEntries {
   readonly manager: Manager
@@ -72,34 +72,36 @@ function withStatusOwner(entries: Entries, manager: Manager, since: Fields, time
 /** The entries after a status update by its sole writer. Undefined if the compact form does not apply. */
 export function compactAfterStatusChange(
   entries: Entries,
-  { old, now, shape }: Versions<StatusFields>,
+  { old, updated, shape }: Versions<StatusFields>,
   manager: Manager,
   time: string,
 ): Entries | undefined {
   if (!optimizationsEnabled()) return undefined
   const owner = ownerOfStatus(entries)
   const since = owner ? owner.since : old
-  if (!since || (owner && !isSameManager(owner, manager)) || revertsToBaseline(since, old, now)) return undefined
-  return owner?.time === time || !hasChanged(old, now, shape) ? entries : withStatusOwner(entries, manager, since, time)
+  if (!since || (owner && !isSameManager(owner, manager)) || revertsToBaseline(since, old, updated)) return undefined
+  return owner?.time === time || !hasChanged(old, updated, shape)
+    ? entries
+    : withStatusOwner(entries, manager, since, time)
 }
 
 /** The same for a status update that may also change metadata, which is tracked in a second entry that is no newer. */
 export function compactAfterStatusUpdate(
   entries: Entries,
-  { old, now, shape }: Versions<WithStatus>,
+  { old, updated, shape }: Versions<WithStatus>,
   manager: Manager,
   time: string,
 ): Entries | undefined {
-  if (!old.status || !now.status) return undefined
+  if (!old.status || !updated.status) return undefined
   const afterStatus = compactAfterStatusChange(
     entries,
-    { old: old.status, now: now.status, shape: statusShape(shape) },
+    { old: old.status, updated: updated.status, shape: statusShape(shape) },
     manager,
     time,
   )
-  if (!afterStatus || old.metadata === now.metadata) return afterStatus
+  if (!afterStatus || old.metadata === updated.metadata) return afterStatus
   if (ownerOfStatus(afterStatus)?.time !== time) return undefined
-  const versions = { old: { metadata: old.metadata }, now: { metadata: now.metadata }, shape }
+  const versions = { old: { metadata: old.metadata }, updated: { metadata: updated.metadata }, shape }
   return managedAfterUpdate(afterStatus, versions, manager, time, undefined)
 }
 
@@ -116,14 +118,14 @@ export const hasOneOwner = ([entry]: Entries): boolean => entry?.since !== undef
  */
 export function compactAfterCreatorUpdate(
   entries: Entries,
-  { old, now, shape }: Versions<KubeObject>,
+  { old, updated, shape }: Versions<KubeObject>,
   manager: Manager,
   time: string,
 ): Entries | undefined {
   const since = hasOneOwner(entries) && entries.length === 1 && entries[0]!.since
   if (!since || !optimizationsEnabled() || !isSameManager(entries[0]!, manager)) return undefined
-  if (revertsToBaseline(since, old, now)) return undefined
-  return hasChanged(old, now, shape) ? compactCreatorEntries(since, manager, time) : entries
+  if (revertsToBaseline(since, old, updated)) return undefined
+  return hasChanged(old, updated, shape) ? compactCreatorEntries(since, manager, time) : entries
 }
 
 const ownedSince = ({ since, subresource }: ManagedFieldsEntry, object: WithStatus, shape: Shape): FieldSet => {

@@ -34,14 +34,14 @@ type Visit = (element: string, part: Json, shape: Shape) => void
 /** Interns `f:name` strings. */
 const fieldElement = memoizeByString((name) => `f:${name}`)
 
-const SCALAR: Shape = { is: 'leaf', of: 'any' }
+const SCALAR: Shape = { kind: 'leaf', of: 'any' }
 
 function visitChildren(value: Json, shape: Shape, visit: Visit): void {
   if (value === null) return
-  if (shape.is === 'struct') visitFields(value as JsonMap, shape, visit)
-  else if (shape.is === 'map')
+  if (shape.kind === 'struct') visitFields(value as JsonMap, shape, visit)
+  else if (shape.kind === 'map')
     for (const key in value as JsonMap) visit(`f:${key}`, own(value as JsonMap, key), shape.item)
-  else if (shape.is === 'keyed') visitItems(value as readonly Json[], shape, visit)
+  else if (shape.kind === 'keyed') visitItems(value as readonly Json[], shape, visit)
   else for (const item of value as readonly Json[]) visit(valueElement(item), item, SCALAR)
 }
 
@@ -60,14 +60,14 @@ function visitItems(list: readonly Json[], shape: KeyedShape, visit: Visit): voi
 }
 
 /** The cached result for these two values, if any. */
-function cachedComparison(old: Json | undefined, now: object, shape: Shape): FieldSet | 'unknown' {
-  if (shape.is !== 'struct' || !shape.comparisonCache) return 'unknown'
-  const compared = shape.comparisonCache.get(now)
+function cachedComparison(old: Json | undefined, updated: object, shape: Shape): FieldSet | 'unknown' {
+  if (shape.kind !== 'struct' || !shape.comparisonCache) return 'unknown'
+  const compared = shape.comparisonCache.get(updated)
   return compared && compared.old === old ? compared.set : 'unknown'
 }
 
-function cacheComparison(old: Json | undefined, now: object, shape: Shape, set: FieldSet): FieldSet {
-  if (shape.is === 'struct') shape.comparisonCache?.set(now, { old, set })
+function cacheComparison(old: Json | undefined, updated: object, shape: Shape, set: FieldSet): FieldSet {
+  if (shape.kind === 'struct') shape.comparisonCache?.set(updated, { old, set })
   return set
 }
 
@@ -75,7 +75,7 @@ const NO_ELEMENTS: readonly string[] = []
 
 /** Items that share a key, such as two environment variables of one name, are owned together as one leaf. */
 function repeatedElements(list: readonly Json[], shape: KeyedShape | SetShape): readonly string[] {
-  if (list.length < 2 || shape.is !== 'keyed') return NO_ELEMENTS
+  if (list.length < 2 || shape.kind !== 'keyed') return NO_ELEMENTS
   const seen = new Set<string>()
   let repeated = NO_ELEMENTS
   for (const item of list) {
@@ -93,7 +93,7 @@ function wholeSet(value: Json, shape: Shape): FieldsV1 {
   const before = cachedComparison(undefined, value as object, shape)
   if (before !== 'unknown') return before!
   let step: Step = emptyStep()
-  const repeated = shape.is === 'keyed' ? repeatedElements(value as readonly Json[], shape) : NO_ELEMENTS
+  const repeated = shape.kind === 'keyed' ? repeatedElements(value as readonly Json[], shape) : NO_ELEMENTS
   visitChildren(value, shape, (element, part, below) => {
     if (!repeated.includes(element)) step = withEntry(step, element, wholeSet(part, below))
   })
@@ -101,16 +101,16 @@ function wholeSet(value: Json, shape: Shape): FieldsV1 {
   return cacheComparison(undefined, value as object, shape, setOf(withSelf(step)))!
 }
 
-type Compare = (old: Json | undefined, now: Json | undefined, shape: Shape) => FieldSet
+type Compare = (old: Json | undefined, updated: Json | undefined, shape: Shape) => FieldSet
 
 const partOf = (parts: StructShape | MapShape, name: string): Shape | undefined =>
-  parts.is === 'map' ? parts.item : fieldOf(parts, name)
+  parts.kind === 'map' ? parts.item : fieldOf(parts, name)
 
-function changedFields(old: JsonMap, now: JsonMap, parts: StructShape | MapShape, compare: Compare): FieldSet {
+function changedFields(old: JsonMap, updated: JsonMap, parts: StructShape | MapShape, compare: Compare): FieldSet {
   let step: Step = emptyStep()
-  for (const name in now) {
+  for (const name in updated) {
     const before = own(old, name)
-    const after = now[name]
+    const after = updated[name]
     if (before === after) continue
     const shape = partOf(parts, name)
     const below = shape && compare(before, after, shape)
@@ -120,12 +120,12 @@ function changedFields(old: JsonMap, now: JsonMap, parts: StructShape | MapShape
 }
 
 const nameOf = (item: Json, shape: KeyedShape | SetShape): string | undefined =>
-  shape.is === 'keyed' ? itemElement(shape, item) : valueElement(item)
+  shape.kind === 'keyed' ? itemElement(shape, item) : valueElement(item)
 
 const NO_ITEMS: readonly Json[] = []
 
 const isSameItem = (a: Json, b: Json, shape: KeyedShape | SetShape): boolean =>
-  shape.is === 'keyed' && shape.keys.every((key) => own(a as JsonMap, key) === own(b as JsonMap, key))
+  shape.kind === 'keyed' && shape.keys.every((key) => own(a as JsonMap, key) === own(b as JsonMap, key))
 
 const MIN_INDEXED_LENGTH = 32
 
@@ -146,20 +146,20 @@ function counterpart(old: readonly Json[], index: number, item: Json, shape: Key
 
 function changedItems(
   old: readonly Json[],
-  now: readonly Json[],
+  updated: readonly Json[],
   shape: KeyedShape | SetShape,
   compare: Compare,
 ): FieldSet {
-  const part = shape.is === 'keyed' ? shape.item : SCALAR
+  const part = shape.kind === 'keyed' ? shape.item : SCALAR
   let step: Step = emptyStep()
-  let repeated: readonly [old: readonly string[], now: readonly string[]] | undefined
-  for (let i = 0; i < now.length; i++) {
-    const item = now[i]
+  let repeated: readonly [old: readonly string[], updated: readonly string[]] | undefined
+  for (let i = 0; i < updated.length; i++) {
+    const item = updated[i]
     if (item === old[i]) continue
     const changed = compare(counterpart(old, i, item, shape), item, part)
     const element = changed && nameOf(item, shape)
     if (!element) continue
-    repeated ??= [repeatedElements(old, shape), repeatedElements(now, shape)]
+    repeated ??= [repeatedElements(old, shape), repeatedElements(updated, shape)]
     const whole = repeated[1].includes(element) ? LEAF : repeated[0].includes(element) && wholeSet(item, part)
     step = withEntry(step, element, whole || changed)
   }
@@ -168,55 +168,55 @@ function changedItems(
 
 const NOTHING: JsonMap = {}
 
-/** Runs `compare` over the parts of `now` beside those of `old`. */
-function compareChildren(old: Json, now: Json, shape: Shape, compare: Compare): FieldSet {
-  if (shape.is === 'struct' || shape.is === 'map')
-    return changedFields((old ?? NOTHING) as JsonMap, now as JsonMap, shape, compare)
-  if (shape.is === 'leaf') return undefined
-  return changedItems((old ?? NO_ITEMS) as readonly Json[], now as readonly Json[], shape, compare)
+/** Runs `compare` over the parts of `updated` beside those of `old`. */
+function compareChildren(old: Json, updated: Json, shape: Shape, compare: Compare): FieldSet {
+  if (shape.kind === 'struct' || shape.kind === 'map')
+    return changedFields((old ?? NOTHING) as JsonMap, updated as JsonMap, shape, compare)
+  if (shape.kind === 'leaf') return undefined
+  return changedItems((old ?? NO_ITEMS) as readonly Json[], updated as readonly Json[], shape, compare)
 }
 
 /** The paths that were added or modified. */
-export function changedSet(old: Json | undefined, now: Json | undefined, shape: Shape): FieldSet {
-  if (old === now || now === undefined) return undefined
-  if (old === undefined) return wholeSet(now, shape)
-  if (isAtomic(now, shape) || (isEmpty(old) && isEmpty(now))) return equalJson(old, now) ? undefined : LEAF
-  if (now === null) return undefined
-  const before = cachedComparison(old, now as object, shape)
+export function changedSet(old: Json | undefined, updated: Json | undefined, shape: Shape): FieldSet {
+  if (old === updated || updated === undefined) return undefined
+  if (old === undefined) return wholeSet(updated, shape)
+  if (isAtomic(updated, shape) || (isEmpty(old) && isEmpty(updated))) return equalJson(old, updated) ? undefined : LEAF
+  if (updated === null) return undefined
+  const before = cachedComparison(old, updated as object, shape)
   return before !== 'unknown'
     ? before
-    : cacheComparison(old, now as object, shape, compareChildren(old, now, shape, changedSet))
+    : cacheComparison(old, updated as object, shape, compareChildren(old, updated, shape, changedSet))
 }
 
-function hasChangedItem(old: readonly Json[], now: readonly Json[], shape: KeyedShape | SetShape): boolean {
-  const part = shape.is === 'keyed' ? shape.item : SCALAR
-  return now.some(
+function hasChangedItem(old: readonly Json[], updated: readonly Json[], shape: KeyedShape | SetShape): boolean {
+  const part = shape.kind === 'keyed' ? shape.item : SCALAR
+  return updated.some(
     (item, i) =>
       item !== old[i] && hasChanged(counterpart(old, i, item, shape), item, part) && nameOf(item, shape) !== undefined,
   )
 }
 
 /** Whether `changedSet` would be non-empty. */
-export function hasChanged(old: Json | undefined, now: Json | undefined, shape: Shape): boolean {
-  if (old === now || now === undefined) return false
+export function hasChanged(old: Json | undefined, updated: Json | undefined, shape: Shape): boolean {
+  if (old === updated || updated === undefined) return false
   if (old === undefined) return true
-  if (isAtomic(now, shape) || (isEmpty(old) && isEmpty(now))) return !equalJson(old, now)
-  if (now === null) return false
-  if (shape.is === 'keyed' || shape.is === 'set')
-    return hasChangedItem((old ?? NO_ITEMS) as readonly Json[], now as readonly Json[], shape)
-  for (const name in now as JsonMap) {
+  if (isAtomic(updated, shape) || (isEmpty(old) && isEmpty(updated))) return !equalJson(old, updated)
+  if (updated === null) return false
+  if (shape.kind === 'keyed' || shape.kind === 'set')
+    return hasChangedItem((old ?? NO_ITEMS) as readonly Json[], updated as readonly Json[], shape)
+  for (const name in updated as JsonMap) {
     const below = partOf(shape as StructShape | MapShape, name)
-    if (below && hasChanged(own(old as JsonMap | null, name), own(now as JsonMap, name), below)) return true
+    if (below && hasChanged(own(old as JsonMap | null, name), own(updated as JsonMap, name), below)) return true
   }
   return false
 }
 
 /** The paths that are no longer there. */
-export function removedSet(old: Json | undefined, now: Json | undefined, shape: Shape): FieldSet {
-  if (old === now || old === undefined) return undefined
-  if (now === undefined) return wholeSet(old, shape)
+export function removedSet(old: Json | undefined, updated: Json | undefined, shape: Shape): FieldSet {
+  if (old === updated || old === undefined) return undefined
+  if (updated === undefined) return wholeSet(old, shape)
   if (isAtomic(old, shape) || isEmpty(old)) return undefined
-  return compareChildren(now, old, shape, (after, before, below) => removedSet(before, after, below))
+  return compareChildren(updated, old, shape, (after, before, below) => removedSet(before, after, below))
 }
 
 /**
@@ -227,7 +227,7 @@ export function configuredSet(value: Json, shape: Shape): FieldSet {
   if (isAtomic(value, shape)) return LEAF
   if (value === null || value === undefined) return undefined
   let step: Step = emptyStep()
-  const items = shape.is !== 'struct'
+  const items = shape.kind !== 'struct'
   visitChildren(value, shape, (element, part, below) => {
     const named = configuredChildSet(part, below, items)
     if (named) step = withEntry(step, element, named)

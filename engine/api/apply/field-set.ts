@@ -184,7 +184,7 @@ export function union(a: FieldSet, b: FieldSet): FieldSet {
   return includes(b, a) ? b : mergeNodes(a, b)
 }
 
-/** The paths of `a` that are not in `b`; what lies below a path of `b` stays. */
+/** The paths of `a` that are not in `b`; the children of a path in `b` are kept. */
 export const difference = (a: FieldSet, b: FieldSet): FieldSet =>
   a && b ? filterSet(a, b, difference, isMember(a) && !isMember(b)) : a
 
@@ -210,7 +210,7 @@ export function elementText(element: string): string {
   return `[${keys.map(([key, value]) => `${key}=${stringifyJson(value)}`).join(',')}]`
 }
 
-/** Every path of a set: `.spec.containers[name="c"].image`. Paths that end here come before those that go on. */
+/** Every path of a set: `.spec.containers[name="c"].image`. Shorter paths come first at each level. */
 export function pathsOf(set: FieldSet, prefix = ''): readonly string[] {
   if (!set) return []
   const elements = Object.keys(set).filter((element) => element !== SELF)

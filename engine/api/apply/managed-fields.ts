@@ -156,14 +156,14 @@ function afterChanges(entries: Entries, writer: Manager, changes: Changes, time:
  */
 export function managedAfterUpdate(
   entries: Entries | undefined,
-  versions: { readonly old: Json; readonly now: Json; readonly shape: Shape },
+  versions: { readonly old: Json; readonly updated: Json; readonly shape: Shape },
   writer: Manager,
   time: string | undefined,
   ignored: FieldSet,
 ): Entries {
-  const { old, now, shape } = versions
-  const changed = withoutSubtrees(changedSet(old, now, shape), ignored)
-  const removed = withoutSubtrees(removedSet(old, now, shape), ignored)
+  const { old, updated, shape } = versions
+  const changed = withoutSubtrees(changedSet(old, updated, shape), ignored)
+  const removed = withoutSubtrees(removedSet(old, updated, shape), ignored)
   if (!changed && !removed) return entries ?? NONE
   return afterChanges(entries ?? NONE, writer, { changed, removed }, time)
 }

@@ -21,12 +21,12 @@ import { type ConversionFailure, type Converter, isConversionFailure, type Typed
 type List = readonly Json[]
 
 const elementOf = (shape: Shape, item: Json): string =>
-  (shape.is === 'keyed' ? itemElement(shape, item) : valueElement(item)) ?? ''
+  (shape.kind === 'keyed' ? itemElement(shape, item) : valueElement(item)) ?? ''
 
 /** The shape of a child. Undefined for unknown fields, which are copied as they are. */
 const childShapeOf = (shape: Shape, name: string): Shape | undefined => {
-  if (shape.is === 'struct') return fieldOf(shape, name)
-  return shape.is === 'map' || shape.is === 'keyed' ? shape.item : undefined
+  if (shape.kind === 'struct') return fieldOf(shape, name)
+  return shape.kind === 'map' || shape.kind === 'keyed' ? shape.item : undefined
 }
 
 function mergeMaps(live: JsonMap, config: JsonMap, shape: Shape): JsonMap {
@@ -66,7 +66,7 @@ function mergeLists(live: List, config: List, shape: Shape): List {
 }
 
 const mergedItem = (live: Json, config: Json, shape: Shape): Json =>
-  shape.is === 'keyed' ? mergeConfiguration(live, config, shape.item) : config
+  shape.kind === 'keyed' ? mergeConfiguration(live, config, shape.item) : config
 
 /** A null does not clear a map or list whose items are merged one by one. */
 export function mergeConfiguration(live: Json, config: Json, shape: Shape): Json {
@@ -86,7 +86,7 @@ export function withoutPaths(value: Json, set: FieldSet, shape: Shape): Json {
 function itemsWithout(list: List, set: NonNullable<FieldSet>, shape: Shape): Json {
   const kept = list
     .filter((item) => !isNamedIn(set, elementOf(shape, item)))
-    .map((item) => withoutPaths(item, set[elementOf(shape, item)], shape.is === 'keyed' ? shape.item : shape))
+    .map((item) => withoutPaths(item, set[elementOf(shape, item)], shape.kind === 'keyed' ? shape.item : shape))
   return kept.length > 0 ? kept : null
 }
 
@@ -109,9 +109,9 @@ export function withNamedFields(set: FieldSet, shape: Shape | undefined): FieldS
     if (element === '.') return [element, below] as const
     const name = element.slice(2)
     const part =
-      shape && (element.startsWith('f:') ? childShapeOf(shape, name) : shape.is === 'keyed' ? shape.item : undefined)
+      shape && (element.startsWith('f:') ? childShapeOf(shape, name) : shape.kind === 'keyed' ? shape.item : undefined)
     const deeper = withNamedFields(below, part) ?? LEAF
-    const isField = shape?.is === 'struct' && shape.fields.has(name)
+    const isField = shape?.kind === 'struct' && shape.fields.has(name)
     return [
       element,
       isField && !isMember(deeper) ? setFrom([...Object.entries(deeper), ['.', LEAF]])! : deeper,
@@ -131,8 +131,8 @@ function addBackOwnedFields(
 ): Pick<Typed, 'value'> | ConversionFailure {
   let value = pruned
   for (const [apiVersion, set] of owned) {
-    const failure = (what: string, { notConverted }: ConversionFailure) => ({
-      notConverted: `failed add back owned items: failed to convert ${what} object at version ${apiVersion}: ${notConverted}`,
+    const failure = (description: string, { notConverted }: ConversionFailure) => ({
+      notConverted: `failed add back owned items: failed to convert ${description} object at version ${apiVersion}: ${notConverted}`,
     })
     const whole = convert(merged, apiVersion)
     if (isConversionFailure(whole)) return failure('merged', whole)

@@ -25,57 +25,57 @@ export interface Compared {
 }
 
 export interface LeafShape {
-  readonly is: 'leaf'
+  readonly kind: 'leaf'
   /** The scalar type, or 'list' or 'map' for an atomic container. */
   readonly of: Scalar | 'list' | 'map'
   /** The element shape of an atomic container, used only for type checking. */
-  readonly inside?: () => Shape
+  readonly elementShape?: () => Shape
 }
 
 export interface StructShape {
-  readonly is: 'struct'
+  readonly kind: 'struct'
   /** A field without a shape is unmanaged. */
   readonly fields: ReadonlyMap<string, Shape | undefined>
   /** The shape of additional properties. Only custom resources have them. */
-  readonly others?: Shape
+  readonly additionalProperties?: Shape
   /** A comparison cache, for types whose values many objects share. */
   readonly comparisonCache?: Cache<object, Compared>
 }
 
 export interface MapShape {
-  readonly is: 'map'
+  readonly kind: 'map'
   /** Any value is allowed here, not only a map. */
-  readonly isFree?: true
+  readonly isUntyped?: true
   readonly item: Shape
 }
 
 export interface SetShape {
-  readonly is: 'set'
+  readonly kind: 'set'
   readonly item: Shape
 }
 
 export interface KeyedShape {
-  readonly is: 'keyed'
+  readonly kind: 'keyed'
   readonly keys: readonly string[]
   /** Default values of omitted keys. */
   readonly defaults: JsonMap
   readonly item: Shape
 }
 
-export const fieldOf = ({ fields, others }: StructShape, name: string): Shape | undefined =>
-  fields.get(name) ?? (others && !fields.has(name) ? others : undefined)
+export const fieldOf = ({ fields, additionalProperties }: StructShape, name: string): Shape | undefined =>
+  fields.get(name) ?? (fields.has(name) ? undefined : additionalProperties)
 
 export type Shape = LeafShape | StructShape | MapShape | SetShape | KeyedShape
 
 export const isAtomic = (value: Json, shape: Shape): boolean =>
-  shape.is === 'leaf' || (shape.is === 'map' && shape.isFree === true && value !== undefined && !isMap(value))
+  shape.kind === 'leaf' || (shape.kind === 'map' && shape.isUntyped === true && value !== undefined && !isMap(value))
 
-const leafOf = (of: Scalar): LeafShape => ({ is: 'leaf', of })
+const leafOf = (of: Scalar): LeafShape => ({ kind: 'leaf', of })
 
 const atomicShape = (of: 'list' | 'map', inside?: () => Shape): LeafShape => ({
-  is: 'leaf',
+  kind: 'leaf',
   of,
-  ...(inside && { inside }),
+  ...(inside && { elementShape: inside }),
 })
 
 /** Specs and their containers come from templates, of which there are few. */
@@ -84,11 +84,11 @@ const isShared = ({ goName }: ObjectType): boolean => goName.endsWith('Spec') ||
 function declareStruct(name: TypeName): Shape {
   const type = hasType(name) ? typeOf(name) : undefined
   if (!type || type.atomic) return atomicShape('map', type && (() => granularShape(name)))
-  return { is: 'struct', fields: new Map(), ...(isShared(type) && { comparisonCache: boundedWeakCache() }) }
+  return { kind: 'struct', fields: new Map(), ...(isShared(type) && { comparisonCache: boundedWeakCache() }) }
 }
 
 function linkFields(shape: Shape, name: TypeName): void {
-  if (shape.is !== 'struct') return
+  if (shape.kind !== 'struct') return
   const type = typeOf(name)
   const fields = shape.fields as Map<string, Shape>
   for (const [field, definition] of Object.entries(type.fields)) fields.set(field, fieldShape(definition))
@@ -100,23 +100,23 @@ export const structShape: (name: TypeName) => Shape = lazyTable(declareStruct, l
 
 /** The granular shape of an atomic struct. PersistentVolume's claimRef uses it, unlike other references. */
 const granularShape = (name: TypeName): StructShape => ({
-  is: 'struct',
+  kind: 'struct',
   fields: new Map(Object.entries(typeOf(name).fields).map(([field, definition]) => [field, fieldShape(definition)])),
 })
 
 function listShape(item: FieldType, { listType, listKeys }: Field): Shape {
-  if (listType === 'set') return { is: 'set', item: typeShape(item) }
+  if (listType === 'set') return { kind: 'set', item: typeShape(item) }
   if (listType !== 'map' || !listKeys) return atomicShape('list', () => typeShape(item))
   const keys = [...listKeys].sort()
-  return { is: 'keyed', keys, defaults: keyDefaults(item, listKeys), item: typeShape(item) }
+  return { kind: 'keyed', keys, defaults: keyDefaults(item, listKeys), item: typeShape(item) }
 }
 
 const ZEROS: Readonly<Partial<Record<Scalar, Json>>> = { string: '', boolean: false, int32: 0, int64: 0 }
 
 /** An omitted key takes its default, or Go's zero value if the field is always serialised. */
-function keyDefault({ default: declared, presence, is }: Field): Json | undefined {
+function keyDefault({ default: declared, presence, fieldType }: Field): Json | undefined {
   if (declared !== undefined) return declared
-  return presence === 'always' && 'scalar' in is ? ZEROS[is.scalar] : undefined
+  return presence === 'always' && 'scalar' in fieldType ? ZEROS[fieldType.scalar] : undefined
 }
 
 /** The key `protocol` of a port may be left out, because it has a default. */
@@ -129,12 +129,12 @@ function keyDefaults(item: FieldType, keys: readonly string[]): JsonMap {
 function typeShape(type: FieldType): Shape {
   if ('scalar' in type) return leafOf(type.scalar)
   if ('type' in type) return structShape(type.type)
-  return 'map' in type ? { is: 'map', item: typeShape(type.map) } : atomicShape('list', () => typeShape(type.list))
+  return 'map' in type ? { kind: 'map', item: typeShape(type.map) } : atomicShape('list', () => typeShape(type.list))
 }
 
 function fieldShape(field: Field): Shape {
-  if ('list' in field.is) return listShape(field.is.list, field)
-  return field.atomic ? atomicShape('map', () => typeShape(field.is)) : typeShape(field.is)
+  if ('list' in field.fieldType) return listShape(field.fieldType.list, field)
+  return field.atomic ? atomicShape('map', () => typeShape(field.fieldType)) : typeShape(field.fieldType)
 }
 
 /** Metadata fields that are excluded from field management. */
@@ -157,7 +157,7 @@ export const SERVER_FIELDS: FieldSet = {
 }
 
 const without = (shape: Shape, names: readonly string[]): Shape => {
-  if (shape.is !== 'struct') return shape
+  if (shape.kind !== 'struct') return shape
   const fields = new Map(shape.fields)
   for (const name of names) fields.set(name, undefined)
   return { ...shape, fields }
@@ -168,7 +168,7 @@ export const ownedShape = lazyTable((name: TypeName): Shape => ownedParts(struct
 
 export function ownedParts(whole: Shape): Shape {
   const shape = without(whole, ['apiVersion', 'kind'])
-  if (shape.is !== 'struct') return shape
+  if (shape.kind !== 'struct') return shape
   const metadata = shape.fields.get('metadata')
   if (!metadata) return shape
   return { ...shape, fields: new Map([...shape.fields, ['metadata', without(metadata, SERVER_METADATA)]]) }

@@ -33,14 +33,14 @@ export interface Changes {
 /** What a write changes, in the paths of each of these versions. */
 export function changesByVersion(
   apiVersions: readonly string[],
-  { old, now, ignored }: { readonly old: Json; readonly now: Json; readonly ignored: FieldSet },
+  { old, updated, ignored }: { readonly old: Json; readonly updated: Json; readonly ignored: FieldSet },
   convert: Converter,
 ): ReadonlyMap<string, Changes> | ConversionFailure {
   const changes = new Map<string, Changes>()
   for (const apiVersion of new Set(apiVersions)) {
     const before = convert(old, apiVersion)
     if (isConversionFailure(before)) return { notConverted: `failed to convert old object: ${before.notConverted}` }
-    const after = convert(now, apiVersion)
+    const after = convert(updated, apiVersion)
     if (isConversionFailure(after)) return { notConverted: `failed to convert new object: ${after.notConverted}` }
     changes.set(apiVersion, {
       changed: withoutSubtrees(changedSet(before.value, after.value, before.ownedShape), ignored),
@@ -51,8 +51,8 @@ export function changesByVersion(
 }
 
 function shapeBelow(shape: Shape, element: string): Shape | undefined {
-  if (element === '.' || shape.is === 'leaf') return undefined
-  return shape.is === 'struct' ? fieldOf(shape, element.slice(2)) : shape.item
+  if (element === '.' || shape.kind === 'leaf') return undefined
+  return shape.kind === 'struct' ? fieldOf(shape, element.slice(2)) : shape.item
 }
 
 /** If a CRD has made a list or map atomic, a manager that owned a part of it owns all of it. */
@@ -60,7 +60,7 @@ export function reconcileWithSchema(set: FieldSet, shape: Shape | undefined): Fi
   if (!set || !shape) return set
   const entries = Object.entries(set)
   if (entries.length === 0) return set
-  if (shape.is === 'leaf') return shape.of === 'list' || shape.of === 'map' ? LEAF : set
+  if (shape.kind === 'leaf') return shape.of === 'list' || shape.of === 'map' ? LEAF : set
   const next = entries.map(([name, below]) => [name, reconcileWithSchema(below, shapeBelow(shape, name))!] as const)
   return next.every(([, below], index) => below === entries[index]![1]) ? set : setFrom(next)
 }

@@ -14,10 +14,10 @@ import { additionalPropertiesSchema, itemSchema, type Schema } from './structura
 const EXPRESSION_LIMIT = 10_000_000
 const SCHEMA_LIMIT = 100_000_000
 
-function costErrorMessage(what: string, cost: number, limit: number): string {
+function costErrorMessage(description: string, cost: number, limit: number): string {
   const times = cost / limit
   const factor = times > 100 ? 'more than 100' : times.toFixed(times < 1.5 ? 6 : 1)
-  return `${what} exceeds budget by factor of ${factor}x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)`
+  return `${description} exceeds budget by factor of ${factor}x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)`
 }
 
 /** Undefined means unbounded. */
@@ -28,31 +28,35 @@ const times = (outside: Cardinality, max: number | undefined): Cardinality =>
 
 /** All rules in a schema, innermost first, with their total costs. */
 function rulesIn(location: RuleLocation, cardinality: Cardinality): readonly CompiledExpression[] {
-  const { schema, path, uncorrelatablePath: lost } = location
+  const { schema, path, uncorrelatablePath } = location
   const { properties = {}, maxItems, maxProperties } = schema
   const [items, others] = [itemSchema(schema), additionalPropertiesSchema(schema)]
   const isKeyed = schema['x-kubernetes-list-type'] === 'map'
   const inner = (of: Schema, step: string, innerCardinality: Cardinality, uncorrelatable: string | undefined) =>
     rulesIn({ schema: of, path: `${path}.${step}`, uncorrelatablePath: uncorrelatable }, innerCardinality)
   return [
-    ...(items ? inner(items, 'items', times(cardinality, maxItems), lost ?? (isKeyed ? undefined : path)) : []),
+    ...(items
+      ? inner(items, 'items', times(cardinality, maxItems), uncorrelatablePath ?? (isKeyed ? undefined : path))
+      : []),
     ...Object.keys(properties)
       .sort()
-      .flatMap((name) => inner(properties[name]!, `properties[${name}]`, cardinality, lost)),
-    ...(others ? inner(others, 'additionalProperties', times(cardinality, maxProperties), lost) : []),
-    ...compileRules(location).map((read) =>
-      read.is === 'rule' ? { ...read, cost: capped(read.cost * (cardinality ?? maxCardinality(schema))) } : read,
+      .flatMap((name) => inner(properties[name]!, `properties[${name}]`, cardinality, uncorrelatablePath)),
+    ...(others ? inner(others, 'additionalProperties', times(cardinality, maxProperties), uncorrelatablePath) : []),
+    ...compileRules(location).map((expression) =>
+      expression.keyword === 'rule'
+        ? { ...expression, cost: capped(expression.cost * (cardinality ?? maxCardinality(schema))) }
+        : expression,
     ),
   ]
 }
 
-const checkRuleCost = ({ at, is, cost }: CompiledExpression): readonly FieldError[] =>
+const checkRuleCost = ({ path: at, keyword, cost }: CompiledExpression): readonly FieldError[] =>
   cost > EXPRESSION_LIMIT
     ? [
         forbidden(
           at,
           costErrorMessage(
-            is === 'rule' ? 'estimated rule cost' : 'estimated messageExpression cost',
+            keyword === 'rule' ? 'estimated rule cost' : 'estimated messageExpression cost',
             cost,
             EXPRESSION_LIMIT,
           ),
@@ -71,7 +75,7 @@ function checkTotalCost(rules: readonly CompiledExpression[], path: string): rea
     .slice(0, MAX_REPORTED)
   const message = 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema'
   return [
-    ...costliest.map(({ at }) => forbidden(at, message)),
+    ...costliest.map(({ path: at }) => forbidden(at, message)),
     forbidden(
       path,
       costErrorMessage(
@@ -86,5 +90,5 @@ function checkTotalCost(rules: readonly CompiledExpression[], path: string): rea
 /** Checks that rules compile, have the right type and fit the cost limits. */
 export function validateCelRules(schema: Schema, path: string): readonly FieldError[] {
   const rules = rulesIn({ schema, path, isResourceRoot: true }, 1)
-  return [...rules.flatMap((rule) => [...checkRuleCost(rule), ...rule.problems]), ...checkTotalCost(rules, path)]
+  return [...rules.flatMap((rule) => [...checkRuleCost(rule), ...rule.errors]), ...checkTotalCost(rules, path)]
 }

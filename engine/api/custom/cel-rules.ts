@@ -50,11 +50,11 @@ function compileErrorOf(compiled: Compiled, expected: Type, message: string): st
 }
 
 export interface CompiledExpression {
-  readonly at: string
-  readonly is: 'rule' | 'messageExpression'
+  readonly path: string
+  readonly keyword: 'rule' | 'messageExpression'
   /** The worst-case cost of one evaluation. */
   readonly cost: number
-  readonly problems: readonly FieldError[]
+  readonly errors: readonly FieldError[]
 }
 
 /** The schema node that rules are attached to. */
@@ -66,24 +66,25 @@ export interface RuleLocation {
   readonly uncorrelatablePath?: string | undefined
 }
 
-const EXPECTED_TYPES: Readonly<Record<CompiledExpression['is'], readonly [Type, string]>> = {
+const EXPECTED_TYPES: Readonly<Record<CompiledExpression['keyword'], readonly [Type, string]>> = {
   rule: [BOOL, 'cel expression must evaluate to a bool'],
   messageExpression: [STRING, 'messageExpression must evaluate to a string'],
 }
 
 function compileExpression(
   rule: ValidationRule,
-  is: CompiledExpression['is'],
+  keyword: CompiledExpression['keyword'],
   ruleSchema: Schema,
   path: string,
 ): CompiledExpression {
-  const at = `${path}.${is}`
-  const compiled = programOf(ruleSchema, rule, rule[is]!)
-  const compileError = compileErrorOf(compiled, ...EXPECTED_TYPES[is])
-  if (!compileError) return { at, is, cost: (compiled as Program).cost(sizeEstimateOf(ruleSchema)), problems: [] }
+  const childPath = `${path}.${keyword}`
+  const compiled = programOf(ruleSchema, rule, rule[keyword]!)
+  const compileError = compileErrorOf(compiled, ...EXPECTED_TYPES[keyword])
+  if (!compileError)
+    return { path: childPath, keyword, cost: (compiled as Program).cost(sizeEstimateOf(ruleSchema)), errors: [] }
   const messageResult =
-    is === 'rule' ? compileError : compileError.replace(/^compilation/, 'messageExpression compilation')
-  return { at, is, cost: 0, problems: [invalid(at, shownRule(rule), messageResult)] }
+    keyword === 'rule' ? compileError : compileError.replace(/^compilation/, 'messageExpression compilation')
+  return { path: childPath, keyword, cost: 0, errors: [invalid(childPath, shownRule(rule), messageResult)] }
 }
 
 /** Validates the use of oldSelf and optionalOldSelf. */
@@ -104,14 +105,14 @@ export function compileRules(location: RuleLocation): readonly CompiledExpressio
   const { schema, path, isResourceRoot } = location
   const ruleSchema = isResourceRoot ? rootSchemaOf(schema) : schema
   return (schema['x-kubernetes-validations'] ?? []).flatMap((rule, index) => {
-    const at = `${path}.x-kubernetes-validations[${index}]`
+    const childPath = `${path}.x-kubernetes-validations[${index}]`
     if (!rule.rule.trim()) return []
-    const read = compileExpression(rule, 'rule', ruleSchema, at)
-    const oldSelfErrors = validateOldSelfUse(rule, at, location)
-    const hasMessageExpression = rule.messageExpression?.trim() && read.problems.length === 0
-    if (!hasMessageExpression) return [{ ...read, problems: [...read.problems, ...oldSelfErrors] }]
-    const messageResult = compileExpression(rule, 'messageExpression', ruleSchema, at)
-    return [read, { ...messageResult, problems: [...messageResult.problems, ...oldSelfErrors] }]
+    const read = compileExpression(rule, 'rule', ruleSchema, childPath)
+    const oldSelfErrors = validateOldSelfUse(rule, childPath, location)
+    const hasMessageExpression = rule.messageExpression?.trim() && read.errors.length === 0
+    if (!hasMessageExpression) return [{ ...read, errors: [...read.errors, ...oldSelfErrors] }]
+    const messageResult = compileExpression(rule, 'messageExpression', ruleSchema, childPath)
+    return [read, { ...messageResult, errors: [...messageResult.errors, ...oldSelfErrors] }]
   })
 }
 

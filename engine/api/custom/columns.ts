@@ -52,14 +52,14 @@ function compileColumn({
   priority,
 }: CustomResourceColumnDefinition): PrinterColumn {
   const path = parseJsonPath(`{${jsonPath}}`)
-  const about = description || (jsonPath === AGE.jsonPath ? undefined : defaultDescription(jsonPath))
+  const columnDescription = description || (jsonPath === AGE.jsonPath ? undefined : defaultDescription(jsonPath))
   return {
     column: {
       name,
       type: type as Column['type'],
       ...(format && { format }),
       ...(priority && { wide: true as const }),
-      ...(about !== undefined && { description: about }),
+      ...(columnDescription !== undefined && { description: columnDescription }),
     },
     cell: (object, nowUnix) => {
       const value = isJsonPathError(path) ? undefined : firstAt(object, path)

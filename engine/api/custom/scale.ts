@@ -26,8 +26,8 @@ const MAX_REPLICAS = 2 ** 31 - 1
 const goType = (value: unknown): string => {
   if (Array.isArray(value)) return '[]interface {}'
   if (exactInteger(value) !== undefined) return 'int64'
-  const is = typeof value
-  return { boolean: 'bool', number: 'float64', object: 'map[string]interface {}' }[is as string] ?? is
+  const actualType = typeof value
+  return { boolean: 'bool', number: 'float64', object: 'map[string]interface {}' }[actualType as string] ?? actualType
 }
 
 function validateReplicas(object: KubeObject, path: string): readonly FieldError[] {

@@ -9,8 +9,8 @@ import { fieldSchema, isJsonMap, isResource, itemSchema, preservesUnknownFields,
 
 /** The deduced shape for untyped values: maps are granular, and everything else is atomic. */
 const UNTYPED: MapShape = {
-  is: 'map',
-  isFree: true,
+  kind: 'map',
+  isUntyped: true,
   get item() {
     return UNTYPED
   },
@@ -25,19 +25,19 @@ const SCALARS: Readonly<Record<string, Scalar>> = {
 
 function scalarShape({ type = '', format }: Schema): Shape {
   const isPlain = type !== 'string' || format === undefined || format === 'byte'
-  return { is: 'leaf', of: (isPlain && SCALARS[type]) || 'any' }
+  return { kind: 'leaf', of: (isPlain && SCALARS[type]) || 'any' }
 }
 
 function listShape(schema: Schema, preservesUnknown: boolean): Shape {
   const type = schema['x-kubernetes-list-type']
   const items = itemSchema(schema)
-  if (type === 'set') return { is: 'set', item: items ? shapeOf(items, preservesUnknown) : UNTYPED }
+  if (type === 'set') return { kind: 'set', item: items ? shapeOf(items, preservesUnknown) : UNTYPED }
   if (type !== 'map' || !items)
-    return { is: 'leaf', of: 'list', ...(items && { inside: () => shapeOf(items, preservesUnknown) }) }
+    return { kind: 'leaf', of: 'list', ...(items && { elementShape: () => shapeOf(items, preservesUnknown) }) }
   const keys = [...(schema['x-kubernetes-list-map-keys'] ?? [])].sort()
   const defaults = keys.map((key) => [key, fieldSchema(items, key)?.default]).filter(([, value]) => value !== undefined)
   return {
-    is: 'keyed',
+    kind: 'keyed',
     keys,
     defaults: Object.fromEntries(defaults) as KeyedShape['defaults'],
     item: shapeOf(items, preservesUnknown),
@@ -63,15 +63,21 @@ function granularShape(schema: Schema, preservesUnknown: boolean): Shape {
   )
   if (isResource(schema)) {
     const isOpen = preservesUnknown || schema.additionalProperties !== undefined
-    return { is: 'struct', fields: new Map([...fields, ...metaShape().fields]), ...(isOpen && others && { others }) }
+    return {
+      kind: 'struct',
+      fields: new Map([...fields, ...metaShape().fields]),
+      ...(isOpen && others && { additionalProperties: others }),
+    }
   }
-  if (fields.length === 0 && others) return { is: 'map', item: others }
-  return { is: 'struct', fields: new Map(fields), ...(others && { others }) }
+  if (fields.length === 0 && others) return { kind: 'map', item: others }
+  return { kind: 'struct', fields: new Map(fields), ...(others && { additionalProperties: others }) }
 }
 
 function mapShape(schema: Schema, preservesUnknown: boolean): Shape {
   const granular = granularShape(schema, preservesUnknown)
-  return schema['x-kubernetes-map-type'] === 'atomic' ? { is: 'leaf', of: 'map', inside: () => granular } : granular
+  return schema['x-kubernetes-map-type'] === 'atomic'
+    ? { kind: 'leaf', of: 'map', elementShape: () => granular }
+    : granular
 }
 
 /** preserve-unknown-fields is inherited by all descendants. */
@@ -88,6 +94,11 @@ const metaShape = (): StructShape => structShape('meta.v1.PartialObjectMetadata'
 /** Combines the schema with apiVersion, kind and metadata. */
 export function customShape(schema: Schema): Shape {
   const own = shapeOf({ type: 'object', ...schema }, false)
-  const { fields, others } = own.is === 'struct' ? own : { fields: [], others: UNTYPED }
-  return { is: 'struct', fields: new Map([...fields, ...metaShape().fields]), ...(others && { others }) }
+  const { fields, additionalProperties: others } =
+    own.kind === 'struct' ? own : { fields: [], additionalProperties: UNTYPED }
+  return {
+    kind: 'struct',
+    fields: new Map([...fields, ...metaShape().fields]),
+    ...(others && { additionalProperties: others }),
+  }
 }

@@ -33,18 +33,18 @@ function validateOwnDefault(
 ): readonly FieldError[] {
   const value = schema.default
   if (value === undefined || value === null) return []
-  const at = `${path}.default`
+  const childPath = `${path}.default`
   const isResource = isJsonMap(value) && (isRoot || schema['x-kubernetes-embedded-resource'])
   const missing = isResource ? ['apiVersion', 'kind'].filter((name) => !value[name]) : []
-  const missingErrors = missing.map((name) => required(`${at}.${name}`))
+  const missingErrors = missing.map((name) => required(`${childPath}.${name}`))
   if (isJsonMap(value) && !equalJson(pruneUnknownFields(value, schema), value))
-    return [invalid(at, value, 'must not have unknown fields'), ...missingErrors]
+    return [invalid(childPath, value, 'must not have unknown fields'), ...missingErrors]
   if (missingErrors.length > 0) return missingErrors
   const errors = validateAgainstSchema(value, schema)
   if (errors.length === 0) return validateRules(value, schema, path, checkRules)
   return errors.map((error) => ({
     ...error,
-    field: ['', ROOT_FIELD].includes(error.field) ? at : `${at}.${error.field}`,
+    field: ['', ROOT_FIELD].includes(error.field) ? childPath : `${childPath}.${error.field}`,
   }))
 }
 

@@ -26,26 +26,24 @@ import {
 
 /** `fits` counts passed checks. It selects the alternative to report when none is valid. */
 interface ValidationResult {
-  readonly problems: readonly FieldError[]
+  readonly errors: readonly FieldError[]
   readonly matchCount: number
 }
 
-const VALID: ValidationResult = { problems: [], matchCount: 1 }
+const VALID: ValidationResult = { errors: [], matchCount: 1 }
 
 const distinctErrors = (all: readonly ValidationResult[]): readonly FieldError[] => [
-  ...new Map(
-    all.flatMap(({ problems }) => problems).map((error) => [`${error.field} ${error.message}`, error]),
-  ).values(),
+  ...new Map(all.flatMap(({ errors }) => errors).map((error) => [`${error.field} ${error.message}`, error])).values(),
 ]
 
 /** Merges results and removes duplicate errors. */
 function mergeResults(all: readonly ValidationResult[]): ValidationResult {
-  const withErrors = all.filter(({ problems }) => problems.length > 0)
-  const errors = withErrors.length > 1 ? distinctErrors(withErrors) : (withErrors[0]?.problems ?? [])
-  return { problems: errors, matchCount: all.reduce((sum, { matchCount }) => sum + matchCount, 0) }
+  const withErrors = all.filter(({ errors: problems }) => problems.length > 0)
+  const errors = withErrors.length > 1 ? distinctErrors(withErrors) : (withErrors[0]?.errors ?? [])
+  return { errors, matchCount: all.reduce((sum, { matchCount }) => sum + matchCount, 0) }
 }
 
-const failed = (...errors: readonly FieldError[]): ValidationResult => ({ problems: errors, matchCount: 0 })
+const failed = (...errors: readonly FieldError[]): ValidationResult => ({ errors, matchCount: 0 })
 
 /** The field path of errors that have none. */
 const NO_FIELD = '<nil>'
@@ -132,7 +130,7 @@ const rootError = (detail: string): FieldError => invalid(NO_FIELD, '', detail)
 const best = (all: readonly ValidationResult[]): ValidationResult =>
   all.reduce((one, other) => (other.matchCount > one.matchCount ? other : one))
 
-const isValid = ({ problems: errors }: ValidationResult): boolean => errors.length === 0
+const isValid = ({ errors }: ValidationResult): boolean => errors.length === 0
 
 function anyOf(all: readonly ValidationResult[], path: string): ValidationResult {
   const valid = all.find(isValid)
@@ -146,18 +144,18 @@ function anyOf(all: readonly ValidationResult[], path: string): ValidationResult
 function oneOf(all: readonly ValidationResult[], path: string): ValidationResult {
   const valid = all.filter(isValid)
   if (valid.length === 1) return valid[0]!
-  const how = valid.length === 0 ? 'Found none valid' : `Found ${valid.length} valid alternatives`
-  const error = failed(rootError(`${formatErrorValue(path)} must validate one and only one schema (oneOf). ${how}`))
+  const detail = valid.length === 0 ? 'Found none valid' : `Found ${valid.length} valid alternatives`
+  const error = failed(rootError(`${formatErrorValue(path)} must validate one and only one schema (oneOf). ${detail}`))
   return valid.length === 0 ? mergeResults([error, best(all)]) : error
 }
 
 function allOf(all: readonly ValidationResult[], path: string): ValidationResult {
   const valid = all.filter(isValid).length
   if (valid === all.length) return mergeResults(all)
-  const how = valid === 0 ? '. None validated' : ''
+  const detail = valid === 0 ? '. None validated' : ''
   return mergeResults([
     ...all,
-    failed(rootError(`${formatErrorValue(path)} must validate all the schemas (allOf)${how}`)),
+    failed(rootError(`${formatErrorValue(path)} must validate all the schemas (allOf)${detail}`)),
   ])
 }
 
@@ -248,10 +246,10 @@ function validateValue(value: unknown, schema: Schema, path: string, before: Old
           ...validateEnum(value, schema, path),
         ]
   const found = mergeResults(parts)
-  return found.problems.length > 0 && before && equalJson(before.value, value)
-    ? { problems: [], matchCount: found.matchCount }
+  return found.errors.length > 0 && before && equalJson(before.value, value)
+    ? { errors: [], matchCount: found.matchCount }
     : found
 }
 
 export const validateAgainstSchema = (value: unknown, schema: Schema, before?: OldValue): readonly FieldError[] =>
-  validateValue(value, schema, '', before).problems
+  validateValue(value, schema, '', before).errors

@@ -41,7 +41,7 @@ function structType(type: TypeName, name: string, scalars: Scalars): Type {
   return {
     name,
     field: (field) =>
-      Object.hasOwn(fields, field) ? fieldType(fields[field]!.is, `${name}.${field}`, scalars) : undefined,
+      Object.hasOwn(fields, field) ? fieldType(fields[field]!.fieldType, `${name}.${field}`, scalars) : undefined,
   }
 }
 

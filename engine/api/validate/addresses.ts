@@ -5,7 +5,7 @@
  */
 import ipaddr from 'ipaddr.js'
 import { goQuote } from '../../std/go-text.ts'
-import { type Check, type Format, like, NO_ERRORS } from './check.ts'
+import { type Check, type Format, matchesFormat, NO_ERRORS } from './check.ts'
 import { invalid } from './field-errors.ts'
 import { familyOf, familyOfCidr, hasLeadingZeros, ip, ipText, isMapped } from './ip-families.ts'
 
@@ -37,16 +37,16 @@ const canonical =
 
 /** Newer fields require the canonical form. */
 export const canonicalIPText: Format = canonical(ipText, (text) => ipaddr.parse(text).toString())
-export const canonicalIP: Check<string> = like(canonicalIPText)
-export const canonicalCidr: Check<string> = like(canonical(cidrText, maskedCidr))
+export const canonicalIP: Check<string> = matchesFormat(canonicalIPText)
+export const canonicalCidr: Check<string> = matchesFormat(canonical(cidrText, maskedCidr))
 
-export const cidrCheck: Check<string> = like(cidrText)
+export const cidrCheck: Check<string> = matchesFormat(cidrText)
 
 const inNetwork: Format = (text) =>
   familyOfCidr(text) ? [] : ['must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)']
 
 /** An address with a prefix length, whose host bits may be set. */
-export const interfaceAddress: Check<string> = like(
+export const interfaceAddress: Check<string> = matchesFormat(
   canonical(inNetwork, (text) => {
     const [address, bits] = ipaddr.parseCIDR(text)
     return `${address.toString()}/${bits}`

@@ -1,5 +1,17 @@
 import { expect, test } from 'vitest'
-import { all, at, between, each, eachEntry, first, like, memoizeCheck, must, oneOf, requiredField } from './check.ts'
+import {
+  all,
+  between,
+  each,
+  eachEntry,
+  first,
+  ifSet,
+  matchesFormat,
+  memoizeCheck,
+  must,
+  oneOf,
+  requiredField,
+} from './check.ts'
 import { dnsLabel } from './formats.ts'
 
 interface Port {
@@ -7,7 +19,7 @@ interface Port {
   readonly number: number
 }
 
-const port = all<Port>(at('name', like(dnsLabel)), requiredField('number', between(1, 65535)))
+const port = all<Port>(ifSet('name', matchesFormat(dnsLabel)), requiredField('number', between(1, 65535)))
 
 test('field checks report in declaration order', () => {
   const errors = port({ name: 'A', number: 70000 }, 'spec.ports[0]')
@@ -25,7 +37,7 @@ test('items are named by index and entries by key, entries in the order of their
 })
 
 test('first() reports only the first failing check', () => {
-  const check = first<string>(oneOf('a', 'b'), like(dnsLabel))
+  const check = first<string>(oneOf('a', 'b'), matchesFormat(dnsLabel))
   expect(check('X', 'f')).toHaveLength(1)
 })
 

@@ -49,12 +49,12 @@ export const itemsOf = <T>(list: readonly T[] | null | undefined): readonly T[] 
 export const isEmpty = (value: unknown): boolean =>
   value === undefined || value === null || value === '' || value === 0 || (Array.isArray(value) && value.length === 0)
 
-/** Checks a field if it is set. `shown` overrides its name in the path, where upstream's differs. */
-export const at =
-  <T, K extends keyof T & string>(name: K, check: Check<NonNullable<T[K]>>, shown: string = name): Check<T> =>
+/** Checks a field if it is set. `pathName` overrides its name in the path, where upstream's differs. */
+export const ifSet =
+  <T, K extends keyof T & string>(name: K, check: Check<NonNullable<T[K]>>, pathName: string = name): Check<T> =>
   (value, path) => {
     const inner = value[name]
-    return inner === undefined || inner === null ? NO_ERRORS : check(inner, child(path, shown))
+    return inner === undefined || inner === null ? NO_ERRORS : check(inner, child(path, pathName))
   }
 
 /** Checks a field if it is not empty. */
@@ -114,10 +114,10 @@ export const atMostBytes =
   (text, path) =>
     byteLength(text) > max ? [tooLong(path, max)] : NO_ERRORS
 
-/** A string validator that returns error details. `like` turns it into a check. */
+/** A string validator that returns error details. `matchesFormat` turns it into a check. */
 export type Format = (text: string) => readonly string[]
 
-export const like =
+export const matchesFormat =
   (format: Format): Check<string> =>
   (text, path) => {
     const details = format(text)

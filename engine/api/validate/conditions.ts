@@ -36,7 +36,10 @@ const condition: Check<Partial<Condition>> = (value, path) => [
 
 export const conditions: Check<readonly Partial<Condition>[]> = (list, path) =>
   list.flatMap((item, index) => {
-    const at = `${path}[${index}]`
+    const childPath = `${path}[${index}]`
     const isDuplicate = list.findIndex(({ type }) => type === item.type) < index
-    return [...(isDuplicate ? [duplicate(`${at}.type`, item.type ?? '')] : NO_ERRORS), ...condition(item, at)]
+    return [
+      ...(isDuplicate ? [duplicate(`${childPath}.type`, item.type ?? '')] : NO_ERRORS),
+      ...condition(item, childPath),
+    ]
   })

@@ -3,12 +3,12 @@
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidatePositiveIntOrPercent, IsNotMoreThan100Percent)
  */
-import { type Check, like, must, NO_ERRORS, notNegative } from './check.ts'
+import { type Check, matchesFormat, must, NO_ERRORS, notNegative } from './check.ts'
 import { percent } from './formats.ts'
 
 export type IntOrPercent = number | string
 
-const percentString = like(percent)
+const percentString = matchesFormat(percent)
 
 export const nonNegativeIntOrPercent: Check<IntOrPercent> = (value, path) =>
   typeof value === 'number' ? notNegative(value, path) : percentString(value, path)

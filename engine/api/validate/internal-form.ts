@@ -119,21 +119,21 @@ const ZEROS: Readonly<Record<string, unknown>> = {
 /** Types whose optional fields are not pointers internally. */
 const PLAIN: ReadonlySet<TypeName> = new Set(['apps.v1.RollingUpdateDeployment', 'apps.v1.RollingUpdateDaemonSet'])
 
-function zeroOf({ is, presence }: Field, plain = false): unknown {
-  const isPointer = presence === 'pointer' || ('scalar' in is && is.scalar === 'intOrString' && !presence)
-  if ('scalar' in is) return isPointer && !plain ? null : (ZEROS[is.scalar] ?? null)
-  return 'type' in is && presence === 'always' ? printedAs(is.type, {}) : null
+function zeroOf({ fieldType, presence }: Field, plain = false): unknown {
+  const isPointer = presence === 'pointer' || ('scalar' in fieldType && fieldType.scalar === 'intOrString' && !presence)
+  if ('scalar' in fieldType) return isPointer && !plain ? null : (ZEROS[fieldType.scalar] ?? null)
+  return 'type' in fieldType && presence === 'always' ? printedAs(fieldType.type, {}) : null
 }
 
 /** Go prints maps by their keys. */
 const sortedFields = (value: Readonly<Record<string, unknown>>): object =>
   Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
 
-function formatValue(is: FieldType, value: unknown): unknown {
+function formatValue(fieldType: FieldType, value: unknown): unknown {
   if (value === null) return null
-  if ('list' in is) return (value as readonly unknown[]).map((item) => formatValue(is.list, item))
-  if ('type' in is) return printedAs(is.type, value as object)
-  return 'map' in is ? sortedFields(value as Readonly<Record<string, unknown>>) : value
+  if ('list' in fieldType) return (value as readonly unknown[]).map((item) => formatValue(fieldType.list, item))
+  if ('type' in fieldType) return printedAs(fieldType.type, value as object)
+  return 'map' in fieldType ? sortedFields(value as Readonly<Record<string, unknown>>) : value
 }
 
 /** Quantity fields that are pointers. Other unset quantities print as zero. */
@@ -144,7 +144,7 @@ const POINTERS: ReadonlySet<string> = new Set([
 
 function printedField(type: TypeName, name: string, field: Field, value: unknown): Readonly<Record<string, unknown>> {
   if (name === 'metadata') return { ...withJsonTags('meta.v1.ObjectMeta', value ?? {}) }
-  if (value !== undefined) return { [goName(type, name)]: formatValue(field.is, value) }
+  if (value !== undefined) return { [goName(type, name)]: formatValue(field.fieldType, value) }
   return { [goName(type, name)]: POINTERS.has(`${type}.${name}`) ? null : zeroOf(field, PLAIN.has(type)) }
 }
 
@@ -158,8 +158,8 @@ function printedAs(type: TypeName, value: object): object {
 }
 
 /** Empty lists and maps are omitted. */
-const isPresent = ({ is }: Field, value: unknown): boolean =>
-  value !== undefined && (!('list' in is || 'map' in is) || isNotEmpty(value))
+const isPresent = ({ fieldType }: Field, value: unknown): boolean =>
+  value !== undefined && (!('list' in fieldType || 'map' in fieldType) || isNotEmpty(value))
 
 /** Formats a type with JSON tags: set and required fields, in struct order. */
 export function withJsonTags(type: TypeName, value: object): object {
@@ -169,7 +169,7 @@ export function withJsonTags(type: TypeName, value: object): object {
   return Object.fromEntries(
     shown.map((name) => [
       name,
-      values[name] === undefined ? zeroOf(fields[name]!) : formatValue(fields[name]!.is, values[name]),
+      values[name] === undefined ? zeroOf(fields[name]!) : formatValue(fields[name]!.fieldType, values[name]),
     ]),
   )
 }

@@ -4,7 +4,7 @@
  * Upstream: k8s.io/utils/net
  */
 import ipaddr from 'ipaddr.js'
-import { type Check, type Format, like } from './check.ts'
+import { type Check, type Format, matchesFormat } from './check.ts'
 
 export type Family = 'IPv4' | 'IPv6'
 
@@ -41,7 +41,7 @@ export const ipText: Format = (text) => {
   return isMapped(text) ? ['must not be an IPv4-mapped IPv6 address'] : []
 }
 
-export const ip: Check<string> = like(ipText)
+export const ip: Check<string> = matchesFormat(ipText)
 
 /** One of each family, in any order. */
 export const isDualStack = (texts: readonly string[], family: (text: string) => Family | undefined): boolean =>

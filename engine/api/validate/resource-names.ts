@@ -6,7 +6,7 @@
 
 import { quantityOf, valueOfQuantity } from '../../std/quantity.ts'
 import { isNegativeAmount, isWholeAmount } from '../quantity-strings.ts'
-import { all, type Check, first, like, must, NO_ERRORS } from './check.ts'
+import { all, type Check, first, matchesFormat, must, NO_ERRORS } from './check.ts'
 import { invalid } from './field-errors.ts'
 import { qualifiedName } from './formats.ts'
 
@@ -67,7 +67,7 @@ const standardOrQualified: Check<string> = must(
   'must be a standard resource type or fully qualified',
 )
 
-export const resourceName: Check<string> = first(like(qualifiedName), standardOrQualified)
+export const resourceName: Check<string> = first(matchesFormat(qualifiedName), standardOrQualified)
 
 const allowedForContainers: Check<string> = (name, path) => {
   if (!name.includes('/')) {

@@ -7,13 +7,13 @@ import { withSortedKeys } from '../../std/json-value.ts'
 import type { FieldError } from '../field-error.ts'
 import { validateLabels } from '../meta-validation.ts'
 import type { LabelSelector, LabelSelectorRequirement } from '../types.generated.ts'
-import { all, at, type Check, each, like, NO_ERRORS } from './check.ts'
+import { all, type Check, each, ifSet, matchesFormat, NO_ERRORS } from './check.ts'
 import { forbidden, invalid, required } from './field-errors.ts'
 import { labelValue, qualifiedName } from './formats.ts'
 
 export const labels: Check<Readonly<Record<string, string>>> = validateLabels
-export const labelKey = like(qualifiedName)
-export const labelText = like(labelValue)
+export const labelKey = matchesFormat(qualifiedName)
+export const labelText = matchesFormat(labelValue)
 
 const valuesFitOperator: Check<LabelSelectorRequirement> = ({ operator, values = [] }, path) => {
   if (operator === 'In' || operator === 'NotIn') {
@@ -32,9 +32,12 @@ const valuesFitOperator: Check<LabelSelectorRequirement> = ({ operator, values =
 /** A missing key is validated as the empty string. */
 const requirementKey: Check<{ readonly key?: string }> = ({ key = '' }, path) => labelKey(key, `${path}.key`)
 
-const requirement = all<LabelSelectorRequirement>(valuesFitOperator, requirementKey, at('values', each(labelText)))
+const requirement = all<LabelSelectorRequirement>(valuesFitOperator, requirementKey, ifSet('values', each(labelText)))
 
-export const labelSelector = all<LabelSelector>(at('matchLabels', labels), at('matchExpressions', each(requirement)))
+export const labelSelector = all<LabelSelector>(
+  ifSet('matchLabels', labels),
+  ifSet('matchExpressions', each(requirement)),
+)
 
 /** The error for a selector that does not match its Pod template. */
 export const selectorMismatchError = (

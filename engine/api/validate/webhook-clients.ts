@@ -6,7 +6,7 @@
 import { goQuote } from '../../std/go-text.ts'
 import type { FieldError } from '../field-error.ts'
 import type { WebhookClientConfig } from '../types.generated.ts'
-import { type Check, like, NO_ERRORS } from './check.ts'
+import { type Check, matchesFormat, NO_ERRORS } from './check.ts'
 import { invalid, required } from './field-errors.ts'
 import { dns1035Label, dnsSubdomain } from './formats.ts'
 
@@ -26,8 +26,8 @@ const validateUrl: Check<string> = (url, path) => {
   const [, scheme = '', user, host = '', query, fragment] = URL_PARTS.exec(url)!
   const parseError = urlParseError(url, host)
   if (parseError) return [required(path, `url must be a valid URL: parse ${goQuote(url)}: ${parseError}; ${FORM}`)]
-  const notPermitted = (part: string | undefined, what: string) =>
-    part ? [invalid(path, part, `${what} not permitted in the URL`)] : NO_ERRORS
+  const notPermitted = (part: string | undefined, description: string) =>
+    part ? [invalid(path, part, `${description} not permitted in the URL`)] : NO_ERRORS
   return [
     ...(scheme.toLowerCase() === 'https'
       ? NO_ERRORS
@@ -76,7 +76,7 @@ export function reviewVersions(list: readonly string[], path: string, missing = 
   const validateVersion = (name: string, index: number): readonly FieldError[] =>
     list.indexOf(name) < index
       ? [invalid(`${path}[${index}]`, name, 'duplicate version')]
-      : like(dns1035Label)(name, `${path}[${index}]`)
+      : matchesFormat(dns1035Label)(name, `${path}[${index}]`)
   return [
     ...list.flatMap(validateVersion),
     ...(list.some((name) => SUPPORTED_VERSIONS.includes(name))

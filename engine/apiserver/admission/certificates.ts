@@ -42,10 +42,10 @@ export const checkApproval: Stage = requireSignerPermission('approve')
 const checkSigner = requireSignerPermission('sign')
 
 /** Only changes to the certificate or the conditions need the sign permission. */
-export const checkSigning: Stage = (ctx, server, at) => {
+export const checkSigning: Stage = (ctx, server, env) => {
   const [current, before] = [ctx.object as CertificateSigningRequest, ctx.old as CertificateSigningRequest]
   const isSame = (field: 'certificate' | 'conditions') => equalJson(current.status?.[field], before.status?.[field])
-  return isSame('certificate') && isSame('conditions') ? ctx : checkSigner(ctx, server, at)
+  return isSame('certificate') && isSame('conditions') ? ctx : checkSigner(ctx, server, env)
 }
 
 const CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client'

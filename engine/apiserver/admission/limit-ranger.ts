@@ -63,8 +63,8 @@ function applyContainerDefaults(
     ...unlessEmpty('limits', { ...limits, ...ownLimits }),
     ...unlessEmpty('requests', { ...requests, ...ownRequests }),
   }
-  const describe = (names: readonly string[], what: string) =>
-    names.length > 0 ? [`${names.join(', ')} ${what} for ${kind} ${container.name}`] : []
+  const describe = (names: readonly string[], description: string) =>
+    names.length > 0 ? [`${names.join(', ')} ${description} for ${kind} ${container.name}`] : []
   return {
     container: { ...container, resources },
     descriptions: [...describe(noRequest, 'request'), ...describe(noLimit, 'limit')],

@@ -22,8 +22,8 @@ const ACCESS_REVIEWS = ['localsubjectaccessreviews.authorization.k8s.io']
 
 function terminatingError({ resource, object, request }: RequestContext, namespace: string): Status {
   const name = request.name || (object?.metadata ? nameOrGenerateName(object) : 'Unknown')
-  const why = `unable to create new content in namespace ${namespace} because it is being terminated`
-  const status = forbidden(resource, name, why)
+  const reason = `unable to create new content in namespace ${namespace} because it is being terminated`
+  const status = forbidden(resource, name, reason)
   const message = `namespace ${namespace} is being terminated`
   const cause = { reason: 'NamespaceTerminating', message, field: 'metadata.namespace' }
   return failure(403, 'Forbidden', status.message!, { ...status.details, causes: [cause] })

@@ -106,11 +106,11 @@ function admitPod(node: string, ctx: RequestContext): Denial {
 }
 
 const requireNodeName =
-  (what: string) =>
+  (description: string) =>
   (node: string, { request, object }: RequestContext): Denial =>
     (request.name ?? object?.metadata.name) === node
       ? undefined
-      : `can only access ${what} with the same name as the requesting node`
+      : `can only access ${description} with the same name as the requesting node`
 
 const RULES: Readonly<Record<string, (node: string, ctx: RequestContext) => Denial>> = {
   nodes: admitNode,

@@ -34,8 +34,8 @@ export type { AdmissionOperation, AdmissionPlugin } from './admission.ts'
 /** A stage for namespaces that have objects of a kind. */
 const ifAnyExist =
   (resource: ResourceName, stage: Stage): Stage =>
-  (ctx, server, at) =>
-    collectionOf(ctx.store, resource).objects.size === 0 ? ctx : stage(ctx, server, at)
+  (ctx, server, env) =>
+    collectionOf(ctx.store, resource).objects.size === 0 ? ctx : stage(ctx, server, env)
 
 const checkLimits = ifAnyExist('limitranges', limits.checkLimits)
 
@@ -60,7 +60,7 @@ const claimResize: AdmissionPlugin = {
   name: 'PersistentVolumeClaimResize',
   operations: ['update'],
   resources: ['persistentvolumeclaims'],
-  validate: (ctx, server, at) => (ctx.request.trusted ? ctx : checkResize(ctx, server, at)),
+  validate: (ctx, server, env) => (ctx.request.trusted ? ctx : checkResize(ctx, server, env)),
 }
 
 const podResize: AdmissionPlugin = {
@@ -68,7 +68,7 @@ const podResize: AdmissionPlugin = {
   operations: ['update'],
   resources: ['pods'],
   subresources: ['resize'],
-  validate: (ctx, server, at) => checkPodResize(ctx, server, at),
+  validate: (ctx, server, env) => checkPodResize(ctx, server, env),
 }
 
 const runtimeClass: AdmissionPlugin = {
@@ -76,9 +76,9 @@ const runtimeClass: AdmissionPlugin = {
   operations: ['create'],
   resources: ['pods'],
   reads: () => ['runtimeclasses.node.k8s.io'],
-  mutate(ctx, server, at) {
+  mutate(ctx, server, env) {
     const { runtimeClassName, overhead } = (ctx.object as Pod).spec ?? {}
-    return runtimeClassName || overhead ? applyRuntimeClass(ctx, server, at) : ctx
+    return runtimeClassName || overhead ? applyRuntimeClass(ctx, server, env) : ctx
   },
 }
 
@@ -88,8 +88,8 @@ const defaultClass = (name: string, classes: ResourceName, resource: ResourceNam
   operations: ['create'],
   resources: [resource],
   reads: () => [classes],
-  mutate: (ctx, server, at) =>
-    collectionOf(ctx.store, classes).objects.size === 0 ? ctx : setDefaultClass(ctx, server, at),
+  mutate: (ctx, server, env) =>
+    collectionOf(ctx.store, classes).objects.size === 0 ? ctx : setDefaultClass(ctx, server, env),
 })
 
 const certificates = (name: string, subresource: string, check: Stage): AdmissionPlugin => ({
@@ -97,14 +97,14 @@ const certificates = (name: string, subresource: string, check: Stage): Admissio
   operations: ['update'],
   resources: ['certificatesigningrequests.certificates.k8s.io'],
   subresources: [subresource],
-  validate: (ctx, server, at) => (ctx.request.trusted ? ctx : check(ctx, server, at)),
+  validate: (ctx, server, env) => (ctx.request.trusted ? ctx : check(ctx, server, env)),
 })
 
 const certificateSubject: AdmissionPlugin = {
   name: 'CertificateSubjectRestriction',
   operations: ['create'],
   resources: ['certificatesigningrequests.certificates.k8s.io'],
-  validate: (ctx, server, at) => checkSubject(ctx, server, at),
+  validate: (ctx, server, env) => checkSubject(ctx, server, env),
 }
 
 const hasPodSecurityLabel = ({ metadata }: KubeObject): boolean =>
@@ -118,13 +118,13 @@ const anyHasPodSecurityLabel = memoize(({ objects }: Collection): boolean =>
 const podSecurity: AdmissionPlugin = {
   name: 'PodSecurity',
   operations: ['create', 'update'],
-  validate: (ctx, server, at) =>
+  validate: (ctx, server, env) =>
     (
       ctx.resource.name === 'namespaces'
         ? hasPodSecurityLabel(ctx.object!)
         : anyHasPodSecurityLabel(collectionOf(ctx.store, 'namespaces'))
     )
-      ? validatePodSecurity(ctx, server, at)
+      ? validatePodSecurity(ctx, server, env)
       : ctx,
 }
 
@@ -133,7 +133,7 @@ const dynamicValidation: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   operations: ['create', 'update'],
   subresources: 'any',
-  validate: (ctx, server, at) => (server.hasDynamicAdmission ? runValidatingAdmission(ctx, at) : ctx),
+  validate: (ctx, server, env) => (server.hasDynamicAdmission ? runValidatingAdmission(ctx, env) : ctx),
 }
 
 const resourceQuota: AdmissionPlugin = {
@@ -170,7 +170,7 @@ export const ADMISSION_PLUGINS: readonly AdmissionPlugin[] = [
   resourceQuota,
 ]
 
-/** The plugins that flags can turn on and off. The other two do more here than their names say. */
+/** The plugins that flags can turn on and off. The other two also implement other behaviour in kubefold. */
 export const SWITCHABLE_PLUGINS: readonly string[] = ADMISSION_PLUGINS.filter(
   (plugin) => plugin !== namespaceLifecycle && plugin !== dynamicValidation,
 ).map(({ name }) => name)

@@ -39,15 +39,15 @@ function podRequest({ containers, initContainers = [] }: PodSpec, resource: stri
 export const checkPodResize: Stage = (ctx) => {
   const { spec, metadata } = ctx.object as Pod
   if (!spec?.nodeName) return ctx
-  const refuse = (why: string) => forbidden(ctx.resource, metadata.name, why)
+  const deny = (reason: string) => forbidden(ctx.resource, metadata.name, reason)
   const node = getObject(ctx.store, 'nodes', spec.nodeName) as Node | undefined
-  if (!node) return refuse(`node "${spec.nodeName}" not found`)
+  if (!node) return deny(`node "${spec.nodeName}" not found`)
   const insufficient = MEASURES.flatMap(([resource, measure]) => {
     const requested = podRequest(spec, resource, measure)
     const allocatable = amountOf(own(node.status?.allocatable, resource), measure)
     return requested > allocatable ? [`${resource}, requested: ${requested}, allocatable: ${allocatable}`] : []
   })
   return insufficient.length > 0
-    ? refuse(`node didn't have enough allocatable resources: ${insufficient.join('; ')}`)
+    ? deny(`node didn't have enough allocatable resources: ${insufficient.join('; ')}`)
     : ctx
 }

@@ -82,11 +82,11 @@ const withPriority = memoizeWithDependency(
 const admitPod: Stage = (ctx) => {
   const pod = ctx.object as Pod
   const className = pod.spec?.priorityClassName
-  const refuse = (why: string) => forbidden(ctx.resource, nameOrGenerateName(pod), why)
+  const deny = (reason: string) => forbidden(ctx.resource, nameOrGenerateName(pod), reason)
   const priority = classOf(ctx.store, className)
-  if (!priority) return refuse(`no PriorityClass with name ${className} was found`)
+  if (!priority) return deny(`no PriorityClass with name ${className} was found`)
   const mismatch = priorityMismatch(pod, priority)
-  return mismatch ? refuse(mismatch) : withSpec(ctx, withPriority(pod.spec!, priority))
+  return mismatch ? deny(mismatch) : withSpec(ctx, withPriority(pod.spec!, priority))
 }
 
 /** An update that omits these fields keeps the old values. */
@@ -113,8 +113,8 @@ const validateSingleDefault: Stage = (ctx) => {
   if (!(ctx.object as PriorityClass).globalDefault) return ctx
   const other = otherDefault(ctx)
   if (!other) return ctx
-  const why = `PriorityClass ${other.metadata.name} is already marked as default. Only one default can exist`
-  return forbidden(ctx.resource, ctx.object!.metadata.name, why)
+  const reason = `PriorityClass ${other.metadata.name} is already marked as default. Only one default can exist`
+  return forbidden(ctx.resource, ctx.object!.metadata.name, reason)
 }
 
 const SYSTEM = ['system-node-critical', 'system-cluster-critical']

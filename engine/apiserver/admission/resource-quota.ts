@@ -107,10 +107,10 @@ function charge(ctx: RequestContext, { quota, names, hard, used }: QuotaMatch, n
     : { ...quota, status: { ...quota.status, used: { ...used, ...after } } }
 }
 
-const quotaError = ({ resource, object }: RequestContext, why: string): Status =>
-  forbidden(resource, object!.metadata.name, why)
+const quotaError = ({ resource, object }: RequestContext, reason: string): Status =>
+  forbidden(resource, object!.metadata.name, reason)
 
-export const chargeQuotas: Stage = (ctx, _server, at) => {
+export const chargeQuotas: Stage = (ctx, _server, env) => {
   const { namespace } = ctx.request
   if (!ctx.resource.namespaced || namespace === undefined) return ctx
   let { store } = ctx
@@ -124,7 +124,7 @@ export const chargeQuotas: Stage = (ctx, _server, at) => {
   }
   for (const match of matches) {
     const { quota } = match
-    const charged = charge(ctx, match, at.now)
+    const charged = charge(ctx, match, env.now)
     if (typeof charged === 'string') return quotaError(ctx, charged)
     if (charged === quota || isDryRun(ctx)) continue
     store = put(store, indexRules, 'resourcequotas', keyOf(quota as KubeObject), charged as KubeObject)[0]

@@ -41,15 +41,15 @@ const OVERHEAD = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defi
 export const applyRuntimeClass: Stage = (ctx) => {
   const pod = ctx.object as Pod
   const { runtimeClassName: requested, overhead } = pod.spec ?? {}
-  const refuse = (why: string) => forbidden(ctx.resource, nameOrGenerateName(pod), why)
+  const deny = (reason: string) => forbidden(ctx.resource, nameOrGenerateName(pod), reason)
   if (!requested)
-    return overhead ? refuse('pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead') : ctx
+    return overhead ? deny('pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead') : ctx
   const found = getObject(ctx.store, CLASSES, requested) as RuntimeClass | undefined
-  if (!found) return refuse(`pod rejected: RuntimeClass "${requested}" not found`)
+  if (!found) return deny(`pod rejected: RuntimeClass "${requested}" not found`)
   const conflictMessage = nodeSelectorConflict(pod.spec!, found)
-  if (conflictMessage) return refuse(conflictMessage)
+  if (conflictMessage) return deny(conflictMessage)
   const fixed = found.overhead?.podFixed
-  if (overhead && !equalJson(overhead, fixed)) return refuse(OVERHEAD)
+  if (overhead && !equalJson(overhead, fixed)) return deny(OVERHEAD)
   const spec = { ...withScheduling(pod.spec!, found), ...(fixed && { overhead: fixed }) }
   return { ...ctx, object: { ...pod, spec } as KubeObject }
 }

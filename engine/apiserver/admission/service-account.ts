@@ -98,11 +98,11 @@ const mutate: Stage = (ctx): RequestContext | Status => {
   const { spec } = ctx.object as Pod
   const { namespace = '' } = ctx.request
   const name = spec?.serviceAccountName || 'default'
-  const refuse = (why: string) => forbidden(ctx.resource, nameOrGenerateName(ctx.object!), why)
+  const deny = (reason: string) => forbidden(ctx.resource, nameOrGenerateName(ctx.object!), reason)
   const account = getObject(ctx.store, 'serviceaccounts', `${namespace}/${name}`) as ServiceAccount | undefined
-  if (!spec || !account) return refuse(`error looking up service account ${namespace}/${name}: ${lookupError(name)}`)
+  if (!spec || !account) return deny(`error looking up service account ${namespace}/${name}: ${lookupError(name)}`)
   const secret = unlistedSecret(spec, account)
-  return secret ? refuse(secretNotAllowed(secret, name)) : withSpec(ctx, withServiceAccount(spec, account))
+  return secret ? deny(secretNotAllowed(secret, name)) : withSpec(ctx, withServiceAccount(spec, account))
 }
 
 export const serviceAccount: AdmissionPlugin = {

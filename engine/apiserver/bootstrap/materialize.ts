@@ -30,9 +30,13 @@ const senderOf = ({ userAgent }: StartupRequest): string =>
   userAgent === 'service-cidr-controller' ? 'service-cidrs-controller' : userAgent
 
 /** Handles a request at its reserved revision. */
-function replayRequest(server: ApiServer, startup: StartupRequest, revision: number, at: ServerContext): ApiServer {
+function replayRequest(server: ApiServer, startup: StartupRequest, revision: number, env: ServerContext): ApiServer {
   const before = { ...server, store: { ...server.store, revision: revision - 1 } }
-  const [after, { body }] = dispatch(before, { ...startup, user: API_SERVER, ...(isEvent(startup) ? {} : TRUSTED) }, at)
+  const [after, { body }] = dispatch(
+    before,
+    { ...startup, user: API_SERVER, ...(isEvent(startup) ? {} : TRUSTED) },
+    env,
+  )
   if (isFailure(body)) throw new Error(`the control plane could not start: ${body.message}`)
   return after
 }
@@ -47,14 +51,14 @@ export function withBootstrapObjects(
   const { hasDynamicAdmission, ...unguarded } = server
   const { store, bootstrap } = server
   const kinds = relatedResources(resource)
-  const at = { now: bootstrap!.at, draw }
+  const env = { now: bootstrap!.at, draw }
   let next: ApiServer = {
     ...unguarded,
     bootstrap: { ...bootstrap!, materialized: [...bootstrap!.materialized, ...kinds].sort() },
   }
-  for (const [index, startup] of startupRequests(at, serviceRange).entries())
+  for (const [index, startup] of startupRequests(env, serviceRange).entries())
     if (kinds.includes(startup.resource) && !bootstrap!.disabled?.includes(senderOf(startup)))
-      next = replayRequest(next, startup, index + 1, at)
+      next = replayRequest(next, startup, index + 1, env)
   const { revision, changeLog } = store
   return { ...next, ...(hasDynamicAdmission && { hasDynamicAdmission }), store: { ...next.store, revision, changeLog } }
 }

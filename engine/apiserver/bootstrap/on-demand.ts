@@ -26,14 +26,14 @@ export const BOOTSTRAP_RESOURCES: readonly ResourceName[] = [
 ]
 
 /** Creates a resource's bootstrap objects if they do not exist yet. */
-export const ensureBootstrapped = (server: ApiServer, resource: ResourceName, at: ServerContext): ApiServer =>
+export const ensureBootstrapped = (server: ApiServer, resource: ResourceName, env: ServerContext): ApiServer =>
   !server.bootstrap || server.bootstrap.materialized.includes(resource) || !BOOTSTRAP_RESOURCES.includes(resource)
     ? server
-    : withBootstrapObjects(server, resource, at)
+    : withBootstrapObjects(server, resource, env)
 
 /** Authorization needs the default RBAC policy, except for system:masters. */
-export const ensureRbacBootstrapped = (server: ApiServer, user: User, at: ServerContext): ApiServer =>
-  user.groups.includes(MASTERS) ? server : ensureBootstrapped(server, CLUSTER_ROLES, at)
+export const ensureRbacBootstrapped = (server: ApiServer, user: User, env: ServerContext): ApiServer =>
+  user.groups.includes(MASTERS) ? server : ensureBootstrapped(server, CLUSTER_ROLES, env)
 
 const isAuthorizationResource = (resource: ResourceName): boolean => resource.endsWith('.authorization.k8s.io')
 
@@ -41,23 +41,23 @@ const isAuthorizationResource = (resource: ResourceName): boolean => resource.en
 const BOOTSTRAP_NAMESPACES = ['kube-system', 'kube-public']
 
 /** The reference path: creates all bootstrap objects as soon as their namespaces exist. */
-const ensureAllBootstrapped = (server: ApiServer, at: ServerContext): ApiServer =>
+const ensureAllBootstrapped = (server: ApiServer, env: ServerContext): ApiServer =>
   BOOTSTRAP_NAMESPACES.every((name) => getObject(server.store, 'namespaces', name))
-    ? BOOTSTRAP_RESOURCES.reduce((current, resource) => ensureBootstrapped(current, resource, at), server)
+    ? BOOTSTRAP_RESOURCES.reduce((current, resource) => ensureBootstrapped(current, resource, env), server)
     : server
 
 /** Creates the bootstrap objects that a request may read. Built-in components do not depend on them. */
 export function ensureBootstrappedFor(
   initial: ApiServer,
   { resource, user, trusted }: Request,
-  at: ServerContext,
+  env: ServerContext,
 ): ApiServer {
-  const server = optimizationsEnabled() ? initial : ensureAllBootstrapped(initial, at)
+  const server = optimizationsEnabled() ? initial : ensureAllBootstrapped(initial, env)
   if (trusted) return server
   const bootstrapped = ensureBootstrapped(
     server,
     isAuthorizationResource(resource) ? CLUSTER_ROLES : storedName(resource),
-    at,
+    env,
   )
-  return ensureRbacBootstrapped(bootstrapped, user, at)
+  return ensureRbacBootstrapped(bootstrapped, user, env)
 }

@@ -100,12 +100,18 @@ const leaderLease = (name: string, at: At): Draft =>
     leaseTransitions: 0,
   })
 
-/** `about` is the Lease as it was written. */
-const leaderEvent = (name: string, component: string, at: At, about: Draft): Draft => ({
+/** `involvedObject` is the Lease as it was written. */
+const leaderEvent = (name: string, component: string, at: At, involvedObject: Draft): Draft => ({
   apiVersion: 'v1',
   kind: 'Event',
   metadata: { name: `${name}.${nanosecondName(at.now, 0)}`, namespace: 'kube-system' },
-  involvedObject: { kind: 'Lease', namespace: 'kube-system', name, apiVersion: 'coordination.k8s.io/v1', ...about },
+  involvedObject: {
+    kind: 'Lease',
+    namespace: 'kube-system',
+    name,
+    apiVersion: 'coordination.k8s.io/v1',
+    ...involvedObject,
+  },
   reason: 'LeaderElection',
   message: `${holderOf(name, at)} became leader`,
   source: { component },
@@ -121,8 +127,8 @@ const leaderEvent = (name: string, component: string, at: At, about: Draft): Dra
 /** The Lease and Event of a leader election. `revision` is the Lease's resourceVersion. */
 function leaderElectionRequests(name: string, component: string, at: At, revision: number): readonly StartupRequest[] {
   const uid = randomUid(at.draw, LEASES, `kube-system/${name}`, 0, 0)
-  const about = { uid, resourceVersion: String(revision) }
-  return [leaderLease(name, at), leaderEvent(name, component, at, about)].map(createRequest(name))
+  const involvedObject = { uid, resourceVersion: String(revision) }
+  return [leaderLease(name, at), leaderEvent(name, component, at, involvedObject)].map(createRequest(name))
 }
 
 const configMap = (name: string, data: Draft): Draft => ({

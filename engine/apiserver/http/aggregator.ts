@@ -33,10 +33,10 @@ interface ApiResource {
   readonly shortNames?: readonly string[]
 }
 
-function kindsOf(api: APIService, at: ServerContext): readonly ServedKind[] {
+function kindsOf(api: APIService, env: ServerContext): readonly ServedKind[] {
   const { group = '', version = '' } = api.spec!
   const http = { method: 'GET', path: `/apis/${group}/${version}`, headers: {}, body: '' }
-  const { code, body } = at.serveEndpoint!({ api, user: AGGREGATOR, http })
+  const { code, body } = env.serveEndpoint!({ api, user: AGGREGATOR, http })
   const resources =
     code === 200 && typeof body === 'object' ? (body.resources as readonly ApiResource[] | undefined) : []
   // A name with a slash, such as `pods/http_requests`, is a subresource.
@@ -55,8 +55,8 @@ const remoteApiServices = (store: Store): readonly APIService[] =>
   (listObjects(store, API_SERVICES) as readonly unknown[] as readonly APIService[]).filter(({ spec }) => spec?.service)
 
 /** Kinds of aggregated APIs, without schemas. */
-export const aggregatedKinds = (store: Store, at: ServerContext): readonly ServedKind[] =>
-  at.serveEndpoint ? remoteApiServices(store).flatMap((api) => kindsOf(api, at)) : []
+export const aggregatedKinds = (store: Store, env: ServerContext): readonly ServedKind[] =>
+  env.serveEndpoint ? remoteApiServices(store).flatMap((api) => kindsOf(api, env)) : []
 
 type GroupVersion = Pick<ServedKind, 'group' | 'version'>
 

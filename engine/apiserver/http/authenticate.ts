@@ -23,12 +23,12 @@ export function authenticate(
   server: ApiServer,
   http: HttpRequest,
   connection: Connection,
-  at: ServerContext,
+  env: ServerContext,
 ): User | Status {
   const { certificate } = connection
-  const identified = connection.user ?? (certificate && userOfCertificate(certificate, at.now))
+  const identified = connection.user ?? (certificate && userOfCertificate(certificate, env.now))
   if (identified) return withAuthenticatedGroup(identified)
   const token = bearerOf(header(http, 'authorization') ?? '')
   if (!token) return certificate ? unauthorized() : ANONYMOUS
-  return userOfToken(server.store, token, at) ?? unauthorized()
+  return userOfToken(server.store, token, env) ?? unauthorized()
 }

@@ -128,23 +128,23 @@ const keysOf = ({ hostKeys, draw }: ServerContext): readonly PublicKey[] =>
     { use: 'sig', kty: 'RSA', kid: KEY_ID, alg: 'RS256', n: signature(draw, KEY_ID), e: 'AQAB' },
   ]
 
-const openIdConfiguration = (at: ServerContext): PlainResponse => ({
+const openIdConfiguration = (env: ServerContext): PlainResponse => ({
   code: 200,
   headers: { 'Cache-Control': 'public, max-age=3600' },
   body: {
-    issuer: issuerOf(at),
+    issuer: issuerOf(env),
     jwks_uri: `https://${SERVER_HOST}:${SERVER_PORT}/openid/v1/jwks`,
     response_types_supported: ['id_token'],
     subject_types_supported: ['public'],
-    id_token_signing_alg_values_supported: [...new Set(keysOf(at).map(({ alg }) => alg))].sort(),
+    id_token_signing_alg_values_supported: [...new Set(keysOf(env).map(({ alg }) => alg))].sort(),
   },
 })
 
-const publicKeys = (at: ServerContext): PlainResponse => ({
+const publicKeys = (env: ServerContext): PlainResponse => ({
   code: 200,
   contentType: 'application/jwk-set+json',
   headers: { 'Cache-Control': 'public, max-age=3600' },
-  body: { keys: keysOf(at) },
+  body: { keys: keysOf(env) },
 })
 
 const checkPaths = (probe: string): readonly string[] => [
@@ -171,15 +171,15 @@ const rootPaths = (kinds: Kinds): Draft => ({
 
 const AGGREGATED_TYPE = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 
-const etag = (at: ServerContext): string =>
-  Math.floor(at.draw('discovery') * 2 ** 40)
+const etag = (env: ServerContext): string =>
+  Math.floor(env.draw('discovery') * 2 ** 40)
     .toString(16)
     .toUpperCase()
 
-const aggregated = (root: '/api' | '/apis', kinds: Kinds, store: Store, at: ServerContext): PlainResponse => ({
+const aggregated = (root: '/api' | '/apis', kinds: Kinds, store: Store, env: ServerContext): PlainResponse => ({
   code: 200,
   contentType: AGGREGATED_TYPE,
-  headers: { 'Cache-Control': 'public', Vary: 'Accept', Etag: JSON.stringify(etag(at)) },
+  headers: { 'Cache-Control': 'public', Vary: 'Accept', Etag: JSON.stringify(etag(env)) },
   body: aggregatedDiscovery(root, kinds, 'v2', unavailableGroups(store)),
 })
 
@@ -226,29 +226,29 @@ export function serveNonResource(
   path: string,
   query: Query,
   accept: string | undefined,
-  at: ServerContext,
+  env: ServerContext,
 ): PlainResponse | undefined {
   const trimmed = path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path
   const [root = '', ...rest] = trimmed.split('/').slice(1)
   const kinds = kindsIn(store)
-  const listed = root === 'apis' ? [...kinds, ...aggregatedKinds(store, at)] : kinds
+  const listed = root === 'apis' ? [...kinds, ...aggregatedKinds(store, env)] : kinds
   if (trimmed === '/') return found(rootPaths(kinds))
   if (path === '/debug/pprof') return MOVED
   if (trimmed === '/version') return found(serverVersion())
-  if (trimmed === '/.well-known/openid-configuration') return openIdConfiguration(at)
-  if (trimmed === '/openid/v1/jwks') return publicKeys(at)
+  if (trimmed === '/.well-known/openid-configuration') return openIdConfiguration(env)
+  if (trimmed === '/openid/v1/jwks') return publicKeys(env)
   if (trimmed === '/openapi/v2')
     return { ...textResponse(200, ''), body: cachedDocument('v2', kinds, () => openapiV2Document(kinds))! }
   if (trimmed === '/openapi/v3' || trimmed.startsWith('/openapi/v3/')) return openapi([root, ...rest], kinds)
   if ((trimmed === '/api' || trimmed === '/apis') && wantsAggregated(accept))
-    return aggregated(trimmed, listed, store, at)
+    return aggregated(trimmed, listed, store, env)
   if (trimmed === '/api') return found(apiVersions(`${SERVER_HOST}:${SERVER_PORT}`))
   if (trimmed === '/apis') return found(apiGroupList([...kinds, ...aggregatedGroups(store)]))
   if (root === 'apis' && rest.length === 1) return found(apiGroup(rest[0]!, [...kinds, ...aggregatedGroups(store)]))
   if (root === 'api' && rest.length === 1) return found(apiResourceList('', rest[0]!))
   if (root === 'apis' && rest.length === 2) return found(apiResourceList(rest[0]!, rest[1]!, listed))
   if (trimmed === '/metrics' || trimmed === '/metrics/slis')
-    return at.serveEndpoint?.({ program: 'kube-apiserver', path: trimmed })
+    return env.serveEndpoint?.({ program: 'kube-apiserver', path: trimmed })
   if (trimmed === '/flagz' || trimmed === '/statusz') return serveZPage(accept)
   return serveHealth(trimmed, query)
 }

@@ -21,18 +21,18 @@ type Codec = ScalarCodec
 
 const codecCache = weakCache<FieldType, Codec>()
 
-function codecOf(is: FieldType): Codec {
-  const cached = codecCache.get(is)
+function codecOf(fieldType: FieldType): Codec {
+  const cached = codecCache.get(fieldType)
   if (cached) return cached
-  const codec = newCodec(is)
-  codecCache.set(is, codec)
+  const codec = newCodec(fieldType)
+  codecCache.set(fieldType, codec)
   return codec
 }
 
-function newCodec(is: FieldType): Codec {
-  if ('type' in is) return objectCodec(is.type)
-  if ('scalar' in is) return (is.go && own(UNIONS, is.go)) || SCALAR_CODECS[is.scalar]
-  return struct(() => [{ number: 1, name: ITEMS, field: { is, number: 1 } }], ITEMS)
+function newCodec(fieldType: FieldType): Codec {
+  if ('type' in fieldType) return objectCodec(fieldType.type)
+  if ('scalar' in fieldType) return (fieldType.go && own(UNIONS, fieldType.go)) || SCALAR_CODECS[fieldType.scalar]
+  return struct(() => [{ number: 1, name: ITEMS, field: { fieldType, number: 1 } }], ITEMS)
 }
 
 /** A nested list is wrapped in a message with this single field. */
@@ -68,13 +68,13 @@ function struct(plan: () => MessagePlan, only?: string): Codec {
 const isEmpty = (value: unknown): boolean => value === '' || value === 0 || value === false
 
 /** Whether the decoded value appears in JSON (omitempty). */
-const isWritten = (value: unknown, { is, presence }: Field): boolean =>
-  presence !== undefined || !('scalar' in is) || !isEmpty(value) || is.scalar === 'intOrString'
+const isWritten = (value: unknown, { fieldType, presence }: Field): boolean =>
+  presence !== undefined || !('scalar' in fieldType) || !isEmpty(value) || fieldType.scalar === 'intOrString'
 
 const KEY: FieldType = { scalar: 'string' }
 
 /** The zero value of a map entry. */
-const emptyOf = (is: FieldType): unknown => ('scalar' in is ? '' : 'list' in is ? [] : {})
+const emptyOf = (fieldType: FieldType): unknown => ('scalar' in fieldType ? '' : 'list' in fieldType ? [] : {})
 
 /** A map entry is a message with a key and a value. */
 function readEntry(values: FieldType, wire: WireValue, into: Mutable, depth: number): string | undefined {
@@ -95,11 +95,14 @@ type Mutable = { [name: string]: unknown }
 
 /** Reads one occurrence of a field into the object. Returns an error message on failure. */
 function readField(name: string, field: Field, wire: WireValue, into: Mutable, depth: number): string | undefined {
-  const { is } = field
-  if ('map' in is) return readEntry(is.map, wire, (into[name] ??= {}) as Mutable, depth)
-  const read = codecOf('list' in is ? is.list : is).read(wire, 'list' in is ? depth + 1 : depth)
+  const { fieldType } = field
+  if ('map' in fieldType) return readEntry(fieldType.map, wire, (into[name] ??= {}) as Mutable, depth)
+  const read = codecOf('list' in fieldType ? fieldType.list : fieldType).read(
+    wire,
+    'list' in fieldType ? depth + 1 : depth,
+  )
   if ('problem' in read) return read.problem
-  if ('list' in is) ((into[name] ??= []) as unknown[]).push(read.value)
+  if ('list' in fieldType) ((into[name] ??= []) as unknown[]).push(read.value)
   else if (read.value !== undefined && isWritten(read.value, field)) setOwn(into, name, read.value)
   return undefined
 }
@@ -132,24 +135,26 @@ function readStruct(plan: MessagePlan, bytes: string, depth: number): DecodeResu
 const NULLABLE: readonly string[] = ['time', 'microTime']
 
 /** Fields without omitempty whose Go zero value is serialised as null. */
-const isNullWhenAbsent = ({ is, presence }: Field): boolean =>
+const isNullWhenAbsent = ({ fieldType, presence }: Field): boolean =>
   presence === 'null' ||
-  (presence === 'always' && ('list' in is || 'map' in is || ('scalar' in is && NULLABLE.includes(is.scalar))))
+  (presence === 'always' &&
+    ('list' in fieldType || 'map' in fieldType || ('scalar' in fieldType && NULLABLE.includes(fieldType.scalar))))
 
-const writeOne = (number: number, is: FieldType, value: unknown): string =>
-  writeField({ number, value: codecOf(is).write(value) })
+const writeOne = (number: number, fieldType: FieldType, value: unknown): string =>
+  writeField({ number, value: codecOf(fieldType).write(value) })
 
-function writeEntries(number: number, is: FieldType, values: Draft): string {
-  const entry = (key: string) => writeOne(1, KEY, key) + writeOne(2, is, own(values, key))
+function writeEntries(number: number, fieldType: FieldType, values: Draft): string {
+  const entry = (key: string) => writeOne(1, KEY, key) + writeOne(2, fieldType, own(values, key))
   const keys = Object.keys(values).sort()
   return keys.map((key) => writeField({ number, value: { bytes: entry(key) } })).join('')
 }
 
 /** Unset fields are omitted; decoders use the zero value. */
-function writeValue(number: number, { is }: Field, value: unknown): string {
+function writeValue(number: number, { fieldType }: Field, value: unknown): string {
   if (value === undefined || value === null) return ''
-  if ('list' in is) return (value as readonly unknown[]).map((item) => writeOne(number, is.list, item)).join('')
-  return 'map' in is ? writeEntries(number, is.map, value as Draft) : writeOne(number, is, value)
+  if ('list' in fieldType)
+    return (value as readonly unknown[]).map((item) => writeOne(number, fieldType.list, item)).join('')
+  return 'map' in fieldType ? writeEntries(number, fieldType.map, value as Draft) : writeOne(number, fieldType, value)
 }
 
 const writeStruct = (plan: MessagePlan, object: Draft): string =>
@@ -169,8 +174,8 @@ const isStruct = (value: unknown): boolean => typeof value === 'object' && value
 /** A union of a schema and one other type. */
 function union(schemaNumber: number, otherNumber: number, other: FieldType): Codec {
   const plan: MessagePlan = [
-    { number: schemaNumber, name: 'schema', field: { is: SCHEMA, number: schemaNumber } },
-    { number: otherNumber, name: 'other', field: { is: other, number: otherNumber, presence: 'always' } },
+    { number: schemaNumber, name: 'schema', field: { fieldType: SCHEMA, number: schemaNumber } },
+    { number: otherNumber, name: 'other', field: { fieldType: other, number: otherNumber, presence: 'always' } },
   ]
   const codec = struct(() => plan)
   return {

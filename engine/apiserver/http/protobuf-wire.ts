@@ -25,7 +25,7 @@ const FIXED_LENGTHS: Readonly<Record<number, number>> = { 1: 8, 5: 4 }
 
 interface Reader {
   readonly bytes: string
-  at: number
+  offset: number
   problem: string | undefined
 }
 
@@ -41,7 +41,7 @@ function readVarint(reader: Reader): bigint {
   let value = 0n
   let small = 0
   for (let index = 0; index < MAX_VARINT_BYTES; index++) {
-    const byte = reader.bytes.charCodeAt(reader.at++)
+    const byte = reader.bytes.charCodeAt(reader.offset++)
     if (Number.isNaN(byte)) return fail(reader, 'unexpected EOF') ?? 0n
     if (index < 7) small += (byte & 127) * 2 ** (7 * index)
     else value += BigInt(byte & 127) << BigInt(7 * index)
@@ -51,10 +51,10 @@ function readVarint(reader: Reader): bigint {
 }
 
 function take(reader: Reader, length: number): string {
-  const end = reader.at + length
+  const end = reader.offset + length
   if (end > reader.bytes.length) return fail(reader, 'unexpected EOF') ?? ''
-  const piece = reader.bytes.slice(reader.at, end)
-  reader.at = end
+  const piece = reader.bytes.slice(reader.offset, end)
+  reader.offset = end
   return piece
 }
 
@@ -66,9 +66,9 @@ function readValue(reader: Reader, wireType: number): WireValue | undefined {
 }
 
 export function readMessage(bytes: string): WireMessage {
-  const reader: Reader = { bytes, at: 0, problem: undefined }
+  const reader: Reader = { bytes, offset: 0, problem: undefined }
   const fields: WireField[] = []
-  while (reader.at < bytes.length) {
+  while (reader.offset < bytes.length) {
     const tag = Number(readVarint(reader))
     const number = Math.floor(tag / 8)
     const value = readValue(reader, tag & 7)

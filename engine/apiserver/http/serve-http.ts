@@ -128,14 +128,14 @@ function toHttpResponse(
   route: Route,
   url: Url,
   format: ResponseFormat,
-  at: ServerContext,
+  env: ServerContext,
 ): HttpResponse {
   const warnings = [...deprecation(route), ...(response.warnings ?? [])]
   const include = includeOf(url.query)
   if (typeof response.body === 'string') return rawText(response)
   const transformError = response.watch ? undefined : validateTransform(response.body, format, route.resource)
   if (transformError) return errorResponse(transformError)
-  const tableContext = { resource: route.resource, now: at.now, include, describeColumn: at.describeColumn }
+  const tableContext = { resource: route.resource, now: env.now, include, describeColumn: env.describeColumn }
   const http = encodeResponse(response.code, transformResponse(response.body, format, tableContext), format, warnings)
   return response.watch ? { ...http, body: undefined, watch: { watch: response.watch, form: format, include } } : http
 }
@@ -160,20 +160,20 @@ function serveRoute(
   route: Route,
   url: Url,
   format: ResponseFormat,
-  at: ServerContext,
+  env: ServerContext,
 ): Served {
   const include = firstValue(url.query, 'includeObject') ?? ''
   if (format.transform === 'Table' && !INCLUDES.includes(include))
     return [server, errorResponse(badInclude(include), format)]
   const handleRequest = (context: ServerContext) =>
-    applyAuditAndEncryption(server, handle(server, request, context), request, at)
+    applyAuditAndEncryption(server, handle(server, request, context), request, env)
   const isConverted = route.resource.stored.custom?.usesConversionWebhook === true
   const timeout = parseDuration(firstValue(url.query, 'timeout') ?? '0')
-  const timed = { ...at, timer: newRequestTimer(typeof timeout === 'number' ? timeout : 0) }
+  const timed = { ...env, timer: newRequestTimer(typeof timeout === 'number' ? timeout : 0) }
   const [next, response] = isConverted
     ? withConversionWebhook(server, request, timed, handleRequest)
     : handleRequest(timed)
-  return [next, withDelay(toHttpResponse(response, route, url, format, at), timed.timer)]
+  return [next, withDelay(toHttpResponse(response, route, url, format, env), timed.timer)]
 }
 
 const VERBS: Readonly<Record<string, string>> = {
@@ -243,7 +243,7 @@ function serveResource(
   url: Url,
   info: RequestInfo,
   user: User,
-  at: ServerContext,
+  env: ServerContext,
 ): Served {
   const route = routeOf(info, server.store)
   if (!route) {
@@ -257,7 +257,7 @@ function serveResource(
   if (verb === 'watch' && format.mediaType === YAML_TYPE)
     return [server, errorResponse(notAcceptable(WATCH_MEDIA_TYPES), format)]
   const request = requestFrom(http, url, route, verb, user, namespaceOfRoute(route))
-  return serveRoute(server, request, route, url, format, at)
+  return serveRoute(server, request, route, url, format, env)
 }
 
 const truncated = (path: string): HttpResponse => ({
@@ -276,9 +276,9 @@ const unreadable = (): HttpResponse => ({
 const LONG_RUNNING = ['attach', 'exec', 'log', 'portforward', 'proxy']
 
 /** API Priority and Fairness response headers. */
-const flowHeaders = (at: ServerContext): Readonly<Record<string, string>> => ({
-  'X-Kubernetes-Pf-Flowschema-Uid': randomUid(at.draw, 'flow schema'),
-  'X-Kubernetes-Pf-Prioritylevel-Uid': randomUid(at.draw, 'priority level'),
+const flowHeaders = (env: ServerContext): Readonly<Record<string, string>> => ({
+  'X-Kubernetes-Pf-Flowschema-Uid': randomUid(env.draw, 'flow schema'),
+  'X-Kubernetes-Pf-Prioritylevel-Uid': randomUid(env.draw, 'priority level'),
 })
 
 const withHeaders = ([server, response]: Served, headers: Readonly<Record<string, string>>): Served => [
@@ -318,12 +318,12 @@ function serveNonResourcePath(
   http: HttpRequest,
   url: Url,
   user: User,
-  at: ServerContext,
+  env: ServerContext,
 ): HttpResponse {
   const denial = authorizePath(server, user, http.method, url.path)
   if (denial) return errorResponse(denial)
   const accept = header(http, 'accept')
-  const fastResult = serveNonResource(server.store, url.path, url.query, accept, at)
+  const fastResult = serveNonResource(server.store, url.path, url.query, accept, env)
   if (fastResult && http.method !== 'GET' && isGetOnly(url.path)) return errorResponse(methodNotAllowed())
   return fastResult ? encodeDiscovery(fastResult, accept, url.path) : notFoundResponse(url.path)
 }
@@ -350,25 +350,25 @@ function proxyToAggregatedApi(
   url: Url,
   api: APIService,
   user: User,
-  at: ServerContext,
+  env: ServerContext,
 ) {
   const info = parseRequestInfo(url.path)
   const attributes = info && authorizationAttributesOf(user, http, info)
   if (attributes && !isAllowed(server.store, attributes)) return errorResponse(authorizationError(attributes))
   const denial = info ? undefined : authorizePath(server, user, http.method, url.path)
   if (denial) return errorResponse(denial)
-  const { code, body } = at.serveEndpoint?.({ api, user, http, ...(at.call && { call: at.call }) }) ?? UNAVAILABLE
+  const { code, body } = env.serveEndpoint?.({ api, user, http, ...(env.call && { call: env.call }) }) ?? UNAVAILABLE
   return plainResponse({ code, body, ...(typeof body === 'string' && { contentType: TEXT }) })
 }
 
-function serveAs(server: ApiServer, http: HttpRequest, url: Url, user: User, at: ServerContext): Served {
+function serveAs(server: ApiServer, http: HttpRequest, url: Url, user: User, env: ServerContext): Served {
   const apiService = remoteApiServiceFor(server.store, url.path)
   if (apiService)
-    return withHeaders([server, proxyToAggregatedApi(server, http, url, apiService, user, at)], flowHeaders(at))
+    return withHeaders([server, proxyToAggregatedApi(server, http, url, apiService, user, env)], flowHeaders(env))
   const info = parseRequestInfo(url.path)
-  if (!info) return withHeaders([server, serveNonResourcePath(server, http, url, user, at)], flowHeaders(at))
-  const served = serveResource(server, http, url, info, user, at)
-  return LONG_RUNNING.includes(info.subresource ?? '') ? served : withHeaders(served, flowHeaders(at))
+  if (!info) return withHeaders([server, serveNonResourcePath(server, http, url, user, env)], flowHeaders(env))
+  const served = serveResource(server, http, url, info, user, env)
+  return LONG_RUNNING.includes(info.subresource ?? '') ? served : withHeaders(served, flowHeaders(env))
 }
 
 /** Serves one HTTP request. The user is authenticated from the connection and the headers. */
@@ -378,12 +378,12 @@ export function serveHttp(
   connection: Connection,
   serverContext: ServerContext,
 ): Served {
-  const at = { ...serverContext, tokens: connection.tokens }
+  const env = { ...serverContext, tokens: connection.tokens }
   const url = parseUrl(http.path)
   if (!url) return [server, unreadable()]
-  const audit = { 'Audit-Id': randomUid(at.draw, 'audit', http.path, at.now) }
-  const authenticated = authenticate(server, http, connection, at)
-  const withRbac = isStatus(authenticated) ? server : ensureRbacBootstrapped(server, authenticated, at)
+  const audit = { 'Audit-Id': randomUid(env.draw, 'audit', http.path, env.now) }
+  const authenticated = authenticate(server, http, connection, env)
+  const withRbac = isStatus(authenticated) ? server : ensureRbacBootstrapped(server, authenticated, env)
   const info = parseRequestInfo(url.path)
   const user = applyImpersonation(
     withRbac,
@@ -397,5 +397,5 @@ export function serveHttp(
       ? errorResponse(user)
       : validateTimeout(url)
   if (found) return withHeaders([withRbac, found], audit)
-  return withHeaders(serveAs(ensureRbacBootstrapped(withRbac, user as User, at), http, url, user as User, at), audit)
+  return withHeaders(serveAs(ensureRbacBootstrapped(withRbac, user as User, env), http, url, user as User, env), audit)
 }

@@ -104,8 +104,8 @@ export function validateTransform(
   if (isStatus(body) || !transform || transform === 'Table') return undefined
   const wantsList = transform === 'PartialObjectMetadataList'
   if (wantsList === isList(body)) return undefined
-  const is = `${wantsList ? 'is not a list' : 'is a list'} (${goTypeOf(resource, body)})`
-  return failure(406, 'NotAcceptable', `you requested ${transform}, but the requested object ${is}`)
+  const mismatch = `${wantsList ? 'is not a list' : 'is a list'} (${goTypeOf(resource, body)})`
+  return failure(406, 'NotAcceptable', `you requested ${transform}, but the requested object ${mismatch}`)
 }
 
 /** A Status is never transformed. */

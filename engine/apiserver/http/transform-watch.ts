@@ -71,10 +71,10 @@ function bookmarkTable(object: KubeObject, type: TypeName, format: ResponseForma
 export function pollWatch(
   { watch, form: format, include }: NonNullable<HttpResponse['watch']>,
   store: Store,
-  at: ServerContext,
+  env: ServerContext,
 ): readonly TransformedEvent[] {
-  const [, events] = nextConvertedEvents(watch, store, at)
-  return transformWatchEvents(events, watch, format, at.now, include)
+  const [, events] = nextConvertedEvents(watch, store, env)
+  return transformWatchEvents(events, watch, format, env.now, include)
 }
 
 function transformWatchEvent(

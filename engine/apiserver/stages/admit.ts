@@ -68,7 +68,7 @@ const stagesForSubresource = (
     overrides,
   )
 
-function runPhase(phase: Phase, ctx: RequestContext, server: ApiServer, at: ServerContext): RequestContext | Status {
+function runPhase(phase: Phase, ctx: RequestContext, server: ApiServer, env: ServerContext): RequestContext | Status {
   const operation = operationOf(ctx)
   const overrides = server.admissionPlugins
   const stages = ctx.request.subresource
@@ -78,7 +78,7 @@ function runPhase(phase: Phase, ctx: RequestContext, server: ApiServer, at: Serv
       : stagesForResource(ctx.resource)[operation][phase]
   let admitted = ctx
   for (const stage of stages) {
-    const result = stage(admitted, server, at)
+    const result = stage(admitted, server, env)
     if (isStatus(result)) return result
     admitted = result
   }
@@ -86,12 +86,12 @@ function runPhase(phase: Phase, ctx: RequestContext, server: ApiServer, at: Serv
 }
 
 /** Runs NodeRestriction for untrusted requests, then the built-in mutating plugins, then dynamic admission. */
-export const admit: Stage = (ctx, server, at) => {
+export const admit: Stage = (ctx, server, env) => {
   const permitted =
-    ctx.request.trusted || server.admissionPlugins?.NodeRestriction === false ? ctx : restrictNode(ctx, server, at)
-  const admitted = isStatus(permitted) ? permitted : runPhase('mutate', permitted, server, at)
+    ctx.request.trusted || server.admissionPlugins?.NodeRestriction === false ? ctx : restrictNode(ctx, server, env)
+  const admitted = isStatus(permitted) ? permitted : runPhase('mutate', permitted, server, env)
   if (!server.hasDynamicAdmission || isStatus(admitted)) return admitted
-  return runMutatingAdmission(admitted, (mutated) => runPhase('mutate', mutated, server, at), at)
+  return runMutatingAdmission(admitted, (mutated) => runPhase('mutate', mutated, server, env), env)
 }
 
-export const admitValidating: Stage = (ctx, server, at) => runPhase('validate', ctx, server, at)
+export const admitValidating: Stage = (ctx, server, env) => runPhase('validate', ctx, server, env)

@@ -57,7 +57,7 @@ function entriesOf(ctx: RequestContext, configuration: Configuration, time: stri
   const entries = old?.metadata.managedFields ?? []
   if (!old || entries.length > 0) return dropUnknownVersions(ctx, entries)
   const manager = { manager: BEFORE_FIRST_APPLY, operation: 'Update', apiVersion: apiVersionOf(served) } as const
-  const versions = { old: zeroValueOf(served.type), now: old, shape: configuration.ownedShape }
+  const versions = { old: zeroValueOf(served.type), updated: old, shape: configuration.ownedShape }
   return managedAfterUpdate([], versions, manager, time, undefined)
 }
 
@@ -139,14 +139,14 @@ function checkDuplicateKeys({ request }: RequestContext): Status | readonly stri
 }
 
 /** Leaves the merged object in `body` for decoding, and the managedFields in `owners`. */
-export const apply: Stage = (ctx, _server, at) => {
+export const apply: Stage = (ctx, _server, env) => {
   if (!ctx.old && ctx.request.subresource) return notFound(ctx.resource, ctx.request.name ?? '')
   const config = (ctx.request.body ?? {}) as Draft
   const strictErrors = checkKind(ctx, config) ?? checkDuplicateKeys(ctx)
   if (isStatus(strictErrors)) return strictErrors
   const invalid = checkConfiguration(ctx, config)
   if (invalid) return invalid
-  const result = runApply(ctx, config, timestamp(at.now))
+  const result = runApply(ctx, config, timestamp(env.now))
   if (isStatus(result)) return result
   const value = withAnnotation(ctx, result.value as KubeObject, config)
   const { uid } = metadataOf(config)

@@ -17,14 +17,14 @@ import { objectOf, type RequestContext } from '../request-context.ts'
 /** These types omit empty values even in errors. */
 const isPlainlyWritten = (type: TypeName): boolean => type.startsWith('meta.v1.') && type !== 'meta.v1.ObjectMeta'
 
-const isCollection = (is: FieldType): boolean => 'list' in is || 'map' in is
+const isCollection = (fieldType: FieldType): boolean => 'list' in fieldType || 'map' in fieldType
 
-function withEmpty(is: FieldType, value: unknown, sent: unknown): unknown {
+function withEmpty(fieldType: FieldType, value: unknown, sent: unknown): unknown {
   if (typeof sent !== 'object' || sent === null) return value
-  if (value === undefined || value === null) return isCollection(is) && !isNotEmpty(sent) ? sent : value
-  if ('type' in is) return withEmptyFields(is.type, value as Draft, sent as Draft)
-  if (!('list' in is) || !Array.isArray(value)) return value
-  return value.map((item, i) => withEmpty(is.list, item, (sent as readonly unknown[])[i]))
+  if (value === undefined || value === null) return isCollection(fieldType) && !isNotEmpty(sent) ? sent : value
+  if ('type' in fieldType) return withEmptyFields(fieldType.type, value as Draft, sent as Draft)
+  if (!('list' in fieldType) || !Array.isArray(value)) return value
+  return value.map((item, i) => withEmpty(fieldType.list, item, (sent as readonly unknown[])[i]))
 }
 
 function withEmptyFields(type: TypeName, value: Draft, sent: Draft): Draft {
@@ -33,7 +33,7 @@ function withEmptyFields(type: TypeName, value: Draft, sent: Draft): Draft {
   const result: Record<string, unknown> = { ...value }
   for (const name of Object.keys(sent)) {
     const field = own(fields, name)
-    const inner = field && withEmpty(field.is, own(value, name), sent[name])
+    const inner = field && withEmpty(field.fieldType, own(value, name), sent[name])
     if (inner !== undefined) setOwn(result, name, inner)
   }
   return result

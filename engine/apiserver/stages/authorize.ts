@@ -19,5 +19,5 @@ export function skipsAuthorization(request: Request, { collections }: Store): bo
   return !getNamed(collections, 'clusterroles.rbac.authorization.k8s.io') && !exceedsControllerRole(request)
 }
 
-export const authorize: Stage = (ctx, server, at) =>
-  skipsAuthorization(ctx.request, server.store) ? ctx : runAuthorizer(ctx, server, at)
+export const authorize: Stage = (ctx, server, env) =>
+  skipsAuthorization(ctx.request, server.store) ? ctx : runAuthorizer(ctx, server, env)

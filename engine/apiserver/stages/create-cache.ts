@@ -44,14 +44,14 @@ const isCurrent = ({ inputs, collections }: CacheEntry, store: Store): boolean =
 
 export const cachePerBody =
   (stage: Stage): Stage =>
-  (ctx, server, at) => {
+  (ctx, server, env) => {
     const { request, served, store } = ctx
-    if (server.hasDynamicAdmission || !isCacheable(request)) return stage(ctx, server, at)
-    const time = timestamp(at.now)
+    if (server.hasDynamicAdmission || !isCacheable(request)) return stage(ctx, server, env)
+    const time = timestamp(env.now)
     const last = cache.get(request.body!)
     const isSame = last?.time === time && last.served === served && isSameClient(last.request, request)
     if (isSame && isCurrent(last, store)) return { ...ctx, object: last.object }
-    const result = stage(ctx, server, at)
+    const result = stage(ctx, server, env)
     if (isStatus(result) || result.rejection) return result
     const inputs = mutatingAdmissionInputs(result)
     const collections = inputs.map((resource) => collectionOf(store, resource))

@@ -13,10 +13,10 @@ import { checkPreconditions, deleteObject } from './delete.ts'
 
 const DELETE_STAGES: readonly Stage[] = [checkPreconditions, admit, deleteObject]
 
-function deleteItem(ctx: RequestContext, object: KubeObject, server: ApiServer, at: ServerContext): ReturnType<Stage> {
+function deleteItem(ctx: RequestContext, object: KubeObject, server: ApiServer, env: ServerContext): ReturnType<Stage> {
   let itemCtx: RequestContext = { ...ctx, key: keyOf(object), old: object, object: undefined }
   for (const stage of DELETE_STAGES) {
-    const next = stage(itemCtx, server, at)
+    const next = stage(itemCtx, server, env)
     if (isStatus(next)) return next
     if (next.rejection) return next.rejection
     itemCtx = next
@@ -24,10 +24,10 @@ function deleteItem(ctx: RequestContext, object: KubeObject, server: ApiServer, 
   return { ...ctx, store: itemCtx.store }
 }
 
-export const deleteCollection: Stage = (ctx, server, at) => {
+export const deleteCollection: Stage = (ctx, server, env) => {
   let current = ctx
   for (const object of (ctx.response!.body as ObjectList).items) {
-    const next = deleteItem(current, object, server, at)
+    const next = deleteItem(current, object, server, env)
     if (isStatus(next)) return next
     current = next
   }

@@ -23,11 +23,12 @@ export const checkPreconditions: Stage = (ctx) => {
   const { uid, resourceVersion } = ctx.request.options?.preconditions ?? {}
   const { resource, request } = ctx
   const { metadata } = ctx.old!
-  const about = { group: resource.group, plural: resource.kind }
+  const groupResource = { group: resource.group, plural: resource.kind }
   const name = request.name ?? metadata.name
-  if (uid !== undefined && uid !== metadata.uid) return conflict(about, name, uidMismatchMessage(uid, metadata.uid))
+  if (uid !== undefined && uid !== metadata.uid)
+    return conflict(groupResource, name, uidMismatchMessage(uid, metadata.uid))
   if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion)
-    return conflict(about, name, versionMismatchMessage(resourceVersion, metadata.resourceVersion))
+    return conflict(groupResource, name, versionMismatchMessage(resourceVersion, metadata.resourceVersion))
   return ctx
 }
 
@@ -139,15 +140,15 @@ function updateForDeletion(ctx: RequestContext, object: KubeObject): RequestCont
 const hasFinalizers = ({ metadata }: KubeObject): boolean => (metadata.finalizers ?? []).length > 0
 
 /** Removes or marks the object. `object` stays set if it still exists. */
-export const deleteObject: Stage = (ctx, _server, at) => {
+export const deleteObject: Stage = (ctx, _server, env) => {
   const old = ctx.old!
-  const decision = beforeDelete(ctx, old, at.now)
+  const decision = beforeDelete(ctx, old, env.now)
   if (decision === 'wait') return { ...ctx, object: old }
   const finalized = withGcFinalizer(decision === 'now' ? old : decision.marked, ctx)
   if (decision === 'now') {
     if (!hasFinalizers(finalized)) return { ...removeFromStore(ctx), object: undefined }
     const { deletionTimestamp, deletionGracePeriodSeconds } = old.metadata
-    if (!deletionTimestamp) return updateForDeletion(ctx, markForDeletion(finalized, 0, at.now))
+    if (!deletionTimestamp) return updateForDeletion(ctx, markForDeletion(finalized, 0, env.now))
     const isOver = deletionGracePeriodSeconds === 0
     return updateForDeletion(ctx, isOver ? finalized : withMetadata(finalized, { deletionGracePeriodSeconds: 0 }))
   }

@@ -100,7 +100,7 @@ function entriesOfOnlyWriter(ctx: RequestContext, entries: Entries, now: Millis)
   if (!optimizationsEnabled() || !request.trusted || !object || (old && entries.length === 0)) return undefined
   const manager = managerOfWrite(request, served)
   const time = timestamp(now)
-  const versions = old && { old, now: object, shape: shapeOf(served) }
+  const versions = old && { old, updated: object, shape: shapeOf(served) }
   if (request.subresource === 'status' && !served.custom && !SERVER_WRITES_STATUS.includes(resource.name))
     return compactAfterStatusUpdate(entries, versions!, manager, time)
   if (request.subresource || !STORED_VERBATIM.includes(resource.name)) return undefined
@@ -119,9 +119,15 @@ function entriesAfter(ctx: RequestContext, now: Millis): Entries {
   const shape = shapeOf(served)
   const ignored = ignoredFields(resource, request.subresource)
   if (!old)
-    return managedAfterUpdate(entries, { old: zeroValueOf(served.type), now: object, shape }, manager, time, ignored)
+    return managedAfterUpdate(
+      entries,
+      { old: zeroValueOf(served.type), updated: object, shape },
+      manager,
+      time,
+      ignored,
+    )
   if (entries.length === 0) return entries
-  const versions = { old: withAllFields(old), now: request.trusted ? withAllFields(object!) : object!, shape }
+  const versions = { old: withAllFields(old), updated: request.trusted ? withAllFields(object!) : object!, shape }
   const current =
     request.subresource || hasOneOwner(entries) ? expandManagedFields(entries, versions.old, shape) : entries
   const crossVersion = request.trusted ? current : updateOtherVersionManagers(ctx, current)
@@ -129,7 +135,7 @@ function entriesAfter(ctx: RequestContext, now: Millis): Entries {
 }
 
 /** For an object without managedFields, only an apply starts tracking. */
-export const updateManagedFields: Stage = (ctx, _server, at) => {
-  const entries = ctx.managedFields ?? entriesAfter(ctx, at.now)
+export const updateManagedFields: Stage = (ctx, _server, env) => {
+  const entries = ctx.managedFields ?? entriesAfter(ctx, env.now)
   return { ...ctx, object: withManagedFields(objectOf(ctx), entries) }
 }

@@ -28,9 +28,9 @@ export const lookUp: Stage = (ctx) => {
 
 export const mustExist: Stage = (ctx) => (ctx.old ? ctx : notFound(ctx.resource, ctx.request.name ?? ''))
 
-export const find: Stage = (ctx, server, at) => {
-  const found = lookUp(ctx, server, at)
-  return isStatus(found) ? found : mustExist(found, server, at)
+export const find: Stage = (ctx, server, env) => {
+  const found = lookUp(ctx, server, env)
+  return isStatus(found) ? found : mustExist(found, server, env)
 }
 
 /** Only some kinds allow a PUT to create the object (AllowCreateOnUpdate). */

@@ -158,13 +158,13 @@ const matchesSingle = ({ request, resource }: RequestContext, { fields }: Select
 const isNamed = ({ request }: RequestContext, { metadata }: KubeObject): boolean =>
   request.name === undefined || metadata.name === request.name
 
-export const list: Stage = (ctx, _server, at) => {
+export const list: Stage = (ctx, _server, env) => {
   const options = ctx.request.options ?? {}
   const selection = selectionOf(options, ctx.resource)
   if (isStatus(selection)) return selection
-  const start = startOf(ctx, options, at.now)
+  const start = startOf(ctx, options, env.now)
   if (isStatus(start)) return start
-  const { objects, metadata } = readPage(ctx, { since: at.now, ...start }, selection)
+  const { objects, metadata } = readPage(ctx, { since: env.now, ...start }, selection)
   const { kind } = ctx.resource
   const { resource, served } = ctx
   const items = objects.map((object) => expandForClient(resource, served, object))

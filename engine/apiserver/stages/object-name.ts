@@ -26,22 +26,22 @@ function inNamespace(object: KubeObject, namespace: string | undefined): KubeObj
 const MAX_PREFIX_LENGTH = 58
 const MAX_ATTEMPTS = 8
 
-function generatedName(ctx: RequestContext, prefix: string, server: ApiServer, at: ServerContext): string {
+function generatedName(ctx: RequestContext, prefix: string, server: ApiServer, env: ServerContext): string {
   const { resource, request, store } = ctx
   const ordinal = generatedNameCount(server, resource.name, request.namespace, prefix)
   const purpose = [resource.name, request.namespace ?? '', prefix, ordinal]
   const start = prefix.slice(0, MAX_PREFIX_LENGTH)
   let name = ''
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-    name = start + randomSuffix(at.draw, 'name', ...purpose, attempt)
+    name = start + randomSuffix(env.draw, 'name', ...purpose, attempt)
     if (!getObject(store, storedName(resource.name), keyFor(request.namespace, name))) return name
   }
   return name
 }
 
-export function nameFor(ctx: RequestContext, server: ApiServer, at: ServerContext): string {
+export function nameFor(ctx: RequestContext, server: ApiServer, env: ServerContext): string {
   const { name, generateName } = objectOf(ctx).metadata
-  return name || !generateName ? name : generatedName(ctx, generateName, server, at)
+  return name || !generateName ? name : generatedName(ctx, generateName, server, env)
 }
 
 export const ensureNamespace: Stage = (ctx) => {

@@ -18,9 +18,9 @@ import { alreadyExists, unknownError } from '../status-errors.ts'
 import { asIfStored, inStoredForm } from '../versions.ts'
 import { withMetadata } from '../with-metadata.ts'
 
-function writeToStore(ctx: RequestContext, at: At): RequestContext {
+function writeToStore(ctx: RequestContext, env: At): RequestContext {
   const name = storedName(ctx.resource.name)
-  const before = name === 'services' ? syncServiceIps(ctx.store, ctx.old, objectOf(ctx), at) : ctx.store
+  const before = name === 'services' ? syncServiceIps(ctx.store, ctx.old, objectOf(ctx), env) : ctx.store
   const [store, object] = put(before, indexRules, name, ctx.key!, asStored(ctx, objectOf(ctx)))
   return { ...ctx, store, object: asSeenByRequester(ctx, object) }
 }
@@ -35,13 +35,13 @@ const hasVersionOnCreate = ({ request, object }: RequestContext): boolean =>
   !request.options?.dryRun &&
   !['', '0'].includes(object!.metadata.resourceVersion)
 
-export const insert: Stage = (ctx, _server, at) => {
+export const insert: Stage = (ctx, _server, env) => {
   if (hasVersionOnCreate(ctx)) return unknownError('resourceVersion should not be set on objects to be created')
   const existing = existingObjectOf(ctx)
   if (existing) return alreadyExists(ctx.resource, existing)
   const overLimit = checkObjectLimit(ctx)
   if (overLimit) return overLimit
-  if (!isDryRun(ctx)) return writeToStore(ctx, at)
+  if (!isDryRun(ctx)) return writeToStore(ctx, env)
   return { ...ctx, object: asIfStored(ctx, withMetadata(objectOf(ctx), { resourceVersion: undefined })) }
 }
 
@@ -102,16 +102,16 @@ const shouldDeleteDuringUpdate = (object: KubeObject, old: KubeObject): boolean 
   !hasNamespaceFinalizers(object) &&
   (old.metadata.deletionGracePeriodSeconds ?? 0) === 0
 
-export const replace: Stage = (ctx, _server, at) => {
+export const replace: Stage = (ctx, _server, env) => {
   const old = ctx.old!
   const object = objectOf(ctx)
   const version = { resourceVersion: old.metadata.resourceVersion }
   if (shouldDeleteDuringUpdate(object, old)) return removeFromStore({ ...ctx, object: withMetadata(object, version) })
   if (isNoOpUpdate(object, old)) {
     const unchanged = { ...ctx, object: old }
-    return !isDryRun(ctx) && isStoredFormOutdated(ctx, old) ? writeToStore(unchanged, at) : unchanged
+    return !isDryRun(ctx) && isStoredFormOutdated(ctx, old) ? writeToStore(unchanged, env) : unchanged
   }
-  return isDryRun(ctx) ? { ...ctx, object: asIfStored(ctx, withMetadata(object, version)) } : writeToStore(ctx, at)
+  return isDryRun(ctx) ? { ...ctx, object: asIfStored(ctx, withMetadata(object, version)) } : writeToStore(ctx, env)
 }
 
 export function removeFromStore(ctx: RequestContext): RequestContext {

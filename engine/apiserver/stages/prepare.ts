@@ -52,16 +52,16 @@ function uidFor(ctx: RequestContext, name: string, server: ApiServer, { now, dra
 }
 
 /** Runs after mutating admission, so those plugins do not see the generated name. */
-export const assignIdentity: Stage = (ctx, server, at) => {
+export const assignIdentity: Stage = (ctx, server, env) => {
   const { request, store, resource } = ctx
   const input = objectOf(ctx)
-  const name = nameFor(ctx, server, at)
-  const uid = uidFor(ctx, name, server, at)
+  const name = nameFor(ctx, server, env)
+  const uid = uidFor(ctx, name, server, env)
   const resourceVersion = request.trusted ? nextVersion(store) : input.metadata.resourceVersion
-  const metadata = { ...input.metadata, name, uid, resourceVersion, creationTimestamp: timestamp(at.now) }
+  const metadata = { ...input.metadata, name, uid, resourceVersion, creationTimestamp: timestamp(env.now) }
   const key = keyFor(metadata.namespace, name)
   const object = { ...input, metadata }
-  const created = resource.strategy.beginCreate?.(object, kindContext(ctx, at)) ?? object
+  const created = resource.strategy.beginCreate?.(object, kindContext(ctx, env)) ?? object
   if (isStatus(created)) return created
   return { ...ctx, key, object: request.trusted ? created : expandStored(created) }
 }
@@ -97,12 +97,12 @@ function withGeneration({ resource, request }: RequestContext, object: KubeObjec
   return { ...object, metadata: { ...object.metadata, generation: (old.metadata.generation ?? 0) + 1 } }
 }
 
-export const prepareUpdate: Stage = (ctx, _server, at) => {
+export const prepareUpdate: Stage = (ctx, _server, env) => {
   const old = ctx.old!
   const { strategy } = ctx.resource
   const object = withOldIdentity(ctx, old)
   const prepared = strategy.prepareUpdate
-    ? strategy.prepareUpdate(object, old, ctx.request.subresource ?? '', kindContext(ctx, at))
+    ? strategy.prepareUpdate(object, old, ctx.request.subresource ?? '', kindContext(ctx, env))
     : object
   return isStatus(prepared) ? prepared : { ...ctx, object: withGeneration(ctx, prepared, old) }
 }

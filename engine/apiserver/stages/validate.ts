@@ -47,18 +47,18 @@ function finishValidation(ctx: RequestContext, errors: readonly FieldError[]): R
 /** The RBAC escalation check runs before validation. */
 const afterEscalationCheck =
   (validate: Stage): Stage =>
-  (ctx, server, at) => {
-    const result = rejectEscalation(ctx, server, at)
-    return isStatus(result) ? result : validate(ctx, server, at)
+  (ctx, server, env) => {
+    const result = rejectEscalation(ctx, server, env)
+    return isStatus(result) ? result : validate(ctx, server, env)
   }
 
-export const validateCreate = afterEscalationCheck((ctx, _server, at) => {
+export const validateCreate = afterEscalationCheck((ctx, _server, env) => {
   const { resource } = ctx
   const rules = resource.strategy
   const object = objectOf(ctx)
   const kindErrors = validateAsSent(ctx, (sent) => rules.validate?.(sent) ?? NONE)
   if (rules.metadataLast && kindErrors.length > 0) return rejectIfInvalid(ctx, kindErrors)
-  const before = rules.validateFirst?.(object, kindContext(ctx, at)) ?? NONE
+  const before = rules.validateFirst?.(object, kindContext(ctx, env)) ?? NONE
   return finishValidation(ctx, [
     ...before,
     ...validateObjectMeta(object.metadata, metadataRules(resource)),
@@ -66,7 +66,7 @@ export const validateCreate = afterEscalationCheck((ctx, _server, at) => {
   ])
 })
 
-export const validateUpdate = afterEscalationCheck((ctx, _server, at) => {
+export const validateUpdate = afterEscalationCheck((ctx, _server, env) => {
   const { resource, request } = ctx
   const { validateFirst, validateUpdate: validateKindUpdate, metadataLast } = resource.strategy
   const object = objectOf(ctx)
@@ -74,7 +74,7 @@ export const validateUpdate = afterEscalationCheck((ctx, _server, at) => {
   const subresource = request.subresource ?? ''
   const kindErrors = validateAsSent(ctx, (sent) => validateKindUpdate?.(sent, old, subresource) ?? NONE)
   if (metadataLast && kindErrors.length > 0) return rejectIfInvalid(ctx, kindErrors)
-  const before = validateFirst?.(object, kindContext(ctx, at), subresource) ?? NONE
+  const before = validateFirst?.(object, kindContext(ctx, env), subresource) ?? NONE
   return finishValidation(ctx, [
     ...before,
     ...validateMetadataOnUpdate(ctx, object, old, metadataRules(resource), kindErrors),

@@ -41,14 +41,19 @@ const targetError = ({ field, message }: FieldError): Status => failure(500, '',
 const bindingConflict = ({ request }: RequestContext, detail: string): Status =>
   conflict({ group: '', plural: 'pods/binding' }, request.name ?? '', detail)
 
-export const bind: Stage = (ctx, _server, at) => {
+export const bind: Stage = (ctx, _server, env) => {
   const pod = ctx.old as Pod
   const { uid } = bodyOf<Binding>(ctx).metadata ?? {}
   if (uid && uid !== pod.metadata.uid) return uidPreconditionError(ctx, uid, pod.metadata.uid!)
   const detail = bindingConflictOf(pod)
   if (detail) return bindingConflict(ctx, detail)
   if (isDryRun(ctx)) return { ...ctx, response: BOUND }
-  const object = bindPod(withExpandedManagedFields(ctx.served, pod), bodyOf<Binding>(ctx), ctx.store, timestamp(at.now))
+  const object = bindPod(
+    withExpandedManagedFields(ctx.served, pod),
+    bodyOf<Binding>(ctx),
+    ctx.store,
+    timestamp(env.now),
+  )
   const [store] = put(ctx.store, indexRules, 'pods', ctx.key!, asStored(ctx, object as KubeObject))
   return { ...ctx, store, response: BOUND }
 }

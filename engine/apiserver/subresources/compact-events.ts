@@ -30,12 +30,12 @@ const bodyOf = ({ body }: Request): CompactEventBody => body as CompactEventBody
 const hasQuotas = (store: Store): boolean => collectionOf(store, 'resourcequotas').objects.size > 0
 
 /** Only quotas and dynamic admission need the full Event. Changes to it are not stored. */
-const admitEvent: Stage = (ctx, server, at) => {
-  if (!server.hasDynamicAdmission && !hasQuotas(ctx.store)) return admit(ctx, server, at)
+const admitEvent: Stage = (ctx, server, env) => {
+  if (!server.hasDynamicAdmission && !hasQuotas(ctx.store)) return admit(ctx, server, env)
   const { event, involvedObject } = bodyOf(ctx.request)
   const expanded = { ...ctx, object: expandEvent(event, involvedObjectOf(involvedObject)) }
-  const admitted = admit(expanded, server, at)
-  return isStatus(admitted) || admitted.rejection ? admitted : admitValidating(admitted, server, at)
+  const admitted = admit(expanded, server, env)
+  return isStatus(admitted) || admitted.rejection ? admitted : admitValidating(admitted, server, env)
 }
 
 const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }

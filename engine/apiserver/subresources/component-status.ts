@@ -35,12 +35,12 @@ const respond = (ctx: RequestContext, body: VirtualObject & Draft): RequestConte
   response: { code: 200, body },
 })
 
-const list: Stage = (ctx, _server, at) =>
-  respond(ctx, { kind: 'ComponentStatusList', apiVersion: 'v1', metadata: {}, items: currentStatuses(at) })
+const list: Stage = (ctx, _server, env) =>
+  respond(ctx, { kind: 'ComponentStatusList', apiVersion: 'v1', metadata: {}, items: currentStatuses(env) })
 
-const get: Stage = (ctx, _server, at) => {
+const get: Stage = (ctx, _server, env) => {
   const { name } = ctx.request
-  const found = currentStatuses(at)[COMPONENTS.findIndex((component) => component.name === name)]
+  const found = currentStatuses(env)[COMPONENTS.findIndex((component) => component.name === name)]
   return found ? respond(ctx, found) : notFound({ group: '', plural: 'componentstatus' }, name ?? '')
 }
 

@@ -12,8 +12,8 @@ import { skipsAuthorization } from '../stages/authorize.ts'
 import { forbidden } from '../status-errors.ts'
 
 /** Only policies and webhooks handle the operation CONNECT. */
-export const admitConnect: Stage = (ctx, server, at) =>
-  server.hasDynamicAdmission ? runMutatingAdmission(ctx, (unchanged) => unchanged, at) : ctx
+export const admitConnect: Stage = (ctx, server, env) =>
+  server.hasDynamicAdmission ? runMutatingAdmission(ctx, (unchanged) => unchanged, env) : ctx
 
 /** A WebSocket is opened with GET, but a stream into a container also needs the verb `create`. */
 export const authorizeCreate: Stage = (ctx, { store }) => {

@@ -59,14 +59,14 @@ function chargeBudget(ctx: RequestContext, budget: PodDisruptionBudget, pod: Pod
   return { ...ctx, store }
 }
 
-const checkBudgets: Stage = (ctx, _server, at) => {
+const checkBudgets: Stage = (ctx, _server, env) => {
   const pod = ctx.old as Pod
   if (canIgnoreBudget(pod)) return ctx
   const budgets = budgetsFor(ctx, pod)
   if (budgets.length > 1) return multipleBudgetsError()
   const [budget] = budgets
   if (!budget || isFreeToEvict(budget, pod)) return ctx
-  return budgetError(budget) ?? chargeBudget(ctx, budget, pod, at.now)
+  return budgetError(budget) ?? chargeBudget(ctx, budget, pod, env.now)
 }
 
 const multipleBudgetsError = (): Status =>
@@ -111,10 +111,10 @@ const readOptions: Stage = (ctx) => {
   return { ...ctx, request: { ...request, options: { ...request.options, ...read.options } } }
 }
 
-function evict(ctx: RequestContext, server: ApiServer, at: ServerContext): RequestContext | Status {
-  const checked = checkPreconditions(ctx, server, at)
+function evict(ctx: RequestContext, server: ApiServer, env: ServerContext): RequestContext | Status {
+  const checked = checkPreconditions(ctx, server, env)
   if (isStatus(checked)) return checked
-  const removed = deleteObject(addDisruptionCondition(checked, at.now), server, at)
+  const removed = deleteObject(addDisruptionCondition(checked, env.now), server, env)
   return isStatus(removed) ? removed : { ...removed, response: { code: 201, body: DONE } }
 }
 

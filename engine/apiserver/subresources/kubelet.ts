@@ -156,11 +156,11 @@ function connectionRefusedError(kubeletRequest: KubeletRequest, server: ApiServe
 function requested(
   kubeletRequest: KubeletRequest,
   server: ApiServer,
-  at: ServerContext,
+  env: ServerContext,
   withoutUpgrade: boolean,
 ): unknown {
-  const result = at.call?.(`kubelet/${kubeletRequest.node}`, kubeletRequest)
-  if (isStatus(result) && result.message?.endsWith(TIMED_OUT)) spendTime(at.timer, DIAL_TIMEOUT)
+  const result = env.call?.(`kubelet/${kubeletRequest.node}`, kubeletRequest)
+  if (isStatus(result) && result.message?.endsWith(TIMED_OUT)) spendTime(env.timer, DIAL_TIMEOUT)
   if (result !== undefined) return result
   return withoutUpgrade && kubeletRequest.subresource !== 'log'
     ? badRequest('Upgrade request required')
@@ -192,7 +192,7 @@ function withoutNode(ctx: RequestContext): RequestContext | Status {
   return badRequest(`pod ${request.name} does not have a host assigned`)
 }
 
-const forwardToKubelet: Stage = (ctx, server, at) => {
+const forwardToKubelet: Stage = (ctx, server, env) => {
   const pod = ctx.old as Pod
   const parameters = (ctx.request.body ?? {}) as { readonly container?: string }
   const container = ctx.request.subresource === 'portforward' ? '' : containerOf(pod, parameters.container ?? '')
@@ -201,7 +201,7 @@ const forwardToKubelet: Stage = (ctx, server, at) => {
   if (!node) return withoutNode(ctx)
   if (!getObject(ctx.store, 'nodes', node)) return notFound(ctx.resource, node)
   const { withoutUpgrade = false } = ctx.request
-  const result = requested(kubeletRequestFor(ctx, container), server, at, withoutUpgrade)
+  const result = requested(kubeletRequestFor(ctx, container), server, env, withoutUpgrade)
   return isStatus(result) ? result : respondWith(ctx, 200, result)
 }
 

@@ -78,14 +78,14 @@ function portName({ spec, metadata }: Service, port: string): string | Status {
 }
 
 /** Picks a random ready endpoint of the Service. */
-export function pickServiceEndpoint(store: Store, service: Service, port: string, at: ServerContext): Target | Status {
+export function pickServiceEndpoint(store: Store, service: Service, port: string, env: ServerContext): Target | Status {
   const name = portName(service, port)
   if (isStatus(name)) return name
   const key = keyOf(service as KubeObject)
   const endpoints = getObject(store, 'endpoints', key) as Endpoints | undefined
   if (!endpoints) return notFound({ group: '', plural: 'services' }, service.metadata.name)
   const found = (endpoints.subsets ?? []).flatMap((subset) => targetsIn(subset, name))
-  const random = at.draw('proxied to', key, at.now, store.revision)
+  const random = env.draw('proxied to', key, env.now, store.revision)
   return (
     found[Math.floor(random * found.length)] ??
     unavailable(`no endpoints available for service "${service.metadata.name}"`)
@@ -116,17 +116,17 @@ function rewriteLinks(result: ProxyResponse, { originalPath }: ProxiedRequest): 
   return { ...result, body: result.body.replace(LINK, (_all, prefix: string, link: string) => prefix + root + link) }
 }
 
-const proxyToBackend: Stage = (ctx, _server, at) => {
+const proxyToBackend: Stage = (ctx, _server, env) => {
   const request = ctx.request.body as ProxiedRequest
   const isService = ctx.resource.name === 'services'
   const target = isService
-    ? pickServiceEndpoint(ctx.store, ctx.old as Service, request.port, at)
+    ? pickServiceEndpoint(ctx.store, ctx.old as Service, request.port, env)
     : podTarget(ctx, request)
   if (isStatus(target)) return target
   const call: ProxyCall = { namespace: ctx.request.namespace ?? '', ...target, request }
   const result = needsSlashRedirect(request)
     ? slashRedirect(request)
-    : (at.call?.('proxy', call) as ProxyResponse | Status)
+    : (env.call?.('proxy', call) as ProxyResponse | Status)
   if (result === undefined) return unavailable('error trying to reach service: no response')
   if (isStatus(result)) return result
   const { code, headers, body } = rewriteLinks(result, request)
@@ -138,14 +138,14 @@ const LOOPBACK = /^(127\.|::1$|localhost$)/
 const KUBELET_PORT = '10250'
 
 /** Proxies to a kubelet. Loopback addresses are rejected. */
-const proxyToKubelet: Stage = (ctx, _server, at) => {
+const proxyToKubelet: Stage = (ctx, _server, env) => {
   const { metadata, status } = ctx.old as Node
   if (status?.addresses?.some(({ address }) => LOOPBACK.test(address))) return NOT_ALLOWED
   const request = ctx.request.body as ProxiedRequest
   if (request.port !== '' && request.port !== KUBELET_PORT)
     return failure(501, '', `kubefold does not model proxying to node port ${request.port}, only to the kubelet`)
   if (needsSlashRedirect(request)) return { ...ctx, response: slashRedirect(request) as never }
-  const result = at.serveEndpoint?.({ program: 'kubelet', machine: metadata!.name, path: request.path })
+  const result = env.serveEndpoint?.({ program: 'kubelet', machine: metadata!.name, path: request.path })
   if (!result) return unavailable('error trying to reach service: no response')
   if (isStatus(result.body)) return result.body
   const { code, body, contentType = 'application/json' } = result
@@ -153,19 +153,19 @@ const proxyToKubelet: Stage = (ctx, _server, at) => {
 }
 
 /** OPTIONS has no verb, so only a rule for all verbs allows it. */
-const authorizeMethod: Stage = (ctx, server, at) => {
-  if ((ctx.request.body as ProxiedRequest | undefined)?.method !== 'OPTIONS') return authorize(ctx, server, at)
-  const result = authorize({ ...ctx, request: { ...ctx.request, verb: '' as Verb } }, server, at)
+const authorizeMethod: Stage = (ctx, server, env) => {
+  if ((ctx.request.body as ProxiedRequest | undefined)?.method !== 'OPTIONS') return authorize(ctx, server, env)
+  const result = authorize({ ...ctx, request: { ...ctx.request, verb: '' as Verb } }, server, env)
   return isStatus(result) ? result : ctx
 }
 
 /** Authorization and admission see the name as in the URL, such as `https:web:443`. */
-const findTarget: Stage = (ctx, server, at) => {
+const findTarget: Stage = (ctx, server, env) => {
   const { request, resource } = ctx
   const { name } = request.body as ProxiedRequest
   if (name === '') return badRequest(`invalid ${resource.kind.toLowerCase()} request "${request.name}"`)
   const key = keyFor(resource.namespaced ? request.namespace : undefined, name)
-  return find({ ...ctx, key, request: { ...request, name } }, server, at)
+  return find({ ...ctx, key, request: { ...request, name } }, server, env)
 }
 
 const pipelines = (stage: Stage): SubresourceHandler['pipelines'] => {

@@ -21,7 +21,7 @@ export const decodeBodyAs =
 /** Adds managedFields, which even unstored objects return. `zeroOverrides` adjusts the zero value used for the diff. */
 export const trackBodyFields =
   (expected: ExpectedKind, zeroOverrides?: Draft): Stage =>
-  (ctx, _server, at) => {
+  (ctx, _server, env) => {
     const body = bodyOf<Draft & { readonly metadata?: Draft }>(ctx)
     const { group, version, type } = expected
     const manager = {
@@ -30,8 +30,8 @@ export const trackBodyFields =
       apiVersion: joinGroupVersion(group, version),
       subresource: ctx.request.subresource,
     } as const
-    const versions = { old: { ...zeroValueOf(type), ...zeroOverrides }, now: body, shape: ownedShape(type) }
-    const managedFields = managedAfterUpdate([], versions, manager, timestamp(at.now), undefined)
+    const versions = { old: { ...zeroValueOf(type), ...zeroOverrides }, updated: body, shape: ownedShape(type) }
+    const managedFields = managedAfterUpdate([], versions, manager, timestamp(env.now), undefined)
     const metadata = { ...body.metadata, ...(managedFields.length > 0 && { managedFields }) }
     return { ...ctx, body: { ...body, metadata } }
   }

@@ -53,7 +53,7 @@ export function ownersAfterScaling(
   const before = latest.filter(owns).map((entry) => ({ ...entry, apiVersion: SCALE, fieldsV1: IN_SCALE }))
   // A Scale without managedFields is not tracked, so replicas that have no owner do not get one.
   if (before.length === 0) return latest
-  const versions = { old: scaleWith(from), now: scaleWith(to), shape: ownedShape('autoscaling.v1.Scale') }
+  const versions = { old: scaleWith(from), updated: scaleWith(to), shape: ownedShape('autoscaling.v1.Scale') }
   const after = managedAfterUpdate(before, versions, { ...manager, apiVersion: SCALE }, time, undefined)
   const isKept = (entry: ManagedFieldsEntry) => after.some((owner) => isSameManager(owner, entry as Manager))
   const kept = latest.flatMap((entry) => {

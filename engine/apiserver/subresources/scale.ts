@@ -75,13 +75,13 @@ const patchScale: Stage = (ctx) => {
   return badRequest(`the spec replicas field "${pathsOf(ctx.served).specReplicasPath}" cannot be empty`)
 }
 
-const checkScaleName: Stage = (ctx, server, at) => {
-  const checked = checkName({ ...ctx, object: { metadata: {}, ...ctx.body } as KubeObject }, server, at)
+const checkScaleName: Stage = (ctx, server, env) => {
+  const checked = checkName({ ...ctx, object: { metadata: {}, ...ctx.body } as KubeObject }, server, env)
   return isStatus(checked) ? checked : ctx
 }
 
 /** The uid in a PUT is a precondition. */
-const checkScaleUid: Stage = (ctx, server, at) => checkUid({ ...ctx, object: bodyOf<KubeObject>(ctx) }, server, at)
+const checkScaleUid: Stage = (ctx, server, env) => checkUid({ ...ctx, object: bodyOf<KubeObject>(ctx) }, server, env)
 
 /** The replicas of a custom resource are validated with the whole object instead. */
 const checkScale: Stage = (ctx) => {
@@ -100,7 +100,7 @@ const checkScale: Stage = (ctx) => {
 }
 
 /** Copies the Scale's replicas into the object's spec. */
-const copyReplicas: Stage = (ctx, _server, at) => {
+const copyReplicas: Stage = (ctx, _server, env) => {
   const scale = bodyOf<Scale>(ctx)
   const old = ctx.old!
   const { uid, resourceVersion } = scale.metadata
@@ -110,7 +110,7 @@ const copyReplicas: Stage = (ctx, _server, at) => {
     uid: uid || old.metadata.uid,
     resourceVersion: resourceVersion || old.metadata.resourceVersion,
   })
-  return { ...ctx, object, managedFields: ownersAfter(ctx, { from: countAt(old, path), to, path }, at.now) }
+  return { ...ctx, object, managedFields: ownersAfter(ctx, { from: countAt(old, path), to, path }, env.now) }
 }
 
 /** An object without managedFields stays untracked. */
@@ -124,37 +124,37 @@ function ownersAfter(
   return entries && ownersAfterScaling(entries, scaling, managerOfWrite(request, served), timestamp(now))
 }
 
-const update: Stage = (ctx, server, at) => runPipeline(UPDATE_STAGES, ctx, server, at)
+const update: Stage = (ctx, server, env) => runPipeline(UPDATE_STAGES, ctx, server, env)
 
 /** Applies to the parent object, so ownership uses the parent's paths. */
-const applyScale: Stage = (ctx, server, at) => {
+const applyScale: Stage = (ctx, server, env) => {
   const config = (ctx.request.body ?? {}) as Scale & Draft
   if (config.apiVersion !== 'autoscaling/v1' || config.kind !== 'Scale')
     return badRequest(`invalid object type: ${formatGvk(String(config.apiVersion ?? ''), String(config.kind ?? ''))}`)
   const { apiVersion, kind, metadata: live } = ctx.old!
   const { name = live.name, uid, resourceVersion } = config.metadata ?? {}
-  if (name !== live.name) return checkScaleName({ ...ctx, body: config }, server, at)
+  if (name !== live.name) return checkScaleName({ ...ctx, body: config }, server, env)
   const metadata = { name, ...(uid && { uid }), ...(resourceVersion && { resourceVersion }) }
   const bare = { apiVersion, kind, metadata } as KubeObject
   const path = pathsOf(ctx.served).specReplicasPath
   const replicas = config.spec?.replicas
   const body = replicas === undefined ? bare : withPath(bare, path, replicas)
-  const applied = apply({ ...ctx, request: { ...ctx.request, body } }, server, at)
+  const applied = apply({ ...ctx, request: { ...ctx.request, body } }, server, env)
   if (isStatus(applied)) return inScaleTerms(applied, apiVersion)
   // If the last manager of the field gives it up, the Scale has zero replicas.
   const merged = applied.body as KubeObject
   const object = atPath(merged, path) === undefined ? withPath(merged, path, 0) : merged
-  const invalidScale = checkScale({ ...ctx, body: scaleOf(object, ctx.served) }, server, at)
+  const invalidScale = checkScale({ ...ctx, body: scaleOf(object, ctx.served) }, server, env)
   return isStatus(invalidScale) ? invalidScale : { ...applied, object, request: ctx.request }
 }
 
 const inScaleTerms = (status: Status, apiVersion: string): Status =>
   JSON.parse(JSON.stringify(status).replaceAll(`using ${apiVersion}`, 'using autoscaling/v1')) as Status
 
-const patchOrApply: Stage = (ctx, server, at) =>
+const patchOrApply: Stage = (ctx, server, env) =>
   ctx.request.patchType === 'apply'
-    ? runPipeline([applyScale, update, respondWithScale], ctx, server, at)
-    : runPipeline([patchScale, checkScaleName, checkScale, copyReplicas, update, respondWithScale], ctx, server, at)
+    ? runPipeline([applyScale, update, respondWithScale], ctx, server, env)
+    : runPipeline([patchScale, checkScaleName, checkScale, copyReplicas, update, respondWithScale], ctx, server, env)
 
 export const scale: SubresourceHandler = {
   subresource: 'scale',

@@ -19,11 +19,11 @@ export const userInfo = ({ name, uid, groups, extra }: User): Draft => ({
   ...(extra && { extra }),
 })
 
-const review: Stage = (ctx, _server, at) => {
+const review: Stage = (ctx, _server, env) => {
   const body = {
     kind: 'SelfSubjectReview',
     apiVersion: 'authentication.k8s.io/v1',
-    metadata: { creationTimestamp: timestamp(at.now) },
+    metadata: { creationTimestamp: timestamp(env.now) },
     status: { userInfo: userInfo(ctx.request.user) },
   }
   return { ...ctx, response: { code: 201, body } }

@@ -112,24 +112,24 @@ const isCurrent = ({ exp = Number.POSITIVE_INFINITY, nbf = 0 }: Claims, now: Mil
 function authenticateToken(
   store: Store,
   token: string,
-  at: ServerContext,
-  audiences = apiAudiencesOf(at),
+  env: ServerContext,
+  audiences = apiAudiencesOf(env),
 ): TokenAuthentication | string {
-  const staticUser = at.tokens?.(token) ?? userOfBootstrapToken(store, token, at)
-  const ofApi = apiAudiencesOf(at).filter((audience) => audiences.includes(audience))
+  const staticUser = env.tokens?.(token) ?? userOfBootstrapToken(store, token, env)
+  const ofApi = apiAudiencesOf(env).filter((audience) => audiences.includes(audience))
   if (staticUser)
     return ofApi.length > 0 ? { user: withAuthenticatedGroup(staticUser), audiences: ofApi } : INVALID_TOKEN
-  const claims = claimsOf(token, at)
-  if (!claims || !isCurrent(claims, at.now) || !boundObjectsExist(store, claims, at.now)) return INVALID_TOKEN
-  const claimed = claims.aud.length > 0 ? claims.aud : apiAudiencesOf(at)
+  const claims = claimsOf(token, env)
+  if (!claims || !isCurrent(claims, env.now) || !boundObjectsExist(store, claims, env.now)) return INVALID_TOKEN
+  const claimed = claims.aud.length > 0 ? claims.aud : apiAudiencesOf(env)
   const matching = claimed.filter((audience) => audiences.includes(audience))
   if (matching.length > 0) return { user: userOf(claims), audiences: matching }
   const list = (names: readonly string[]) => `[${names.map(goQuote).join(' ')}]`
   return `[${INVALID_TOKEN}, token audiences ${list(claimed)} is invalid for the target audiences ${list(audiences)}]`
 }
 
-export function userOfToken(store: Store, token: string, at: ServerContext): User | undefined {
-  const result = authenticateToken(store, token, at)
+export function userOfToken(store: Store, token: string, env: ServerContext): User | undefined {
+  const result = authenticateToken(store, token, env)
   return typeof result === 'string' ? undefined : result.user
 }
 
@@ -150,7 +150,7 @@ function boundObject({ store, old }: RequestContext, { kind = '', name = '' }: B
   return getObject(store, plural, kind === 'Node' ? name : `${old!.metadata.namespace}/${name}`)
 }
 
-function claimsFor(ctx: RequestContext, { spec = {} }: TokenRequest, at: ServerContext): Claims {
+function claimsFor(ctx: RequestContext, { spec = {} }: TokenRequest, env: ServerContext): Claims {
   const { name, namespace = '', uid } = ctx.old!.metadata
   const { boundObjectRef: bound, expirationSeconds = HOUR_SECONDS } = spec
   const audiences = itemsOf(spec.audiences)
@@ -161,7 +161,7 @@ function claimsFor(ctx: RequestContext, { spec = {} }: TokenRequest, at: ServerC
     [bound.kind!.toLowerCase()]: { name: object.metadata.name, uid: object.metadata.uid },
     ...(node && { node: { name: nodeName, uid: node.metadata.uid } }),
   }
-  return tokenClaims({ namespace, name, uid }, { audiences, expirationSeconds, ...(part && { bound: part }) }, at)
+  return tokenClaims({ namespace, name, uid }, { audiences, expirationSeconds, ...(part && { bound: part }) }, env)
 }
 
 const TOKEN_REQUEST_KIND = { group: 'authentication.k8s.io', kind: 'TokenRequest' }
@@ -207,7 +207,7 @@ function validateTokenRequest(ctx: RequestContext, request: TokenRequest): Statu
 }
 
 /** Builds the TokenRequest without the token, for admission. */
-const completeRequest: Stage = (ctx, _server, at) => {
+const completeRequest: Stage = (ctx, _server, env) => {
   const request = bodyOf<TokenRequest>(ctx)
   const rejection = validateTokenRequest(ctx, request)
   if (rejection) return rejection
@@ -216,17 +216,17 @@ const completeRequest: Stage = (ctx, _server, at) => {
   const body = {
     kind: 'TokenRequest',
     apiVersion: 'authentication.k8s.io/v1',
-    metadata: { ...request.metadata, name, namespace, uid, creationTimestamp: timestamp(at.now) },
-    spec: { audiences: claimsFor(ctx, request, at).aud, expirationSeconds, boundObjectRef },
+    metadata: { ...request.metadata, name, namespace, uid, creationTimestamp: timestamp(env.now) },
+    spec: { audiences: claimsFor(ctx, request, env).aud, expirationSeconds, boundObjectRef },
     status: { token: '', expirationTimestamp: null },
   }
   return { ...ctx, body: body as Draft }
 }
 
-const issue: Stage = (ctx, _server, at) => {
+const issue: Stage = (ctx, _server, env) => {
   const request = bodyOf<TokenRequest>(ctx)
-  const token = signToken(claimsFor(ctx, request, at), at)
-  const expirationTimestamp = timestamp(at.now + seconds(request.spec!.expirationSeconds!))
+  const token = signToken(claimsFor(ctx, request, env), env)
+  const expirationTimestamp = timestamp(env.now + seconds(request.spec!.expirationSeconds!))
   const body = { ...request, status: { token, expirationTimestamp } }
   return { ...ctx, response: { code: 201, body } }
 }
@@ -265,13 +265,13 @@ export const serviceAccountToken: SubresourceHandler = {
   },
 }
 
-const reviewToken: Stage = (ctx, _server, at) => {
+const reviewToken: Stage = (ctx, _server, env) => {
   const { spec = {}, metadata = {} } = bodyOf<{
     metadata?: Draft
     spec?: { token?: string; audiences?: readonly string[] }
   }>(ctx)
   if (!spec.token) return badRequest('token is required for TokenReview in authentication')
-  const result = authenticateToken(ctx.store, spec.token, at, spec.audiences?.slice())
+  const result = authenticateToken(ctx.store, spec.token, env, spec.audiences?.slice())
   const status =
     typeof result === 'string'
       ? { user: {}, error: result }

@@ -38,7 +38,7 @@ function childrenOf({ path, name, value, type }: Child): readonly Child[] | unde
   const { fields } = typeOf(type.type)
   return Object.keys(value)
     .filter((key) => Object.hasOwn(fields, key))
-    .map((key) => child(key, name === '' ? key : `.${key}`, value[key]!, fields[key]!.is))
+    .map((key) => child(key, name === '' ? key : `.${key}`, value[key]!, fields[key]!.fieldType))
 }
 
 const invalidLeaves = (field: Child): readonly Child[] =>

@@ -17,7 +17,7 @@ function fieldsAt(type: FieldType | undefined, path: readonly string[]): readonl
   if ('map' in type) return step === undefined ? [] : fieldsAt(type.map, rest)
   if ('list' in type) return fieldsAt(type.list, rest)
   const { fields } = typeOf(type.type)
-  return step === undefined ? Object.keys(fields) : fieldsAt(own(fields, step)?.is, rest)
+  return step === undefined ? Object.keys(fields) : fieldsAt(own(fields, step)?.fieldType, rest)
 }
 
 /** An unknown field is usually misspelt, or indented one level too far or not far enough. */

@@ -26,7 +26,7 @@ export function typeAt(object: JsonObject, path: readonly string[]): Slot['type'
   let type: FieldType | undefined = { type: served.type }
   for (const key of path) {
     if (type === undefined || 'scalar' in type) return undefined
-    type = 'type' in type ? own(typeOf(type.type).fields, key)?.is : 'list' in type ? type.list : type.map
+    type = 'type' in type ? own(typeOf(type.type).fields, key)?.fieldType : 'list' in type ? type.list : type.map
   }
   return type && 'scalar' in type ? type : undefined
 }

@@ -179,10 +179,10 @@ function deleteInstances(view: View, definition: Definition, hasWaited: boolean)
         ]
   const instances = view.list<KubeObject>(name)
   if (instances.length === 0) return [removeFinalizer(definition, view.now)]
-  const requestedValue = instances.some((instance) => !isDeleting(instance))
+  const deletion = instances.some((instance) => !isDeleting(instance))
     ? [requestCommand({ verb: 'deletecollection', resource: name }, { ignoredErrors: ['NotFound'] })]
     : []
-  return [...requestedValue, { kind: 'requeueAfter', after: requestedValue.length > 0 ? 0 : POLL_INTERVAL }]
+  return [...deletion, { kind: 'requeueAfter', after: deletion.length > 0 ? 0 : POLL_INTERVAL }]
 }
 
 function reconcile(view: View, key: Key, hasWaited: unknown): readonly Command[] {

@@ -61,8 +61,8 @@ function withFinishedJob(sync: SyncState, job: Job): SyncState {
   const { cronJob, status } = sync
   const isActive = activeOf(status).some(({ uid }) => uid === job.metadata.uid)
   const conditionType = isTrue(job.status, 'Complete') ? 'Complete' : 'Failed'
-  const current = `Saw completed job: ${job.metadata.name}, condition: ${conditionType}`
-  const withEvent = isActive ? withCommands(sync, record(cronJob, 'Normal', 'SawCompletedJob', current)) : sync
+  const message = `Saw completed job: ${job.metadata.name}, condition: ${conditionType}`
+  const withEvent = isActive ? withCommands(sync, record(cronJob, 'Normal', 'SawCompletedJob', message)) : sync
   const end = job.status?.completionTime
   const isLatest = end !== undefined && (status.lastSuccessfulTime ?? '') < end
   const next = withoutActive(status, job.metadata.uid)
@@ -86,8 +86,10 @@ function withMissing(sync: SyncState, { name, uid }: ObjectReference): SyncState
 
 const startOf = ({ status }: Job): string => status?.startTime ?? '~'
 
-const byStartTime = (a: Job, b: Job): number =>
-  startOf(a) === startOf(b) ? (a.metadata.name < b.metadata.name ? -1 : 1) : startOf(a) < startOf(b) ? -1 : 1
+function byStartTime(a: Job, b: Job): number {
+  const isEarlier = startOf(a) === startOf(b) ? a.metadata.name < b.metadata.name : startOf(a) < startOf(b)
+  return isEarlier ? -1 : 1
+}
 
 function deleteJob({ cronJob }: SyncState, job: Job): Command {
   const { name } = job.metadata

@@ -60,8 +60,8 @@ function withDeployment(sync: DeploymentSync, deployment: Deployment): Deploymen
 
 /** The new ReplicaSet with its revision and annotations updated, or undefined if they are current. */
 function renumbered({ current, deployment, old }: DeploymentSync): ReplicaSet | undefined {
-  const syncDeployment = current && syncNewReplicaSet(deployment, current, nextRevision(old))
-  return syncDeployment === current ? undefined : syncDeployment
+  const synced = current && syncNewReplicaSet(deployment, current, nextRevision(old))
+  return synced === current ? undefined : synced
 }
 
 /** Copies the revision of the new ReplicaSet to the Deployment. */
@@ -133,9 +133,9 @@ function checkPausedConditions(sync: DeploymentSync): DeploymentSync {
   const { deployment, view } = sync
   const progressing = findCondition(deployment.status, 'Progressing')
   if (!hasDeadline(deployment) || progressing?.reason === TIMED_OUT) return sync
-  const updated = progressing?.reason === 'DeploymentPaused'
-  if (updated === (deployment.spec.paused ?? false)) return sync
-  const condition = updated
+  const wasPaused = progressing?.reason === 'DeploymentPaused'
+  if (wasPaused === (deployment.spec.paused ?? false)) return sync
+  const condition = wasPaused
     ? newCondition('Progressing', 'Unknown', 'DeploymentResumed', 'Deployment is resumed', view.now)
     : newCondition('Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused', view.now)
   return withDeployment(sync, { ...deployment, status: withCondition(deployment.status, condition) })

@@ -49,23 +49,23 @@ const SCALARS: Readonly<Partial<Record<Scalar, string>>> = {
   intOrString: 'intstr.IntOrString',
 }
 
-function typeName(is: FieldType): string {
-  if ('type' in is) return `v1.${typeOf(is.type).goName}`
-  if (is.go !== undefined) return is.go
-  if ('list' in is) return `[]${typeName(is.list)}`
-  if ('map' in is) return `map[string]${typeName(is.map)}`
-  return SCALARS[is.scalar] ?? is.scalar
+function typeName(fieldType: FieldType): string {
+  if ('type' in fieldType) return `v1.${typeOf(fieldType.type).goName}`
+  if (fieldType.go !== undefined) return fieldType.go
+  if ('list' in fieldType) return `[]${typeName(fieldType.list)}`
+  if ('map' in fieldType) return `map[string]${typeName(fieldType.map)}`
+  return SCALARS[fieldType.scalar] ?? fieldType.scalar
 }
 
-const isStructType = (is: FieldType): boolean =>
-  'type' in is || ('scalar' in is && /quantity|time|intOrString/.test(is.scalar))
+const isStructType = (fieldType: FieldType): boolean =>
+  'type' in fieldType || ('scalar' in fieldType && /quantity|time|intOrString/.test(fieldType.scalar))
 
 /** The only timestamp that is not a pointer. */
 const CREATED = 'creationTimestamp'
 
-function fieldFrom(struct: string, json: string, { is, presence }: Field): GoField {
-  const isPointer = presence === undefined ? isStructType(is) && json !== CREATED : presence !== 'always'
-  return { name: goName(struct, json), json, type: (isPointer ? '*' : '') + typeName(is) }
+function fieldFrom(struct: string, json: string, { fieldType, presence }: Field): GoField {
+  const isPointer = presence === undefined ? isStructType(fieldType) && json !== CREATED : presence !== 'always'
+  return { name: goName(struct, json), json, type: (isPointer ? '*' : '') + typeName(fieldType) }
 }
 
 /** Regroups the fields of embedded structs, which the schema lists inline. */

@@ -121,7 +121,7 @@ function retainEndpoints(list: EndpointList, remaining: Map<string, Endpoint>, d
   return isStale ? retained : list
 }
 
-/** A slice under construction: `stay` holds existing endpoints, and `come` added ones. */
+/** A slice under construction: the existing endpoints that it keeps, and the new ones. */
 interface SliceBuilder {
   readonly slice: SliceDraft
   readonly retained: EndpointList
@@ -130,10 +130,10 @@ interface SliceBuilder {
 
 const sizeOf = ({ retained, added }: SliceBuilder): number => retained.length + added.length
 
-function fill(builders: SliceBuilder, desired: Map<string, Endpoint>): void {
+function fill(builder: SliceBuilder, desired: Map<string, Endpoint>): void {
   for (const [id, endpoint] of desired) {
-    if (sizeOf(builders) >= MAX_ENDPOINTS_PER_SLICE) return
-    builders.added.push(endpoint)
+    if (sizeOf(builder) >= MAX_ENDPOINTS_PER_SLICE) return
+    builder.added.push(endpoint)
     desired.delete(id)
   }
 }

@@ -46,8 +46,8 @@ export const waitsForDependents = (object: KubeObject): boolean =>
   isDeleting(object) && hasFinalizer(object, FOREGROUND)
 
 /**
- * Objects that own each other in a circle would wait for each other for ever when one is deleted in the foreground: one of them blocks its
- * owners no longer.
+ * Breaks an ownership cycle, in which foreground deletion would deadlock, by clearing `blockOwnerDeletion` on the
+ * owner references of one object.
  */
 function unblockOwnerReferences(
   resource: ResourceName,

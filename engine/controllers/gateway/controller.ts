@@ -26,7 +26,7 @@ import {
 } from './objects.ts'
 import { gatewayStatus, isManagedGateway, routeStatus, servedListeners } from './status.ts'
 
-/** As the manifest in engine/cluster/presets/manifests/gateway-api.yaml calls its Pods. */
+/** The `app` label of its Pods in engine/cluster/presets/manifests/gateway-api.yaml. */
 const NAME = 'gateway-controller'
 
 type WithStatus = KubeObject & { readonly status?: unknown }

@@ -47,8 +47,8 @@ const precedenceOf = (host: string, { path = ANY.path!, method, headers = [], qu
 
 /** Positive if the first match takes precedence. */
 function compare(one: readonly number[], other: readonly number[]): number {
-  const at = one.findIndex((part, index) => part !== other[index])
-  return at < 0 ? 0 : one[at]! - other[at]!
+  const position = one.findIndex((part, index) => part !== other[index])
+  return position < 0 ? 0 : one[position]! - other[position]!
 }
 
 export function matchRule(

@@ -1,5 +1,5 @@
 /**
- * The objects of Gateway API, as far as this controller reads them: custom resources, whose definitions lie in
+ * The fields of the Gateway API resources that this controller reads. Their CustomResourceDefinitions are in
  * engine/cluster/presets/manifests/gateway-api.yaml.
  *
  * Upstream: sigs.k8s.io/gateway-api, apis/v1

@@ -73,7 +73,7 @@ type SavedState = number | { readonly generation: number; readonly warnings: rea
 const generationIn = (savedState: SavedState): number | undefined =>
   typeof savedState === 'object' ? savedState.generation : savedState
 
-/** Records the warnings that are new, and remembers them with the generation. */
+/** Records the warnings that are new, and saves them with the generation. */
 function reportWarnings(
   involvedObject: KubeObject,
   warnings: readonly SettingWarning[],

@@ -16,5 +16,5 @@ const elementsOf = (path: string): readonly string[] => path.replace(/\/$/, '').
 /** Compares whole path elements, so `/cart` does not match `/cartoon`. */
 export function matchesPrefix(path: string, prefix: string): boolean {
   const found = elementsOf(path)
-  return elementsOf(prefix).every((element, at) => element === found[at])
+  return elementsOf(prefix).every((element, position) => element === found[position])
 }

@@ -26,7 +26,7 @@ export function cidrAt(number: number): string {
 /** All nodes share one queue key, because they share the allocation cursor. */
 export const IPAM_KEY: Key = 'nodes'
 
-/** The memory of a controller whose flags are not the default. Otherwise it is only the cursor. */
+/** The saved state of a controller whose flags are not the default. Otherwise it is only the cursor. */
 export interface IpamState {
   readonly next: number
   /** Null without `--allocate-node-cidrs`. */
@@ -74,12 +74,12 @@ const cidrUsageOf = resourceAggregate<Node, CidrUsage>(
   'nodes',
   () => ({ allocated: new Map(), nodesWithoutCidr: new Map() }),
   ({ allocated, nodesWithoutCidr }, before, after) => {
-    const [old, now] = [before?.spec?.podCIDR, after?.spec?.podCIDR]
-    if (now) allocated.set(now, (allocated.get(now) ?? 0) + 1)
+    const [old, current] = [before?.spec?.podCIDR, after?.spec?.podCIDR]
+    if (current) allocated.set(current, (allocated.get(current) ?? 0) + 1)
     if (old && allocated.get(old) === 1) allocated.delete(old)
     else if (old) allocated.set(old, allocated.get(old)! - 1)
     const { name } = (after ?? before)!.metadata
-    if (after && !now && !isDeleting(after)) nodesWithoutCidr.set(name, after)
+    if (after && !current && !isDeleting(after)) nodesWithoutCidr.set(name, after)
     else nodesWithoutCidr.delete(name)
   },
 )

@@ -18,7 +18,7 @@ export interface ScaleEvent {
   readonly at: Millis
 }
 
-/** Recent recommendations (`recommendations`) and scale events (`scaleEvents`). */
+/** The recent past, on which stabilization windows and scaling policies depend. */
 export interface ScalingHistory {
   readonly recommendations: readonly Recommendation[]
   readonly scaleEvents: readonly ScaleEvent[]

@@ -103,13 +103,13 @@ const isNamespaceTerminating = (view: View, { metadata }: KubeObject): boolean =
 
 interface SyncState {
   readonly replicaSet: ReplicaSet
-  readonly replicaCounts: ReplicaCounts
+  readonly counts: ReplicaCounts
   readonly available: number
 }
 
 /** Updates the status if it changed, followed by `next`. */
 function updateReplicaSetStatus(
-  { replicaSet, replicaCounts: counts, available }: SyncState,
+  { replicaSet, counts, available }: SyncState,
   view: View,
   next: readonly Command[],
   failure?: Failure,
@@ -126,7 +126,7 @@ const onFailure = (state: SyncState, view: View, reason: Failure['reason']): rea
 const NO_COMMANDS: readonly Command[] = []
 
 function manageReplicas(view: View, state: SyncState): readonly Command[] {
-  const { replicaSet, replicaCounts: counts } = state
+  const { replicaSet, counts } = state
   const missing = replicaSet.spec.replicas - counts.active
   if (missing === 0 || isDeleting(replicaSet)) return NO_COMMANDS
   if (missing > 0) {
@@ -154,7 +154,7 @@ export function syncReplicaSet(view: View, replicaSet: ReplicaSet): readonly Com
   const claiming = claimPods(view, replicaSet, counts)
   if (claiming.length > 0) return [...claiming, { kind: 'requeueAfter', after: 0 }]
   const { available, next: after } = availability(view, replicaSet, counts)
-  const state = { replicaSet, replicaCounts: counts, available }
+  const state = { replicaSet, counts, available }
   const statusUpdate = updateReplicaSetStatus(
     state,
     view,

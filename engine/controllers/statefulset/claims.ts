@@ -83,9 +83,9 @@ function hasOtherController(set: StatefulSet, pod: Pod, { metadata }: Persistent
 function withOwner(set: StatefulSet, pod: Pod, claim: PersistentVolumeClaim): PersistentVolumeClaim {
   const { ownerReferences: old = [], ...metadata } = claim.metadata
   const owner = hasOtherController(set, pod, claim) ? undefined : desiredOwner(set, pod)
-  if (owner ? old.some(({ uid }) => uid === owner.metadata.uid) : !old.some((one) => isSetOrPodRef(set, one, pod)))
-    return claim
-  const others = old.filter((one) => !isSetOrPodRef(set, one, pod))
+  const others = old.filter((reference) => !isSetOrPodRef(set, reference, pod))
+  const isUpToDate = owner ? old.some(({ uid }) => uid === owner.metadata.uid) : others.length === old.length
+  if (isUpToDate) return claim
   const references = owner ? [...others, controllerReference(owner)] : others
   const owned = references.length > 0 && { ownerReferences: references }
   return { ...claim, metadata: { ...metadata, ...owned } }

@@ -1,6 +1,6 @@
 /**
- * Drives Pods from nodes with a NoExecute taint: at once those that do not tolerate it, after their `tolerationSeconds` those that
- * tolerate it for a while.
+ * The taint eviction controller deletes the Pods of nodes with a NoExecute taint. A Pod that does not tolerate the taint
+ * is deleted at once, and one that has `tolerationSeconds` after that time.
  *
  * Upstream: pkg/controller/tainteviction/taint_eviction.go
  */

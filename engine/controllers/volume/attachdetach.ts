@@ -33,12 +33,12 @@ function desiredAttachments(view: View, volume: PersistentVolume | undefined): P
   const { namespace, name = '' } = volume?.spec?.claimRef ?? {}
   const claim = view.get<KubeObject & { spec?: { volumeName?: string } }>(CLAIMS, keyFor(namespace, name))
   if (!volume || claim?.spec?.volumeName !== volume.metadata.name) return new Map()
-  const podsByNode = new Map<string, readonly Pod[]>()
+  const desiredNodes = new Map<string, readonly Pod[]>()
   for (const pod of view.byIndex<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)) {
     const node = pod.spec.nodeName
-    if (node && !isPodTerminal(pod)) podsByNode.set(node, [...(podsByNode.get(node) ?? []), pod])
+    if (node && !isPodTerminal(pod)) desiredNodes.set(node, [...(desiredNodes.get(node) ?? []), pod])
   }
-  return podsByNode
+  return desiredNodes
 }
 
 const MULTI_ATTACH_MODES: readonly string[] = ['ReadOnlyMany', 'ReadWriteMany']
@@ -164,13 +164,13 @@ interface SyncState {
 
 /** Detaches the volume from nodes where no Pod uses it. */
 function detachUnusedVolumes(
-  { view, volume, desiredNodes: podsByNode, attachments, savedState }: SyncState,
+  { view, volume, desiredNodes, attachments, savedState }: SyncState,
   detachRequestedAt: Record<string, Millis>,
 ): readonly Command[] {
   const name = uniqueVolumeName(volume.spec!.csi!)
   return attachments.flatMap((one): readonly Command[] => {
     const { nodeName } = one.spec
-    if (podsByNode.has(nodeName) || isDeleting(one)) return []
+    if (desiredNodes.has(nodeName) || isDeleting(one)) return []
     const since = own(savedState.detachRequestedAt, nodeName) ?? view.now
     detachRequestedAt[nodeName] = since
     const mounted = detachDelay(view.get<Node>('nodes', nodeName), name, since, view.now)
@@ -185,13 +185,13 @@ function detachUnusedVolumes(
  * Multi-Attach Event.
  */
 function attachDesiredVolumes(
-  { view, volume, desiredNodes: podsByNode, attachments, savedState }: SyncState,
+  { view, volume, desiredNodes, attachments, savedState }: SyncState,
   reported: string[],
 ): readonly Command[] {
   const isFree = attachments.length === 0
   const isBusy = attachments.some((one) => isDeleting(one) || remainingAttachTime(one, view.now) > 0)
-  const users = attachments.flatMap(({ spec }) => podsByNode.get(spec.nodeName) ?? [])
-  return [...podsByNode].flatMap(([node, pods], index): readonly Command[] => {
+  const users = attachments.flatMap(({ spec }) => desiredNodes.get(spec.nodeName) ?? [])
+  return [...desiredNodes].flatMap(([node, pods], index): readonly Command[] => {
     const nodeAttachment = attachments.find(({ spec }) => spec.nodeName === node)
     if (nodeAttachment) return checkAttachment(view, volume, nodeAttachment, pods, savedState.attachFailures ?? 0)
     if (isMultiAttachAllowed(volume) || (isFree && index === 0)) return [attachment(volume, node)]

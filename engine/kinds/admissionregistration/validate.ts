@@ -30,15 +30,15 @@ import type {
 } from '../../api/types.generated.ts'
 import {
   all,
-  at,
   atMostItems,
   type Check,
   child,
   each,
   first,
   ifNotEmpty,
+  ifSet,
   itemsOf,
-  like,
+  matchesFormat,
   must,
   NO_ERRORS,
   oneOf,
@@ -91,7 +91,7 @@ const rule = all<RuleWithOperations>(
   requiredField('apiGroups', wildcardOnly('API groups')),
   requiredField('apiVersions', all(wildcardOnly('API versions'), each(notEmpty))),
   requiredField('resources', resources),
-  at('scope', oneOf('*', 'Cluster', 'Namespaced')),
+  ifSet('scope', oneOf('*', 'Cluster', 'Namespaced')),
 )
 
 const MATCH_POLICIES = oneOf('Equivalent', 'Exact')
@@ -100,18 +100,21 @@ const FAILURE_POLICIES = oneOf('Fail', 'Ignore')
 /** Names must be unique and valid path segments. */
 const resourceNames: Check<readonly string[]> = (list, path) =>
   list.flatMap((name, index) => {
-    const at = `${path}[${index}]`
-    return [...like(pathSegment)(name, at), ...(list.indexOf(name) < index ? [duplicate(at, name)] : NO_ERRORS)]
+    const childPath = `${path}[${index}]`
+    return [
+      ...matchesFormat(pathSegment)(name, childPath),
+      ...(list.indexOf(name) < index ? [duplicate(childPath, name)] : NO_ERRORS),
+    ]
   })
 
-const namedRule = all<NamedRuleWithOperations>(at('resourceNames', resourceNames), rule)
+const namedRule = all<NamedRuleWithOperations>(ifSet('resourceNames', resourceNames), rule)
 
 const matching = all<MatchResources>(
-  at('matchPolicy', MATCH_POLICIES),
-  at('namespaceSelector', labelSelector),
-  at('objectSelector', labelSelector),
-  at('resourceRules', each(namedRule)),
-  at('excludeResourceRules', each(namedRule)),
+  ifSet('matchPolicy', MATCH_POLICIES),
+  ifSet('namespaceSelector', labelSelector),
+  ifSet('objectSelector', labelSelector),
+  ifSet('resourceRules', each(namedRule)),
+  ifSet('excludeResourceRules', each(namedRule)),
 )
 
 /** CEL compile errors, by field path. */
@@ -138,20 +141,23 @@ const conditions =
       provided ?? (list.length > 0 ? compileErrorsOf(cel().compileMatchConditions(list, path)) : NO_COMPILE_ERRORS)
     const condition = all<MatchCondition>(
       requiredField('expression', compiles(compileErrors)),
-      requiredField('name', like(qualifiedName)),
+      requiredField('name', matchesFormat(qualifiedName)),
     )
     return [
       ...atMostItems(MAX_MATCH_CONDITIONS)(list, path),
       ...list.flatMap((item, index) => {
         const isDuplicate = item.name && list.findIndex(({ name }) => name === item.name) < index
-        const at = `${path}[${index}]`
-        return [...condition(item, at), ...(isDuplicate ? [duplicate(`${at}.name`, item.name)] : NO_ERRORS)]
+        const childPath = `${path}[${index}]`
+        return [
+          ...condition(item, childPath),
+          ...(isDuplicate ? [duplicate(`${childPath}.name`, item.name)] : NO_ERRORS),
+        ]
       }),
     ]
   }
 
 const fullyQualifiedName: Check<string> = (name, path) => {
-  const errors = like(dnsSubdomain)(name, path)
+  const errors = matchesFormat(dnsSubdomain)(name, path)
   if (errors.length > 0 || name.split('.').length > 2) return errors
   return [invalid(path, name, 'should be a domain with at least three segments separated by dots')]
 }
@@ -162,22 +168,22 @@ type Webhook = ValidatingWebhook & Partial<MutatingWebhook>
 
 const webhook = all<Webhook>(
   requiredField('name', fullyQualifiedName),
-  at('rules', each(rule)),
-  at('failurePolicy', FAILURE_POLICIES),
-  at('matchPolicy', MATCH_POLICIES),
+  ifSet('rules', each(rule)),
+  ifSet('failurePolicy', FAILURE_POLICIES),
+  ifSet('matchPolicy', MATCH_POLICIES),
   ({ sideEffects }, path) =>
     sideEffects == null
       ? [required(child(path, 'sideEffects'), 'must specify one of None, NoneOnDryRun')]
       : oneOf('None', 'NoneOnDryRun')(sideEffects, child(path, 'sideEffects')),
-  at(
+  ifSet(
     'timeoutSeconds',
     must((seconds) => seconds >= 1 && seconds <= 30, TIMEOUT),
   ),
-  at('namespaceSelector', labelSelector),
-  at('objectSelector', labelSelector),
-  at('reinvocationPolicy', oneOf('IfNeeded', 'Never')),
+  ifSet('namespaceSelector', labelSelector),
+  ifSet('objectSelector', labelSelector),
+  ifSet('reinvocationPolicy', oneOf('IfNeeded', 'Never')),
   ({ clientConfig }, path) => webhookClient(clientConfig ?? {}, child(path, 'clientConfig')),
-  at('matchConditions', conditions()),
+  ifSet('matchConditions', conditions()),
   ({ admissionReviewVersions: list }, path) =>
     reviewVersions(list ?? [], child(path, 'admissionReviewVersions'), 'must specify one of v1, v1beta1'),
 )
@@ -231,24 +237,24 @@ type PolicySpec = NonNullable<ValidatingAdmissionPolicy['spec'] | MutatingAdmiss
 const constraints =
   (more: Check<MatchResources>): Check<PolicySpec> =>
   ({ matchConstraints }, path) => {
-    const at = child(path, 'matchConstraints')
-    if (!matchConstraints) return [required(at)]
+    const childPath = child(path, 'matchConstraints')
+    if (!matchConstraints) return [required(childPath)]
     const hasRules = itemsOf(matchConstraints.resourceRules).length > 0
     return [
-      ...matching(matchConstraints, at),
-      ...(hasRules ? NO_ERRORS : [required(`${at}.resourceRules`)]),
-      ...more(matchConstraints, at),
+      ...matching(matchConstraints, childPath),
+      ...(hasRules ? NO_ERRORS : [required(`${childPath}.resourceRules`)]),
+      ...more(matchConstraints, childPath),
     ]
   }
 
 /** `more` is an additional check of `matchConstraints`. */
 const common = (compileErrors: CompileErrors, more: Check<MatchResources> = () => NO_ERRORS): Check<PolicySpec> =>
   all<PolicySpec>(
-    at('failurePolicy', FAILURE_POLICIES),
-    at('paramKind', paramKind),
+    ifSet('failurePolicy', FAILURE_POLICIES),
+    ifSet('paramKind', paramKind),
     constraints(more),
-    at('matchConditions', conditions(compileErrors)),
-    at('variables', each(variable(compileErrors))),
+    ifSet('matchConditions', conditions(compileErrors)),
+    ifSet('variables', each(variable(compileErrors))),
   )
 
 /** Mutating policies cannot match DELETE. */
@@ -274,7 +280,7 @@ const validation = (compileErrors: CompileErrors): Check<Validation> =>
     expression(compileErrors),
     ifNotEmpty('messageExpression', first(notBlank, compiles(compileErrors))),
     ifNotEmpty('message', first(notBlank, oneLine)),
-    at('reason', oneOf('Forbidden', 'Invalid', 'RequestEntityTooLarge')),
+    ifSet('reason', oneOf('Forbidden', 'Invalid', 'RequestEntityTooLarge')),
   )
 
 const annotationValue =
@@ -292,7 +298,7 @@ const annotation =
   (policy: string, compileErrors: CompileErrors): Check<AuditAnnotation> =>
   ({ key = '', valueExpression = '' }, path) => [
     ...(policy
-      ? like(qualifiedName)(`${policy}/${key}`, child(path, 'key'))
+      ? matchesFormat(qualifiedName)(`${policy}/${key}`, child(path, 'key'))
       : [invalid(child(path, 'key'), key, 'requires metadata.name be non-empty')]),
     ...annotationValue(compileErrors)(valueExpression, child(path, 'valueExpression')),
   ]
@@ -301,9 +307,9 @@ const MAX_AUDIT_ANNOTATIONS = 20
 const MAX_VALUE_BYTES = 5 * 1024
 
 const annotationCount: Check<readonly AuditAnnotation[]> = (list, path) => {
-  const shown = list.map((item) => internalForm('AuditAnnotation', item, 'admissionregistration.v1'))
+  const badValue = list.map((item) => internalForm('AuditAnnotation', item, 'admissionregistration.v1'))
   return list.length > MAX_AUDIT_ANNOTATIONS
-    ? [invalid(path, shown, `must not have more than ${MAX_AUDIT_ANNOTATIONS} auditAnnotations`)]
+    ? [invalid(path, badValue, `must not have more than ${MAX_AUDIT_ANNOTATIONS} auditAnnotations`)]
     : NO_ERRORS
 }
 
@@ -313,10 +319,10 @@ const annotations =
     ...annotationCount(list, path),
     ...list.flatMap((item, index) => {
       const isDuplicate = list.findIndex(({ key }) => key === item.key) < index
-      const at = `${path}[${index}]`
+      const childPath = `${path}[${index}]`
       return [
-        ...annotation(policy, compileErrors)(item, at),
-        ...(isDuplicate ? [duplicate(`${at}.key`, item.key)] : NO_ERRORS),
+        ...annotation(policy, compileErrors)(item, childPath),
+        ...(isDuplicate ? [duplicate(`${childPath}.key`, item.key)] : NO_ERRORS),
       ]
     }),
   ]
@@ -350,14 +356,14 @@ const fieldRef: Check<string> = (text, path) => {
 }
 
 const policyStatus = all<ValidatingAdmissionPolicyStatus>(
-  at(
+  ifSet(
     'typeChecking',
-    at(
+    ifSet(
       'expressionWarnings',
       each(all<ExpressionWarning>(requiredField('warning'), requiredField('fieldRef', fieldRef))),
     ),
   ),
-  at('conditions', observedConditions),
+  ifSet('conditions', observedConditions),
 )
 
 /** An update of the status subresource validates only the status. */
@@ -377,13 +383,13 @@ const patchBody =
     Object.entries(PATCH_FIELDS)
       .sort(([type]) => (type === mutation.patchType ? -1 : 1))
       .flatMap(([type, name]) => {
-        const [at, provided] = [child(path, name), mutation[name]]
+        const [childPath, provided] = [child(path, name), mutation[name]]
         if (type !== mutation.patchType)
           return provided
-            ? [invalid(at, `{${name}}`, `must not be specified when patchType is ${mutation.patchType}`)]
+            ? [invalid(childPath, `{${name}}`, `must not be specified when patchType is ${mutation.patchType}`)]
             : NO_ERRORS
-        if (!provided) return [required(at, `must be specified when patchType is ${type}`)]
-        return requiredField<typeof provided, 'expression'>('expression', compiles(compileErrors))(provided, at)
+        if (!provided) return [required(childPath, `must be specified when patchType is ${type}`)]
+        return requiredField<typeof provided, 'expression'>('expression', compiles(compileErrors))(provided, childPath)
       })
 
 const mutation = (compileErrors: CompileErrors): Check<Mutation> =>
@@ -413,9 +419,9 @@ const notBoth =
 
 const paramRef: Check<ParamRef> = (ref, path) => [
   ...all<ParamRef>(
-    ifNotEmpty('name', like(pathSegment)),
+    ifNotEmpty('name', matchesFormat(pathSegment)),
     notBoth('name'),
-    at('selector', labelSelector),
+    ifSet('selector', labelSelector),
     notBoth('selector'),
     () => (ref.name || ref.selector ? NO_ERRORS : [required(path, 'one of name or selector must be specified')]),
     requiredField('parameterNotFoundAction', oneOf('Deny', 'Allow')),
@@ -425,13 +431,13 @@ const paramRef: Check<ParamRef> = (ref, path) => [
 type BindingSpec = NonNullable<MutatingAdmissionPolicyBinding['spec']>
 
 const binding = all<BindingSpec>(
-  requiredField('policyName', like(dnsSubdomain)),
-  at('paramRef', paramRef),
-  at('matchResources', matching),
+  requiredField('policyName', matchesFormat(dnsSubdomain)),
+  ifSet('paramRef', paramRef),
+  ifSet('matchResources', matching),
 )
 
 export const validateMutatingBinding = ({ spec = {} }: MutatingAdmissionPolicyBinding): readonly FieldError[] =>
-  all(binding, at<BindingSpec, 'matchResources'>('matchResources', mutatingOperations))(spec, 'spec')
+  all(binding, ifSet<BindingSpec, 'matchResources'>('matchResources', mutatingOperations))(spec, 'spec')
 
 const actions: Check<readonly string[]> = (list, path) => [
   ...list.flatMap((action, index) => [

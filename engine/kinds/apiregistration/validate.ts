@@ -7,7 +7,16 @@
 import type { FieldError } from '../../api/field-error.ts'
 import { pathSegment } from '../../api/path-segment.ts'
 import type { APIService, APIServiceSpec, ServiceReference } from '../../api/types.generated.ts'
-import { all, type Check, itemsOf, like, must, NO_ERRORS, oneOf, requiredField } from '../../api/validate/check.ts'
+import {
+  all,
+  type Check,
+  itemsOf,
+  matchesFormat,
+  must,
+  NO_ERRORS,
+  oneOf,
+  requiredField,
+} from '../../api/validate/check.ts'
 import { invalid, required } from '../../api/validate/field-errors.ts'
 import { dns1035Label, dnsSubdomain } from '../../api/validate/formats.ts'
 
@@ -35,8 +44,8 @@ const spec: Check<APIServiceSpec> = (value, path) => {
     ...(group === '' && !isLegacy
       ? [required(`${path}.group`, 'only v1 may have an empty group and it better be legacy kube')]
       : NO_ERRORS),
-    ...(group === '' ? NO_ERRORS : like(dnsSubdomain)(group, `${path}.group`)),
-    ...like(dns1035Label)(version, `${path}.version`),
+    ...(group === '' ? NO_ERRORS : matchesFormat(dnsSubdomain)(group, `${path}.group`)),
+    ...matchesFormat(dns1035Label)(version, `${path}.version`),
     ...positiveUpTo(20_000)(value.groupPriorityMinimum ?? 0, `${path}.groupPriorityMinimum`),
     ...positiveUpTo(1000)(value.versionPriority ?? 0, `${path}.versionPriority`),
     ...(value.service ? service(value.service, `${path}.service`) : local(value, path)),

@@ -6,7 +6,7 @@
  */
 import type { FieldError } from '../../api/field-error.ts'
 import type { CertificateSigningRequest, CertificateSigningRequestSpec } from '../../api/types.generated.ts'
-import { all, at, type Check, each, itemsOf, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
+import { all, type Check, each, ifSet, itemsOf, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
 import { duplicate, forbidden, invalid, required } from '../../api/validate/field-errors.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
 import { textOfBase64 } from '../../std/base64.ts'
@@ -63,8 +63,8 @@ function validateSignerName(name: string, path: string): readonly FieldError[] {
   const [domain = '', label = '', ...more] = name.split('/')
   if (more.length > 0 || !name.includes('/'))
     return [invalid(path, name, "must be a fully qualified domain and path of the form 'example.com/signer-name'")]
-  const ofPart = (part: string, what: string) =>
-    dnsSubdomain(part).map((detail) => invalid(path, part, `validating ${what} "${part}": ${detail}`))
+  const ofPart = (part: string, description: string) =>
+    dnsSubdomain(part).map((detail) => invalid(path, part, `validating ${description} "${part}": ${detail}`))
   return [
     ...ofPart(domain, 'domain'),
     ...(domain.includes('.')
@@ -78,7 +78,7 @@ const spec = all<CertificateSigningRequestSpec>(
   request,
   usages,
   ({ signerName = '' }, path) => validateSignerName(signerName, `${path}.signerName`),
-  at(
+  ifSet(
     'expirationSeconds',
     must((value) => value >= 600, 'may not specify a duration less than 600 seconds (10 minutes)'),
   ),
@@ -111,8 +111,8 @@ function conditions(list: readonly Condition[], path: string): readonly FieldErr
 }
 
 /** Approved, Denied and Failed conditions cannot be removed. */
-function validateNotRemoved(now: readonly Condition[], before: readonly Condition[]): readonly FieldError[] {
-  const types = now.map(({ type }) => type)
+function validateNotRemoved(after: readonly Condition[], before: readonly Condition[]): readonly FieldError[] {
+  const types = after.map(({ type }) => type)
   return before
     .filter(({ type }) => FINAL_CONDITIONS.includes(type) && !types.includes(type))
     .map(({ type }) =>

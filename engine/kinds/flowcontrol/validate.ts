@@ -21,12 +21,12 @@ import type {
 } from '../../api/types.generated.ts'
 import {
   all,
-  at,
   between,
   type Check,
   each,
+  ifSet,
   itemsOf,
-  like,
+  matchesFormat,
   must,
   NO_ERRORS,
   requiredField,
@@ -83,7 +83,9 @@ const namespaces = wildcardList(
   '',
   'namespaces',
   each(
-    like((name) => dnsLabel(name).map((text) => `each member of this list must be '*' or a DNS-1123 label; ${text}`)),
+    matchesFormat((name) =>
+      dnsLabel(name).map((text) => `each member of this list must be '*' or a DNS-1123 label; ${text}`),
+    ),
   ),
 )
 
@@ -105,10 +107,14 @@ const SUBJECTS = { Group: 'group', ServiceAccount: 'serviceAccount', User: 'user
 const named = requiredField<{ readonly name: string }, 'name'>('name')
 
 const account: Check<ServiceAccountSubject> = ({ name = '', namespace = '' }, path) => [
-  ...(name === '' ? [required(`${path}.name`)] : name === '*' ? NO_ERRORS : like(dnsSubdomain)(name, `${path}.name`)),
+  ...(name === ''
+    ? [required(`${path}.name`)]
+    : name === '*'
+      ? NO_ERRORS
+      : matchesFormat(dnsSubdomain)(name, `${path}.name`)),
   ...(namespace === ''
     ? [required(`${path}.namespace`, 'must specify namespace for service account')]
-    : like(dnsLabel)(namespace, `${path}.namespace`)),
+    : matchesFormat(dnsLabel)(namespace, `${path}.namespace`)),
 ]
 
 const subject: Check<FlowcontrolV1Subject> = (value, path) => {
@@ -158,13 +164,13 @@ const distinguisher: Check<NonNullable<FlowSchemaSpec['distinguisherMethod']>> =
 }
 
 const flowSchema = all<FlowSchemaSpec>(
-  at('matchingPrecedence', precedence),
-  at('distinguisherMethod', distinguisher),
+  ifSet('matchingPrecedence', precedence),
+  ifSet('distinguisherMethod', distinguisher),
   ({ priorityLevelConfiguration: { name = '' } = {} as { name?: string } }, path) => {
     const field = `${path}.priorityLevelConfiguration.name`
-    return name === '' ? [required(field, 'must reference a priority level')] : like(dnsSubdomain)(name, field)
+    return name === '' ? [required(field, 'must reference a priority level')] : matchesFormat(dnsSubdomain)(name, field)
   },
-  at('rules', each(rule)),
+  ifSet('rules', each(rule)),
 )
 
 const NO_SCHEMA = { matchingPrecedence: 1000 } as FlowSchemaSpec
@@ -224,13 +230,13 @@ const limitResponse: Check<LimitResponse> = ({ type = '', queuing: queues }, pat
 }
 
 const limited = all<LimitedPriorityLevelConfiguration>(
-  at(
+  ifSet(
     'nominalConcurrencyShares',
     must((value) => value >= 0, 'must be a non-negative integer'),
   ),
   (value, path) => limitResponse(value.limitResponse ?? ({} as LimitResponse), `${path}.limitResponse`),
-  at('lendablePercent', between(0, 100)),
-  at(
+  ifSet('lendablePercent', between(0, 100)),
+  ifSet(
     'borrowingLimitPercent',
     must((value) => value >= 0, 'if specified, must be a non-negative integer'),
   ),
@@ -244,9 +250,9 @@ function validateMandatoryLevel({ metadata: { name }, spec }: PriorityLevelConfi
   if (!fixed || !spec) return NO_ERRORS
   const isExempt = name === 'exempt'
   if (equalJson(isExempt ? { ...spec, exempt: fixed.exempt } : spec, fixed)) return NO_ERRORS
-  const shown = internalForm('PriorityLevelConfigurationSpec', spec, 'flowcontrol.v1')
+  const badValue = internalForm('PriorityLevelConfigurationSpec', spec, 'flowcontrol.v1')
   const which = isExempt ? "spec of 'exempt' except the 'spec.exempt' field" : `spec of '${name}'`
-  return [invalid('spec', shown, `${which} must equal the fixed value`)]
+  return [invalid('spec', badValue, `${which} must equal the fixed value`)]
 }
 
 export const validatePriorityLevel = (level: PriorityLevelConfiguration): readonly FieldError[] => [

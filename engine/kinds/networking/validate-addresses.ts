@@ -8,7 +8,7 @@ import type { FieldError } from '../../api/field-error.ts'
 import { pathSegment } from '../../api/path-segment.ts'
 import type { IPAddress, ParentReference, ServiceCIDR } from '../../api/types.generated.ts'
 import { canonicalCidr } from '../../api/validate/addresses.ts'
-import { all, each, ifNotEmpty, itemsOf, like, NO_ERRORS, requiredField } from '../../api/validate/check.ts'
+import { all, each, ifNotEmpty, itemsOf, matchesFormat, NO_ERRORS, requiredField } from '../../api/validate/check.ts'
 import { invalid, required } from '../../api/validate/field-errors.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
 import { validateImmutableField } from '../../api/validate/immutable.ts'
@@ -16,10 +16,10 @@ import { internalForm } from '../../api/validate/internal-form.ts'
 import { familyOfCidr, isDualStack } from '../../api/validate/ip-families.ts'
 
 const parent = all<ParentReference>(
-  ifNotEmpty('group', like(dnsSubdomain)),
-  requiredField('resource', like(pathSegment)),
-  requiredField('name', like(pathSegment)),
-  ifNotEmpty('namespace', like(pathSegment)),
+  ifNotEmpty('group', matchesFormat(dnsSubdomain)),
+  requiredField('resource', matchesFormat(pathSegment)),
+  requiredField('name', matchesFormat(pathSegment)),
+  ifNotEmpty('namespace', matchesFormat(pathSegment)),
 )
 
 const PARENT = 'spec.parentRef'
@@ -28,9 +28,9 @@ export const validateIPAddress = ({ spec }: IPAddress): readonly FieldError[] =>
   spec?.parentRef ? parent(spec.parentRef, PARENT) : [required(PARENT)]
 
 export function validateIPAddressUpdate(address: IPAddress, old: IPAddress): readonly FieldError[] {
-  const now = address.spec?.parentRef
-  const isSame = validateImmutableField(PARENT, now, old.spec?.parentRef).length === 0
-  const printed = now ? internalForm('ParentReference', now, 'networking.v1') : null
+  const after = address.spec?.parentRef
+  const isSame = validateImmutableField(PARENT, after, old.spec?.parentRef).length === 0
+  const printed = after ? internalForm('ParentReference', after, 'networking.v1') : null
   return [...validateIPAddress(address), ...(isSame ? NO_ERRORS : [invalid(PARENT, printed, 'field is immutable')])]
 }
 
@@ -53,10 +53,10 @@ export function validateServiceCidrUpdate(
   subresource: string,
 ): readonly FieldError[] {
   if (subresource === 'status') return NO_ERRORS
-  const [now, before] = [itemsOf(object.spec?.cidrs), itemsOf(old.spec?.cidrs)]
-  const addsFamily = before.length === 1 && now.length === 2
-  if (now.length !== before.length && !addsFamily)
+  const [after, before] = [itemsOf(object.spec?.cidrs), itemsOf(old.spec?.cidrs)]
+  const addsFamily = before.length === 1 && after.length === 2
+  if (after.length !== before.length && !addsFamily)
     return [invalid(RANGES, object.spec?.cidrs ?? null, 'field is immutable')]
-  const changed = before.flatMap((range, index) => validateImmutableField(`${RANGES}[${index}]`, now[index], range))
+  const changed = before.flatMap((range, index) => validateImmutableField(`${RANGES}[${index}]`, after[index], range))
   return addsFamily && changed.length === 0 ? validateServiceCidr(object) : changed
 }

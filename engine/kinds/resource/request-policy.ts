@@ -26,12 +26,12 @@ const integerOf = (amount: QuantityString): number => valueOfQuantity(quantityOf
 /** Values must ascend, and be unique after rounding up to integers. */
 const validateAscending = (values: readonly QuantityString[], path: string): readonly FieldError[] =>
   values.flatMap((value, index) => {
-    const at = `${path}[${index}]`
+    const childPath = `${path}[${index}]`
     const isLess = index > 0 && compareAmounts(value, values[index - 1]!) < 0
     const isDuplicate = values.findIndex((one) => integerOf(one) === integerOf(value)) < index
     return [
-      ...(isLess ? [invalid(at, value, 'values must be sorted in ascending order')] : NO_ERRORS),
-      ...(isDuplicate ? [duplicate(at, value)] : NO_ERRORS),
+      ...(isLess ? [invalid(childPath, value, 'values must be sorted in ascending order')] : NO_ERRORS),
+      ...(isDuplicate ? [duplicate(childPath, value)] : NO_ERRORS),
     ]
   })
 

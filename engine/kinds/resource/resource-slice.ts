@@ -16,7 +16,16 @@ import type {
   ResourceSlice,
   ResourceSliceSpec,
 } from '../../api/types.generated.ts'
-import { type Check, each, eachEntry, itemsOf, like, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
+import {
+  type Check,
+  each,
+  eachEntry,
+  itemsOf,
+  matchesFormat,
+  must,
+  NO_ERRORS,
+  oneOf,
+} from '../../api/validate/check.ts'
 import { forbidden, invalid, required, tooLong } from '../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../../api/validate/formats.ts'
 import { validateImmutableField } from '../../api/validate/immutable.ts'
@@ -34,7 +43,7 @@ export const poolName: Check<string> = (name, path) =>
     ? [required(path)]
     : [
         ...(name.length > MAX_POOL_NAME_LENGTH ? [tooLong(path, MAX_POOL_NAME_LENGTH)] : NO_ERRORS),
-        ...name.split('/').flatMap((part) => like(dnsSubdomain)(part, path)),
+        ...name.split('/').flatMap((part) => matchesFormat(dnsSubdomain)(part, path)),
       ]
 
 const pool: Check<Partial<ResourcePool>> = ({ name = '', resourceSliceCount = 0, generation = 0 }, path) => [
@@ -47,7 +56,7 @@ const trueOrUnset: Check<boolean> = must((value) => value, 'must be either unset
 
 const oneNode: Check<NodeSelector> = (selector, path) => {
   const { nodeSelectorTerms: terms } = selector
-  const { NodeSelectorTerms: shown } = internalForm('NodeSelector', selector) as { NodeSelectorTerms: unknown }
+  const { NodeSelectorTerms: badValue } = internalForm('NodeSelector', selector) as { NodeSelectorTerms: unknown }
   return [
     ...nodeSelector(selector, path),
     ...(terms?.length === 1
@@ -55,7 +64,7 @@ const oneNode: Check<NodeSelector> = (selector, path) => {
       : [
           invalid(
             `${path}.nodeSelectorTerms`,
-            terms?.length === 0 ? terms : shown,
+            terms?.length === 0 ? terms : badValue,
             'must have exactly one node selector term',
           ),
         ]),
@@ -81,7 +90,7 @@ function validateNodeSelection(
     setFields,
     [
       ...(nodeName === '' ? [invalid(`${path}.nodeName`, '', emptyName)] : NO_ERRORS),
-      ...(nodeName ? like(dnsSubdomain)(nodeName, `${path}.nodeName`) : NO_ERRORS),
+      ...(nodeName ? matchesFormat(dnsSubdomain)(nodeName, `${path}.nodeName`) : NO_ERRORS),
       ...(selector ? oneNode(selector, `${path}.nodeSelector`) : NO_ERRORS),
       ...(allNodes === undefined ? NO_ERRORS : trueOrUnset(allNodes, `${path}.allNodes`)),
       ...(each === undefined ? NO_ERRORS : trueOrUnset(each, `${path}.perDeviceNodeSelection`)),
@@ -146,13 +155,13 @@ const capacity =
 const taint: Check<DeviceTaint | null> = (item, path) => {
   const { key = '', value = '', effect = '' } = item ?? {}
   return [
-    ...like(qualifiedName)(key, `${path}.key`),
-    ...(value === '' ? NO_ERRORS : like(labelValue)(value, `${path}.value`)),
+    ...matchesFormat(qualifiedName)(key, `${path}.key`),
+    ...(value === '' ? NO_ERRORS : matchesFormat(labelValue)(value, `${path}.value`)),
     ...(effect === '' ? [required(`${path}.effect`)] : oneOf(...EFFECTS)(effect, `${path}.effect`)),
   ]
 }
 
-const named: Check<string> = (name, path) => (name === '' ? [required(path)] : like(dnsLabel)(name, path))
+const named: Check<string> = (name, path) => (name === '' ? [required(path)] : matchesFormat(dnsLabel)(name, path))
 
 const isEmpty = (map: object | undefined): boolean => Object.keys(map ?? {}).length === 0
 
@@ -184,7 +193,7 @@ function validateDeviceNodeSelection(device: Device, path: string, isPerDevice: 
 const device =
   (isPerDevice: boolean): Check<Device> =>
   (item, path) => [
-    ...like(dnsLabel)(item.name ?? '', `${path}.name`),
+    ...matchesFormat(dnsLabel)(item.name ?? '', `${path}.name`),
     ...eachEntry(attribute)(item.attributes ?? {}, `${path}.attributes`),
     ...eachEntry(capacity(item.allowMultipleAllocations === true))(item.capacity ?? {}, `${path}.capacity`),
     ...each(taint)(itemsOf(item.taints), `${path}.taints`),

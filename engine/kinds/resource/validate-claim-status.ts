@@ -17,13 +17,13 @@ import type {
 import { interfaceAddress } from '../../api/validate/addresses.ts'
 import {
   all,
-  at,
   atMostBytes,
   atMostItems,
   type Check,
   each,
+  ifSet,
   itemsOf,
-  like,
+  matchesFormat,
   NO_ERRORS,
   oneOf,
   requiredField,
@@ -48,8 +48,8 @@ const uuid: Check<string> = (text, path) => {
 const deviceId = all<Pick<AllocatedDeviceStatus, 'driver' | 'pool' | 'device' | 'shareID'>>(
   ({ driver }, path) => driverName(driver, `${path}.driver`),
   ({ pool }, path) => poolName(pool, `${path}.pool`),
-  requiredField('device', like(dnsLabel)),
-  at('shareID', uuid),
+  requiredField('device', matchesFormat(dnsLabel)),
+  ifSet('shareID', uuid),
 )
 
 type RequestNameCheck = Check<string>
@@ -64,7 +64,7 @@ const result = (requestName: RequestNameCheck): Check<DeviceRequestAllocationRes
 const allocationConfig = (requestName: RequestNameCheck): Check<DeviceAllocationConfiguration> =>
   all<DeviceAllocationConfiguration>(
     requiredField('source', oneOf('FromClaim', 'FromClass')),
-    at(
+    ifSet(
       'requests',
       distinct((name) => name, requestName),
     ),
@@ -73,8 +73,11 @@ const allocationConfig = (requestName: RequestNameCheck): Check<DeviceAllocation
 
 const allocationResult = (requestName: RequestNameCheck): Check<AllocationResult> =>
   all<AllocationResult>(
-    at('devices', all(at('results', each(result(requestName))), at('config', each(allocationConfig(requestName))))),
-    at('nodeSelector', nodeSelector),
+    ifSet(
+      'devices',
+      all(ifSet('results', each(result(requestName))), ifSet('config', each(allocationConfig(requestName)))),
+    ),
+    ifSet('nodeSelector', nodeSelector),
   )
 
 /** An allocation is validated when it is set, and is immutable afterward. */
@@ -117,9 +120,9 @@ function validateReservedFor(
 }
 
 const network = all<NetworkDeviceData>(
-  at('interfaceName', atMostBytes(256)),
-  at('hardwareAddress', atMostBytes(128)),
-  at(
+  ifSet('interfaceName', atMostBytes(256)),
+  ifSet('hardwareAddress', atMostBytes(128)),
+  ifSet(
     'ips',
     distinct((address) => address, interfaceAddress),
   ),
@@ -133,11 +136,11 @@ const device = (results: readonly DeviceRequestAllocationResult[]): Check<Alloca
     ({ driver, pool, device, shareID }, path) => {
       const isThis = (other: DeviceRequestAllocationResult) =>
         other.driver === driver && other.pool === pool && other.device === device && other.shareID === shareID
-      const shown = { Driver: driver, Pool: pool, Device: device, ShareID: shareID ?? '' }
-      return results.some(isThis) ? NO_ERRORS : [invalid(path, shown, 'must be an allocated device in the claim')]
+      const badValue = { Driver: driver, Pool: pool, Device: device, ShareID: shareID ?? '' }
+      return results.some(isThis) ? NO_ERRORS : [invalid(path, badValue, 'must be an allocated device in the claim')]
     },
-    at('conditions', all(atMostItems(MAX_CONDITIONS), conditions)),
-    at('networkData', network),
+    ifSet('conditions', all(atMostItems(MAX_CONDITIONS), conditions)),
+    ifSet('networkData', network),
   )
 
 export const validateClaimStatus = (claim: ResourceClaim, old: ResourceClaim): readonly FieldError[] => [

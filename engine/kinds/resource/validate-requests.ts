@@ -18,7 +18,18 @@ import type {
   ExactDeviceRequest,
   OpaqueDeviceConfiguration,
 } from '../../api/types.generated.ts'
-import { all, at, type Check, each, itemsOf, join, like, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
+import {
+  all,
+  type Check,
+  each,
+  ifSet,
+  itemsOf,
+  join,
+  matchesFormat,
+  must,
+  NO_ERRORS,
+  oneOf,
+} from '../../api/validate/check.ts'
 import { duplicate, forbidden, invalid, required, tooLong } from '../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, labelValue, patternText, qualifiedName } from '../../api/validate/formats.ts'
 
@@ -48,7 +59,7 @@ export const driverName: Check<string> = (name, path) =>
 
 const conditions = distinct<string | null>(
   (name) => name,
-  (name, path) => like(qualifiedName)(name ?? '', path),
+  (name, path) => matchesFormat(qualifiedName)(name ?? '', path),
 )
 
 /** `bindingConditions` and `bindingFailureConditions` must be set together. */
@@ -118,12 +129,13 @@ export const selector: Check<DeviceSelector | null> = (item, path) => {
 }
 
 const opaque: Check<OpaqueDeviceConfiguration> = ({ driver = '', parameters }, path) => {
-  const at = `${path}.parameters`
-  if (parameters === undefined || parameters === null) return [...driverName(driver, `${path}.driver`), required(at)]
+  const childPath = `${path}.parameters`
+  if (parameters === undefined || parameters === null)
+    return [...driverName(driver, `${path}.driver`), required(childPath)]
   const isObject = typeof parameters === 'object' && !Array.isArray(parameters)
   return [
     ...driverName(driver, `${path}.driver`),
-    ...(isObject ? NO_ERRORS : [invalid(at, '<value omitted>', 'must be a valid JSON object')]),
+    ...(isObject ? NO_ERRORS : [invalid(childPath, '<value omitted>', 'must be a valid JSON object')]),
   ]
 }
 
@@ -133,16 +145,17 @@ export const configMap: Check<DeviceClassConfiguration | null> = (item, path) =>
 export const EFFECTS = ['NoExecute', 'NoSchedule', 'None']
 
 const toleration: Check<DeviceToleration> = ({ key, operator = '', value = '', effect }, path) => [
-  ...(key ? like(qualifiedName)(key, `${path}.key`) : NO_ERRORS),
+  ...(key ? matchesFormat(qualifiedName)(key, `${path}.key`) : NO_ERRORS),
   ...oneOf('Equal', 'Exists')(operator, `${path}.operator`),
-  ...(operator === 'Equal' ? like(labelValue)(value, `${path}.value`) : NO_ERRORS),
+  ...(operator === 'Equal' ? matchesFormat(labelValue)(value, `${path}.value`) : NO_ERRORS),
   ...(operator === 'Exists' && value !== ''
     ? [invalid(`${path}.value`, value, 'must be empty for operator `Exists`')]
     : NO_ERRORS),
   ...(effect ? oneOf(...EFFECTS)(effect, `${path}.effect`) : NO_ERRORS),
 ]
 
-const className: Check<string> = (name, path) => (name === '' ? [required(path)] : like(dnsSubdomain)(name, path))
+const className: Check<string> = (name, path) =>
+  name === '' ? [required(path)] : matchesFormat(dnsSubdomain)(name, path)
 
 const amount: Check<Pick<ExactDeviceRequest, 'allocationMode' | 'count'>> = ({ allocationMode, count = 0 }, path) => {
   if (allocationMode === 'ExactCount') return positive(count, `${path}.count`)
@@ -154,12 +167,12 @@ const amount: Check<Pick<ExactDeviceRequest, 'allocationMode' | 'count'>> = ({ a
 
 const requestDetails: Check<ExactDeviceRequest | DeviceSubRequest> = all<ExactDeviceRequest | DeviceSubRequest>(
   ({ deviceClassName = '' }, path) => className(deviceClassName, `${path}.deviceClassName`),
-  at('selectors', each(selector)),
+  ifSet('selectors', each(selector)),
   amount,
-  at('tolerations', each(toleration)),
+  ifSet('tolerations', each(toleration)),
 )
 
-const label = like(dnsLabel)
+const label = matchesFormat(dnsLabel)
 
 const subrequest: Check<DeviceSubRequest> = (item, path) => [
   ...label(item.name ?? '', `${path}.name`),
@@ -205,17 +218,17 @@ const identity = (name: string): string => name
 export const deviceClaim: Check<DeviceClaim> = (claim, path) => {
   const requests = itemsOf(claim.requests)
   const requestNames = distinct(identity, requestOf(namesIn(requests)))
-  const constraint: Check<DeviceConstraint> = (item, at) => {
+  const constraint: Check<DeviceConstraint> = (item, childPath) => {
     const { matchAttribute: match, distinctAttribute: differ } = item
     return [
-      ...requestNames(itemsOf(item.requests), `${at}.requests`),
-      ...(match === undefined ? NO_ERRORS : fullAttributeName(match, `${at}.matchAttribute`)),
-      ...(differ === undefined ? NO_ERRORS : fullAttributeName(differ, `${at}.distinctAttribute`)),
-      ...(match === undefined && differ === undefined ? [required(at, ONE_ATTRIBUTE)] : NO_ERRORS),
+      ...requestNames(itemsOf(item.requests), `${childPath}.requests`),
+      ...(match === undefined ? NO_ERRORS : fullAttributeName(match, `${childPath}.matchAttribute`)),
+      ...(differ === undefined ? NO_ERRORS : fullAttributeName(differ, `${childPath}.distinctAttribute`)),
+      ...(match === undefined && differ === undefined ? [required(childPath, ONE_ATTRIBUTE)] : NO_ERRORS),
     ]
   }
-  const config: Check<DeviceClaimConfiguration> = (item, at) =>
-    join(requestNames(itemsOf(item.requests), `${at}.requests`), configMap(item, at))
+  const config: Check<DeviceClaimConfiguration> = (item, childPath) =>
+    join(requestNames(itemsOf(item.requests), `${childPath}.requests`), configMap(item, childPath))
   return [
     ...distinct<DeviceRequest>(({ name = '' }) => name, request)(requests, `${path}.requests`),
     ...each(constraint)(itemsOf(claim.constraints), `${path}.constraints`),

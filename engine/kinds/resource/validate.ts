@@ -8,7 +8,7 @@
 import type { FieldError } from '../../api/field-error.ts'
 import type { KindContext } from '../../api/kind.ts'
 import type { DeviceClaim, DeviceClass, ResourceClaim, ResourceClaimTemplate } from '../../api/types.generated.ts'
-import { at, type Check, each, itemsOf, must, NO_ERRORS } from '../../api/validate/check.ts'
+import { type Check, each, ifSet, itemsOf, must, NO_ERRORS } from '../../api/validate/check.ts'
 import { forbidden } from '../../api/validate/field-errors.ts'
 import { qualifiedName } from '../../api/validate/formats.ts'
 import { validateImmutableField } from '../../api/validate/immutable.ts'
@@ -92,8 +92,8 @@ const extendedName: Check<string> = must(
 )
 
 export const validateClass = ({ spec }: DeviceClass): readonly FieldError[] => [
-  ...at<typeof spec, 'selectors'>('selectors', each(selector))(spec, 'spec'),
-  ...at<typeof spec, 'config'>('config', each(configMap))(spec, 'spec'),
+  ...ifSet<typeof spec, 'selectors'>('selectors', each(selector))(spec, 'spec'),
+  ...ifSet<typeof spec, 'config'>('config', each(configMap))(spec, 'spec'),
   ...(spec.extendedResourceName === undefined
     ? NO_ERRORS
     : extendedName(spec.extendedResourceName, 'spec.extendedResourceName')),

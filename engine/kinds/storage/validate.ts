@@ -23,13 +23,13 @@ import type {
 } from '../../api/types.generated.ts'
 import {
   all,
-  at,
   atMostBytes,
   between,
   type Check,
   each,
+  ifSet,
   itemsOf,
-  like,
+  matchesFormat,
   must,
   NO_ERRORS,
   notNegative,
@@ -48,7 +48,7 @@ import { parameters, provisioner, totalSize } from './storageclass/validate.ts'
 
 const TEN_MINUTES = 600
 
-const tokenRequest = at<StorageV1TokenRequest, 'expirationSeconds'>(
+const tokenRequest = ifSet<StorageV1TokenRequest, 'expirationSeconds'>(
   'expirationSeconds',
   all(
     must((value) => value >= TEN_MINUTES, 'may not specify a duration less than 10 minutes'),
@@ -84,13 +84,13 @@ const tokenInSecrets: Check<CSIDriverSpec> = (
     : NO_ERRORS
 
 const driverSpec = all<CSIDriverSpec>(
-  at('fsGroupPolicy', oneOf('File', 'None', 'ReadWriteOnceWithFSType')),
-  at('tokenRequests', tokenRequests),
-  at(
+  ifSet('fsGroupPolicy', oneOf('File', 'None', 'ReadWriteOnceWithFSType')),
+  ifSet('tokenRequests', tokenRequests),
+  ifSet(
     'volumeLifecycleModes',
     each((mode, path) => oneOf('Persistent', 'Ephemeral')(mode, path.replace(/\[\d+\]$/, ''))),
   ),
-  at(
+  ifSet(
     'nodeAllocatableUpdatePeriodSeconds',
     must((value) => value >= 10, 'must be greater than or equal to 10 seconds'),
   ),
@@ -117,7 +117,7 @@ const topologyKeys: Check<CSINodeDriver> = ({ topologyKeys: keys }, path) => [
   ...itemsOf(keys).flatMap((key, index) => [
     ...(key === '' ? [required(path)] : NO_ERRORS),
     ...(keys!.indexOf(key) < index ? [duplicate(path, key)] : NO_ERRORS),
-    ...like(qualifiedName)(key, path),
+    ...matchesFormat(qualifiedName)(key, path),
   ]),
 ]
 
@@ -127,7 +127,7 @@ const nodeDriver = all<CSINodeDriver>(
     'nodeID',
     must((name) => byteLength(name) <= 256, 'must be 256 characters or less'),
   ),
-  at('allocatable', at('count', notNegative)),
+  ifSet('allocatable', ifSet('count', notNegative)),
   topologyKeys,
 )
 
@@ -157,9 +157,9 @@ export function validateNodeDriversUpdate(node: CSINode, old: CSINode): readonly
 const amount = must<string>((text) => !isNegativeAmount(text), 'must be greater than or equal to 0')
 
 const capacity = all<CSIStorageCapacity>(
-  at('nodeTopology', labelSelector),
-  (object, path) => like(dnsSubdomain)(object.storageClassName ?? '', `${path}storageClassName`),
-  at('capacity', amount),
+  ifSet('nodeTopology', labelSelector),
+  (object, path) => matchesFormat(dnsSubdomain)(object.storageClassName ?? '', `${path}storageClassName`),
+  ifSet('capacity', amount),
 )
 
 export const validateCapacity = (object: CSIStorageCapacity): readonly FieldError[] => capacity(object, '')
@@ -187,8 +187,8 @@ const source: Check<VolumeAttachmentSource> = ({ persistentVolumeName: name, inl
 const attachment = all<VolumeAttachmentSpec>(
   ({ attacher = '' }, path) => driverName(attacher, `${path}.attacher`),
   (spec, path) => source(spec.source ?? {}, `${path}.source`),
-  ({ nodeName = '' }, path) => like(dnsSubdomain)(nodeName, `${path}.nodeName`),
-  at('source', at('persistentVolumeName', like(dnsSubdomain))),
+  ({ nodeName = '' }, path) => matchesFormat(dnsSubdomain)(nodeName, `${path}.nodeName`),
+  ifSet('source', ifSet('persistentVolumeName', matchesFormat(dnsSubdomain))),
 )
 
 export const validateAttachment = ({ spec }: VolumeAttachment): readonly FieldError[] =>
@@ -197,14 +197,14 @@ export const validateAttachment = ({ spec }: VolumeAttachment): readonly FieldEr
 const MAX_MESSAGE_BYTES = 1024
 
 const volumeError = all<VolumeError>(
-  at('message', atMostBytes(MAX_MESSAGE_BYTES)),
-  at('errorCode', between(0, 2 ** 31 - 1)),
+  ifSet('message', atMostBytes(MAX_MESSAGE_BYTES)),
+  ifSet('errorCode', between(0, 2 ** 31 - 1)),
 )
 
 const attachmentStatus = all<VolumeAttachmentStatus>(
-  at('attachmentMetadata', totalSize),
-  at('attachError', volumeError),
-  at('detachError', volumeError),
+  ifSet('attachmentMetadata', totalSize),
+  ifSet('attachError', volumeError),
+  ifSet('detachError', volumeError),
 )
 
 export function validateAttachmentUpdate(object: VolumeAttachment, old: VolumeAttachment, subresource: string) {

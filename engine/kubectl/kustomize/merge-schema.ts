@@ -28,8 +28,8 @@ const elementTypeOf = (is: FieldType): TypeName | undefined => {
   return 'list' in is ? elementTypeOf(is.list) : 'map' in is ? elementTypeOf(is.map) : undefined
 }
 
-const mergedField = ({ is, patch, patchKey }: Field): MergedField => {
-  const type = elementTypeOf(is)
+const mergedField = ({ fieldType, patch, patchKey }: Field): MergedField => {
+  const type = elementTypeOf(fieldType)
   return {
     merges: patch?.startsWith('merge') ?? false,
     key: patchKey,

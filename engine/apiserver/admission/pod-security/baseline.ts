@@ -116,8 +116,8 @@ function probeHostsOf({ livenessProbe, readinessProbe, startupProbe, lifecycle }
 export const hostProbes: Check = (pod) =>
   violation('probe or lifecycle host', describeUse(pod, 'probe or lifecycle host', probeHostsOf))
 
-const containersMustNotSet = (offenders: readonly string[], what: string): string =>
-  offenders.length === 0 ? '' : `${named('container', offenders)} must not set securityContext.${what}`
+const containersMustNotSet = (offenders: readonly string[], description: string): string =>
+  offenders.length === 0 ? '' : `${named('container', offenders)} must not set securityContext.${description}`
 
 export const privileged: Check = (pod) =>
   violation(

@@ -73,9 +73,9 @@ const validatePodController: Stage = (ctx) => {
 const LEVELS = ['privileged', 'baseline', 'restricted']
 
 /** Whether existing Pods might violate the new policy. */
-const isStricter = (now: Policy, before: Policy): boolean =>
-  now.level !== 'privileged' &&
-  (now.version !== before.version || LEVELS.indexOf(now.level) > LEVELS.indexOf(before.level))
+const isStricter = (after: Policy, before: Policy): boolean =>
+  after.level !== 'privileged' &&
+  (after.version !== before.version || LEVELS.indexOf(after.level) > LEVELS.indexOf(before.level))
 
 const andOthers = (count: number): string =>
   count === 0 ? '' : ` (and ${count} other ${count === 1 ? 'pod' : 'pods'})`
@@ -114,4 +114,5 @@ const BY_RESOURCE: Readonly<Record<string, Stage>> = {
   'cronjobs.batch': validatePodController,
 }
 
-export const validatePodSecurity: Stage = (ctx, server, at) => BY_RESOURCE[ctx.resource.name]?.(ctx, server, at) ?? ctx
+export const validatePodSecurity: Stage = (ctx, server, env) =>
+  BY_RESOURCE[ctx.resource.name]?.(ctx, server, env) ?? ctx

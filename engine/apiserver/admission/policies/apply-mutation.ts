@@ -35,7 +35,8 @@ const lastSegment = (path: string): string => path.slice(path.lastIndexOf('/') +
 
 /** The error message of upstream's JSON patch library. */
 function patchErrorOf({ op = '', path = '', from = '' }: Operation): string {
-  const missing = (what: string) => `Unable to remove nonexistent key: ${lastSegment(what)}: missing value`
+  const missing = (description: string) =>
+    `Unable to remove nonexistent key: ${lastSegment(description)}: missing value`
   if (op === 'remove') return `error in remove for path: '${path}': ${missing(path)}`
   if (op === 'move') return `error in move for path: '${lastSegment(from)}': ${missing(from)}`
   if (op === 'add' && /^\d+$/.test(lastSegment(path)))

@@ -29,9 +29,9 @@ interface ConversionError {
   readonly notConverted: string
 }
 
-const notConverted = (object: JsonMap, what: string): ConversionError => {
+const notConverted = (object: JsonMap, description: string): ConversionError => {
   const { apiVersion, kind } = object
-  return { notConverted: `conversion webhook for ${apiVersion}, Kind=${kind} ${what}` }
+  return { notConverted: `conversion webhook for ${apiVersion}, Kind=${kind} ${description}` }
 }
 
 interface ConversionResponse {
@@ -66,8 +66,8 @@ function validateConvertedObject(
   if (after.kind !== before.kind) return `${at} kind (expected ${before.kind}, received ${after.kind})`
   const changed = IDENTITY.find((field) => (before.metadata[field] ?? '') !== (after.metadata?.[field] ?? ''))
   if (!changed) return undefined
-  const [was, is] = [before, after].map((object) => object.metadata?.[changed] ?? '')
-  return `returned invalid object: must have the same ${NAMES[changed]}: ${was} != ${is}`
+  const [original, converted] = [before, after].map((object) => object.metadata?.[changed] ?? '')
+  return `returned invalid object: must have the same ${NAMES[changed]}: ${original} != ${converted}`
 }
 
 /** The webhook may change only labels and annotations in metadata. */
@@ -131,7 +131,7 @@ interface Conversion {
   readonly isBatch: boolean
 }
 
-/** Runs `work` with a converter that asks the webhook once for each object. */
+/** Runs `work` with a converter that calls the webhook once for each object. */
 function withConverter<Result>(
   { definition, store, isBatch }: Conversion,
   at: ServerContext,

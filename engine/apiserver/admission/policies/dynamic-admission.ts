@@ -24,18 +24,18 @@ interface Mutator {
   readonly mutate: (ctx: RequestContext) => RequestContext | Status
 }
 
-const mutatingWebhooksFor = (ctx: RequestContext, at: ServerContext): readonly Mutator[] =>
+const mutatingWebhooksFor = (ctx: RequestContext, env: ServerContext): readonly Mutator[] =>
   webhooksIn(ctx.store, 'mutating').map((webhook) => ({
     reinvocation: webhook.reinvocationPolicy === 'IfNeeded' ? 'ifChangedLater' : undefined,
-    mutate: (input) => runWebhook(input, webhook, true, at),
+    mutate: (input) => runWebhook(input, webhook, true, env),
   }))
 
-function mutatorsFor(ctx: RequestContext, at: ServerContext): readonly Mutator[] {
+function mutatorsFor(ctx: RequestContext, env: ServerContext): readonly Mutator[] {
   const policies = boundPolicies(admissionAttributesOf(ctx), 'mutating').map((bound) => ({
     reinvocation: bound.policy.spec.reinvocationPolicy === 'IfNeeded' ? ('always' as const) : undefined,
     mutate: (input: RequestContext) => runMutatingPolicy(input, bound),
   }))
-  return [...policies, ...mutatingWebhooksFor(ctx, at)]
+  return [...policies, ...mutatingWebhooksFor(ctx, env)]
 }
 
 interface PassResult {
@@ -58,23 +58,23 @@ function runPass(initial: RequestContext, mutators: readonly Mutator[]): PassRes
 }
 
 /** Mutating webhooks can still deny a request that has no object to change. */
-function admitUnchanged(ctx: RequestContext, at: ServerContext): RequestContext | Status {
-  const pass = runPass(ctx, mutatingWebhooksFor(ctx, at))
+function admitUnchanged(ctx: RequestContext, env: ServerContext): RequestContext | Status {
+  const pass = runPass(ctx, mutatingWebhooksFor(ctx, env))
   if (isStatus(pass)) return pass
-  return pass.ctx.rejection ? pass.ctx : runValidatingAdmission(pass.ctx, at)
+  return pass.ctx.rejection ? pass.ctx : runValidatingAdmission(pass.ctx, env)
 }
 
 /** The mutating phase; policies do not mutate Scale objects. `reinvokeBuiltIn` reinvokes the built-in mutating plugins. */
 export function runMutatingAdmission(
   ctx: RequestContext,
   reinvokeBuiltIn: (ctx: RequestContext) => RequestContext | Status,
-  at: ServerContext,
+  env: ServerContext,
 ) {
-  if (skipsMutation(ctx)) return admitUnchanged(ctx, at)
-  const mutators = ctx.request.subresource === 'scale' ? mutatingWebhooksFor(ctx, at) : mutatorsFor(ctx, at)
+  if (skipsMutation(ctx)) return admitUnchanged(ctx, env)
+  const mutators = ctx.request.subresource === 'scale' ? mutatingWebhooksFor(ctx, env) : mutatorsFor(ctx, env)
   const first = runPass(ctx, mutators)
-  if (isStatus(first) || first.ctx.rejection) return isStatus(first) ? first : first.ctx
-  if (first.ctx.object === ctx.object) return first.ctx
+  if (isStatus(first)) return first
+  if (first.ctx.rejection || first.ctx.object === ctx.object) return first.ctx
   const reinvokedCtx = reinvokeBuiltIn(first.ctx)
   if (isStatus(reinvokedCtx)) return reinvokedCtx
   const reinvoked = mutators.filter(
@@ -87,28 +87,28 @@ export function runMutatingAdmission(
 }
 
 /** The validating phase. */
-export function runValidatingAdmission(ctx: RequestContext, at: ServerContext): RequestContext | Status {
+export function runValidatingAdmission(ctx: RequestContext, env: ServerContext): RequestContext | Status {
   const validated = runValidatingPolicies(ctx, admissionAttributesOf(ctx))
   if (isStatus(validated)) return validated
-  return validated.rejection ? validated : runValidatingWebhooks(validated, at)
+  return validated.rejection ? validated : runValidatingWebhooks(validated, env)
 }
 
 /** Validating webhooks run in parallel. The request waits for the slowest and reports the first error to arrive. */
-function runValidatingWebhooks(ctx: RequestContext, at: ServerContext): RequestContext | Status {
+function runValidatingWebhooks(ctx: RequestContext, env: ServerContext): RequestContext | Status {
   const errors: { readonly status: Status; readonly elapsed: Millis }[] = []
-  const startedAt = at.timer?.elapsed ?? 0
+  const startedAt = env.timer?.elapsed ?? 0
   let [current, endedAt] = [ctx, startedAt]
   for (const webhook of webhooksIn(ctx.store, 'validating')) {
-    const timer = at.timer && { ...at.timer }
-    const next = runWebhook(current, webhook, false, timer ? { ...at, timer } : at)
+    const timer = env.timer && { ...env.timer }
+    const next = runWebhook(current, webhook, false, timer ? { ...env, timer } : env)
     const elapsed = timer?.elapsed ?? 0
     const status = isStatus(next) ? next : next.rejection
     if (status) errors.push({ status, elapsed })
     if (!isStatus(next)) current = status ? { ...next, rejection: undefined } : next
     endedAt = Math.max(endedAt, elapsed)
   }
-  spendTime(at.timer, endedAt - startedAt)
-  const rejection = deadlineError(at.timer) ?? errors.toSorted((a, b) => a.elapsed - b.elapsed)[0]?.status
+  spendTime(env.timer, endedAt - startedAt)
+  const rejection = deadlineError(env.timer) ?? errors.toSorted((a, b) => a.elapsed - b.elapsed)[0]?.status
   return rejection ? { ...current, rejection } : current
 }
 

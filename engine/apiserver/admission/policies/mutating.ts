@@ -59,8 +59,8 @@ function applyMutationResult(attrs: AdmissionAttributes, patchType: string, resu
 }
 
 function runMutation(attrs: AdmissionAttributes, invocation: PolicyInvocation, index: number): RequestContext | Status {
-  const { policy, activation: names, budget } = invocation
-  const result = evaluateExpression(compiledPolicyOf(policy).mutations[index]!, names, budget)
+  const { policy, activation, budget } = invocation
+  const result = evaluateExpression(compiledPolicyOf(policy).mutations[index]!, activation, budget)
   const output = isErrorValue(result)
     ? result.errorMessage
     : applyMutationResult(attrs, policy.spec.mutations![index]!.patchType, result)

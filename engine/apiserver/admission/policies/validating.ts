@@ -33,8 +33,8 @@ interface PolicyViolation extends BoundPolicy {
 const MAX_MESSAGE_LENGTH = 5 * 1024
 
 /** Evaluates a messageExpression. Multi-line and overlong results are ignored. */
-function evaluateMessage(expression: Expression, { activation: names, budget }: PolicyInvocation): string {
-  const text = expression.program ? evaluateExpression(expression, names, budget) : undefined
+function evaluateMessage(expression: Expression, { activation, budget }: PolicyInvocation): string {
+  const text = expression.program ? evaluateExpression(expression, activation, budget) : undefined
   if (typeof text !== 'string' || text.includes('\n') || text.length > MAX_MESSAGE_LENGTH) return ''
   return text.trim()
 }
@@ -59,11 +59,11 @@ function violationsOf(
 
 /** As upstream, every messageExpression is evaluated, with the budget that the validations leave. */
 function evaluateInvocation(invocation: PolicyInvocation): readonly PolicyViolation[] {
-  const { policy, activation: names, budget } = invocation
+  const { policy, activation, budget } = invocation
   const { conditions, validations } = compiledPolicyOf(policy)
-  const matches = evaluateMatchConditions(conditions, names)
+  const matches = evaluateMatchConditions(conditions, activation)
   if (matches !== true) return matches === false ? [] : errorViolations(invocation, matches)
-  const results = validations.map((validation) => evaluateExpression(validation, names, budget))
+  const results = validations.map((validation) => evaluateExpression(validation, activation, budget))
   if (isExhausted(budget)) return errorViolations(invocation, BUDGET_ERROR)
   const messages = validations.map(({ message }) => evaluateMessage(message, invocation))
   return results.flatMap((result, index) =>

@@ -23,7 +23,7 @@ export interface AdmissionResponse {
 /** A call error or invalid response, which is subject to failurePolicy. */
 export interface CallError {
   readonly callError: string
-  /** What the client is told if failurePolicy ignores the error. */
+  /** The warning for the client if failurePolicy ignores the error. */
   readonly warning?: string
 }
 
@@ -144,6 +144,6 @@ export function decodePatch(patch: string): readonly Operation[] | CallError {
 export function deniedStatus(name: string, { status }: AdmissionResponse): Status {
   const { message, reason = '', code = 0, details } = status ?? {}
   const explanation = message || reason
-  const how = explanation ? `denied the request: ${explanation}` : 'denied the request without explanation'
-  return failure(code >= 400 && code <= 999 ? code : 400, reason, `admission webhook "${name}" ${how}`, details)
+  const detail = explanation ? `denied the request: ${explanation}` : 'denied the request without explanation'
+  return failure(code >= 400 && code <= 999 ? code : 400, reason, `admission webhook "${name}" ${detail}`, details)
 }

@@ -108,23 +108,23 @@ function resolutionError({ metadata, spec = {} }: Service, port: number): string
   return `no service port ${port} found for service ${JSON.stringify(metadata.name)}`
 }
 
-const callHost = (call: WebhookCall, address: string, at: ServerContext): WebhookResult =>
-  (at.call?.('webhook', call) as WebhookResult | undefined) ?? { problem: dialErrorFor(address), isNotCalled: true }
+const callHost = (call: WebhookCall, address: string, env: ServerContext): WebhookResult =>
+  (env.call?.('webhook', call) as WebhookResult | undefined) ?? { problem: dialErrorFor(address), isNotCalled: true }
 
 function callService(
   { service: reference }: WebhookClientConfig,
   call: WebhookCall,
   store: Store,
-  at: ServerContext,
+  env: ServerContext,
 ): WebhookResult {
   const { namespace, name, port = 443 } = reference!
   const service = getObject(store, 'services', `${namespace}/${name}`) as Service | undefined
   if (!service) return { problem: `service ${JSON.stringify(name)} not found` }
   const { type, externalName = '' } = service.spec ?? {}
-  if (type === 'ExternalName') return callHost({ ...call, externalName }, `https://${externalName}:${port}`, at)
+  if (type === 'ExternalName') return callHost({ ...call, externalName }, `https://${externalName}:${port}`, env)
   const problem = resolutionError(service, port)
   if (problem) return { problem }
-  const result = at.call?.('webhook', { ...call, service }) as WebhookResult | undefined
+  const result = env.call?.('webhook', { ...call, service }) as WebhookResult | undefined
   return result ?? { problem: `dial tcp ${service.spec?.clusterIP}:${port}: connect: connection refused` }
 }
 
@@ -140,19 +140,19 @@ function checkTlsAndTimeout(
 }
 
 /** Calls a webhook and adds the time that the call takes to the request's timer. */
-export function postToWebhook(webhook: WebhookTarget, review: Review, store: Store, at: ServerContext): WebhookResult {
+export function postToWebhook(webhook: WebhookTarget, review: Review, store: Store, env: ServerContext): WebhookResult {
   const { clientConfig, timeoutSeconds = 10 } = webhook
   const url = `${urlOf(clientConfig)}?timeout=${timeoutSeconds}s`
-  const remaining = at.timer ? (at.timer.deadline - at.timer.elapsed) / seconds(1) : timeoutSeconds
+  const remaining = env.timer ? (env.timer.deadline - env.timer.elapsed) / seconds(1) : timeoutSeconds
   const call: WebhookCall = {
     ...review,
     url,
     timeoutSeconds: Math.min(timeoutSeconds, remaining),
     caBundle: clientConfig.caBundle,
   }
-  const raw = clientConfig.service ? callService(clientConfig, call, store, at) : callHost(call, url, at)
+  const raw = clientConfig.service ? callService(clientConfig, call, store, env) : callHost(call, url, env)
   const result = checkTlsAndTimeout(raw, webhook)
-  spendTime(at.timer, result.after ?? 0)
+  spendTime(env.timer, result.after ?? 0)
   return 'problem' in result && !result.isMisconfigured
     ? { ...result, problem: `Post "${url}": ${result.problem}` }
     : result
@@ -173,17 +173,17 @@ function skippedWarning({ name, clientConfig }: Webhook, { problem, uid }: Webho
 
 function sendReview(
   { webhook, attributes: attrs, version, mayPatch }: WebhookInvocation,
-  at: ServerContext,
+  env: ServerContext,
 ): AdmissionResponse | CallError {
   const { store, key, resource, request } = attrs.ctx
   const uid = randomUid(
-    at.draw,
+    env.draw,
     'review',
     webhook.name,
     resource.name,
     key ?? request.name ?? '',
     store.revision,
-    at.now,
+    env.now,
   )
   const review = {
     kind: 'AdmissionReview',
@@ -194,7 +194,7 @@ function sendReview(
   // As upstream, a webhook is called again if the stored object has changed in the meantime.
   const stored = attrs.ctx.old?.metadata.resourceVersion ?? ''
   const callKey = [phase, webhook.name, resource.name, key, attrs.subresource, stored].join(' ')
-  const posted = postToWebhook(webhook, { phase, key: callKey, uid, body: stringifyJson(review) }, store, at)
+  const posted = postToWebhook(webhook, { phase, key: callKey, uid, body: stringifyJson(review) }, store, env)
   if (!('problem' in posted))
     return decodeResponse(posted, { apiVersion: review.apiVersion, uid: posted.uid ?? uid, mayPatch })
   if (posted.isMisconfigured) return { callError: `could not get REST client: ${posted.problem}` }
@@ -239,13 +239,13 @@ export function runWebhook(
   ctx: RequestContext,
   webhook: Webhook,
   mayPatch: boolean,
-  at: ServerContext,
+  env: ServerContext,
 ): RequestContext | Status {
   const attrs = admissionAttributesOf(ctx)
   const version = versionFor(webhook, attrs)
   if (!version || isStatus(version)) return version ?? ctx
-  const admissionResponse = sendReview({ webhook, attributes: attrs, version, mayPatch }, at)
-  const timedOut = deadlineError(at.timer)
+  const admissionResponse = sendReview({ webhook, attributes: attrs, version, mayPatch }, env)
+  const timedOut = deadlineError(env.timer)
   if (timedOut) return timedOut
   const after = isCallError(admissionResponse)
     ? admissionResponse

@@ -25,12 +25,12 @@ export interface Position {
 }
 
 const granular = (shape: Shape | undefined): Shape | undefined =>
-  shape?.is === 'leaf' && shape.inside ? shape.inside() : shape
+  shape?.kind === 'leaf' && shape.elementShape ? shape.elementShape() : shape
 
 function fieldPosition(at: Position, key: string): Position {
   const shape = granular(at.shape)
   const step = /^[\w-]+$/.test(key) ? `${at.path && '.'}${key}` : `[${key}]`
-  const inner = shape?.is === 'struct' ? fieldOf(shape, key) : shape?.is === 'map' ? shape.item : undefined
+  const inner = shape?.kind === 'struct' ? fieldOf(shape, key) : shape?.kind === 'map' ? shape.item : undefined
   return { ...at, path: at.path + step, shape: inner }
 }
 
@@ -39,7 +39,7 @@ function itemPosition(at: Position, label: string | number): Position {
   return {
     ...at,
     path: `${at.path}[${label}]`,
-    shape: shape?.is === 'leaf' ? shape.inside?.() : shape?.is === 'struct' ? undefined : shape?.item,
+    shape: shape?.kind === 'leaf' ? shape.elementShape?.() : shape?.kind === 'struct' ? undefined : shape?.item,
   }
 }
 
@@ -47,7 +47,7 @@ const USUAL_KEYS = [['name'], ['metadata', 'name'], ['host'], ['path'], ['key']]
 
 /** A port is identified by its number, and by its protocol unless that is the default. */
 function mergeKeyOf(shape: Shape | undefined, item: JsonValue): string | undefined {
-  if (shape?.is !== 'keyed') return undefined
+  if (shape?.kind !== 'keyed') return undefined
   const keys = shape.keys.filter((key) => jsonAtPath(item, key) !== own(shape.defaults, key))
   return keys.map((key) => scalarText(jsonAtPath(item, key)) ?? '').join('/')
 }
@@ -79,7 +79,7 @@ function compareByKey(
     differencesOf(old!.get(key), next!.get(key), itemPosition(at, key)),
   )
   const [oldOrder, newOrder] = keys.map((ofList) => ofList.filter((key) => old!.has(key) && next!.has(key)))
-  const isReordered = !jsonEquals(oldOrder, newOrder) && at.isOrdered(at.path, at.shape?.is === 'keyed')
+  const isReordered = !jsonEquals(oldOrder, newOrder) && at.isOrdered(at.path, at.shape?.kind === 'keyed')
   return isReordered ? [...items, { path: at.path, before: oldOrder, after: newOrder, isOrder: true }] : items
 }
 
@@ -116,7 +116,7 @@ function unmatchedPositions(before: readonly string[], after: readonly string[])
 function compareLists(before: List, after: List, at: Position): readonly Difference[] {
   const keys = keysOf(at.shape, [before, after])
   if (keys) return compareByKey(before, after, keys, at)
-  const isOrdered = at.isOrdered(at.path, at.shape?.is === 'set')
+  const isOrdered = at.isOrdered(at.path, at.shape?.kind === 'set')
   const [old, next] = [before, after].map((list) => list.map((item) => canonicalText(item, isOrdered)))
   return (isOrdered ? changedPositions : unmatchedPositions)(old!, next!).flatMap(([from, to]) =>
     differencesOf(before[from ?? -1], after[to ?? -1], itemPosition(at, (to ?? from)!)),
@@ -128,7 +128,7 @@ function isSameQuantity(
   after: JsonValue | undefined,
   { shape, path }: Position,
 ): boolean {
-  const isQuantity = (shape?.is === 'leaf' && shape.of === 'quantity') || /\.(?:requests|limits)\.[\w-]+$/.test(path)
+  const isQuantity = (shape?.kind === 'leaf' && shape.of === 'quantity') || /\.(?:requests|limits)\.[\w-]+$/.test(path)
   const [one, other] = [before, after].map((value) => (isQuantity ? parseQuantity(scalarText(value) ?? '') : undefined))
   return one !== undefined && other !== undefined && compareQuantities(one, other) === 0
 }

@@ -35,7 +35,7 @@ function ofApiType(type: FieldType): Expected {
   if ('map' in type) return { ...ANYTHING, types: ['object'], below: () => ofApiType(type.map) }
   const { fields } = typeOf(type.type)
   const names = Object.keys(fields)
-  const below = (key: string) => (own(fields, key) ? ofApiType(fields[key]!.is) : undefined)
+  const below = (key: string) => (own(fields, key) ? ofApiType(fields[key]!.fieldType) : undefined)
   return {
     types: ['object'],
     allowed: [],

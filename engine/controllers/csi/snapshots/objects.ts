@@ -1,5 +1,5 @@
 /**
- * The objects of snapshots, as far as they are read here: custom resources, whose definitions lie in
+ * The fields of the volume snapshot resources that the controllers read. Their CustomResourceDefinitions are in
  * engine/cluster/presets/manifests/volume-snapshots.
  *
  * Upstream: github.com/kubernetes-csi/external-snapshotter, client/apis/volumesnapshot/v1

@@ -107,7 +107,7 @@ const OF_MAP = "if parent array's x-kubernetes-list-type is map"
 
 function validateListMapKeys(schema: JSONSchemaProps, items: JSONSchemaProps, path: string): readonly FieldError[] {
   const keys = schema['x-kubernetes-list-map-keys'] ?? []
-  const at = `${path}.x-kubernetes-list-map-keys`
+  const childPath = `${path}.x-kubernetes-list-map-keys`
   const declared = items.properties ?? {}
   return keys.flatMap((key, index) => {
     const isScalar = !['array', 'object'].includes(own(declared, key)?.type ?? '')
@@ -115,8 +115,10 @@ function validateListMapKeys(schema: JSONSchemaProps, items: JSONSchemaProps, pa
       ...(isScalar
         ? NO_ERRORS
         : [invalid(`${path}.items.properties[${key}].type`, items.type, `must be a scalar type ${OF_MAP}`)]),
-      ...(hasOwn(declared, key) ? NO_ERRORS : [invalid(at, keys, 'entries must all be names of item properties')]),
-      ...(keys.indexOf(key) < index ? [invalid(at, keys, 'must not contain duplicate entries')] : NO_ERRORS),
+      ...(hasOwn(declared, key)
+        ? NO_ERRORS
+        : [invalid(childPath, keys, 'entries must all be names of item properties')]),
+      ...(keys.indexOf(key) < index ? [invalid(childPath, keys, 'must not contain duplicate entries')] : NO_ERRORS),
     ]
   })
 }
@@ -155,14 +157,14 @@ function validateItemIdentity(schema: JSONSchemaProps, path: string): readonly F
       ? [forbidden(`${path}.items.nullable`, `cannot be nullable when x-kubernetes-list-type is ${type}`)]
       : NO_ERRORS),
     ...declared.flatMap((key) => {
-      const at = `${path}.items.properties[${key}]`
+      const childPath = `${path}.items.properties[${key}]`
       const property = items.properties![key]!
       const isOptional = !items.required?.includes(key) && property.default === undefined
       return [
         ...(isOptional
-          ? [required(`${at}.default`, `${IS_KEY} must have a default or be a required property`)]
+          ? [required(`${childPath}.default`, `${IS_KEY} must have a default or be a required property`)]
           : NO_ERRORS),
-        ...(property.nullable ? [forbidden(`${at}.nullable`, `${IS_KEY} cannot be nullable`)] : NO_ERRORS),
+        ...(property.nullable ? [forbidden(`${childPath}.nullable`, `${IS_KEY} cannot be nullable`)] : NO_ERRORS),
       ]
     }),
   ]
@@ -170,16 +172,16 @@ function validateItemIdentity(schema: JSONSchemaProps, path: string): readonly F
 
 function validateListType(schema: JSONSchemaProps, path: string): readonly FieldError[] {
   const type = schema['x-kubernetes-list-type']
-  const at = `${path}.x-kubernetes-list-type`
+  const childPath = `${path}.x-kubernetes-list-type`
   const isKeyed = (schema['x-kubernetes-list-map-keys']?.length ?? 0) > 0
   const keyed = 'must be map if x-kubernetes-list-map-keys is non-empty'
-  if (type === undefined) return isKeyed ? [required(at, keyed)] : NO_ERRORS
+  if (type === undefined) return isKeyed ? [required(childPath, keyed)] : NO_ERRORS
   const typeErrors = mustBe('array', schema, path, 'must be array if x-kubernetes-list-type is specified')
   return [
     ...typeErrors,
     ...(typeErrors.length === 0 && type === 'set' ? validateSetItems(schema, path) : NO_ERRORS),
-    ...oneOf('atomic', 'set', 'map')(type, at),
-    ...(isKeyed && type !== 'map' ? [invalid(at, type, keyed)] : NO_ERRORS),
+    ...oneOf('atomic', 'set', 'map')(type, childPath),
+    ...(isKeyed && type !== 'map' ? [invalid(childPath, type, keyed)] : NO_ERRORS),
     ...(type === 'map' ? validateMapItems(schema, path) : NO_ERRORS),
     ...validateItemIdentity(schema, path),
   ]
@@ -191,12 +193,12 @@ const LINE_BREAK = /[\n\r]/
 
 /** Reports only the first error in a rule's text or message. */
 function validateRuleMessage({ rule: text, message = '' }: ValidationRule, path: string): readonly FieldError[] {
-  const at = `${path}.message`
+  const childPath = `${path}.message`
   if (!text?.trim()) return [required(`${path}.rule`, 'rule is not specified')]
-  if (message !== '' && !message.trim()) return [invalid(at, message, 'must be non-empty if specified')]
-  if (LINE_BREAK.test(message.trim())) return [invalid(at, message, 'must not contain line breaks')]
+  if (message !== '' && !message.trim()) return [invalid(childPath, message, 'must be non-empty if specified')]
+  if (LINE_BREAK.test(message.trim())) return [invalid(childPath, message, 'must not contain line breaks')]
   return LINE_BREAK.test(text.trim()) && !message.trim()
-    ? [required(at, 'message must be specified if rule contains line breaks')]
+    ? [required(childPath, 'message must be specified if rule contains line breaks')]
     : NO_ERRORS
 }
 

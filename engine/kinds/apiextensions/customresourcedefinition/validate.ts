@@ -28,7 +28,7 @@ import {
   first,
   ifNotEmpty,
   itemsOf,
-  like,
+  matchesFormat,
   must,
   NO_ERRORS,
   oneOf,
@@ -41,7 +41,7 @@ import { findDisallowedAtRoot, ONLY_AT_ROOT, toInternalSchema, toInternalVersion
 import { subschemasOf } from './structural.ts'
 import { validateSchema } from './validate-schema.ts'
 
-const label = like(dns1035Label)
+const label = matchesFormat(dns1035Label)
 
 const mixedCase: Check<string> = (name, path) =>
   dns1035Label(name.toLowerCase()).map((detail) =>
@@ -272,7 +272,7 @@ const NO_DEFAULTS = 'must be false in order to use defaults in the schema'
 const NO_CONVERSION = 'must be None if spec.preserveUnknownFields is true'
 
 const group = first<string>(
-  like(dnsSubdomain),
+  matchesFormat(dnsSubdomain),
   must((name) => name.includes('.'), 'should be a domain with at least one dot'),
 )
 

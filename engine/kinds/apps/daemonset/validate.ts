@@ -11,7 +11,7 @@ import type {
   DaemonSetUpdateStrategy,
   RollingUpdateDaemonSet,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { type IntOrPercent, nonNegativeIntOrPercent, upToHundredPercent } from '../../../api/validate/int-or-percent.ts'
@@ -31,10 +31,10 @@ const surgeOrUnavailable: Check<RollingUpdateDaemonSet> = ({ maxUnavailable = 0,
 }
 
 const rolling = all<RollingUpdateDaemonSet>(
-  at('maxUnavailable', nonNegativeIntOrPercent),
-  at('maxSurge', nonNegativeIntOrPercent),
-  at('maxUnavailable', upToHundredPercent),
-  at('maxSurge', upToHundredPercent),
+  ifSet('maxUnavailable', nonNegativeIntOrPercent),
+  ifSet('maxSurge', nonNegativeIntOrPercent),
+  ifSet('maxUnavailable', upToHundredPercent),
+  ifSet('maxSurge', upToHundredPercent),
   surgeOrUnavailable,
 )
 
@@ -44,16 +44,16 @@ const strategy: Check<DaemonSetUpdateStrategy> = (updateStrategy, path) => {
     return updateStrategy.rollingUpdate
       ? rolling(updateStrategy.rollingUpdate, `${path}.rollingUpdate`)
       : [required(`${path}.rollingUpdate`)]
-  const shown = internalForm('DaemonSetUpdateStrategy', updateStrategy, 'apps.v1')
-  return [notSupported(path, shown, ['RollingUpdate', 'OnDelete'])]
+  const badValue = internalForm('DaemonSetUpdateStrategy', updateStrategy, 'apps.v1')
+  return [notSupported(path, badValue, ['RollingUpdate', 'OnDelete'])]
 }
 
 const spec = all<DaemonSetSpec>(
-  at('selector', labelSelector),
+  ifSet('selector', labelSelector),
   templateOf('DaemonSet', emptySelector('daemonset')),
-  at('minReadySeconds', notNegative),
+  ifSet('minReadySeconds', notNegative),
   (value, path) => strategy(value.updateStrategy ?? {}, `${path}.updateStrategy`),
-  at('revisionHistoryLimit', notNegative),
+  ifSet('revisionHistoryLimit', notNegative),
 )
 
 const NO_SPEC = {} as DaemonSetSpec
@@ -72,7 +72,7 @@ const COUNTS = [
   'collisionCount',
 ] as const
 
-const status = all<DaemonSetStatus>(...COUNTS.map((name) => at<DaemonSetStatus, typeof name>(name, notNegative)))
+const status = all<DaemonSetStatus>(...COUNTS.map((name) => ifSet<DaemonSetStatus, typeof name>(name, notNegative)))
 
 export function validateDaemonSetUpdate(set: DaemonSet, old: DaemonSet, subresource: string): readonly FieldError[] {
   if (subresource === 'status') return status(set.status ?? ({} as DaemonSetStatus), 'status')

@@ -11,7 +11,7 @@ import type {
   DeploymentStrategy,
   RollingUpdateDeployment,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, join, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, join, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { forbidden, invalid, notSupported } from '../../../api/validate/field-errors.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import {
@@ -29,10 +29,10 @@ const notBothZero: Check<RollingUpdateDeployment> = ({ maxUnavailable = 0, maxSu
     : NO_ERRORS
 
 const rollingUpdate = all<RollingUpdateDeployment>(
-  at('maxUnavailable', nonNegativeIntOrPercent),
-  at('maxSurge', nonNegativeIntOrPercent),
+  ifSet('maxUnavailable', nonNegativeIntOrPercent),
+  ifSet('maxSurge', nonNegativeIntOrPercent),
   notBothZero,
-  at('maxUnavailable', upToHundredPercent),
+  ifSet('maxUnavailable', upToHundredPercent),
 )
 
 const strategy: Check<DeploymentStrategy> = (value, path) => {
@@ -56,12 +56,12 @@ const deadline: Check<DeploymentSpec> = ({ progressDeadlineSeconds: seconds, min
 }
 
 const spec = all<DeploymentSpec>(
-  at('replicas', notNegative),
+  ifSet('replicas', notNegative),
   workloadSelector('deployment'),
   workloadTemplate('ReplicaSet'),
   (value, path) => strategy(value.strategy ?? {}, `${path}.strategy`),
-  at('minReadySeconds', notNegative),
-  at('revisionHistoryLimit', notNegative),
+  ifSet('minReadySeconds', notNegative),
+  ifSet('revisionHistoryLimit', notNegative),
   deadline,
 )
 
@@ -81,14 +81,14 @@ const notMoreThan =
 const EXCEEDS_REPLICAS = 'cannot be greater than status.replicas'
 
 const status = all<DeploymentStatus>(
-  at('observedGeneration', notNegative),
-  at('replicas', notNegative),
-  at('updatedReplicas', notNegative),
-  at('readyReplicas', notNegative),
-  at('availableReplicas', notNegative),
-  at('unavailableReplicas', notNegative),
-  at('terminatingReplicas', notNegative),
-  at('collisionCount', notNegative),
+  ifSet('observedGeneration', notNegative),
+  ifSet('replicas', notNegative),
+  ifSet('updatedReplicas', notNegative),
+  ifSet('readyReplicas', notNegative),
+  ifSet('availableReplicas', notNegative),
+  ifSet('unavailableReplicas', notNegative),
+  ifSet('terminatingReplicas', notNegative),
+  ifSet('collisionCount', notNegative),
   notMoreThan('updatedReplicas', 'replicas', EXCEEDS_REPLICAS),
   notMoreThan('readyReplicas', 'replicas', EXCEEDS_REPLICAS),
   notMoreThan('availableReplicas', 'replicas', EXCEEDS_REPLICAS),

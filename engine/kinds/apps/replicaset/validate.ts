@@ -5,14 +5,14 @@
  */
 import type { FieldError } from '../../../api/field-error.ts'
 import type { ReplicaSet, ReplicaSetSpec, ReplicaSetStatus } from '../../../api/types.generated.ts'
-import { all, at, type Check, join, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, join, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { invalid } from '../../../api/validate/field-errors.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { workloadSelector, workloadTemplate } from '../validate-workload.ts'
 
 const spec = all<ReplicaSetSpec>(
-  at('replicas', notNegative),
-  at('minReadySeconds', notNegative),
+  ifSet('replicas', notNegative),
+  ifSet('minReadySeconds', notNegative),
   workloadSelector('deployment'),
   workloadTemplate('ReplicaSet'),
 )
@@ -33,12 +33,12 @@ const notMoreThan =
 const EXCEEDS_REPLICAS = 'cannot be greater than status.replicas'
 
 const status = all<ReplicaSetStatus>(
-  at('replicas', notNegative),
-  at('fullyLabeledReplicas', notNegative),
-  at('readyReplicas', notNegative),
-  at('availableReplicas', notNegative),
-  at('observedGeneration', notNegative),
-  at('terminatingReplicas', notNegative),
+  ifSet('replicas', notNegative),
+  ifSet('fullyLabeledReplicas', notNegative),
+  ifSet('readyReplicas', notNegative),
+  ifSet('availableReplicas', notNegative),
+  ifSet('observedGeneration', notNegative),
+  ifSet('terminatingReplicas', notNegative),
   notMoreThan('fullyLabeledReplicas', 'replicas', EXCEEDS_REPLICAS),
   notMoreThan('readyReplicas', 'replicas', EXCEEDS_REPLICAS),
   notMoreThan('availableReplicas', 'replicas', EXCEEDS_REPLICAS),

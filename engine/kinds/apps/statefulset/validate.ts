@@ -15,11 +15,11 @@ import type {
 } from '../../../api/types.generated.ts'
 import {
   all,
-  at,
   type Check,
   each,
   ifNotEmpty,
-  like,
+  ifSet,
+  matchesFormat,
   NO_ERRORS,
   notNegative,
   oneOf,
@@ -45,19 +45,19 @@ const strategy: Check<StatefulSetSpec> = ({ updateStrategy: specified = {} }, pa
   if (!type) return [required(field)]
   if (type === 'RollingUpdate') return notNegative(rollingUpdate?.partition ?? 0, `${field}.rollingUpdate.partition`)
   if (type !== 'OnDelete') {
-    const shown = internalForm('StatefulSetUpdateStrategy', specified, 'apps.v1')
-    return [invalid(field, shown, "must be 'RollingUpdate' or 'OnDelete'")]
+    const badValue = internalForm('StatefulSetUpdateStrategy', specified, 'apps.v1')
+    return [invalid(field, badValue, "must be 'RollingUpdate' or 'OnDelete'")]
   }
   if (!rollingUpdate) return NO_ERRORS
-  const shown = internalForm('RollingUpdateStatefulSetStrategy', { partition: 0, ...rollingUpdate }, 'apps.v1')
-  return [invalid(`${field}.rollingUpdate`, shown, "only allowed for updateStrategy 'RollingUpdate'")]
+  const badValue = internalForm('RollingUpdateStatefulSetStrategy', { partition: 0, ...rollingUpdate }, 'apps.v1')
+  return [invalid(`${field}.rollingUpdate`, badValue, "only allowed for updateStrategy 'RollingUpdate'")]
 }
 
 const retentionPolicyType = oneOf('Retain', 'Delete')
 
 const retention = all<StatefulSetPersistentVolumeClaimRetentionPolicy>(
-  at('whenDeleted', retentionPolicyType),
-  at('whenScaled', retentionPolicyType),
+  ifSet('whenDeleted', retentionPolicyType),
+  ifSet('whenScaled', retentionPolicyType),
 )
 
 /** The template as Pods will see it: each claim template becomes a volume and replaces any volume of the same name. */
@@ -79,13 +79,13 @@ const templateWithClaims: Check<StatefulSetSpec> = (spec, path) => [
 const policies = all<StatefulSetSpec>(
   podManagementPolicy,
   strategy,
-  at('persistentVolumeClaimRetentionPolicy', retention),
+  ifSet('persistentVolumeClaimRetentionPolicy', retention),
 )
 
 const numbers = all<StatefulSetSpec>(
-  at('replicas', notNegative),
-  at('minReadySeconds', notNegative),
-  at('ordinals', ({ start = 0 }, path) => notNegative(start, `${path}.start`)),
+  ifSet('replicas', notNegative),
+  ifSet('minReadySeconds', notNegative),
+  ifSet('ordinals', ({ start = 0 }, path) => notNegative(start, `${path}.start`)),
 )
 
 const selectorAndTemplate = all<StatefulSetSpec>(workloadSelector('statefulset'), templateWithClaims)
@@ -99,9 +99,9 @@ const claims = each<NonNullable<StatefulSetSpec['volumeClaimTemplates']>[number]
 /** Immutable fields are validated only on create. */
 const specOnCreate = all<StatefulSetSpec>(
   policies,
-  at('volumeClaimTemplates', claims),
+  ifSet('volumeClaimTemplates', claims),
   numbers,
-  ifNotEmpty('serviceName', like(dnsLabel)),
+  ifNotEmpty('serviceName', matchesFormat(dnsLabel)),
   selectorAndTemplate,
 )
 
@@ -128,13 +128,13 @@ const immutableFieldsOf = (specified: StatefulSetSpec = NO_SPEC): object =>
   Object.fromEntries(Object.entries(specified).filter(([name]) => !MUTABLE_FIELDS.includes(name)))
 
 const status = all<StatefulSetStatus>(
-  at('replicas', notNegative),
-  at('readyReplicas', notNegative),
-  at('currentReplicas', notNegative),
-  at('updatedReplicas', notNegative),
-  at('availableReplicas', notNegative),
-  at('observedGeneration', notNegative),
-  at('collisionCount', notNegative),
+  ifSet('replicas', notNegative),
+  ifSet('readyReplicas', notNegative),
+  ifSet('currentReplicas', notNegative),
+  ifSet('updatedReplicas', notNegative),
+  ifSet('availableReplicas', notNegative),
+  ifSet('observedGeneration', notNegative),
+  ifSet('collisionCount', notNegative),
   notAbove('readyReplicas', 'replicas'),
   notAbove('currentReplicas', 'replicas'),
   notAbove('updatedReplicas', 'replicas'),

@@ -25,11 +25,11 @@ import type {
 } from '../../../api/types.generated.ts'
 import {
   all,
-  at,
   type Check,
   each,
+  ifSet,
   itemsOf,
-  like,
+  matchesFormat,
   must,
   NO_ERRORS,
   notNegative,
@@ -51,8 +51,8 @@ const groupVersion: Check<CrossVersionObjectReference> = ({ apiVersion = '', kin
 }
 
 const reference = all<CrossVersionObjectReference>(
-  requiredField('kind', like(pathSegment)),
-  requiredField('name', like(pathSegment)),
+  requiredField('kind', matchesFormat(pathSegment)),
+  requiredField('name', matchesFormat(pathSegment)),
 )
 
 const positive: Check<string> = must(isPositiveAmount, 'must be positive')
@@ -66,9 +66,9 @@ const target: Check<Partial<MetricTarget>> = (value, path) => {
     ...(TARGETS.includes(type)
       ? NO_ERRORS
       : [invalid(`${path}.type`, type, 'must be either Utilization, Value, or AverageValue')]),
-    ...at<Partial<MetricTarget>, 'value'>('value', positive)(value, path),
-    ...at<Partial<MetricTarget>, 'averageValue'>('averageValue', positive)(value, path),
-    ...at<Partial<MetricTarget>, 'averageUtilization'>(
+    ...ifSet<Partial<MetricTarget>, 'value'>('value', positive)(value, path),
+    ...ifSet<Partial<MetricTarget>, 'averageValue'>('averageValue', positive)(value, path),
+    ...ifSet<Partial<MetricTarget>, 'averageUtilization'>(
       'averageUtilization',
       must((amount) => amount > 0, 'must be greater than 0'),
     )(value, path),
@@ -101,12 +101,16 @@ const resource = all<ResourceMetricSource>(
 
 const containerResource = all<ContainerResourceMetricSource>(
   requiredField('name', containerResourceName, 'must specify a resource name'),
-  requiredField('container', like(dnsLabel), 'must specify a container'),
+  requiredField('container', matchesFormat(dnsLabel), 'must specify a container'),
   usage,
 )
 
 /** The metric's selector is not validated. */
-const identifier: Check<MetricIdentifier> = requiredField('name', like(pathSegment), 'must specify a metric name')
+const identifier: Check<MetricIdentifier> = requiredField(
+  'name',
+  matchesFormat(pathSegment),
+  'must specify a metric name',
+)
 
 interface MetricSource {
   readonly metric?: MetricIdentifier
@@ -204,18 +208,18 @@ const policy: Check<HPAScalingPolicy> = ({ type, value, periodSeconds: period = 
 ]
 
 const rules = all<HPAScalingRules>(
-  at(
+  ifSet(
     'stabilizationWindowSeconds',
     all(
       must((time) => time >= 0, 'must be greater than or equal to zero'),
       must((time) => time <= MAX_STABILIZATION_WINDOW, `must be less than or equal to ${MAX_STABILIZATION_WINDOW}`),
     ),
   ),
-  at('selectPolicy', oneOf('Disabled', 'Max', 'Min')),
+  ifSet('selectPolicy', oneOf('Disabled', 'Max', 'Min')),
   ({ policies }, path) =>
     itemsOf(policies).length > 0 ? NO_ERRORS : [required(`${path}.policies`, 'must specify at least one Policy')],
-  at('policies', each(policy)),
-  at(
+  ifSet('policies', each(policy)),
+  ifSet(
     'tolerance',
     must((amount) => !isNegativeAmount(amount), 'must be greater than or equal to 0'),
   ),
@@ -243,15 +247,15 @@ const scaleToZero: Check<HorizontalPodAutoscalerSpec> = ({ minReplicas, metrics 
 const spec = all<HorizontalPodAutoscalerSpec>(
   bounds,
   (value, path) => all(reference, groupVersion)(value.scaleTargetRef ?? {}, `${path}.scaleTargetRef`),
-  at('metrics', each(metric)),
+  ifSet('metrics', each(metric)),
   scaleToZero,
-  at('behavior', all(at('scaleUp', rules), at('scaleDown', rules))),
+  ifSet('behavior', all(ifSet('scaleUp', rules), ifSet('scaleDown', rules))),
 )
 
 export const validateAutoscaler = (hpa: HorizontalPodAutoscaler): readonly FieldError[] =>
   spec(hpa.spec ?? ({} as HorizontalPodAutoscalerSpec), 'spec')
 
 export const validateStatus = all<Partial<HorizontalPodAutoscalerStatus>>(
-  at('currentReplicas', notNegative),
-  at('desiredReplicas', notNegative),
+  ifSet('currentReplicas', notNegative),
+  ifSet('desiredReplicas', notNegative),
 )

@@ -5,7 +5,7 @@
  */
 import type { FieldError } from '../../../api/field-error.ts'
 import type { CronJob, CronJobSpec, JobSpec, JobTemplateSpec } from '../../../api/types.generated.ts'
-import { all, at, type Check, NO_ERRORS, notNegative, oneOf, requiredField } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, NO_ERRORS, notNegative, oneOf, requiredField } from '../../../api/validate/check.ts'
 import { invalid, notSupported } from '../../../api/validate/field-errors.ts'
 import { withJsonTags } from '../../../api/validate/internal-form.ts'
 import { loadTimeZone } from '../../../std/time-zone.ts'
@@ -52,12 +52,12 @@ const template: Check<JobTemplateSpec> = ({ spec = {} as JobSpec }, path) =>
 
 const spec = all<CronJobSpec>(
   requiredField('schedule', schedule),
-  at('startingDeadlineSeconds', notNegative),
-  at('timeZone', timeZone),
+  ifSet('startingDeadlineSeconds', notNegative),
+  ifSet('timeZone', timeZone),
   requiredField('concurrencyPolicy', oneOf('Allow', 'Forbid', 'Replace')),
   (value, path) => template(value.jobTemplate ?? {}, `${path}.jobTemplate`),
-  at('successfulJobsHistoryLimit', notNegative),
-  at('failedJobsHistoryLimit', notNegative),
+  ifSet('successfulJobsHistoryLimit', notNegative),
+  ifSet('failedJobsHistoryLimit', notNegative),
 )
 
 /** The controller appends 11 characters to form Job names. */

@@ -70,10 +70,10 @@ export const countCommon = (some: Indexes, others: Indexes): number =>
 
 /** The lowest index in the intersection. */
 export function firstCommon(some: Indexes, others: Indexes): number | undefined {
-  let at = 0
+  let position = 0
   for (const [first, last] of some) {
-    while (at < others.length && others[at]![1] < first) at++
-    if (at < others.length && others[at]![0] <= last) return Math.max(first, others[at]![0])
+    while (position < others.length && others[position]![1] < first) position++
+    if (position < others.length && others[position]![0] <= last) return Math.max(first, others[position]![0])
   }
   return undefined
 }

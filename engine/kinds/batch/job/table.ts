@@ -23,11 +23,11 @@ const FINISHED_CONDITIONS = ['Complete', 'Failed']
 const INTERIM_CONDITIONS = ['Suspended', 'FailureTarget', 'SuccessCriteriaMet']
 
 function state({ metadata, status }: Job): string {
-  const is = (type: string) =>
+  const hasCondition = (type: string) =>
     status?.conditions?.some((condition) => condition.type === type && condition.status === 'True')
-  const ended = FINISHED_CONDITIONS.find(is)
+  const ended = FINISHED_CONDITIONS.find(hasCondition)
   if (ended) return ended
-  return metadata.deletionTimestamp ? 'Terminating' : (INTERIM_CONDITIONS.find(is) ?? 'Running')
+  return metadata.deletionTimestamp ? 'Terminating' : (INTERIM_CONDITIONS.find(hasCondition) ?? 'Running')
 }
 
 function completions({ spec, status }: Job): string {

@@ -12,7 +12,15 @@ import type {
   SuccessPolicy,
   SuccessPolicyRule,
 } from '../../../api/types.generated.ts'
-import { atMostItems, type Check, each, itemsOf, like, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import {
+  atMostItems,
+  type Check,
+  each,
+  itemsOf,
+  matchesFormat,
+  NO_ERRORS,
+  notNegative,
+} from '../../../api/validate/check.ts'
 import {
   duplicate,
   invalid,
@@ -68,7 +76,7 @@ const exitCodes =
   }
 
 const condition: Check<PodFailurePolicyOnPodConditionsPattern> = ({ type, status }, path) => [
-  ...like(qualifiedName)(type ?? '', `${path}.type`),
+  ...matchesFormat(qualifiedName)(type ?? '', `${path}.type`),
   ...requiredEnum('False', 'True', 'Unknown')(status ?? '', `${path}.status`),
 ]
 

@@ -7,7 +7,7 @@
 import { equalJson } from '../../../api/equal.ts'
 import type { FieldError } from '../../../api/field-error.ts'
 import type { Job, JobStatus } from '../../../api/types.generated.ts'
-import { all, at, type Check, itemsOf, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, itemsOf, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { duplicate, invalid, invalidWithoutValue, required } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { firstCommon, readIndexes } from './indexes.ts'
@@ -24,12 +24,12 @@ const uncounted: Check<NonNullable<JobStatus['uncountedTerminatedPods']>> = ({ s
 }
 
 const counts = all<JobStatus>(
-  at('active', notNegative),
-  at('succeeded', notNegative),
-  at('failed', notNegative),
-  at('ready', notNegative),
-  at('terminating', notNegative),
-  at('uncountedTerminatedPods', uncounted),
+  ifSet('active', notNegative),
+  ifSet('succeeded', notNegative),
+  ifSet('failed', notNegative),
+  ifSet('ready', notNegative),
+  ifSet('terminating', notNegative),
+  ifSet('uncountedTerminatedPods', uncounted),
 )
 
 /** The status with its conditions as flags. */
@@ -52,8 +52,8 @@ type StatusSummary = ReturnType<typeof summarizeStatus>
 
 const CONDITIONS = 'status.conditions'
 
-const cannotSet = (holds: boolean, what: string): FieldError | false =>
-  holds && invalidWithoutValue(CONDITIONS, `cannot set ${what}`)
+const cannotSet = (holds: boolean, description: string): FieldError | false =>
+  holds && invalidWithoutValue(CONDITIONS, `cannot set ${description}`)
 
 const isIndexed = ({ spec }: Job): boolean => spec?.completionMode === 'Indexed'
 

@@ -8,7 +8,7 @@ import { equalJson } from '../../../api/equal.ts'
 import type { FieldError } from '../../../api/field-error.ts'
 import { matchesSelector } from '../../../api/selector.ts'
 import type { Job, JobSpec, PodSpec } from '../../../api/types.generated.ts'
-import { all, at, type Check, itemsOf, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, itemsOf, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { invalid, notSupported, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
@@ -120,15 +120,15 @@ const restart: Check<JobSpec> = ({ template, podFailurePolicy: policy }, path) =
 }
 
 export const jobSpec = all<JobSpec>(
-  at('parallelism', notNegative),
-  at('completions', notNegative),
-  at('activeDeadlineSeconds', notNegative),
-  at('backoffLimit', notNegative),
-  at('ttlSecondsAfterFinished', notNegative),
-  at('backoffLimitPerIndex', notNegative),
-  at('maxFailedIndexes', notNegative),
+  ifSet('parallelism', notNegative),
+  ifSet('completions', notNegative),
+  ifSet('activeDeadlineSeconds', notNegative),
+  ifSet('backoffLimit', notNegative),
+  ifSet('ttlSecondsAfterFinished', notNegative),
+  ifSet('backoffLimitPerIndex', notNegative),
+  ifSet('maxFailedIndexes', notNegative),
   failedIndexes,
-  at('managedBy', managedBy),
+  ifSet('managedBy', managedBy),
   mode,
   (spec, path) =>
     spec.podFailurePolicy ? podFailurePolicy(spec)(spec.podFailurePolicy, `${path}.podFailurePolicy`) : NO_ERRORS,
@@ -173,8 +173,8 @@ function validateGeneratedSelector({ metadata, spec }: Job, old?: Job): readonly
   })
   const isSelector = labelSelector(spec.selector, '').length === 0
   if (!isSelector || matchesSelector(spec.selector, expected)) return errors
-  const shown = withJsonTags('meta.v1.LabelSelector', spec.selector)
-  return [...errors, invalid('spec.selector', shown, '`selector` not auto-generated')]
+  const badValue = withJsonTags('meta.v1.LabelSelector', spec.selector)
+  return [...errors, invalid('spec.selector', badValue, '`selector` not auto-generated')]
 }
 
 /** The Pod with the highest index has the longest host name. */
@@ -225,43 +225,43 @@ function withoutPlacement({ template = {} }: JobSpec): object {
 }
 
 function template(job: Job, old: Job): readonly FieldError[] {
-  const [now, before] = [job.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
+  const [after, before] = [job.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
   const isMutable = hasMutableScheduling(old)
   const isSame = isMutable
-    ? equalJson(withoutPlacement(now), withoutPlacement(before))
-    : equalJson(now.template, before.template)
+    ? equalJson(withoutPlacement(after), withoutPlacement(before))
+    : equalJson(after.template, before.template)
   if (isSame) return NO_ERRORS
   if (isMutable)
-    return [invalid('spec.template.spec', internalPodSpec(now.template?.spec ?? NO_POD), 'field is immutable')]
-  return [invalid('spec.template', internalTemplate(now.template ?? {}), 'field is immutable')]
+    return [invalid('spec.template.spec', internalPodSpec(after.template?.spec ?? NO_POD), 'field is immutable')]
+  return [invalid('spec.template', internalTemplate(after.template ?? {}), 'field is immutable')]
 }
 
 const POLICIES = { podFailurePolicy: 'PodFailurePolicy', successPolicy: 'SuccessPolicy' } as const
 
-const validateImmutable = (name: keyof JobSpec, now: JobSpec, before: JobSpec): readonly FieldError[] => {
+const validateImmutable = (name: keyof JobSpec, after: JobSpec, before: JobSpec): readonly FieldError[] => {
   const type = own(POLICIES, name)
-  const value = now[name]
+  const value = after[name]
   if (equalJson(value, before[name])) return NO_ERRORS
-  const shown = type && value ? internalForm(type, value as object, 'batch.v1') : value
-  return [invalid(`spec.${name}`, shown, 'field is immutable')]
+  const badValue = type && value ? internalForm(type, value as object, 'batch.v1') : value
+  return [invalid(`spec.${name}`, badValue, 'field is immutable')]
 }
 
 export function validateJobUpdate(job: Job, old: Job, subresource: string): readonly FieldError[] {
   if (subresource === 'status') return validateJobStatus(job, old)
-  const [now, before] = [job.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
-  const specErrors = fullSpec(now, 'spec')
+  const [after, before] = [job.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
+  const specErrors = fullSpec(after, 'spec')
   return [
     ...validateGeneratedSelector(job, old),
     ...specErrors,
     ...validatePodHostnames(job),
     ...specErrors,
-    ...completions(now, before),
-    ...validateImmutable('selector', now, before),
+    ...completions(after, before),
+    ...validateImmutable('selector', after, before),
     ...template(job, old),
-    ...validateImmutable('completionMode', now, before),
-    ...validateImmutable('podFailurePolicy', now, before),
-    ...validateImmutable('backoffLimitPerIndex', now, before),
-    ...validateImmutable('managedBy', now, before),
-    ...validateImmutable('successPolicy', now, before),
+    ...validateImmutable('completionMode', after, before),
+    ...validateImmutable('podFailurePolicy', after, before),
+    ...validateImmutable('backoffLimitPerIndex', after, before),
+    ...validateImmutable('managedBy', after, before),
+    ...validateImmutable('successPolicy', after, before),
   ]
 }

@@ -5,14 +5,14 @@
  */
 import type { FieldError } from '../../../api/field-error.ts'
 import type { Lease, LeaseSpec } from '../../../api/types.generated.ts'
-import { all, at, must, notNegative } from '../../../api/validate/check.ts'
+import { all, ifSet, must, notNegative } from '../../../api/validate/check.ts'
 
 const spec = all<LeaseSpec>(
-  at(
+  ifSet(
     'leaseDurationSeconds',
     must((seconds) => seconds > 0, 'must be greater than 0'),
   ),
-  at('leaseTransitions', notNegative),
+  ifSet('leaseTransitions', notNegative),
 )
 
 export const validateLease = (object: Lease): readonly FieldError[] => spec(object.spec ?? {}, 'spec')

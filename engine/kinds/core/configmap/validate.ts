@@ -2,7 +2,7 @@
 
 import type { FieldError } from '../../../api/field-error.ts'
 import type { ConfigMap } from '../../../api/types.generated.ts'
-import { all, at, type Check, eachEntry, join, NO_ERRORS } from '../../../api/validate/check.ts'
+import { all, type Check, eachEntry, ifSet, join, NO_ERRORS } from '../../../api/validate/check.ts'
 import { invalid, tooLong } from '../../../api/validate/field-errors.ts'
 import { configMapKey } from '../../../api/validate/formats.ts'
 import { validateImmutableData } from '../../../api/validate/immutable.ts'
@@ -31,7 +31,7 @@ const notTooLarge: Check<ConfigMap> = ({ data, binaryData }) =>
     ? [tooLong('[]', MAX_DATA_BYTES)]
     : NO_ERRORS
 
-const configMap = all<ConfigMap>(at('data', dataKeys), notInBoth, at('binaryData', dataKeys), notTooLarge)
+const configMap = all<ConfigMap>(ifSet('data', dataKeys), notInBoth, ifSet('binaryData', dataKeys), notTooLarge)
 
 export const validateConfigMap = (object: ConfigMap): readonly FieldError[] => configMap(object, '')
 

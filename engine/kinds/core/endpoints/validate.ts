@@ -8,11 +8,11 @@ import type { EndpointAddress, EndpointPort, EndpointSubset, Endpoints } from '.
 import { nonSpecialIP } from '../../../api/validate/addresses.ts'
 import {
   all,
-  at,
   type Check,
   each,
   ifNotEmpty,
-  like,
+  ifSet,
+  matchesFormat,
   NO_ERRORS,
   oneOf,
   requiredField,
@@ -30,21 +30,25 @@ const endpointIp: Check<string> = (text, path) => [
 
 const address = all<EndpointAddress>(
   ({ ip: text = '' }, path) => endpointIp(text, `${path}.ip`),
-  ifNotEmpty('hostname', like(dnsLabel)),
-  at('nodeName', like(dnsSubdomain)),
+  ifNotEmpty('hostname', matchesFormat(dnsLabel)),
+  ifSet('nodeName', matchesFormat(dnsSubdomain)),
 )
 
 const portRest = all<EndpointPort>(
   ({ port = 0 }, path) => portNumber(port, `${path}.port`),
   requiredField('protocol', oneOf(...PROTOCOLS)),
-  at('appProtocol', like(qualifiedName)),
+  ifSet('appProtocol', matchesFormat(qualifiedName)),
 )
 
 /** A name is required if there are several ports. */
 const portOf =
   (requiresName: boolean): Check<EndpointPort> =>
   (port, path) => [
-    ...(port.name ? like(dnsLabel)(port.name, `${path}.name`) : requiresName ? [required(`${path}.name`)] : NO_ERRORS),
+    ...(port.name
+      ? matchesFormat(dnsLabel)(port.name, `${path}.name`)
+      : requiresName
+        ? [required(`${path}.name`)]
+        : NO_ERRORS),
     ...portRest(port, path),
   ]
 

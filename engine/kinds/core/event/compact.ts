@@ -44,7 +44,7 @@ export interface CompactEvent {
   readonly firstTime: Millis
   /** The revision of the Event's last write. */
   readonly revision: number
-  /** The number of occurrences. `last` is the time of the latest, and `made` the creation revision. */
+  /** The number of occurrences.  */
   readonly count: number
   readonly lastTime: Millis
   readonly createRevision: number

@@ -73,7 +73,7 @@ const EVENT = 'core.v1.Event'
 
 function managedFieldsOf(fields: Draft, { source, lastTime }: CompactEvent) {
   const manager = { manager: source.program ?? source.component, operation: 'Update', apiVersion: 'v1' } as const
-  const versions = { old: zeroValueOf(EVENT), now: fields, shape: ownedShape(EVENT) }
+  const versions = { old: zeroValueOf(EVENT), updated: fields, shape: ownedShape(EVENT) }
   return managedAfterUpdate(undefined, versions, manager, timestamp(lastTime), undefined)
 }
 

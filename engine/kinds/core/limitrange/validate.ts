@@ -7,7 +7,7 @@
 import type { FieldError } from '../../../api/field-error.ts'
 import { compareAmounts } from '../../../api/quantity-strings.ts'
 import type { LimitRange, LimitRangeItem } from '../../../api/types.generated.ts'
-import { type Check, first, like, must, NO_ERRORS } from '../../../api/validate/check.ts'
+import { type Check, first, matchesFormat, must, NO_ERRORS } from '../../../api/validate/check.ts'
 import { duplicate, forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
 import { containerResourceName, mayOvercommit, resourceName } from '../../../api/validate/resource-names.ts'
@@ -20,7 +20,7 @@ type LimitField = 'max' | 'min' | 'default' | 'defaultRequest' | 'maxLimitReques
 const TYPES = ['Pod', 'Container', 'PersistentVolumeClaim']
 
 const typeName: Check<string> = first(
-  like(qualifiedName),
+  matchesFormat(qualifiedName),
   must((name) => name.includes('/') || TYPES.includes(name), 'must be a standard limit type or fully qualified'),
 )
 

@@ -22,10 +22,10 @@ const taints: Check<readonly Taint[]> = (list, path) => {
     const key = `${value.key}:${value.effect}`
     const isDuplicate = seen.has(key)
     seen.add(key)
-    const shown = () => internalForm('Taint', value)
+    const badValue = () => internalForm('Taint', value)
     return [
       ...taint(value, field),
-      ...(isDuplicate ? [duplicate(field, shown(), 'taints must be unique by key and effect pair')] : NO_ERRORS),
+      ...(isDuplicate ? [duplicate(field, badValue(), 'taints must be unique by key and effect pair')] : NO_ERRORS),
     ]
   })
 }

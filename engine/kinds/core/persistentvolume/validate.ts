@@ -24,11 +24,11 @@ import type {
 } from '../../../api/types.generated.ts'
 import {
   all,
-  at,
   type Check,
   ifNotEmpty,
+  ifSet,
   itemsOf,
-  like,
+  matchesFormat,
   must,
   NO_ERRORS,
   oneOf,
@@ -48,40 +48,40 @@ import { nodeSelector } from '../pod/validate-affinity.ts'
 import * as ofPods from '../pod/validate-volume-sources.ts'
 
 const secretRef = all<SecretReference>(
-  requiredField('name', like(dnsSubdomain)),
-  requiredField('namespace', like(dnsLabel)),
+  requiredField('name', matchesFormat(dnsSubdomain)),
+  requiredField('namespace', matchesFormat(dnsLabel)),
 )
 const reference = all<SecretReference>(requiredField('name'), requiredField('namespace'))
 
 const csi = all<CSIPersistentVolumeSource>(
   (value, path) => ofPods.driverName(value.driver ?? '', `${path}.driver`),
   requiredField('volumeHandle'),
-  at('controllerPublishSecretRef', secretRef),
-  at('controllerExpandSecretRef', secretRef),
-  at('nodePublishSecretRef', secretRef),
-  at('nodeExpandSecretRef', secretRef),
+  ifSet('controllerPublishSecretRef', secretRef),
+  ifSet('controllerExpandSecretRef', secretRef),
+  ifSet('nodePublishSecretRef', secretRef),
+  ifSet('nodeExpandSecretRef', secretRef),
 )
 
 const azureFile = all<AzureFilePersistentVolumeSource>(
   requiredField('secretName'),
   requiredField('shareName'),
-  at('secretNamespace', (name, path) => (name === '' ? [required(path)] : NO_ERRORS)),
+  ifSet('secretNamespace', (name, path) => (name === '' ? [required(path)] : NO_ERRORS)),
 )
 
-const cinder = all<CinderPersistentVolumeSource>(requiredField('volumeID'), at('secretRef', reference))
+const cinder = all<CinderPersistentVolumeSource>(requiredField('volumeID'), ifSet('secretRef', reference))
 
 const glusterfs = all<GlusterfsPersistentVolumeSource>(
   ofPods.glusterfs,
-  at('endpointsNamespace', (name, path) =>
+  ifSet('endpointsNamespace', (name, path) =>
     name === ''
       ? [invalid(path, name, 'if the endpointnamespace is set, it must be a valid namespace name')]
-      : like(dnsLabel)(name, path),
+      : matchesFormat(dnsLabel)(name, path),
   ),
 )
 
 const storageos = all<StorageOSPersistentVolumeSource>(
   ofPods.storageos as Check<StorageOSPersistentVolumeSource>,
-  at('secretRef', requiredField('namespace')),
+  ifSet('secretRef', requiredField('namespace')),
 )
 
 /** The error messages are shorter than for an iSCSI volume in a Pod. */
@@ -90,7 +90,7 @@ const iscsi = all<ISCSIPersistentVolumeSource>(
     ofPods
       .iscsi(value as ISCSIVolumeSource, path)
       .map((error) => ({ ...error, message: error.message.replace(' starting with iqn, eui, or naa', '') })),
-  at('secretRef', requiredField('name')),
+  ifSet('secretRef', requiredField('name')),
 )
 
 const local = requiredField<LocalVolumeSource, 'path'>('path', noBacksteps)
@@ -178,22 +178,23 @@ const notRoot: Check<PersistentVolumeSpec> = ({ hostPath, persistentVolumeReclai
 const attributes: Check<PersistentVolumeSpec> = ({ volumeAttributesClassName: name, csi: driver }, path) => {
   if (name === undefined) return NO_ERRORS
   const field = `${path}.volumeAttributesClassName`
-  const errors = name === '' ? [required(field, 'an empty string is disallowed')] : like(dnsSubdomain)(name, field)
+  const errors =
+    name === '' ? [required(field, 'an empty string is disallowed')] : matchesFormat(dnsSubdomain)(name, field)
   const value = 'has to be specified when using volumeAttributesClassName'
   return [...errors, ...(driver ? NO_ERRORS : [required(`${path}.csi`, value)])]
 }
 
 const spec = all<PersistentVolumeSpec>(
   ({ accessModes: modes }, path) => (itemsOf(modes).length > 0 ? NO_ERRORS : [required(`${path}.accessModes`)]),
-  at('accessModes', accessModes),
+  ifSet('accessModes', accessModes),
   capacity,
   ifNotEmpty('persistentVolumeReclaimPolicy', oneOf('Delete', 'Recycle', 'Retain')),
-  at('nodeAffinity', affinity),
+  ifSet('nodeAffinity', affinity),
   source,
   localNeedsAffinity,
   notRoot,
-  ifNotEmpty('storageClassName', like(dnsSubdomain)),
-  at('volumeMode', oneOf('Block', 'Filesystem')),
+  ifNotEmpty('storageClassName', matchesFormat(dnsSubdomain)),
+  ifSet('volumeMode', oneOf('Block', 'Filesystem')),
   attributes,
 )
 
@@ -213,7 +214,7 @@ export const inlineVolume: Check<PersistentVolumeSpec> = (value, path) => {
     ...forbidField('nodeAffinity'),
     ...(driver ? NO_ERRORS : [required(`${path}.csi`, `has to be specified ${INLINE}`)]),
     ...(itemsOf(value.accessModes).length > 0 ? NO_ERRORS : [required(`${path}.accessModes`)]),
-    ...at<PersistentVolumeSpec, 'accessModes'>('accessModes', accessModes)(value, path),
+    ...ifSet<PersistentVolumeSpec, 'accessModes'>('accessModes', accessModes)(value, path),
     ...source(value, path),
     ...localNeedsAffinity(value, path),
     ...(volumeMode === 'Filesystem'
@@ -233,19 +234,19 @@ function sourceText(value: PersistentVolumeSpec): string {
 }
 
 /** `controllerExpandSecretRef` may be added after creation. */
-const withoutNewSecret = (now: PersistentVolumeSpec, { csi: before }: PersistentVolumeSpec): PersistentVolumeSpec => {
-  if (!before || before.controllerExpandSecretRef || !now.csi?.controllerExpandSecretRef) return now
-  const { controllerExpandSecretRef: _, ...rest } = now.csi
-  return { ...now, csi: rest }
+const withoutNewSecret = (after: PersistentVolumeSpec, { csi: before }: PersistentVolumeSpec): PersistentVolumeSpec => {
+  if (!before || before.controllerExpandSecretRef || !after.csi?.controllerExpandSecretRef) return after
+  const { controllerExpandSecretRef: _, ...rest } = after.csi
+  return { ...after, csi: rest }
 }
 
 const validateSourceImmutable = (
   updated: PersistentVolumeSpec,
   before: PersistentVolumeSpec,
 ): readonly FieldError[] => {
-  const now = withoutNewSecret(updated, before)
-  if (NAMES.every((name) => equalJson(now[name], before[name]))) return NO_ERRORS
-  const difference = unifiedDiff(sourceText(before), sourceText(now))
+  const after = withoutNewSecret(updated, before)
+  if (NAMES.every((name) => equalJson(after[name], before[name]))) return NO_ERRORS
+  const difference = unifiedDiff(sourceText(before), sourceText(after))
   const field = 'spec.persistentvolumesource'
   return [forbidden(field, `${field} is immutable after creation\n${difference}`)]
 }
@@ -261,11 +262,11 @@ const GA_LABELS: Readonly<Record<string, string>> = {
 }
 
 /** Applies allowed changes from beta to GA label keys. As upstream, a label without a GA name maps to the empty key. */
-const withGaLabels = (before: NodeSelectorTerm, now: NodeSelectorTerm | undefined): NodeSelectorTerm => ({
+const withGaLabels = (before: NodeSelectorTerm, after: NodeSelectorTerm | undefined): NodeSelectorTerm => ({
   ...before,
   ...(before.matchExpressions && {
     matchExpressions: before.matchExpressions.map((requirement, index) => {
-      const key = now?.matchExpressions?.[index]?.key
+      const key = after?.matchExpressions?.[index]?.key
       return key === (own(GA_LABELS, requirement.key) ?? '') ? { ...requirement, key } : requirement
     }),
   }),
@@ -274,13 +275,13 @@ const withGaLabels = (before: NodeSelectorTerm, now: NodeSelectorTerm | undefine
 const termsOf = (affinity: VolumeNodeAffinity | undefined) => affinity?.required?.nodeSelectorTerms ?? []
 
 function validateAffinityImmutable(
-  { nodeAffinity: now }: PersistentVolumeSpec,
+  { nodeAffinity: after }: PersistentVolumeSpec,
   { nodeAffinity: before }: PersistentVolumeSpec,
 ) {
-  if (!before || equalJson(now, before)) return NO_ERRORS
-  const terms = termsOf(before).map((term, index) => withGaLabels(term, termsOf(now)[index]))
-  if (now && equalJson(termsOf(now), terms)) return NO_ERRORS
-  return [invalid('nodeAffinity', now && internalForm('VolumeNodeAffinity', now), AFFINITY_IMMUTABLE)]
+  if (!before || equalJson(after, before)) return NO_ERRORS
+  const terms = termsOf(before).map((term, index) => withGaLabels(term, termsOf(after)[index]))
+  if (after && equalJson(termsOf(after), terms)) return NO_ERRORS
+  return [invalid('nodeAffinity', after && internalForm('VolumeNodeAffinity', after), AFFINITY_IMMUTABLE)]
 }
 
 export function validateVolumeUpdate(
@@ -289,15 +290,15 @@ export function validateVolumeUpdate(
   subresource: string,
 ): readonly FieldError[] {
   if (subresource === 'status') return NO_ERRORS
-  const [now, before] = [volume.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
+  const [after, before] = [volume.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
   const specErrors = validateVolume(volume)
   return [
     ...specErrors,
     ...specErrors,
-    ...validateSourceImmutable(now, before),
-    ...validateImmutableField('volumeMode', now.volumeMode, before.volumeMode),
-    ...validateAffinityImmutable(now, before),
-    ...(before.volumeAttributesClassName !== undefined && now.volumeAttributesClassName === undefined
+    ...validateSourceImmutable(after, before),
+    ...validateImmutableField('volumeMode', after.volumeMode, before.volumeMode),
+    ...validateAffinityImmutable(after, before),
+    ...(before.volumeAttributesClassName !== undefined && after.volumeAttributesClassName === undefined
       ? [forbidden('spec.volumeAttributesClassName', 'update from non-nil value to nil is forbidden')]
       : NO_ERRORS),
   ]

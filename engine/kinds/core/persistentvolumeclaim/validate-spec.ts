@@ -13,7 +13,16 @@ import type {
   TypedLocalObjectReference,
   TypedObjectReference,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, ifNotEmpty, like, NO_ERRORS, oneOf, requiredField } from '../../../api/validate/check.ts'
+import {
+  all,
+  type Check,
+  ifNotEmpty,
+  ifSet,
+  matchesFormat,
+  NO_ERRORS,
+  oneOf,
+  requiredField,
+} from '../../../api/validate/check.ts'
 import { forbidden, invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { labelSelector, labels } from '../../../api/validate/selectors.ts'
@@ -50,15 +59,15 @@ const source = all<TypedLocalObjectReference>(
   requiredField('name'),
   requiredField('kind'),
   ofDefaultGroup,
-  ifNotEmpty('apiGroup', like(dnsSubdomain)),
+  ifNotEmpty('apiGroup', matchesFormat(dnsSubdomain)),
 )
 
 const sourceRef = all<TypedObjectReference>(
   source as Check<TypedObjectReference>,
-  ifNotEmpty('namespace', like(dnsLabel)),
+  ifNotEmpty('namespace', matchesFormat(dnsLabel)),
 )
 
-const className = like(dnsSubdomain)
+const className = matchesFormat(dnsSubdomain)
 
 /** `dataSource` and `dataSourceRef` must agree, and `dataSource` cannot express a namespace. */
 const sameSource: Check<PersistentVolumeClaimSpec> = ({ dataSource, dataSourceRef }, path) => {
@@ -70,13 +79,13 @@ const sameSource: Check<PersistentVolumeClaimSpec> = ({ dataSource, dataSourceRe
 
 export const claimSpec = all<PersistentVolumeClaimSpec>(
   someAccessMode,
-  at('selector', labelSelector),
-  at('accessModes', accessModes),
+  ifSet('selector', labelSelector),
+  ifSet('accessModes', accessModes),
   storage,
   ifNotEmpty('storageClassName', className),
-  at('volumeMode', oneOf('Block', 'Filesystem')),
-  at('dataSource', source),
-  at('dataSourceRef', sourceRef),
+  ifSet('volumeMode', oneOf('Block', 'Filesystem')),
+  ifSet('dataSource', source),
+  ifSet('dataSourceRef', sourceRef),
   sameSource,
   ifNotEmpty('volumeAttributesClassName', className),
 )
@@ -92,6 +101,6 @@ export const templateMetadata: Check<NonNullable<PersistentVolumeClaimTemplate['
     .map((name) => forbidden(`${path}.${name}`, 'cannot be set')),
 ]
 
-export const claimTemplate = all<PersistentVolumeClaimTemplate>(at('metadata', templateMetadata), (value, path) =>
+export const claimTemplate = all<PersistentVolumeClaimTemplate>(ifSet('metadata', templateMetadata), (value, path) =>
   claimSpec(value.spec ?? {}, `${path}.spec`),
 )

@@ -14,7 +14,7 @@ import type {
   PersistentVolumeClaimSpec,
   PersistentVolumeClaimStatus,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, eachEntry, first, like, NO_ERRORS } from '../../../api/validate/check.ts'
+import { all, type Check, eachEntry, first, ifSet, matchesFormat, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, notSupported } from '../../../api/validate/field-errors.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
@@ -59,9 +59,9 @@ const isDefined = ([, value]: readonly [string, unknown]): boolean => value !== 
 const omitUndefined = (spec: object): object => Object.fromEntries(Object.entries(spec).filter(isDefined))
 
 function validateSpecImmutable(claim: PersistentVolumeClaim, before: PersistentVolumeClaimSpec): readonly FieldError[] {
-  const now = omitUndefined(withOldMutableFields(claim, before))
-  if (equalJson(now, before)) return NO_ERRORS
-  return [forbidden('spec', `${IMMUTABLE_ERROR}\n${unifiedDiff(specText(before), specText(now))}`)]
+  const after = omitUndefined(withOldMutableFields(claim, before))
+  if (equalJson(after, before)) return NO_ERRORS
+  return [forbidden('spec', `${IMMUTABLE_ERROR}\n${unifiedDiff(specText(before), specText(after))}`)]
 }
 
 const storageOf = ({ spec }: PersistentVolumeClaim): string => spec?.resources?.requests?.storage ?? '0'
@@ -83,9 +83,9 @@ function validateAttributesClassUpdate(
   { spec }: PersistentVolumeClaim,
   { spec: before, status: oldStatus }: PersistentVolumeClaim,
 ) {
-  const [now, set] = [spec?.volumeAttributesClassName, oldStatus?.currentVolumeAttributesClassName !== undefined]
-  if (!set || now || now === before?.volumeAttributesClassName) return NO_ERRORS
-  const newValue = now === undefined ? 'nil' : 'empty string'
+  const [after, set] = [spec?.volumeAttributesClassName, oldStatus?.currentVolumeAttributesClassName !== undefined]
+  if (!set || after || after === before?.volumeAttributesClassName) return NO_ERRORS
+  const newValue = after === undefined ? 'nil' : 'empty string'
   return [
     forbidden(CLASS, `update to ${newValue} is forbidden when status.currentVolumeAttributesClassName is not nil`),
   ]
@@ -93,7 +93,7 @@ function validateAttributesClassUpdate(
 
 /** `storage` is the only native resource name allowed. */
 const resource: Check<string> = (name, path) => {
-  const errors = like(qualifiedName)(name, path)
+  const errors = matchesFormat(qualifiedName)(name, path)
   return errors.length > 0 || !isNative(name) || name === 'storage' ? errors : [notSupported(path, name, ['storage'])]
 }
 
@@ -106,8 +106,8 @@ const RESIZING = [
 ]
 
 const status = all<PersistentVolumeClaimStatus>(
-  at('capacity', eachEntry(basicAmount)),
-  at('allocatedResourceStatuses', (statuses, path) =>
+  ifSet('capacity', eachEntry(basicAmount)),
+  ifSet('allocatedResourceStatuses', (statuses, path) =>
     Object.keys(statuses)
       .sort()
       .flatMap((name) => [
@@ -115,7 +115,7 @@ const status = all<PersistentVolumeClaimStatus>(
         ...(RESIZING.includes(statuses[name]!) ? NO_ERRORS : [notSupported(path, name, RESIZING)]),
       ]),
   ),
-  at('allocatedResources', (amounts, path) =>
+  ifSet('allocatedResources', (amounts, path) =>
     Object.keys(amounts)
       .sort()
       .flatMap((name) => first(resource, () => basicAmount(amounts[name]!, `${path}[${name}]`))(name, path)),

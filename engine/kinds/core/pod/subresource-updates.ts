@@ -12,9 +12,9 @@ type Containers = readonly Container[] | undefined
 const sameNames = (some: Containers = [], others: Containers = []): boolean =>
   some.length === others.length && some.every(({ name }, index) => name === others[index]!.name)
 
-const withNewResources = (old: Containers, now: Containers = []): Containers =>
+const withNewResources = (old: Containers, after: Containers = []): Containers =>
   old?.map((container, index) => {
-    const { resources, resizePolicy } = now[index]!
+    const { resources, resizePolicy } = after[index]!
     return withField(withField(container, 'resources', resources), 'resizePolicy', resizePolicy)
   })
 
@@ -26,13 +26,13 @@ const withManagedFieldsOf = (old: Pod, { metadata }: Pod): Pod => ({
 
 /** Mismatched containers are left for validation to reject. */
 export function prepareResizeUpdate(pod: Pod, old: Pod): Pod {
-  const [now, before] = [pod.spec, old.spec]
-  if (!now || !before) return pod
-  const match = sameNames(now.containers, before.containers) && sameNames(now.initContainers, before.initContainers)
+  const [after, before] = [pod.spec, old.spec]
+  if (!after || !before) return pod
+  const match = sameNames(after.containers, before.containers) && sameNames(after.initContainers, before.initContainers)
   if (!match) return pod
   return withField(withManagedFieldsOf(old, pod), 'spec', {
-    ...withField(before, 'initContainers', withNewResources(before.initContainers, now.initContainers)),
-    containers: withNewResources(before.containers, now.containers)!,
+    ...withField(before, 'initContainers', withNewResources(before.initContainers, after.initContainers)),
+    containers: withNewResources(before.containers, after.containers)!,
   })
 }
 

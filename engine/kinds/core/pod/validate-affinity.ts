@@ -21,7 +21,7 @@ import type {
   TopologySpreadConstraint,
   WeightedPodAffinityTerm,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, each, like, must, NO_ERRORS, oneOf } from '../../../api/validate/check.ts'
+import { all, type Check, each, ifSet, matchesFormat, must, NO_ERRORS, oneOf } from '../../../api/validate/check.ts'
 import { duplicate, forbidden, invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, labelValue } from '../../../api/validate/formats.ts'
 import { labelKey, labelSelector, labelText } from '../../../api/validate/selectors.ts'
@@ -59,15 +59,15 @@ const fieldRequirement: Check<NodeSelectorRequirement> = ({ key = '', operator, 
         : [required(`${path}.values`, single)]
       : [unknownOperator(operator, path)]),
     ...(key === 'metadata.name'
-      ? each(like(dnsSubdomain))(values, `${path}.values`)
+      ? each(matchesFormat(dnsSubdomain))(values, `${path}.values`)
       : [invalid(`${path}.key`, key, 'not a valid field selector key')]),
   ]
 }
 
 const nodeTerm = (strict: boolean): Check<NodeSelectorTerm> =>
   all<NodeSelectorTerm>(
-    at('matchExpressions', each(labelRequirement(strict))),
-    at('matchFields', each(fieldRequirement)),
+    ifSet('matchExpressions', each(labelRequirement(strict))),
+    ifSet('matchFields', each(fieldRequirement)),
   )
 
 const strictTerm = nodeTerm(true)
@@ -86,8 +86,8 @@ const preferredNode: Check<PreferredSchedulingTerm> = (term, path) => [
 ]
 
 const nodeAffinity = all<NodeAffinity>(
-  at('requiredDuringSchedulingIgnoredDuringExecution', nodeSelector),
-  at('preferredDuringSchedulingIgnoredDuringExecution', each(preferredNode)),
+  ifSet('requiredDuringSchedulingIgnoredDuringExecution', nodeSelector),
+  ifSet('preferredDuringSchedulingIgnoredDuringExecution', each(preferredNode)),
 )
 
 function labelKeys(keys: readonly string[], selector: LabelSelector | undefined, path: string): readonly FieldError[] {
@@ -133,9 +133,9 @@ const topologyKey: Check<{ readonly topologyKey?: string }> = ({ topologyKey: ke
 ]
 
 const podTerm = all<PodAffinityTerm>(
-  at('labelSelector', labelSelector),
-  at('namespaceSelector', labelSelector),
-  ({ namespaces = [] }, path) => namespaces.flatMap((name) => like(dnsLabel)(name, `${path}.namespace`)),
+  ifSet('labelSelector', labelSelector),
+  ifSet('namespaceSelector', labelSelector),
+  ({ namespaces = [] }, path) => namespaces.flatMap((name) => matchesFormat(dnsLabel)(name, `${path}.namespace`)),
   matchKeys,
   topologyKey,
 )
@@ -146,14 +146,14 @@ const weightedPodTerm: Check<WeightedPodAffinityTerm> = (term, path) => [
 ]
 
 const podAffinity = all<PodAffinity & PodAntiAffinity>(
-  at('requiredDuringSchedulingIgnoredDuringExecution', each(podTerm)),
-  at('preferredDuringSchedulingIgnoredDuringExecution', each(weightedPodTerm)),
+  ifSet('requiredDuringSchedulingIgnoredDuringExecution', each(podTerm)),
+  ifSet('preferredDuringSchedulingIgnoredDuringExecution', each(weightedPodTerm)),
 )
 
 export const affinity = all<Affinity>(
-  at('nodeAffinity', nodeAffinity),
-  at('podAffinity', podAffinity),
-  at('podAntiAffinity', podAffinity),
+  ifSet('nodeAffinity', nodeAffinity),
+  ifSet('podAffinity', podAffinity),
+  ifSet('podAntiAffinity', podAffinity),
 )
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
@@ -222,24 +222,24 @@ const spread = all<TopologySpreadConstraint>(
 
 const spreadRest = all<TopologySpreadConstraint>(
   (value, path) => minDomains(value, `${path}.minDomains`),
-  at('nodeAffinityPolicy', policy),
-  at('nodeTaintsPolicy', policy),
+  ifSet('nodeAffinityPolicy', policy),
+  ifSet('nodeTaintsPolicy', policy),
   (value, path) => spreadKeys(value, `${path}.matchLabelKeys`),
   noKeyInBoth,
-  at('labelSelector', labelSelector),
+  ifSet('labelSelector', labelSelector),
 )
 
 /** Constraints must be unique by `topologyKey` and `whenUnsatisfiable`. The earlier duplicate is reported. */
 export const spreadConstraints: Check<readonly TopologySpreadConstraint[]> = (list, path) =>
   list.flatMap((constraint, index) => {
-    const at = `${path}[${index}]`
+    const childPath = `${path}[${index}]`
     const { topologyKey: key = '', whenUnsatisfiable: action = '' } = constraint as Partial<TopologySpreadConstraint>
     const isRepeated = list
       .slice(index + 1)
       .some((other) => (other.topologyKey ?? '') === key && (other.whenUnsatisfiable ?? '') === action)
     return [
-      ...spread(constraint, at),
-      ...(isRepeated ? [duplicate(`${at}.{topologyKey, whenUnsatisfiable}`, `{${key}, ${action}}`)] : NO_ERRORS),
-      ...spreadRest(constraint, at),
+      ...spread(constraint, childPath),
+      ...(isRepeated ? [duplicate(`${childPath}.{topologyKey, whenUnsatisfiable}`, `{${key}, ${action}}`)] : NO_ERRORS),
+      ...spreadRest(constraint, childPath),
     ]
   })

@@ -117,20 +117,20 @@ export function annotationsMatchFields(
   if (!annotations) return NO_ERRORS
   const context = spec.securityContext
   const ofPod: SeccompProfile | undefined = context?.seccompProfile
-  const seccompOf: Visit = ({ name, securityContext }, at) =>
+  const seccompOf: Visit = ({ name, securityContext }, childPath) =>
     matchIfBothSet(
       annotations,
       SECCOMP_CONTAINER + name,
       securityContext?.seccompProfile,
-      `${at}.securityContext.seccompProfile`,
+      `${childPath}.securityContext.seccompProfile`,
       'seccomp',
     )
-  const appArmorOf: Visit = ({ name, securityContext }, at) =>
+  const appArmorOf: Visit = ({ name, securityContext }, childPath) =>
     matchIfBothSet(
       annotations,
       APP_ARMOR + name,
       securityContext?.appArmorProfile ?? context?.appArmorProfile,
-      `${at}.securityContext.appArmorProfile`,
+      `${childPath}.securityContext.appArmorProfile`,
       'apparmor',
     )
   return [

@@ -14,12 +14,12 @@ import type {
 } from '../../../api/types.generated.ts'
 import {
   all,
-  at,
   type Check,
   each,
   ifNotEmpty,
+  ifSet,
   join,
-  like,
+  matchesFormat,
   NO_ERRORS,
   oneOf,
   requiredField,
@@ -55,7 +55,7 @@ const ports: Check<readonly ContainerPort[]> = (list, path) => {
   return list.flatMap((port, index) => {
     const field = `${path}[${index}]`
     const name = port.name ?? ''
-    const nameErrors = name === '' ? NO_ERRORS : like(portName)(name, `${field}.name`)
+    const nameErrors = name === '' ? NO_ERRORS : matchesFormat(portName)(name, `${field}.name`)
     const duplicates = nameErrors.length === 0 && seen.has(name) ? [duplicate(`${field}.name`, name)] : NO_ERRORS
     if (nameErrors.length === 0 && name !== '') seen.add(name)
     return [...nameErrors, ...duplicates, ...portNumbers(port, field)]
@@ -91,18 +91,18 @@ const resizePolicy =
 /** The checks for all container types, in upstream's order. */
 const common = (context: SpecContext): Check<Container> =>
   all<Container>(
-    requiredField('name', like(dnsLabel)),
+    requiredField('name', matchesFormat(dnsLabel)),
     requiredField('image'),
     requiredField('terminationMessagePolicy', oneOf('File', 'FallbackToLogsOnError')),
-    at('ports', ports),
-    at('env', environment),
-    at('envFrom', environmentFrom),
+    ifSet('ports', ports),
+    ifSet('env', environment),
+    ifSet('envFrom', environmentFrom),
     (container, path) => volumeMounts(context, container)(container.volumeMounts ?? [], `${path}.volumeMounts`),
     (container, path) => volumeDevices(context, container)(container.volumeDevices ?? [], `${path}.volumeDevices`),
     requiredField('imagePullPolicy', oneOf(...PULL_POLICIES)),
-    at('resources', containerResources(context.claimNames)),
-    at('resizePolicy', resizePolicy(context)),
-    at('securityContext', securityContext(context.hostUsers)),
+    ifSet('resources', containerResources(context.claimNames)),
+    ifSet('resizePolicy', resizePolicy(context)),
+    ifSet('securityContext', securityContext(context.hostUsers)),
   )
 
 const MAX_RESTART_RULES = 20
@@ -133,7 +133,10 @@ const restartRules: Check<Container> = ({ restartPolicy, restartPolicyRules: rul
 const RESTART_POLICIES = ['Always', 'Never', 'OnFailure']
 
 /** A container-level restart policy and its rules. */
-const containerRestart: Check<Container> = all<Container>(at('restartPolicy', oneOf(...RESTART_POLICIES)), restartRules)
+const containerRestart: Check<Container> = all<Container>(
+  ifSet('restartPolicy', oneOf(...RESTART_POLICIES)),
+  restartRules,
+)
 
 /** For an init container without `restartPolicy`, only the first error is reported. */
 const initRestart: Check<Container> = (container, path) =>

@@ -20,7 +20,7 @@ import {
   ifNotEmpty,
   itemsOf,
   join,
-  like,
+  matchesFormat,
   NO_ERRORS,
   requiredField,
 } from '../../../api/validate/check.ts'
@@ -89,7 +89,7 @@ const fieldSelector =
     const detail = conversionError(apiVersion, fieldPath)
     if (detail) return [invalid(`${path}.fieldPath`, fieldPath, `error converting fieldPath: ${detail}`)]
     const [, name, key] = SUBSCRIPT.exec(fieldPath) ?? []
-    if (name !== undefined) return like(qualifiedName)(SUBSCRIPTED[name]!(key!), path)
+    if (name !== undefined) return matchesFormat(qualifiedName)(SUBSCRIPTED[name]!(key!), path)
     return allowed.includes(fieldPath) ? NO_ERRORS : [notSupported(`${path}.fieldPath`, fieldPath, allowed)]
   }
 
@@ -155,23 +155,23 @@ interface KeySelector {
 }
 
 const keySelector = all<KeySelector>(
-  (value, path) => like(dnsSubdomain)(value.name ?? '', `${path}.name`),
-  requiredField('key', like(configMapKey)),
+  (value, path) => matchesFormat(dnsSubdomain)(value.name ?? '', `${path}.name`),
+  requiredField('key', matchesFormat(configMapKey)),
 )
 
 const fileKey = all<FileKeySelector>(
-  requiredField('key', like(envVarName)),
-  requiredField('volumeName', like(dnsLabel)),
+  requiredField('key', matchesFormat(envVarName)),
+  requiredField('volumeName', matchesFormat(dnsLabel)),
   requiredField('path', noBacksteps),
 )
 
 /** The volume of a `fileKeyRef` must be an emptyDir of the same Pod. */
 export const fileKeyRefVolumes: Check<PodSpec> = (spec, path) =>
-  visitContainers(spec, path, ({ env }, at) =>
+  visitContainers(spec, path, ({ env }, childPath) =>
     itemsOf(env).flatMap(({ valueFrom }, index) => {
       if (!valueFrom?.fileKeyRef) return NO_ERRORS
       const { volumeName = '' } = valueFrom.fileKeyRef
-      const field = `${at}.env[${index}].valueFrom.fileKeyRef.volumeName`
+      const field = `${childPath}.env[${index}].valueFrom.fileKeyRef.volumeName`
       const volume = spec.volumes?.find(({ name }) => name === volumeName)
       if (!volume) return [notFound(field, volumeName)]
       return volume.emptyDir ? NO_ERRORS : [invalid(field, volumeName, 'referenced volume must be of type emptyDir')]
@@ -190,7 +190,7 @@ function checkSources(value: object, path: string, sources: Sources) {
     count++
     errors = join(errors, check(source, `${path}.${name}`))
   }
-  return { count, problems: errors }
+  return { count, errors }
 }
 
 const NO_SOURCE =
@@ -213,17 +213,17 @@ const SOURCES: Sources = [
 
 const valueFrom: Check<EnvVar> = ({ value, valueFrom: source }, path) => {
   if (!source) return NO_ERRORS
-  const { count, problems: errors } = checkSources(source satisfies EnvVarSource, `${path}.valueFrom`, SOURCES)
+  const { count, errors } = checkSources(source satisfies EnvVarSource, `${path}.valueFrom`, SOURCES)
   const detail = sourceCountError(count, value)
   return detail ? [...errors, invalid(`${path}.valueFrom`, '', detail)] : errors
 }
 
 export const environment: Check<readonly EnvVar[]> = each(
-  all<EnvVar>(requiredField('name', like(envVarName)), valueFrom),
+  all<EnvVar>(requiredField('name', matchesFormat(envVarName)), valueFrom),
 )
 
 const referenced = requiredField<{ readonly name?: string }, 'name'>('name', (name, path) =>
-  like((text) => dnsSubdomain(asPrefix(text)))(name, path),
+  matchesFormat((text) => dnsSubdomain(asPrefix(text)))(name, path),
 )
 
 const ENV_FROM_SOURCES: Sources = [
@@ -235,8 +235,8 @@ const ENV_FROM_SOURCES: Sources = [
 const envFrom =
   (listPath: string): Check<EnvFromSource> =>
   (value, path) => {
-    const prefix = ifNotEmpty<EnvFromSource, 'prefix'>('prefix', like(envVarName))(value, path)
-    const { count, problems: errors } = checkSources(value, path, ENV_FROM_SOURCES)
+    const prefix = ifNotEmpty<EnvFromSource, 'prefix'>('prefix', matchesFormat(envVarName))(value, path)
+    const { count, errors } = checkSources(value, path, ENV_FROM_SOURCES)
     const found = join(prefix, errors)
     if (count === 1) return found
     const detail = count === 0 ? 'must specify one of: `configMapRef` or `secretRef`' : TWO_SOURCES

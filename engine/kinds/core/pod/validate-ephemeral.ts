@@ -19,12 +19,12 @@ const PATH = 'spec.ephemeralContainers'
 const text = (container: EphemeralContainer): string => goJson(internalForm('EphemeralContainer', container), ' ')
 
 function validateUnchanged(old: EphemeralContainer, list: readonly EphemeralContainer[]): readonly FieldError[] {
-  const now = list.find(({ name }) => name === old.name)
+  const after = list.find(({ name }) => name === old.name)
   const prefix = `existing ephemeral containers ${goQuote(old.name)}`
-  if (!now) return [forbidden(PATH, `${prefix} may not be removed\n`)]
-  return equalJson(now, old)
+  if (!after) return [forbidden(PATH, `${prefix} may not be removed\n`)]
+  return equalJson(after, old)
     ? NO_ERRORS
-    : [forbidden(PATH, `${prefix} may not be changed\n${unifiedDiff(text(old), text(now))}`)]
+    : [forbidden(PATH, `${prefix} may not be changed\n${unifiedDiff(text(old), text(after))}`)]
 }
 
 export function validateEphemeralContainers(pod: Pod, old: Pod): readonly FieldError[] {

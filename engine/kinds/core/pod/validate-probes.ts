@@ -16,8 +16,8 @@ import type {
 } from '../../../api/types.generated.ts'
 import {
   all,
-  at,
   type Check,
+  ifSet,
   join,
   must,
   NO_ERRORS,
@@ -69,12 +69,12 @@ export const oneHandler =
   }
 
 const numbers = all<Probe>(
-  at('initialDelaySeconds', notNegative),
-  at('timeoutSeconds', notNegative),
-  at('periodSeconds', notNegative),
-  at('successThreshold', notNegative),
-  at('failureThreshold', notNegative),
-  at(
+  ifSet('initialDelaySeconds', notNegative),
+  ifSet('timeoutSeconds', notNegative),
+  ifSet('periodSeconds', notNegative),
+  ifSet('successThreshold', notNegative),
+  ifSet('failureThreshold', notNegative),
+  ifSet(
     'terminationGracePeriodSeconds',
     must((seconds) => seconds > 0, 'must be greater than 0'),
   ),
@@ -94,16 +94,16 @@ const noGracePeriod: Check<Probe> = ({ terminationGracePeriodSeconds: seconds },
 
 const lifecycle = (context: SpecContext): Check<Lifecycle> => {
   const hook: Check<LifecycleHandler> = oneHandler(hookHandlers(context))
-  return all<Lifecycle>(at('postStart', hook), at('preStop', hook))
+  return all<Lifecycle>(ifSet('postStart', hook), ifSet('preStop', hook))
 }
 
 /** For regular containers and sidecars. */
 export const hooksAndProbes = (context: SpecContext): Check<Container> =>
   all<Container>(
-    at('lifecycle', lifecycle(context)),
-    at('livenessProbe', all(probe, successThresholdOfOne)),
-    at('readinessProbe', all(probe, noGracePeriod)),
-    at('startupProbe', all(probe, successThresholdOfOne)),
+    ifSet('lifecycle', lifecycle(context)),
+    ifSet('livenessProbe', all(probe, successThresholdOfOne)),
+    ifSet('readinessProbe', all(probe, noGracePeriod)),
+    ifSet('startupProbe', all(probe, successThresholdOfOne)),
   )
 
 /** An init container that is not a sidecar cannot have hooks or probes. */

@@ -27,18 +27,18 @@ function unsupportedResize({ metadata, spec = NO_SPEC }: Pod): FieldError | unde
 
 const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always'
 
-const removed = (now: ResourceList = {}, before: ResourceList = {}): boolean =>
-  Object.keys(before).some((name) => own(now, name) === undefined)
+const removed = (after: ResourceList = {}, before: ResourceList = {}): boolean =>
+  Object.keys(before).some((name) => own(after, name) === undefined)
 
 const removals = (
-  now: ResourceRequirements = {},
+  after: ResourceRequirements = {},
   before: ResourceRequirements = {},
   path: string,
 ): readonly FieldError[] => [
-  ...(removed(now.requests, before.requests)
+  ...(removed(after.requests, before.requests)
     ? [forbidden(`${path}.requests`, 'resource requests cannot be removed')]
     : NO_ERRORS),
-  ...(removed(now.limits, before.limits)
+  ...(removed(after.limits, before.limits)
     ? [forbidden(`${path}.limits`, 'resource limits cannot be removed')]
     : NO_ERRORS),
 ]
@@ -46,21 +46,21 @@ const removals = (
 const RESIZABLE = ['cpu', 'memory']
 
 /** The resource list with CPU and memory reset to their old values. */
-function amountsBefore(now: ResourceList | undefined, before: ResourceList | undefined): ResourceList | undefined {
-  const others = Object.entries(now ?? {}).filter(([name]) => !RESIZABLE.includes(name))
+function amountsBefore(after: ResourceList | undefined, before: ResourceList | undefined): ResourceList | undefined {
+  const others = Object.entries(after ?? {}).filter(([name]) => !RESIZABLE.includes(name))
   const restored = Object.entries(before ?? {}).filter(([name]) => RESIZABLE.includes(name))
   return before || others.length > 0 ? Object.fromEntries([...others, ...restored]) : undefined
 }
 
-function restored(now: Container, before: Container | undefined): Container {
+function restored(after: Container, before: Container | undefined): Container {
   let resources: ResourceRequirements = withField(
-    now.resources ?? {},
+    after.resources ?? {},
     'limits',
-    amountsBefore(now.resources?.limits, before?.resources?.limits),
+    amountsBefore(after.resources?.limits, before?.resources?.limits),
   )
-  resources = withField(resources, 'requests', amountsBefore(now.resources?.requests, before?.resources?.requests))
+  resources = withField(resources, 'requests', amountsBefore(after.resources?.requests, before?.resources?.requests))
   const { claims: _claims, ...rest } = resources
-  return { ...now, resources: before?.resources?.claims ? resources : rest }
+  return { ...after, resources: before?.resources?.claims ? resources : rest }
 }
 
 const ONLY_CPU_AND_MEMORY = 'only cpu and memory resources are mutable'

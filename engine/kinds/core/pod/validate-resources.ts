@@ -8,7 +8,7 @@ import type { FieldError } from '../../../api/field-error.ts'
 import { aggregateContainerResources } from '../../../api/pod-resources.ts'
 import { compareAmounts, isMultipleOfAmount } from '../../../api/quantity-strings.ts'
 import type { CoreV1ResourceClaim, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
-import { type Check, join, like, NO_ERRORS } from '../../../api/validate/check.ts'
+import { type Check, join, matchesFormat, NO_ERRORS } from '../../../api/validate/check.ts'
 import { duplicate, forbidden, invalid, notFound, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import {
@@ -96,7 +96,7 @@ function claimsOf(
     const { name, request } = claim
     if (!name) return [required(field)]
     const overlap = findOverlap(names, claim)
-    const requestErrors = request && !names.has(name) ? like(dnsLabel)(request, `${field}.request`) : NO_ERRORS
+    const requestErrors = request && !names.has(name) ? matchesFormat(dnsLabel)(request, `${field}.request`) : NO_ERRORS
     if (!names.has(name)) names.add(request ? `${name}/${request}` : name)
     return [
       ...requestErrors,

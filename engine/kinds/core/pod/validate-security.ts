@@ -12,7 +12,7 @@ import type {
   SecurityContext,
   Sysctl,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, each, join, must, NO_ERRORS, oneOf } from '../../../api/validate/check.ts'
+import { all, type Check, each, ifSet, join, must, NO_ERRORS, oneOf } from '../../../api/validate/check.ts'
 import { duplicate, invalid, notSupported, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { localPath } from '../../../api/validate/paths.ts'
@@ -32,8 +32,8 @@ const seccompFile: Check<SeccompProfile> = (profile, path) => {
   const { type, localhostProfile: file } = profile
   const field = `${path}.localhostProfile`
   if (type !== 'Localhost') {
-    const shown = internalForm('SeccompProfile', profile)
-    return file === undefined ? NO_ERRORS : [invalid(field, shown, 'can only be set when seccomp type is Localhost')]
+    const badValue = internalForm('SeccompProfile', profile)
+    return file === undefined ? NO_ERRORS : [invalid(field, badValue, 'can only be set when seccomp type is Localhost')]
   }
   return file === undefined ? [required(field, 'must be set when seccomp type is Localhost')] : localPath(file, field)
 }
@@ -89,13 +89,13 @@ const procMount =
 
 export const securityContext = (hostUsers: boolean): Check<SecurityContext> =>
   all<SecurityContext>(
-    at('runAsUser', unixId),
-    at('runAsGroup', unixId),
-    at('procMount', procMount(hostUsers)),
-    at('seccompProfile', seccomp),
+    ifSet('runAsUser', unixId),
+    ifSet('runAsGroup', unixId),
+    ifSet('procMount', procMount(hostUsers)),
+    ifSet('seccompProfile', seccomp),
     privilegeEscalation,
-    at('windowsOptions', windowsOptions),
-    at('appArmorProfile', appArmor),
+    ifSet('windowsOptions', windowsOptions),
+    ifSet('appArmorProfile', appArmor),
   )
 
 const SYSCTL = '^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$'
@@ -147,16 +147,16 @@ const pidNamespaceConflict =
 
 export const podSecurityContext = (spec: PodSpec): Check<PodSecurityContext> =>
   all<PodSecurityContext>(
-    at('fsGroup', unixId),
-    at('runAsUser', unixId),
-    at('runAsGroup', unixId),
-    at('supplementalGroups', each(unixId)),
+    ifSet('fsGroup', unixId),
+    ifSet('runAsUser', unixId),
+    ifSet('runAsGroup', unixId),
+    ifSet('supplementalGroups', each(unixId)),
     pidNamespaceConflict(spec),
-    at('sysctls', sysctls(spec)),
-    at('fsGroupChangePolicy', oneOf('Always', 'OnRootMismatch')),
-    at('seccompProfile', seccomp),
-    at('windowsOptions', windowsOptions),
-    at('appArmorProfile', appArmor),
-    at('supplementalGroupsPolicy', oneOf('Merge', 'Strict')),
-    at('seLinuxChangePolicy', oneOf('Recursive')),
+    ifSet('sysctls', sysctls(spec)),
+    ifSet('fsGroupChangePolicy', oneOf('Always', 'OnRootMismatch')),
+    ifSet('seccompProfile', seccomp),
+    ifSet('windowsOptions', windowsOptions),
+    ifSet('appArmorProfile', appArmor),
+    ifSet('supplementalGroupsPolicy', oneOf('Merge', 'Strict')),
+    ifSet('seLinuxChangePolicy', oneOf('Recursive')),
   )

@@ -15,14 +15,14 @@ import type {
 } from '../../../api/types.generated.ts'
 import {
   all,
-  at,
   between,
   type Check,
   each,
   ifNotEmpty,
+  ifSet,
   itemsOf,
   join,
-  like,
+  matchesFormat,
   must,
   NO_ERRORS,
   oneOf,
@@ -64,7 +64,7 @@ function requireNameserver({ dnsPolicy, dnsConfig }: PodSpec, path: string): rea
 
 /** A search domain may have a trailing dot. */
 const search: Check<string> = (name, path) =>
-  name === '.' ? NO_ERRORS : like(dnsSubdomainWithUnderscore)(name.replace(/\.$/, ''), path)
+  name === '.' ? NO_ERRORS : matchesFormat(dnsSubdomainWithUnderscore)(name.replace(/\.$/, ''), path)
 
 const searches = all<readonly string[]>(
   must((list) => list.length <= MAX_SEARCH_PATHS, `must not have more than ${MAX_SEARCH_PATHS} search paths`),
@@ -76,15 +76,15 @@ const searches = all<readonly string[]>(
 )
 
 const dnsConfig = all<PodDNSConfig>(
-  at(
+  ifSet(
     'nameservers',
     all(
       must((list) => list.length <= MAX_NAMESERVERS, `must not have more than ${MAX_NAMESERVERS} nameservers`),
       each(ip),
     ),
   ),
-  at('searches', searches),
-  at(
+  ifSet('searches', searches),
+  ifSet(
     'options',
     each(({ name }, path) => (name ? NO_ERRORS : [required(path, 'must not be empty')])),
   ),
@@ -110,7 +110,7 @@ const schedulingGates: Check<readonly PodSchedulingGate[]> = (gates, path) => {
 
 const hostAlias = all<HostAlias>(
   (value, path) => ip(value.ip ?? '', `${path}.ip`),
-  at('hostnames', each(like(dnsSubdomain))),
+  ifSet('hostnames', each(matchesFormat(dnsSubdomain))),
 )
 
 const oneSource: Check<PodResourceClaim> = (claim, path) => {
@@ -128,15 +128,15 @@ const resourceClaims: Check<readonly PodResourceClaim[]> = (claims, path) => {
   const seen = new Set<string>()
   const rest = all<PodResourceClaim>(
     oneSource,
-    at('resourceClaimName', like(dnsSubdomain)),
-    at('resourceClaimTemplateName', like(dnsSubdomain)),
+    ifSet('resourceClaimName', matchesFormat(dnsSubdomain)),
+    ifSet('resourceClaimTemplateName', matchesFormat(dnsSubdomain)),
   )
   return claims.flatMap((claim, index) => {
     const field = `${path}[${index}]`
     const name = claim.name ?? ''
     const repeated = seen.has(name)
     seen.add(name)
-    const nameErrors = name === '' ? [required(`${field}.name`)] : like(dnsLabel)(name, `${field}.name`)
+    const nameErrors = name === '' ? [required(`${field}.name`)] : matchesFormat(dnsLabel)(name, `${field}.name`)
     return [...(repeated && name !== '' ? [duplicate(`${field}.name`, name)] : nameErrors), ...rest(claim, field)]
   })
 }
@@ -152,11 +152,11 @@ const WITH_USER_NAMESPACE = 'when `hostUsers` is false'
 
 const userNamespace: Check<PodSpec> = (spec, path) => {
   if (spec.hostUsers !== false) return NO_ERRORS
-  const shared = HOST_NAMESPACES.filter(([name]) => spec[name]).map(([, shown]) => shown)
-  const ofDevices: Visit = ({ volumeDevices }, at) =>
-    itemsOf(volumeDevices).length > 0 ? [forbidden(`${at}.volumeDevices`, WITH_USER_NAMESPACE)] : NO_ERRORS
+  const shared = HOST_NAMESPACES.filter(([name]) => spec[name]).map(([, badValue]) => badValue)
+  const ofDevices: Visit = ({ volumeDevices }, childPath) =>
+    itemsOf(volumeDevices).length > 0 ? [forbidden(`${childPath}.volumeDevices`, WITH_USER_NAMESPACE)] : NO_ERRORS
   return [
-    ...shared.map((shown) => forbidden(`${path}.${shown}`, WITH_USER_NAMESPACE)),
+    ...shared.map((badValue) => forbidden(`${path}.${badValue}`, WITH_USER_NAMESPACE)),
     ...visitContainers(spec, path, ofDevices),
   ]
 }
@@ -171,7 +171,7 @@ const hostName: Check<PodSpec> = (spec, path) => {
     ...(spec.setHostnameAsFQDN ? [forbidden(field, 'may not be specified when setHostnameAsFQDN is true')] : NO_ERRORS),
     ...(spec.hostNetwork ? [forbidden(field, 'may not be specified when hostNetwork is true')] : NO_ERRORS),
     ...(byteLength(name) > MAX_HOSTNAME_LENGTH ? [tooLong(field, MAX_HOSTNAME_LENGTH)] : NO_ERRORS),
-    ...like(dnsSubdomain)(name, field),
+    ...matchesFormat(dnsSubdomain)(name, field),
   ]
 }
 
@@ -185,30 +185,30 @@ const beforeContainers = all<PodSpec>((spec, path) =>
 const afterContainers = all<PodSpec>(
   requiredField('restartPolicy', oneOf('Always', 'OnFailure', 'Never')),
   requiredField('dnsPolicy', oneOf('ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None')),
-  at('nodeSelector', labels),
+  ifSet('nodeSelector', labels),
   (spec, path) =>
     spec.securityContext ? podSecurityContext(spec)(spec.securityContext, `${path}.securityContext`) : NO_ERRORS,
-  at('affinity', affinity),
+  ifSet('affinity', affinity),
   (spec, path) => dns(spec, `${path}.dnsConfig`),
-  at('readinessGates', each(readinessGate)),
-  at('schedulingGates', schedulingGates),
-  at('topologySpreadConstraints', spreadConstraints),
+  ifSet('readinessGates', each(readinessGate)),
+  ifSet('schedulingGates', schedulingGates),
+  ifSet('topologySpreadConstraints', spreadConstraints),
   hostProcesses,
   userNamespace,
-  ifNotEmpty('serviceAccountName', like(dnsSubdomain)),
-  ifNotEmpty('nodeName', like(dnsSubdomain)),
-  at('activeDeadlineSeconds', between(1, MAX_DEADLINE_SECONDS)),
-  ifNotEmpty('hostname', like(dnsLabel)),
-  ifNotEmpty('subdomain', like(dnsLabel)),
+  ifNotEmpty('serviceAccountName', matchesFormat(dnsSubdomain)),
+  ifNotEmpty('nodeName', matchesFormat(dnsSubdomain)),
+  ifSet('activeDeadlineSeconds', between(1, MAX_DEADLINE_SECONDS)),
+  ifNotEmpty('hostname', matchesFormat(dnsLabel)),
+  ifNotEmpty('subdomain', matchesFormat(dnsLabel)),
   hostName,
-  at('tolerations', tolerations),
-  at('hostAliases', each(hostAlias)),
-  ifNotEmpty('priorityClassName', like(dnsSubdomain)),
-  at('runtimeClassName', like(dnsSubdomain)),
-  at('preemptionPolicy', (policy, path) =>
+  ifSet('tolerations', tolerations),
+  ifSet('hostAliases', each(hostAlias)),
+  ifNotEmpty('priorityClassName', matchesFormat(dnsSubdomain)),
+  ifSet('runtimeClassName', matchesFormat(dnsSubdomain)),
+  ifSet('preemptionPolicy', (policy, path) =>
     policy ? oneOf('PreemptLowerPriority', 'Never')(policy, path) : [required(path)],
   ),
-  at('overhead', overhead),
+  ifSet('overhead', overhead),
   operatingSystem,
   fileKeyRefVolumes,
 )

@@ -5,7 +5,7 @@
  */
 import type { FieldError } from '../../../api/field-error.ts'
 import type { Container, ContainerStatus, Pod, PodSpec, PodStatus } from '../../../api/types.generated.ts'
-import { between, type Check, each, like, NO_ERRORS, notNegative, oneOf } from '../../../api/validate/check.ts'
+import { between, type Check, each, matchesFormat, NO_ERRORS, notNegative, oneOf } from '../../../api/validate/check.ts'
 import { duplicate, forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
@@ -19,8 +19,8 @@ const conditions = ({ conditions: list = [] }: PodStatus): readonly FieldError[]
     SYSTEM_CONDITIONS.includes(type) ? NO_ERRORS : labelKey(type, `status.conditions[${index}].Type`),
   )
 
-function nominated({ nominatedNodeName: now = '' }: PodStatus, { nominatedNodeName: before = '' }: PodStatus) {
-  return now === '' || now === before ? NO_ERRORS : like(dnsSubdomain)(now, 'status.nominatedNodeName')
+function nominated({ nominatedNodeName: after = '' }: PodStatus, { nominatedNodeName: before = '' }: PodStatus) {
+  return after === '' || after === before ? NO_ERRORS : matchesFormat(dnsSubdomain)(after, 'status.nominatedNodeName')
 }
 
 type MayRestart = (status: ContainerStatus) => boolean
@@ -33,14 +33,14 @@ function mayRestart({ restartPolicy }: PodSpec): MayRestart {
 }
 
 function transitions(
-  now: readonly ContainerStatus[] | undefined,
+  after: readonly ContainerStatus[] | undefined,
   before: readonly ContainerStatus[] | undefined,
   path: string,
   canRestart: MayRestart,
 ): readonly FieldError[] {
   return (before ?? []).flatMap((old, index) => {
     if (!old.state?.terminated || canRestart(old)) return NO_ERRORS
-    const current = now?.find(({ name }) => name === old.name)
+    const current = after?.find(({ name }) => name === old.name)
     return current && !current.state?.terminated
       ? [forbidden(`${path}[${index}].state`, 'may not be transitioned to non-terminated state')]
       : NO_ERRORS
@@ -56,22 +56,22 @@ function mayContainerRestart(spec: PodSpec, list: 'containers' | 'initContainers
   return (status) => own.has(status.name) || canRestart(status)
 }
 
-function validateStateTransitions(now: PodStatus, before: PodStatus, spec: PodSpec): readonly FieldError[] {
+function validateStateTransitions(after: PodStatus, before: PodStatus, spec: PodSpec): readonly FieldError[] {
   return [
     ...transitions(
-      now.containerStatuses,
+      after.containerStatuses,
       before.containerStatuses,
       'status.containerStatuses',
       mayContainerRestart(spec, 'containers'),
     ),
     ...transitions(
-      now.initContainerStatuses,
+      after.initContainerStatuses,
       before.initContainerStatuses,
       'status.initContainerStatuses',
       mayContainerRestart(spec, 'initContainers'),
     ),
     ...transitions(
-      now.ephemeralContainerStatuses,
+      after.ephemeralContainerStatuses,
       before.ephemeralContainerStatuses,
       'status.ephemeralContainerStatuses',
       () => false,
@@ -93,7 +93,7 @@ function claims(
         ? NO_ERRORS
         : [invalid(field, name, 'must match the name of an entry in `spec.resourceClaims`')]),
       ...(isDuplicate ? [duplicate(field, name)] : NO_ERRORS),
-      ...(resourceClaimName === undefined ? NO_ERRORS : like(dnsSubdomain)(resourceClaimName, field)),
+      ...(resourceClaimName === undefined ? NO_ERRORS : matchesFormat(dnsSubdomain)(resourceClaimName, field)),
     ]
   })
 }
@@ -107,13 +107,13 @@ function addresses(list: readonly Address[], path: string): readonly FieldError[
   const texts = list.map((address) => address.ip ?? '')
   const errors = texts.flatMap((text, index) => ip(text, `${path}[${index}]`))
   if (texts.length < 2) return errors
-  const shown = list.map((address) => ({ IP: address.ip ?? '' }))
+  const badValue = list.map((address) => ({ IP: address.ip ?? '' }))
   const detail = 'may specify no more than one IP for each IP family'
   return [
     ...errors,
-    ...(isDualStack(texts, familyOf) && texts.length === 2 ? NO_ERRORS : [invalid(path, shown, detail)]),
+    ...(isDualStack(texts, familyOf) && texts.length === 2 ? NO_ERRORS : [invalid(path, badValue, detail)]),
     ...texts.flatMap((text, index) =>
-      texts.indexOf(text) < index ? [duplicate(`${path}[${index}]`, shown[index])] : NO_ERRORS,
+      texts.indexOf(text) < index ? [duplicate(`${path}[${index}]`, badValue[index])] : NO_ERRORS,
     ),
   ]
 }
@@ -179,8 +179,8 @@ const allocated = (
   containers: readonly Container[] = [],
 ): readonly FieldError[] =>
   (list ?? []).flatMap(({ name, allocatedResourcesStatus = [] }, index) =>
-    allocatedResourcesStatus.flatMap((resource, at) => {
-      const field = `${path}[${index}].allocatedResourcesStatus[${at}]`
+    allocatedResourcesStatus.flatMap((resource, childPath) => {
+      const field = `${path}[${index}].allocatedResourcesStatus[${childPath}]`
       const container = containers.find((item) => item.name === name)
       return [...(container ? validateRequested(resource, container, field) : NO_ERRORS), ...devices(resource, field)]
     }),
@@ -210,7 +210,7 @@ function mapping(list: readonly Mapping[], index: number, containers: readonly C
   const isDuplicate = list.slice(0, index).some((other) => MAPPED.every((key) => other[key] === item[key]))
   return [
     ...requested(item, containers, field),
-    ...like(dnsLabel)(item.requestName ?? '', `${path}.requestName`),
+    ...matchesFormat(dnsLabel)(item.requestName ?? '', `${path}.requestName`),
     ...(isDuplicate ? MAPPED.map((key) => duplicate(`${field}.${key}`, item[key])) : NO_ERRORS),
   ]
 }
@@ -224,7 +224,9 @@ function extended({ extendedResourceClaimStatus: claim }: PodStatus, spec: PodSp
   return [
     ...(list?.length ? NO_ERRORS : [required(`${path}.requestMappings`, 'at least one request mapping is required')]),
     ...(list ?? []).flatMap((_one, index) => mapping(list, index, containers, path)),
-    ...(name ? like(dnsSubdomain)(name, `${path}.resourceClaimName`) : [required(`${path}.resourceClaimName`)]),
+    ...(name
+      ? matchesFormat(dnsSubdomain)(name, `${path}.resourceClaimName`)
+      : [required(`${path}.resourceClaimName`)]),
   ]
 }
 
@@ -241,25 +243,25 @@ const noAllocated = ({ ephemeralContainerStatuses: list = [] }: PodStatus): read
   )
 
 export function validatePodStatus(pod: Pod, old: Pod): readonly FieldError[] {
-  const [now, before] = [pod.status ?? {}, old.status ?? {}]
-  if (now === before) return NO_ERRORS
+  const [after, before] = [pod.status ?? {}, old.status ?? {}]
+  if (after === before) return NO_ERRORS
   const spec = old.spec ?? { containers: [] }
   return [
-    ...conditions(now),
-    ...nominated(now, before),
-    ...notNegative(now.observedGeneration ?? 0, 'status.observedGeneration'),
-    ...validateImmutableField('status.qosClass', now.qosClass, before.qosClass),
-    ...validateStateTransitions(now, before, spec),
-    ...claims(now, spec),
-    ...extended(now, spec),
-    ...addresses(now.podIPs ?? [], 'status.podIPs'),
-    ...hostAddress(now),
-    ...addresses(now.hostIPs ?? [], 'status.hostIPs'),
-    ...users(now.containerStatuses, 'status.containerStatuses', spec),
-    ...users(now.initContainerStatuses, 'status.initContainerStatuses', spec),
-    ...users(now.ephemeralContainerStatuses, 'status.ephemeralContainerStatuses', spec),
-    ...allocated(now.containerStatuses, 'status.containerStatuses', spec.containers),
-    ...allocated(now.initContainerStatuses, 'status.initContainerStatuses', spec.initContainers),
-    ...noAllocated(now),
+    ...conditions(after),
+    ...nominated(after, before),
+    ...notNegative(after.observedGeneration ?? 0, 'status.observedGeneration'),
+    ...validateImmutableField('status.qosClass', after.qosClass, before.qosClass),
+    ...validateStateTransitions(after, before, spec),
+    ...claims(after, spec),
+    ...extended(after, spec),
+    ...addresses(after.podIPs ?? [], 'status.podIPs'),
+    ...hostAddress(after),
+    ...addresses(after.hostIPs ?? [], 'status.hostIPs'),
+    ...users(after.containerStatuses, 'status.containerStatuses', spec),
+    ...users(after.initContainerStatuses, 'status.initContainerStatuses', spec),
+    ...users(after.ephemeralContainerStatuses, 'status.ephemeralContainerStatuses', spec),
+    ...allocated(after.containerStatuses, 'status.containerStatuses', spec.containers),
+    ...allocated(after.initContainerStatuses, 'status.initContainerStatuses', spec.initContainers),
+    ...noAllocated(after),
   ]
 }

@@ -39,23 +39,23 @@ const NO_SPEC: PodSpec = { containers: [] }
 type Annotations = Readonly<Record<string, string>>
 
 /** The AppArmor and mirror Pod annotations are immutable. */
-function annotationChanges(now: Annotations, before: Annotations): readonly FieldError[] {
+function annotationChanges(after: Annotations, before: Annotations): readonly FieldError[] {
   const detail = (key: string, action: string): readonly FieldError[] => {
     const field = `metadata.annotations[${key}]`
     if (key.startsWith(APP_ARMOR)) return [forbidden(field, `may not ${action} AppArmor annotations`)]
     return key === MIRROR ? [forbidden(field, `may not ${action} mirror pod annotation`)] : NO_ERRORS
   }
-  const changed = Object.keys(before).filter((key) => own(now, key) !== before[key])
-  const added = Object.keys(now).filter((key) => before[key] === undefined)
+  const changed = Object.keys(before).filter((key) => own(after, key) !== before[key])
+  const added = Object.keys(after).filter((key) => before[key] === undefined)
   return [...changed.flatMap((key) => detail(key, 'remove or update')), ...added.flatMap((key) => detail(key, 'add'))]
 }
 
 export function validateAnnotationUpdate(pod: Pod, old: Pod): readonly FieldError[] {
-  const now = pod.metadata.annotations ?? {}
+  const after = pod.metadata.annotations ?? {}
   if (pod.metadata.annotations === old.metadata.annotations) return NO_ERRORS
   return [
-    ...annotationChanges(now, old.metadata.annotations ?? {}),
-    ...podAnnotations(now, pod.spec ?? NO_SPEC, 'metadata.annotations'),
+    ...annotationChanges(after, old.metadata.annotations ?? {}),
+    ...podAnnotations(after, pod.spec ?? NO_SPEC, 'metadata.annotations'),
   ]
 }
 
@@ -68,52 +68,55 @@ const validateImages = (list: readonly Container[], path: string): readonly Fiel
   ])
 
 interface ListChange {
-  readonly problems: readonly FieldError[]
+  readonly errors: readonly FieldError[]
   /** Skips the remaining checks. */
   readonly stop: boolean
 }
 
 function containerChanges(
-  now: readonly Container[] | undefined,
+  after: readonly Container[] | undefined,
   before: readonly Container[] | undefined,
   path: string,
 ): ListChange {
-  const [list, old] = [now ?? [], before ?? []]
+  const [list, old] = [after ?? [], before ?? []]
   return list.length === old.length
-    ? { problems: validateImages(list, path), stop: false }
-    : { problems: [forbidden(path, 'pod updates may not add or remove containers')], stop: true }
+    ? { errors: validateImages(list, path), stop: false }
+    : { errors: [forbidden(path, 'pod updates may not add or remove containers')], stop: true }
 }
 
 const MAX_DEADLINE_SECONDS = 2147483647
 
 /** A deadline can be set or shortened. */
-function deadlineChanges(now: number | undefined, before: number | undefined): ListChange {
+function deadlineChanges(after: number | undefined, before: number | undefined): ListChange {
   const field = 'spec.activeDeadlineSeconds'
-  if (now === undefined) {
+  if (after === undefined) {
     const detail = 'must not update from a positive integer to nil value'
-    return { problems: before === undefined ? NO_ERRORS : [invalid(field, undefined, detail)], stop: false }
+    return { errors: before === undefined ? NO_ERRORS : [invalid(field, undefined, detail)], stop: false }
   }
-  const rangeErrors = between(0, MAX_DEADLINE_SECONDS)(now, field)
-  if (rangeErrors.length > 0) return { problems: rangeErrors, stop: true }
-  const isExtended = before !== undefined && before < now
+  const rangeErrors = between(0, MAX_DEADLINE_SECONDS)(after, field)
+  if (rangeErrors.length > 0) return { errors: rangeErrors, stop: true }
+  const isExtended = before !== undefined && before < after
   return isExtended
-    ? { problems: [invalid(field, now, 'must be less than or equal to previous value')], stop: true }
-    : { problems: NO_ERRORS, stop: false }
+    ? { errors: [invalid(field, after, 'must be less than or equal to previous value')], stop: true }
+    : { errors: NO_ERRORS, stop: false }
 }
 
 const withoutSeconds = ({ tolerationSeconds: _seconds, ...rest }: Toleration): object => rest
 
-function tolerationChanges(now: readonly Toleration[], before: readonly Toleration[]): readonly FieldError[] {
+function tolerationChanges(after: readonly Toleration[], before: readonly Toleration[]): readonly FieldError[] {
   const isPreserved = before.every((old) =>
-    now.some((toleration) => equalJson(withoutSeconds(old), withoutSeconds(toleration))),
+    after.some((toleration) => equalJson(withoutSeconds(old), withoutSeconds(toleration))),
   )
   return isPreserved
-    ? tolerations(now, 'spec.tolerations')
+    ? tolerations(after, 'spec.tolerations')
     : [forbidden('spec.tolerations', 'existing toleration can not be modified except its tolerationSeconds')]
 }
 
-const gateChanges = (now: readonly PodSchedulingGate[], before: readonly PodSchedulingGate[]): readonly FieldError[] =>
-  now.flatMap(({ name = '' }, index) =>
+const gateChanges = (
+  after: readonly PodSchedulingGate[],
+  before: readonly PodSchedulingGate[],
+): readonly FieldError[] =>
+  after.flatMap(({ name = '' }, index) =>
     before.some((old) => (old.name ?? '') === name)
       ? NO_ERRORS
       : [
@@ -132,8 +135,8 @@ const UPDATABLE = [
   '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
 ].join(',')
 
-const withImages = (now: readonly Container[] | undefined, before: readonly Container[] | undefined) =>
-  now?.map((container, index) => withField(container, 'image', before?.[index]?.image))
+const withImages = (after: readonly Container[] | undefined, before: readonly Container[] | undefined) =>
+  after?.map((container, index) => withField(container, 'image', before?.[index]?.image))
 
 /** Resets the mutable fields to their old values. Any remaining difference is forbidden. */
 function withoutAllowedChanges(spec: PodSpec, old: PodSpec): PodSpec {
@@ -151,36 +154,38 @@ function withoutAllowedChanges(spec: PodSpec, old: PodSpec): PodSpec {
 
 interface Munged {
   readonly spec: PodSpec
-  readonly problems: readonly FieldError[]
+  readonly errors: readonly FieldError[]
 }
 
 /** A gated Pod can add entries to its `nodeSelector`. */
 function gatedSelector(spec: PodSpec, old: PodSpec): Munged {
-  const [now, before] = [spec.nodeSelector, old.nodeSelector]
-  if (equalJson(now ?? {}, before ?? {})) return { spec, problems: NO_ERRORS }
-  const isPreserved = Object.entries(before ?? {}).every(([key, value]) => own(now, key) === value)
+  const [after, before] = [spec.nodeSelector, old.nodeSelector]
+  if (equalJson(after ?? {}, before ?? {})) return { spec, errors: NO_ERRORS }
+  const isPreserved = Object.entries(before ?? {}).every(([key, value]) => own(after, key) === value)
   const detail = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)'
   return {
     spec: withField(spec, 'nodeSelector', before),
-    problems: isPreserved ? NO_ERRORS : [invalid('spec.nodeSelector', now, detail)],
+    errors: isPreserved ? NO_ERRORS : [invalid('spec.nodeSelector', after, detail)],
   }
 }
 
-const startsWith = (now: readonly unknown[] | undefined, before: readonly unknown[] | undefined): boolean =>
-  equalJson((now ?? []).slice(0, (before ?? []).length), before ?? [])
+const startsWith = (after: readonly unknown[] | undefined, before: readonly unknown[] | undefined): boolean =>
+  equalJson((after ?? []).slice(0, (before ?? []).length), before ?? [])
 
-function onlyAdds(now: NodeSelectorTerm, before: NodeSelectorTerm): boolean {
+function onlyAdds(after: NodeSelectorTerm, before: NodeSelectorTerm): boolean {
   const wasEmpty = !before.matchExpressions?.length && !before.matchFields?.length
-  if (wasEmpty) return !now.matchExpressions?.length && !now.matchFields?.length
-  return startsWith(now.matchExpressions, before.matchExpressions) && startsWith(now.matchFields, before.matchFields)
+  if (wasEmpty) return !after.matchExpressions?.length && !after.matchFields?.length
+  return (
+    startsWith(after.matchExpressions, before.matchExpressions) && startsWith(after.matchFields, before.matchFields)
+  )
 }
 
 const TERMS = 'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms'
 
-function termChanges(now: NodeAffinity | undefined, before: NodeAffinity | undefined): readonly FieldError[] {
+function termChanges(after: NodeAffinity | undefined, before: NodeAffinity | undefined): readonly FieldError[] {
   const required = before?.requiredDuringSchedulingIgnoredDuringExecution
   const old = required?.nodeSelectorTerms ?? []
-  const terms = now?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms
+  const terms = after?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms
   if (old.length === 0) return NO_ERRORS
   const printed = (term: NodeSelectorTerm) => internalForm('NodeSelectorTerm', term)
   if (old.length !== (terms ?? []).length) {
@@ -203,11 +208,11 @@ function termChanges(now: NodeAffinity | undefined, before: NodeAffinity | undef
 const isEmpty = (value: object | undefined): boolean => value === undefined || Object.keys(value).length === 0
 
 function gatedAffinity(spec: PodSpec, old: PodSpec): Munged {
-  const [now, before] = [spec.affinity?.nodeAffinity, old.affinity?.nodeAffinity]
-  if (equalJson(now, before)) return { spec, problems: NO_ERRORS }
+  const [after, before] = [spec.affinity?.nodeAffinity, old.affinity?.nodeAffinity]
+  if (equalJson(after, before)) return { spec, errors: NO_ERRORS }
   const munged: Affinity = withField(spec.affinity ?? {}, 'nodeAffinity', before)
   const isUnset = isEmpty(munged) && old.affinity === undefined
-  return { spec: withField(spec, 'affinity', isUnset ? undefined : munged), problems: termChanges(now, before) }
+  return { spec: withField(spec, 'affinity', isUnset ? undefined : munged), errors: termChanges(after, before) }
 }
 
 const specText = (spec: PodSpec): string => goJson(internalPodSpec(spec), ' ')
@@ -215,12 +220,12 @@ const specText = (spec: PodSpec): string => goJson(internalPodSpec(spec), ' ')
 function validateRemainingChanges(spec: PodSpec, old: PodSpec): readonly FieldError[] {
   const munged = withoutAllowedChanges(spec, old)
   const gated = (old.schedulingGates ?? []).length > 0
-  const selected = gated ? gatedSelector(munged, old) : { spec: munged, problems: NO_ERRORS }
-  const placed = gated ? gatedAffinity(selected.spec, old) : { spec: selected.spec, problems: NO_ERRORS }
-  const problems = [...selected.problems, ...placed.problems]
-  if (equalJson(placed.spec, old)) return problems
+  const selected = gated ? gatedSelector(munged, old) : { spec: munged, errors: NO_ERRORS }
+  const placed = gated ? gatedAffinity(selected.spec, old) : { spec: selected.spec, errors: NO_ERRORS }
+  const errors = [...selected.errors, ...placed.errors]
+  if (equalJson(placed.spec, old)) return errors
   const difference = unifiedDiff(specText(old), specText(placed.spec))
-  return [...problems, forbidden('spec', `pod updates may not change fields other than ${UPDATABLE}\n${difference}`)]
+  return [...errors, forbidden('spec', `pod updates may not change fields other than ${UPDATABLE}\n${difference}`)]
 }
 
 function specChanges(spec: PodSpec, old: PodSpec): readonly FieldError[] {
@@ -229,14 +234,14 @@ function specChanges(spec: PodSpec, old: PodSpec): readonly FieldError[] {
     () => containerChanges(spec.initContainers, old.initContainers, 'spec.initContainers'),
     () => deadlineChanges(spec.activeDeadlineSeconds, old.activeDeadlineSeconds),
   ]
-  let problems: readonly FieldError[] = NO_ERRORS
+  let errors: readonly FieldError[] = NO_ERRORS
   for (const step of steps) {
-    const { problems: found, stop } = step()
-    problems = [...problems, ...found]
-    if (stop) return problems
+    const { errors: found, stop } = step()
+    errors = [...errors, ...found]
+    if (stop) return errors
   }
   return [
-    ...problems,
+    ...errors,
     ...tolerationChanges(spec.tolerations ?? [], old.tolerations ?? []),
     ...gateChanges(spec.schedulingGates ?? [], old.schedulingGates ?? []),
     ...(equalJson(spec, old) ? NO_ERRORS : validateRemainingChanges(spec, old)),

@@ -40,13 +40,13 @@ import type {
 } from '../../../api/types.generated.ts'
 import {
   all,
-  at,
   between,
   type Check,
   each,
   first,
   ifNotEmpty,
-  like,
+  ifSet,
+  matchesFormat,
   must,
   NO_ERRORS,
   oneOf,
@@ -83,40 +83,43 @@ const HOST_PATH_TYPES = [
 
 export const hostPath = first<HostPathVolumeSource>(
   requiredField('path'),
-  all(at('path', noBacksteps), at('type', oneOf(...HOST_PATH_TYPES))),
+  all(ifSet('path', noBacksteps), ifSet('type', oneOf(...HOST_PATH_TYPES))),
 )
 
-export const gitRepo = all<GitRepoVolumeSource>(requiredField('repository'), at('directory', localPath))
+export const gitRepo = all<GitRepoVolumeSource>(requiredField('repository'), ifSet('directory', localPath))
 
 /** 0 means the whole disk and is allowed, despite the message. */
 const partition: Check<number> = must((number) => number >= 0 && number <= 255, 'must be between 1 and 255, inclusive')
 
-export const gcePersistentDisk = all<GCEPersistentDiskVolumeSource>(requiredField('pdName'), at('partition', partition))
+export const gcePersistentDisk = all<GCEPersistentDiskVolumeSource>(
+  requiredField('pdName'),
+  ifSet('partition', partition),
+)
 
 export const awsElasticBlockStore = all<AWSElasticBlockStoreVolumeSource>(
   requiredField('volumeID'),
-  at('partition', partition),
+  ifSet('partition', partition),
 )
 
 const keyToPath = all<KeyToPath>(
   requiredField('key'),
   requiredField('path'),
-  at('path', localUnreservedPath),
-  at('mode', fileMode),
+  ifSet('path', localUnreservedPath),
+  ifSet('mode', fileMode),
 )
 
 export const keysToPaths = each(keyToPath)
 
 export const secret = all<SecretVolumeSource>(
   requiredField('secretName'),
-  at('defaultMode', fileMode),
-  at('items', keysToPaths),
+  ifSet('defaultMode', fileMode),
+  ifSet('items', keysToPaths),
 )
 
 export const configMap = all<ConfigMapVolumeSource>(
   requiredField('name'),
-  at('defaultMode', fileMode),
-  at('items', keysToPaths),
+  ifSet('defaultMode', fileMode),
+  ifSet('items', keysToPaths),
 )
 
 const absolute: Check<string> = must((path) => path.startsWith('/'), 'must be an absolute path')
@@ -146,9 +149,9 @@ const chapSecret: Check<ISCSIVolumeSource> = ({ chapAuthDiscovery, chapAuthSessi
 export const iscsi = all<ISCSIVolumeSource>(
   requiredField('targetPortal'),
   requiredField('iqn', iscsiName),
-  at('lun', unit),
+  ifSet('lun', unit),
   chapSecret,
-  at('initiatorName', iscsiName, 'initiatorname'),
+  ifSet('initiatorName', iscsiName, 'initiatorname'),
 )
 
 export const glusterfs = all<GlusterfsVolumeSource>(requiredField('endpoints'), requiredField('path'))
@@ -162,7 +165,7 @@ const oneDataset: Check<FlockerVolumeSource> = ({ datasetName, datasetUUID }, pa
 
 const noSlash: Check<string> = must((name) => !name.includes('/'), "must not contain '/'")
 
-export const flocker = all<FlockerVolumeSource>(oneDataset, at('datasetName', noSlash))
+export const flocker = all<FlockerVolumeSource>(oneDataset, ifSet('datasetName', noSlash))
 
 export const persistentVolumeClaim = all<PersistentVolumeClaimVolumeSource>(requiredField('claimName'))
 
@@ -170,7 +173,7 @@ export const rbd = all<RBDVolumeSource>(requiredField('monitors'), requiredField
 
 const named = requiredField<{ readonly name?: string }, 'name'>('name')
 
-export const cinder = all<CinderVolumeSource>(requiredField('volumeID'), at('secretRef', named))
+export const cinder = all<CinderVolumeSource>(requiredField('volumeID'), ifSet('secretRef', named))
 
 export const cephfs = all<CephFSVolumeSource>(requiredField('monitors'))
 
@@ -203,16 +206,16 @@ const fieldOrResource: Check<DownwardAPIVolumeFile> = (file, path) => {
 
 export const downwardFile = all<DownwardAPIVolumeFile>(
   requiredField('path'),
-  at('path', localUnreservedPath),
+  ifSet('path', localUnreservedPath),
   fieldOrResource,
-  at('mode', fileMode),
+  ifSet('mode', fileMode),
 )
 
 /** Upstream reports errors on the volume, not on the item. */
 const downwardFiles: Check<DownwardAPIVolumeSource> = ({ items = [] }, path) =>
   items.flatMap((file) => downwardFile(file, path))
 
-export const downwardAPI = all<DownwardAPIVolumeSource>(at('defaultMode', fileMode), downwardFiles)
+export const downwardAPI = all<DownwardAPIVolumeSource>(ifSet('defaultMode', fileMode), downwardFiles)
 
 const worldWideNames: Check<FCVolumeSource> = ({ targetWWNs = [], wwids = [] }, path) => {
   const field = `${path}.targetWWNs`
@@ -259,15 +262,15 @@ const diskAddress: Check<AzureDiskVolumeSource> = ({ kind, diskURI = '' }, path)
 export const azureDisk = all<AzureDiskVolumeSource>(
   requiredField('diskName'),
   requiredField('diskURI'),
-  at('cachingMode', oneOf('None', 'ReadOnly', 'ReadWrite')),
-  at('kind', oneOf('Dedicated', 'Managed', 'Shared')),
+  ifSet('cachingMode', oneOf('None', 'ReadOnly', 'ReadWrite')),
+  ifSet('kind', oneOf('Dedicated', 'Managed', 'Shared')),
   diskAddress,
 )
 
 export const storageos = all<StorageOSVolumeSource>(
-  requiredField('volumeName', like(dnsLabel)),
-  ifNotEmpty('volumeNamespace', like(dnsLabel)),
-  at('secretRef', named),
+  requiredField('volumeName', matchesFormat(dnsLabel)),
+  ifNotEmpty('volumeNamespace', matchesFormat(dnsLabel)),
+  ifSet('secretRef', named),
 )
 
 export const scaleIO = all<ScaleIOVolumeSource>(
@@ -288,7 +291,7 @@ export const driverName: Check<string> = (name, path) => {
 const publishSecret: Check<CSIVolumeSource> = ({ nodePublishSecretRef: secretRef }, path) => {
   if (!secretRef) return NO_ERRORS
   return secretRef.name
-    ? like(dnsSubdomain)(secretRef.name, `${path}.name`)
+    ? matchesFormat(dnsSubdomain)(secretRef.name, `${path}.name`)
     : [required(`${path}.nodePublishSecretRef.name`)]
 }
 

@@ -15,7 +15,7 @@ import type {
   Volume,
   VolumeProjection,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, join, like, must, NO_ERRORS } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, join, matchesFormat, must, NO_ERRORS } from '../../../api/validate/check.ts'
 import { duplicate, forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { localUnreservedPath } from '../../../api/validate/paths.ts'
@@ -80,10 +80,10 @@ const projection =
   (ctx: ProjectionContext): Check<VolumeProjection> =>
   (source, path) => {
     const errors = all<VolumeProjection>(
-      at('secret', projectedItems(ctx) as Check<SecretProjection>),
-      at('configMap', projectedItems(ctx) as Check<ConfigMapProjection>),
-      at('downwardAPI', projectedFiles(ctx)),
-      at('serviceAccountToken', token(ctx)),
+      ifSet('secret', projectedItems(ctx) as Check<SecretProjection>),
+      ifSet('configMap', projectedItems(ctx) as Check<ConfigMapProjection>),
+      ifSet('downwardAPI', projectedFiles(ctx)),
+      ifSet('serviceAccountToken', token(ctx)),
     )(source, path)
     const count = Object.keys(source).length
     return count > 1 ? [...errors, forbidden(path, 'may not specify more than 1 volume type per source')] : errors
@@ -94,7 +94,7 @@ const projectedSources: Check<ProjectedVolumeSource> = (value, path) => {
   return (value.sources ?? []).flatMap((source, index) => projection(ctx)(source, `${path}.sources[${index}]`))
 }
 
-const projected = all<ProjectedVolumeSource>(at('defaultMode', sources.fileMode), projectedSources)
+const projected = all<ProjectedVolumeSource>(ifSet('defaultMode', sources.fileMode), projectedSources)
 
 /** The volume sources in upstream's order, with the field names that its errors use where they differ. */
 const SOURCES: readonly (readonly [name: keyof Volume, check: Check<never>, shown?: string, extra?: string])[] = [
@@ -171,7 +171,7 @@ const source =
 
 const validateVolumeName = ({ name }: Volume, path: string, taken: ReadonlySet<string>): readonly FieldError[] =>
   join(
-    name ? like(dnsLabel)(name, path) : [required(path)],
+    name ? matchesFormat(dnsLabel)(name, path) : [required(path)],
     taken.has(name ?? '') ? [duplicate(path, name)] : NO_ERRORS,
   )
 
@@ -205,13 +205,13 @@ export function checkVolumes(
   const taken = new Set<string>()
   let errors = NO_ERRORS
   for (const [index, volume] of (spec.volumes ?? []).entries()) {
-    const at = `${path}[${index}]`
-    const found = join(source(podName)(volume, at), validateVolumeName(volume, `${at}.name`, taken))
+    const childPath = `${path}[${index}]`
+    const found = join(source(podName)(volume, childPath), validateVolumeName(volume, `${childPath}.name`, taken))
     if (found.length === 0) {
       valid.set(volume.name, volume)
       taken.add(volume.name)
     }
-    errors = join(join(errors, found), noEphemeralClaimReference(spec, volume, at, podName))
+    errors = join(join(errors, found), noEphemeralClaimReference(spec, volume, childPath, podName))
   }
   return [valid, errors]
 }

@@ -5,7 +5,7 @@
  */
 import type { FieldError } from '../../../api/field-error.ts'
 import type { PodSpec, WindowsSecurityContextOptions } from '../../../api/types.generated.ts'
-import { all, at, type Check, first, like, must, NO_ERRORS } from '../../../api/validate/check.ts'
+import { all, type Check, first, ifSet, matchesFormat, must, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsSubdomain } from '../../../api/validate/formats.ts'
 import { byteLength } from '../../../std/byte-length.ts'
@@ -60,9 +60,9 @@ const userName = first<string>(
 )
 
 export const windowsOptions = all<WindowsSecurityContextOptions>(
-  at('gmsaCredentialSpecName', like(dnsSubdomain)),
-  at('gmsaCredentialSpec', credentials),
-  at('runAsUserName', userName),
+  ifSet('gmsaCredentialSpecName', matchesFormat(dnsSubdomain)),
+  ifSet('gmsaCredentialSpec', credentials),
+  ifSet('runAsUserName', userName),
 )
 
 const hostProcessOf = (options: WindowsSecurityContextOptions | undefined): boolean | undefined => options?.hostProcess
@@ -72,13 +72,13 @@ export const hostProcesses: Check<PodSpec> = (spec, path) => {
   const ofPod = hostProcessOf(spec.securityContext?.windowsOptions)
   let containers = 0
   let hostContainers = 0
-  const different = visitContainers(spec, path, (container, at) => {
+  const different = visitContainers(spec, path, (container, childPath) => {
     const own = hostProcessOf(container.securityContext?.windowsOptions)
     containers++
     if (own ?? ofPod) hostContainers++
     if (ofPod === undefined || own === undefined || own === ofPod) return NO_ERRORS
     const detail = `pod hostProcess value must be identical if both are specified, was ${ofPod}`
-    return [invalid(`${at}.securityContext.windowsOptions.hostProcess`, own, detail)]
+    return [invalid(`${childPath}.securityContext.windowsOptions.hostProcess`, own, detail)]
   })
   if (hostContainers === 0) return different
   const all = 'If pod contains any hostProcess containers then all containers must be HostProcess containers'
@@ -96,9 +96,9 @@ const linux: Check<PodSpec> = (spec, path) => [
   ...(spec.securityContext?.windowsOptions
     ? [forbidden(`${path}.securityContext.windowsOptions`, LINUX_ONLY)]
     : NO_ERRORS),
-  ...visitContainers(spec, path, (container, at) =>
+  ...visitContainers(spec, path, (container, childPath) =>
     container.securityContext?.windowsOptions
-      ? [forbidden(`${at}.securityContext.windowsOptions`, LINUX_ONLY)]
+      ? [forbidden(`${childPath}.securityContext.windowsOptions`, LINUX_ONLY)]
       : NO_ERRORS,
   ),
 ]
@@ -145,7 +145,9 @@ const forbiddenAt = (value: object, path: string, fields: readonly string[]): re
 
 const windows: Check<PodSpec> = (spec, path) => [
   ...forbiddenAt(spec, path, NOT_ON_WINDOWS),
-  ...visitContainers(spec, path, (container, at) => forbiddenAt(container, at, NOT_IN_WINDOWS_CONTAINERS)),
+  ...visitContainers(spec, path, (container, childPath) =>
+    forbiddenAt(container, childPath, NOT_IN_WINDOWS_CONTAINERS),
+  ),
 ]
 
 /** If `spec.os` is set, the fields of the other OS are forbidden. */

@@ -10,7 +10,7 @@ import type {
   ReplicationControllerSpec,
   ReplicationControllerStatus,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { required } from '../../../api/validate/field-errors.ts'
 import { selectorMismatchError } from '../../../api/validate/selectors.ts'
 import { own } from '../../../std/own.ts'
@@ -33,9 +33,9 @@ const template: Check<ReplicationControllerSpec> = ({ selector = {}, template: p
 }
 
 const spec = all<ReplicationControllerSpec>(
-  at('minReadySeconds', notNegative),
+  ifSet('minReadySeconds', notNegative),
   ({ selector = {} }, path) => (Object.keys(selector).length > 0 ? NO_ERRORS : [required(`${path}.selector`)]),
-  at('replicas', notNegative),
+  ifSet('replicas', notNegative),
   template,
 )
 
@@ -43,11 +43,11 @@ export const validateReplicationController = (object: ReplicationController): re
   spec(object.spec ?? {}, 'spec')
 
 const status = all<ReplicationControllerStatus>(
-  at('replicas', notNegative),
-  at('fullyLabeledReplicas', notNegative),
-  at('readyReplicas', notNegative),
-  at('availableReplicas', notNegative),
-  at('observedGeneration', notNegative),
+  ifSet('replicas', notNegative),
+  ifSet('fullyLabeledReplicas', notNegative),
+  ifSet('readyReplicas', notNegative),
+  ifSet('availableReplicas', notNegative),
+  ifSet('observedGeneration', notNegative),
   notAbove('fullyLabeledReplicas', 'replicas'),
   notAbove('readyReplicas', 'replicas'),
   notAbove('availableReplicas', 'replicas'),

@@ -39,8 +39,8 @@ const validateQuotaResourceName = (name: string, path: string): readonly FieldEr
 
 const amounts = (map: ResourceList = {}, path: string): readonly FieldError[] =>
   Object.entries(map).flatMap(([name, amount]) => {
-    const at = `${path}[${name}]`
-    return [...validateQuotaResourceName(name, at), ...resourceQuantity(name)(amount, at)]
+    const childPath = `${path}[${name}]`
+    return [...validateQuotaResourceName(name, childPath), ...resourceQuantity(name)(amount, childPath)]
   })
 
 /** The standard resources that each scope can apply to. */

@@ -2,7 +2,7 @@
 
 import type { FieldError } from '../../../api/field-error.ts'
 import type { Secret } from '../../../api/types.generated.ts'
-import { all, at, type Check, join, NO_ERRORS } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, join, NO_ERRORS } from '../../../api/validate/check.ts'
 import { invalid, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { validateImmutableData, validateImmutableField } from '../../../api/validate/immutable.ts'
 import { jsonObjectErrorOf } from '../../../api/validate/json-text.ts'
@@ -59,7 +59,7 @@ const BY_TYPE: Readonly<Record<string, Check<Secret>>> = {
 }
 
 const secret = all<Secret>(
-  at('data', dataKeys),
+  ifSet('data', dataKeys),
   notTooLarge,
   (value, path) => own(BY_TYPE, value.type ?? '')?.(value, path) ?? NO_ERRORS,
 )

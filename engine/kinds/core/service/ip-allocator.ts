@@ -41,7 +41,7 @@ function readyRanges(context: KindContext, family: IPFamily): readonly string[] 
   ].filter((range) => familyOfCidr(range) === family)
 }
 
-export type Allocated<T> = { readonly value: T } | { readonly problems: readonly FieldError[] }
+export type Allocated<T> = { readonly value: T } | { readonly errors: readonly FieldError[] }
 
 const isIPv6Range = (range: string): boolean => range.includes(':')
 
@@ -128,10 +128,10 @@ export function allocateClusterIps(
     const ranges = readyRanges(context, family)
     const error = requested && !owned.includes(requested) && checkRequestedIp(requested, ranges, context)
     if (error)
-      return { problems: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate IP ${requested}: ${error}`)] }
+      return { errors: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate IP ${requested}: ${error}`)] }
     const address = requested || nextAddress(ranges, context, `${owner} ${family}`)
     if (!address)
-      return { problems: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate a serviceIP: range is full`)] }
+      return { errors: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate a serviceIP: range is full`)] }
     addresses.push(address)
   }
   return { value: { ...spec, clusterIP: addresses[0]!, clusterIPs: addresses } }

@@ -15,7 +15,7 @@ import { validateClusterIps } from './validate-cluster-ips.ts'
 /** The families of the cluster's Service CIDRs, primary first. */
 export type ClusterFamilies = readonly IPFamily[]
 
-export type IpFamilyResult = { readonly spec: ServiceSpec } | { readonly problems: readonly FieldError[] }
+export type IpFamilyResult = { readonly spec: ServiceSpec } | { readonly errors: readonly FieldError[] }
 
 const POLICY = 'spec.ipFamilyPolicy'
 
@@ -69,23 +69,23 @@ function validateSingleStack({ ipFamilyPolicy, clusterIPs = [], ipFamilies = [] 
 
 interface Inferred {
   readonly families: readonly IPFamily[]
-  readonly problems: readonly FieldError[]
+  readonly errors: readonly FieldError[]
 }
 
 /** Infers families from the requested ClusterIPs. */
 function inferFamilies({ clusterIPs = [], ipFamilies = [] }: ServiceSpec, cluster: ClusterFamilies): Inferred {
   const families = [...ipFamilies]
-  const problems: FieldError[] = []
+  const errors: FieldError[] = []
   for (const [index, address] of clusterIPs.entries()) {
     if (address === 'None') break
     if (index < ipFamilies.length) continue
     const family = familyOf(address)!
     if (cluster.includes(family)) families.push(family)
     else {
-      problems.push(invalid(`spec.clusterIPs[${index}]`, clusterIPs, `${family} is not configured on this cluster`))
+      errors.push(invalid(`spec.clusterIPs[${index}]`, clusterIPs, `${family} is not configured on this cluster`))
     }
   }
-  return { families, problems }
+  return { families, errors }
 }
 
 const other = (family: IPFamily): IPFamily => (family === 'IPv4' ? 'IPv6' : 'IPv4')
@@ -141,16 +141,16 @@ export function initIpFamilies(
   const policy = policyOf(requested, old)
   const specified: ServiceSpec = { ...requested, ipFamilyPolicy: policy }
   const malformed = validateClusterIps(specified)
-  if (malformed.length > 0) return { problems: malformed }
+  if (malformed.length > 0) return { errors: malformed }
   const spec = old && policy === 'SingleStack' ? toSingleStack(specified, old) : specified
   const released = old && policy !== 'SingleStack' ? validateRelease(spec, old) : NO_ERRORS
-  const { families, problems } = inferFamilies(spec, cluster)
-  const contradictory = [...released, ...validateSingleStack(spec), ...problems]
-  if (contradictory.length > 0) return { problems: contradictory }
+  const { families, errors } = inferFamilies(spec, cluster)
+  const contradictory = [...released, ...validateSingleStack(spec), ...errors]
+  if (contradictory.length > 0) return { errors: contradictory }
   if (isHeadlessWithoutSelector(spec))
     return { spec: { ...spec, ipFamilies: selectorlessFamilies(families, policy, cluster) } }
   const missing = validateClusterSupport(families, policy, cluster)
   return missing.length > 0
-    ? { problems: missing }
+    ? { errors: missing }
     : { spec: { ...spec, ipFamilies: completeFamilies(families, policy, cluster) } }
 }

@@ -122,7 +122,7 @@ function withNodePorts(
 ): Allocated<ServiceSpec> {
   const { ports = [] } = spec
   const plan = planPorts(ports, old, needsNodePort(spec), service, context)
-  if (plan.problem) return { problems: [plan.problem] }
+  if (plan.problem) return { errors: [plan.problem] }
   return { value: ports.length > 0 ? withField(spec, 'ports', plan.ports) : spec }
 }
 
@@ -138,7 +138,7 @@ function withHealthCheckPort(
   const error = requested !== 0 ? checkRequestedPort(requested, used, context) : undefined
   if (error) {
     return {
-      problems: [
+      errors: [
         invalid(
           'spec.healthCheckNodePort',
           requested,
@@ -159,5 +159,5 @@ export function allocateNodePorts(
   context: KindContext,
 ): Allocated<ServiceSpec> {
   const result = withNodePorts(spec, old, service, context)
-  return 'problems' in result ? result : withHealthCheckPort(result.value, old, service, context)
+  return 'errors' in result ? result : withHealthCheckPort(result.value, old, service, context)
 }

@@ -29,7 +29,7 @@ export function allocateServiceResources(
   context: KindContext,
 ): Allocated<ServiceSpec> {
   const withFamilies = initIpFamilies(spec, old, clusterFamilies(context))
-  if ('problems' in withFamilies) return withFamilies
+  if ('errors' in withFamilies) return withFamilies
   const needsAddresses =
     !old ||
     isExternalName(old) ||
@@ -37,7 +37,7 @@ export function allocateServiceResources(
   const addressed = needsAddresses
     ? allocateClusterIps(service, withFamilies.spec, old?.clusterIPs ?? [], context)
     : { value: withFamilies.spec }
-  if ('problems' in addressed || !canHaveNodePorts(addressed.value)) return addressed
+  if ('errors' in addressed || !canHaveNodePorts(addressed.value)) return addressed
   return allocateNodePorts(service, addressed.value, old, context)
 }
 
@@ -48,6 +48,6 @@ const INITIAL_STATUS = { loadBalancer: {} }
 
 export function beginServiceCreate(service: Service, context: KindContext): Service | Status {
   const result = allocateServiceResources(service, withClusterIps(specOf(service)), undefined, context)
-  if ('problems' in result) return invalidService(service, result.problems)
+  if ('errors' in result) return invalidService(service, result.errors)
   return { ...service, spec: result.value, status: INITIAL_STATUS }
 }

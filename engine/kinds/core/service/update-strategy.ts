@@ -115,5 +115,5 @@ export function prepareServiceUpdate(
     before,
   )
   const result = allocateServiceResources(service, requested, before, context)
-  return 'problems' in result ? invalidService(service, result.problems) : withField(updated, 'spec', result.value)
+  return 'errors' in result ? invalidService(service, result.errors) : withField(updated, 'spec', result.value)
 }

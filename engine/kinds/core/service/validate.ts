@@ -6,7 +6,17 @@
 import type { FieldError } from '../../../api/field-error.ts'
 import type { LoadBalancerIngress, Service, ServicePort, ServiceSpec } from '../../../api/types.generated.ts'
 import { cidrCheck, nonSpecialIP } from '../../../api/validate/addresses.ts'
-import { all, at, type Check, each, like, must, NO_ERRORS, oneOf, requiredField } from '../../../api/validate/check.ts'
+import {
+  all,
+  type Check,
+  each,
+  ifSet,
+  matchesFormat,
+  must,
+  NO_ERRORS,
+  oneOf,
+  requiredField,
+} from '../../../api/validate/check.ts'
 import { duplicate, forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../../../api/validate/formats.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
@@ -43,15 +53,15 @@ const externalName: Check<ServiceSpec> = (spec) => {
     ...NOT_OF_EXTERNAL_NAME.filter((field) => spec[field] !== undefined && spec[field]?.length !== 0).map((field) =>
       forbidden(`spec.${field}`, 'may not be set for ExternalName services'),
     ),
-    ...(name === '' ? [required('spec.externalName')] : like(dnsSubdomain)(name, 'spec.externalName')),
+    ...(name === '' ? [required('spec.externalName')] : matchesFormat(dnsSubdomain)(name, 'spec.externalName')),
   ]
 }
 
 const portRest = all<ServicePort>(
   (port, path) => portNumber(port.port ?? 0, `${path}.port`),
   requiredField('protocol', oneOf(...PROTOCOLS)),
-  at('targetPort', portNumberOrName),
-  at('appProtocol', like(qualifiedName)),
+  ifSet('targetPort', portNumberOrName),
+  ifSet('appProtocol', matchesFormat(qualifiedName)),
 )
 
 const ports: Check<readonly ServicePort[]> = (list, path) => {
@@ -60,7 +70,7 @@ const ports: Check<readonly ServicePort[]> = (list, path) => {
     const field = `${path}[${index}]`
     const name = port.name ?? ''
     const missing = name === '' && list.length > 1 ? [required(`${field}.name`)] : NO_ERRORS
-    const errors = name === '' ? missing : like(dnsLabel)(name, `${field}.name`)
+    const errors = name === '' ? missing : matchesFormat(dnsLabel)(name, `${field}.name`)
     const repeated = name !== '' && seen.has(name) ? [duplicate(`${field}.name`, name)] : NO_ERRORS
     seen.add(name)
     return [...errors, ...repeated, ...portRest(port, field)]
@@ -111,8 +121,8 @@ const uniquePorts: Check<ServiceSpec> = ({ ports: list = [] }) => {
     const key = `${protocol} ${port}`
     const repeated = servicePorts.has(key)
     servicePorts.add(key)
-    const shown = () => internalForm('ServicePort', { protocol, port })
-    return repeated ? [duplicate(`spec.ports[${index}]`, shown())] : NO_ERRORS
+    const badValue = () => internalForm('ServicePort', { protocol, port })
+    return repeated ? [duplicate(`spec.ports[${index}]`, badValue())] : NO_ERRORS
   })
   return [...nodePortErrors, ...portErrors]
 }
@@ -144,7 +154,7 @@ const validateLoadBalancerClass: Check<ServiceSpec> = (spec) => {
   const { loadBalancerClass: name } = spec
   if (name === undefined) return NO_ERRORS
   const field = 'spec.loadBalancerClass'
-  return isLoadBalancer(spec) ? like(qualifiedName)(name, field) : [forbidden(field, LOAD_BALANCER_ONLY)]
+  return isLoadBalancer(spec) ? matchesFormat(qualifiedName)(name, field) : [forbidden(field, LOAD_BALANCER_ONLY)]
 }
 
 const POLICIES = ['Cluster', 'Local']
@@ -174,11 +184,11 @@ const beforeRanges = all<ServiceSpec>(
   notHeadless,
   externalName,
   (value) => ports(value.ports ?? [], 'spec.ports'),
-  at('selector', labels),
+  ifSet('selector', labels),
   requiredField('sessionAffinity', oneOf('ClientIP', 'None')),
   affinity,
   validateClusterIps,
-  at('externalIPs', each(externalIP)),
+  ifSet('externalIPs', each(externalIP)),
   requiredField('type', oneOf('ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort')),
   noNodePorts,
   uniquePorts,
@@ -188,8 +198,8 @@ const afterRanges = all<ServiceSpec>(
   loadBalancerNodePorts,
   validateLoadBalancerClass,
   externalPolicy,
-  at('internalTrafficPolicy', oneOf(...POLICIES)),
-  at('trafficDistribution', oneOf('PreferClose', 'PreferSameZone', 'PreferSameNode')),
+  ifSet('internalTrafficPolicy', oneOf(...POLICIES)),
+  ifSet('trafficDistribution', oneOf('PreferClose', 'PreferSameZone', 'PreferSameNode')),
 )
 
 const HINTS = 'service.kubernetes.io/topology-aware-hints'
@@ -220,7 +230,7 @@ const ingress: Check<LoadBalancerIngress> = ({ ip: address = '', ipMode, hostnam
     : address === ''
       ? [forbidden(`${path}.ipMode`, 'may not be specified when `ip` is not set')]
       : oneOf('Proxy', 'VIP')(ipMode, `${path}.ipMode`)),
-  ...(hostname === '' ? NO_ERRORS : like(dnsSubdomain)(hostname, `${path}.hostname`)),
+  ...(hostname === '' ? NO_ERRORS : matchesFormat(dnsSubdomain)(hostname, `${path}.hostname`)),
   ...(familyOf(hostname)
     ? [invalid(`${path}.hostname`, hostname, 'must be a DNS name, not an IP address')]
     : NO_ERRORS),
@@ -237,12 +247,12 @@ function validateServiceStatus(service: Service): readonly FieldError[] {
 
 export function validateServiceUpdate(service: Service, old: Service, subresource: string): readonly FieldError[] {
   if (subresource === 'status') return validateServiceStatus(service)
-  const [now, before] = [specOf(service), specOf(old)]
+  const [after, before] = [specOf(service), specOf(old)]
   return [
-    ...familyChanges(now, before),
-    ...classChange(now, before),
-    ...validateLoadBalancerClass(now, 'spec'),
-    ...checkPortChange(now, before),
+    ...familyChanges(after, before),
+    ...classChange(after, before),
+    ...validateLoadBalancerClass(after, 'spec'),
+    ...checkPortChange(after, before),
     ...validateService(service),
   ]
 }

@@ -10,12 +10,12 @@ import type { DiscoveryV1EndpointPort, Endpoint, EndpointSlice } from '../../../
 import { canonicalIP, nonSpecialIP } from '../../../api/validate/addresses.ts'
 import {
   all,
-  at,
   atMostItems,
   type Check,
   each,
+  ifSet,
   join,
-  like,
+  matchesFormat,
   NO_ERRORS,
   oneOf,
   requiredField,
@@ -94,10 +94,10 @@ const hints =
 const endpoint = (type: string): Check<Endpoint> =>
   all<Endpoint>(
     addresses(type),
-    at('nodeName', like(dnsSubdomain)),
-    at('deprecatedTopology', labels),
-    at('hostname', like(dnsLabel)),
-    at('hints', all(at('forZones', hints(labelText)), at('forNodes', hints(like(dnsSubdomain))))),
+    ifSet('nodeName', matchesFormat(dnsSubdomain)),
+    ifSet('deprecatedTopology', labels),
+    ifSet('hostname', matchesFormat(dnsLabel)),
+    ifSet('hints', all(ifSet('forZones', hints(labelText)), ifSet('forNodes', hints(matchesFormat(dnsSubdomain))))),
   )
 
 const endpoints = (slice: EndpointSlice): readonly FieldError[] => {
@@ -112,7 +112,7 @@ const portRest = all<DiscoveryV1EndpointPort>(
     port.protocol === undefined
       ? [required(`${path}.protocol`)]
       : oneOf(...PROTOCOLS)(port.protocol, `${path}.protocol`),
-  at('appProtocol', like(qualifiedName)),
+  ifSet('appProtocol', matchesFormat(qualifiedName)),
 )
 
 const ports: Check<readonly DiscoveryV1EndpointPort[]> = (list, path) => {
@@ -121,7 +121,7 @@ const ports: Check<readonly DiscoveryV1EndpointPort[]> = (list, path) => {
   return list.flatMap((port, index) => {
     const field = `${path}[${index}]`
     const name = port.name ?? ''
-    const errors = name === '' ? NO_ERRORS : like(dnsLabel)(name, `${field}.name`)
+    const errors = name === '' ? NO_ERRORS : matchesFormat(dnsLabel)(name, `${field}.name`)
     const duplicates = seen.has(name) ? [duplicate(`${field}.name`, name)] : NO_ERRORS
     seen.add(name)
     return [...errors, ...duplicates, ...portRest(port, field)]

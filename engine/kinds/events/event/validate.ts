@@ -78,8 +78,8 @@ function validateUnchanged<Name extends (typeof IMMUTABLE_FIELDS)[number]>(
   old: Event,
 ): readonly FieldError[] {
   const show = shownAs[field] ?? ((text: unknown = '') => text)
-  const [now, before] = [show(event[field]), show(old[field])]
-  return validateImmutableField(REPORTED_NAMES[field] ?? field, now, before)
+  const [after, before] = [show(event[field]), show(old[field])]
+  return validateImmutableField(REPORTED_NAMES[field] ?? field, after, before)
 }
 
 const REPORTED_NAMES: Readonly<Record<string, string>> = { reportingComponent: 'reportingController' }

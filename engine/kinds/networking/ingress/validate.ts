@@ -16,12 +16,12 @@ import type {
 } from '../../../api/types.generated.ts'
 import {
   all,
-  at,
   type Check,
   each,
   ifNotEmpty,
+  ifSet,
   itemsOf,
-  like,
+  matchesFormat,
   NO_ERRORS,
   requiredField,
 } from '../../../api/validate/check.ts'
@@ -31,21 +31,22 @@ import { familyOf, ip } from '../../../api/validate/ip-families.ts'
 import { portNumber } from '../../../api/validate/ports.ts'
 import { typedReference } from '../ingressclass/validate.ts'
 
-const hostName: Check<string> = (host, path) => like(host.includes('*') ? wildcardSubdomain : dnsSubdomain)(host, path)
+const hostName: Check<string> = (host, path) =>
+  matchesFormat(host.includes('*') ? wildcardSubdomain : dnsSubdomain)(host, path)
 
 const host: Check<string> = (name, path) => [
   ...(familyOf(name) ? [invalid(path, name, 'must be a DNS name, not an IP address')] : NO_ERRORS),
   ...hostName(name, path),
 ]
 
-const serviceNamed = requiredField<IngressServiceBackend, 'name'>('name', like(dnsLabel))
+const serviceNamed = requiredField<IngressServiceBackend, 'name'>('name', matchesFormat(dnsLabel))
 
 const service = (value: IngressServiceBackend, path: string): readonly FieldError[] => {
   const { name = '', number = 0 } = value.port ?? {}
   const field = `${path}.service`
   const named = serviceNamed(value, field)
   if (name && number) return [...named, invalid(path, '', 'cannot set both port name & port number')]
-  if (name) return [...named, ...like(portName)(name, `${field}.port.name`)]
+  if (name) return [...named, ...matchesFormat(portName)(name, `${field}.port.name`)]
   if (number) return [...named, ...portNumber(number, `${field}.port.number`)]
   return [...named, required(path, 'port name or number is required')]
 }
@@ -95,7 +96,7 @@ const rule: Check<IngressRule> = (value, path) => {
   ]
 }
 
-const tls = all<IngressTLS>(at('hosts', each(hostName)), ifNotEmpty('secretName', like(dnsSubdomain)))
+const tls = all<IngressTLS>(ifSet('hosts', each(hostName)), ifNotEmpty('secretName', matchesFormat(dnsSubdomain)))
 
 const rulesOrDefaultBackend: Check<IngressSpec> = ({ rules, defaultBackend }, path) =>
   itemsOf(rules).length > 0 || defaultBackend
@@ -104,10 +105,10 @@ const rulesOrDefaultBackend: Check<IngressSpec> = ({ rules, defaultBackend }, pa
 
 const spec = all<IngressSpec>(
   rulesOrDefaultBackend,
-  at('defaultBackend', backend),
-  at('rules', each(rule)),
-  at('tls', each(tls)),
-  at('ingressClassName', like(dnsSubdomain)),
+  ifSet('defaultBackend', backend),
+  ifSet('rules', each(rule)),
+  ifSet('tls', each(tls)),
+  ifSet('ingressClassName', matchesFormat(dnsSubdomain)),
 )
 
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'
@@ -127,7 +128,7 @@ export function validateIngress(ingress: Ingress): readonly FieldError[] {
 const ingressPoint = all<IngressLoadBalancerIngress>(
   ifNotEmpty('ip', ip),
   ifNotEmpty('hostname', (name, path) => [
-    ...like(dnsSubdomain)(name, path),
+    ...matchesFormat(dnsSubdomain)(name, path),
     ...(familyOf(name) ? [invalid(path, name, 'must be a DNS name, not an IP address')] : NO_ERRORS),
   ]),
 )

@@ -7,7 +7,7 @@
 import type { FieldError } from '../../../api/field-error.ts'
 import { pathSegment } from '../../../api/path-segment.ts'
 import type { IngressClass, IngressClassParametersReference } from '../../../api/types.generated.ts'
-import { all, at, type Check, like, NO_ERRORS, requiredField } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, matchesFormat, NO_ERRORS, requiredField } from '../../../api/validate/check.ts'
 import { forbidden, invalid, notSupported, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
@@ -24,7 +24,7 @@ export const domainPrefixed: Check<string> = (text, path) => {
     return [invalid(path, text, 'must be a domain-prefixed path (such as "acme.io/foo")')]
   const [host, rest] = [text.slice(0, slash), text.slice(slash + 1)]
   return [
-    ...like(dnsSubdomain)(host, path),
+    ...matchesFormat(dnsSubdomain)(host, path),
     ...(WHOLE_PATH.test(rest)
       ? NO_ERRORS
       : [invalid(path, rest, `Invalid path (regex used for validation is '${PATH}')`)]),
@@ -33,9 +33,9 @@ export const domainPrefixed: Check<string> = (text, path) => {
 
 /** Validates a TypedLocalObjectReference. */
 export const typedReference = all<{ readonly apiGroup?: string; readonly kind: string; readonly name: string }>(
-  at('apiGroup', like(dnsSubdomain)),
-  requiredField('kind', like(pathSegment)),
-  requiredField('name', like(pathSegment)),
+  ifSet('apiGroup', matchesFormat(dnsSubdomain)),
+  requiredField('kind', matchesFormat(pathSegment)),
+  requiredField('name', matchesFormat(pathSegment)),
 )
 
 const SCOPES = ['Cluster', 'Namespace']
@@ -47,7 +47,7 @@ const scope: Check<IngressClassParametersReference> = ({ scope: value, namespace
   if (value === 'Cluster')
     return namespace === undefined ? NO_ERRORS : [forbidden(field, "`parameters.scope` is set to 'Cluster'")]
   if (namespace === undefined) return [required(field, "`parameters.scope` is set to 'Namespace'")]
-  return like(dnsLabel)(namespace, field)
+  return matchesFormat(dnsLabel)(namespace, field)
 }
 
 const parameters: Check<IngressClassParametersReference> = all(typedReference, scope)

@@ -13,7 +13,7 @@ import type {
   NetworkPolicySpec,
 } from '../../../api/types.generated.ts'
 import { cidrCheck } from '../../../api/validate/addresses.ts'
-import { all, at, type Check, each, itemsOf, like, NO_ERRORS } from '../../../api/validate/check.ts'
+import { all, type Check, each, ifSet, itemsOf, matchesFormat, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { portName } from '../../../api/validate/formats.ts'
 import { portNumber } from '../../../api/validate/ports.ts'
@@ -28,7 +28,7 @@ function portRange({ port, endPort: end }: NetworkPolicyPort, path: string): rea
   if (typeof port === 'string') {
     const misplaced =
       end === undefined ? NO_ERRORS : [invalid(field, end, 'may not be specified when `port` is non-numeric')]
-    return [...misplaced, ...like(portName)(port, `${path}.port`)]
+    return [...misplaced, ...matchesFormat(portName)(port, `${path}.port`)]
   }
   if (end === undefined) return portNumber(port, `${path}.port`)
   const below = end < port ? [invalid(field, port, 'must be greater than or equal to `port`')] : NO_ERRORS
@@ -69,9 +69,9 @@ const onePeerType: Check<NetworkPolicyPeer> = ({ podSelector, namespaceSelector,
 }
 
 const peer = all<NetworkPolicyPeer>(
-  at('podSelector', labelSelector),
-  at('namespaceSelector', labelSelector),
-  at('ipBlock', block),
+  ifSet('podSelector', labelSelector),
+  ifSet('namespaceSelector', labelSelector),
+  ifSet('ipBlock', block),
   onePeerType,
 )
 
@@ -88,8 +88,8 @@ const types: Check<NetworkPolicySpec> = ({ policyTypes }, path) => {
 
 const spec = all<NetworkPolicySpec>(
   (value, path) => labelSelector(value.podSelector ?? {}, `${path}.podSelector`),
-  at('ingress', each(all(at('ports', each(port)), at('from', each(peer))))),
-  at('egress', each(all(at('ports', each(port)), at('to', each(peer))))),
+  ifSet('ingress', each(all(ifSet('ports', each(port)), ifSet('from', each(peer))))),
+  ifSet('egress', each(all(ifSet('ports', each(port)), ifSet('to', each(peer))))),
   types,
 )
 

@@ -6,7 +6,7 @@
 import { equalJson } from '../../../api/equal.ts'
 import type { FieldError } from '../../../api/field-error.ts'
 import type { RuntimeClass, Scheduling, Toleration } from '../../../api/types.generated.ts'
-import { all, at, type Check, like, NO_ERRORS, requiredField } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, matchesFormat, NO_ERRORS, requiredField } from '../../../api/validate/check.ts'
 import { duplicate } from '../../../api/validate/field-errors.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
@@ -22,12 +22,12 @@ const noDuplicates: Check<readonly Toleration[]> = (list, path) =>
       : NO_ERRORS,
   )
 
-const scheduling = all<Scheduling>(at('nodeSelector', labels), at('tolerations', all(tolerations, noDuplicates)))
+const scheduling = all<Scheduling>(ifSet('nodeSelector', labels), ifSet('tolerations', all(tolerations, noDuplicates)))
 
 const runtimeClass = all<RuntimeClass>(
-  requiredField('handler', like(dnsLabel)),
-  at('overhead', ({ podFixed = {} }, path) => overhead(podFixed, path)),
-  at('scheduling', scheduling),
+  requiredField('handler', matchesFormat(dnsLabel)),
+  ifSet('overhead', ({ podFixed = {} }, path) => overhead(podFixed, path)),
+  ifSet('scheduling', scheduling),
 )
 
 export const validateRuntimeClass = (object: RuntimeClass): readonly FieldError[] => runtimeClass(object, '')

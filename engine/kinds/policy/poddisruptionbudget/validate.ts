@@ -9,7 +9,7 @@ import type {
   PodDisruptionBudgetSpec,
   PodDisruptionBudgetStatus,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, NO_ERRORS, notNegative, oneOf } from '../../../api/validate/check.ts'
+import { all, type Check, ifSet, NO_ERRORS, notNegative, oneOf } from '../../../api/validate/check.ts'
 import { conditions } from '../../../api/validate/conditions.ts'
 import { invalid } from '../../../api/validate/field-errors.ts'
 import { nonNegativeIntOrPercent, upToHundredPercent } from '../../../api/validate/int-or-percent.ts'
@@ -20,26 +20,26 @@ const intOrPercent = all(nonNegativeIntOrPercent, upToHundredPercent)
 
 const notBothSet: Check<PodDisruptionBudgetSpec> = (spec, path) => {
   if (spec.minAvailable === undefined || spec.maxUnavailable === undefined) return NO_ERRORS
-  const shown = internalForm('PodDisruptionBudgetSpec', spec, 'policy.v1')
-  return [invalid(path, shown, 'minAvailable and maxUnavailable cannot be both set')]
+  const badValue = internalForm('PodDisruptionBudgetSpec', spec, 'policy.v1')
+  return [invalid(path, badValue, 'minAvailable and maxUnavailable cannot be both set')]
 }
 
 const spec = all<PodDisruptionBudgetSpec>(
   notBothSet,
-  at('minAvailable', intOrPercent),
-  at('maxUnavailable', intOrPercent),
-  at('selector', labelSelector),
-  at('unhealthyPodEvictionPolicy', oneOf('AlwaysAllow', 'IfHealthyBudget')),
+  ifSet('minAvailable', intOrPercent),
+  ifSet('maxUnavailable', intOrPercent),
+  ifSet('selector', labelSelector),
+  ifSet('unhealthyPodEvictionPolicy', oneOf('AlwaysAllow', 'IfHealthyBudget')),
 )
 
 export const validateBudget = (object: PodDisruptionBudget): readonly FieldError[] => spec(object.spec ?? {}, 'spec')
 
 const status = all<PodDisruptionBudgetStatus>(
-  at('disruptionsAllowed', notNegative),
-  at('currentHealthy', notNegative),
-  at('desiredHealthy', notNegative),
-  at('expectedPods', notNegative),
-  at('conditions', conditions),
+  ifSet('disruptionsAllowed', notNegative),
+  ifSet('currentHealthy', notNegative),
+  ifSet('desiredHealthy', notNegative),
+  ifSet('expectedPods', notNegative),
+  ifSet('conditions', conditions),
 )
 
 export const validateBudgetUpdate = (

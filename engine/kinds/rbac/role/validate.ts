@@ -5,7 +5,7 @@
  */
 import type { FieldError } from '../../../api/field-error.ts'
 import type { AggregationRule, ClusterRole, PolicyRule, Role } from '../../../api/types.generated.ts'
-import { at, type Check, each, itemsOf, NO_ERRORS } from '../../../api/validate/check.ts'
+import { type Check, each, ifSet, itemsOf, NO_ERRORS } from '../../../api/validate/check.ts'
 import { invalid, required } from '../../../api/validate/field-errors.ts'
 import { labelSelector } from '../../../api/validate/selectors.ts'
 
@@ -51,15 +51,15 @@ const aggregation: Check<AggregationRule> = ({ clusterRoleSelectors: selectors =
   const field = `${path}.clusterRoleSelectors`
   if (selectors.length === 0)
     return [required(field, 'at least one clusterRoleSelector required if aggregationRule is non-nil')]
-  return each<(typeof selectors)[number]>((selector, at) => {
-    const errors = labelSelector(selector, at)
-    return errors.length === 0 ? NO_ERRORS : [...errors, invalid(at, null, 'invalid label selector.')]
+  return each<(typeof selectors)[number]>((selector, childPath) => {
+    const errors = labelSelector(selector, childPath)
+    return errors.length === 0 ? NO_ERRORS : [...errors, invalid(childPath, null, 'invalid label selector.')]
   })(selectors, field)
 }
 
 export const validateRole = ({ rules }: Role): readonly FieldError[] => each(policyRule(true))(itemsOf(rules), 'rules')
 
-const aggregated = at<ClusterRole, 'aggregationRule'>('aggregationRule', aggregation)
+const aggregated = ifSet<ClusterRole, 'aggregationRule'>('aggregationRule', aggregation)
 
 export const validateClusterRole = (role: ClusterRole): readonly FieldError[] => [
   ...each(policyRule(false))(itemsOf(role.rules), 'rules'),

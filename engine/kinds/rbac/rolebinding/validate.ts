@@ -7,7 +7,7 @@ import { equalJson } from '../../../api/equal.ts'
 import type { FieldError } from '../../../api/field-error.ts'
 import { pathSegment } from '../../../api/path-segment.ts'
 import type { ClusterRoleBinding, RoleBinding, RoleRef, Subject } from '../../../api/types.generated.ts'
-import { type Check, each, like, NO_ERRORS, oneOf, requiredField } from '../../../api/validate/check.ts'
+import { type Check, each, matchesFormat, NO_ERRORS, oneOf, requiredField } from '../../../api/validate/check.ts'
 import { invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsSubdomain } from '../../../api/validate/formats.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
@@ -16,7 +16,7 @@ type Binding = RoleBinding | ClusterRoleBinding
 
 const GROUP = 'rbac.authorization.k8s.io'
 
-const named = requiredField<RoleRef, 'name'>('name', like(pathSegment))
+const named = requiredField<RoleRef, 'name'>('name', matchesFormat(pathSegment))
 
 const roleRef =
   (kinds: readonly string[]): Check<RoleRef> =>
@@ -32,7 +32,7 @@ function account(
   namespaced: boolean,
 ): readonly FieldError[] {
   return [
-    ...(name ? like(dnsSubdomain)(name, `${path}.name`) : NO_ERRORS),
+    ...(name ? matchesFormat(dnsSubdomain)(name, `${path}.name`) : NO_ERRORS),
     ...oneOf('')(apiGroup, `${path}.apiGroup`),
     ...(namespaced || namespace ? NO_ERRORS : [required(`${path}.namespace`)]),
   ]

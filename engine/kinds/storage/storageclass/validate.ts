@@ -51,9 +51,12 @@ const requirement: Check<TopologySelectorLabelRequirement> = ({ key = '', values
 
 const term: Check<TopologySelectorTerm> = ({ matchLabelExpressions: list = [] }, path) =>
   list.flatMap((expression, index) => {
-    const at = `${path}.matchLabelExpressions[${index}]`
+    const childPath = `${path}.matchLabelExpressions[${index}]`
     const isDuplicate = list.findIndex(({ key }) => key === expression.key) < index
-    return [...requirement(expression, at), ...(isDuplicate ? [duplicate(`${at}.key`, expression.key)] : NO_ERRORS)]
+    return [
+      ...requirement(expression, childPath),
+      ...(isDuplicate ? [duplicate(`${childPath}.key`, expression.key)] : NO_ERRORS),
+    ]
   })
 
 /** Normalizes a term, so that the order of its values does not matter. */
@@ -69,11 +72,11 @@ function countDuplicates(terms: readonly TopologySelectorTerm[], index: number):
 
 const topologies: Check<readonly TopologySelectorTerm[]> = (terms, path) =>
   terms.flatMap((item, index) => {
-    const at = `${path}[${index}]`
+    const childPath = `${path}[${index}]`
     const duplicates = Array.from({ length: countDuplicates(terms, index) }, () =>
-      duplicate(`${at}.matchLabelExpressions`, ''),
+      duplicate(`${childPath}.matchLabelExpressions`, ''),
     )
-    return [...term(item, at), ...duplicates]
+    return [...term(item, childPath), ...duplicates]
   })
 
 const storageClass = all<StorageClass>(

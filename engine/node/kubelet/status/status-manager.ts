@@ -35,7 +35,7 @@ function syncPodStatus(ctx: NodeContext, record: PodRecord, status = record.stat
     subresource: 'status',
     namespace,
     name,
-    precomputedStatus: { uid: mirrorUid ?? uid, of: reportedStatus, status },
+    precomputedStatus: { uid: mirrorUid ?? uid, baseStatus: reportedStatus, status },
   }
   ctx.effects.push({ kind: 'request', request, tag: uid })
   return { ...record, status, reportedStatus: status, isStatusInFlight: true }
@@ -47,8 +47,8 @@ function syncPodStatus(ctx: NodeContext, record: PodRecord, status = record.stat
  */
 export function withStatusPatch({ precomputedStatus, ...request }: ApiRequest): ApiRequest {
   if (request.body) return request
-  const { uid, of, status } = precomputedStatus!
-  return { ...request, body: statusPatch(uid, of, status) }
+  const { uid, baseStatus, status } = precomputedStatus!
+  return { ...request, body: statusPatch(uid, baseStatus, status) }
 }
 
 /** Deletes the API object with a zero grace period, once the Pod is cleaned up. */
