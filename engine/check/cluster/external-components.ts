@@ -76,6 +76,7 @@ function planScaleToZero(planning: Planning, { manifest, object: { spec } }: Ent
   planning.findings.push(
     findingAt(manifest, path, 'warning', {
       rule: 'feature-gate',
+      diagnosis: { type: 'needs-feature-gate' },
       message: 'spec.minReplicas: 0 is rejected unless the cluster enables the feature gate HPAScaleToZero',
       fix: 'Set it to at least 1. If your cluster enables the gate, ignore this rule in kubefold.yaml. It is on by default from v1.37 on: add --kubernetes-version.',
     }),

@@ -184,6 +184,7 @@ function reportMissing(planning: Planning, references: readonly Reference[], opt
   const others = [...users].filter((user) => user !== first.from).map(titleOf)
   const finding = {
     rule: 'missing-object',
+    diagnosis: { type: 'missing-object', object: referenceKey(first) } as const,
     message: `${pathText(first.path)}: ${referenceKey(first)} is not in the input${planning.isClosed ? ' or in cluster.existing' : ''}`,
     ...(others.length > 0 && { because: [`It is also needed by ${others.join(', ')}.`] }),
     fix:

@@ -40,6 +40,7 @@ function unknownFieldFinding(manifest: Manifest, text: string, known: KindSchema
   return findingAt(manifest, fieldPath(field), isRejected ? 'error' : 'warning', {
     rule: isRejected ? 'invalid-manifest' : 'unknown-field',
     message: `${text}, according to ${known.origin}`,
+    ...(field && { diagnosis: { type: 'unknown-field', field } }),
     ...(fix && { fix }),
   })
 }

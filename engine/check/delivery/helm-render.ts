@@ -6,7 +6,7 @@ import type { World } from '../../cluster/world.ts'
 import { fromJson } from '../../helm/functions/formats.ts'
 import { isList, isMap, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import { ADMINISTRATOR, collectionPath } from '../manifests/apply.ts'
-import type { Finding } from '../manifests/finding.ts'
+import { causeOf, type Finding } from '../manifests/finding.ts'
 import { kindOf, nameOf } from '../manifests/identity.ts'
 import type { Loaded } from '../sources/application.ts'
 import type { LookupArguments, RenderedRelease, Revision } from '../sources/helm-revision.ts'
@@ -50,7 +50,7 @@ const isFailure = ({ rule, severity, isInconclusive, gap }: Finding): boolean =>
 /** An object that the simulated cluster lacks may exist in the real one, so a failure without it is in doubt. */
 function asRejection(failure: Finding, absent: LookupArguments | undefined): Finding {
   const { place, because = [] } = failure
-  const cause = failure.message.replace(/^.*?(?:: |because it needs values: )/, '')
+  const cause = causeOf(failure)
   const doubt = absent ? [`lookup found no ${absent[1]} "${absent[3]}". The result may differ if it exists.`] : []
   return {
     severity: absent ? 'warning' : 'error',

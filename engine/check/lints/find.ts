@@ -29,6 +29,7 @@ function warningOf({ name, lint }: NamedLint, manifest: Manifest, subject: Subje
       problem.place ?? manifest.placeOf([...subject.path, ...(problem.path ?? lint.field.split('.'))], problem.value),
     object: titleOf(manifest),
     message: problem.message,
+    ...(problem.diagnosis && { diagnosis: problem.diagnosis }),
     because: [...(problem.details ?? []), lint.why],
     fix: problem.fix ?? lint.fix,
   }

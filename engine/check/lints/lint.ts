@@ -21,7 +21,7 @@ import type {
 } from '../../api/types.generated.ts'
 import type { BindingObject, RoleObject } from '../../apiserver/rbac.ts'
 import type { JsonObject } from '../../std/json-value.ts'
-import type { Place } from '../manifests/finding.ts'
+import type { Diagnosis, Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { IndexedLintInput, Workload } from './indexed-input.ts'
 
@@ -66,6 +66,7 @@ export interface Context {
 export interface Problem {
   /** Names the field and the cause. The object's kind and name are printed before it. */
   readonly message: string
+  readonly diagnosis?: Diagnosis
   /** The key or value under the lint's `field` that the finding points at. */
   readonly value?: string | undefined
   /** Replaces the lint's `field`. */

@@ -49,6 +49,6 @@ export function unservedProbePorts(container: Container, { lintInput, pod }: Con
     if (!isContradicted && (!hasOnePort || HEALTH_PATH.test(container[field]?.httpGet?.path ?? ''))) return []
     if (mentionedNumbers(lintInput, pod).includes(`${port}`) || isObservable(lintInput, pod)) return []
     const message = `the ${field} of container "${container.name}" uses port ${port}, but the container is only known to serve port ${joinNames(served.map(String))}`
-    return [{ message, path: [field], value: `${port}` }]
+    return [{ message, diagnosis: { type: 'unserved-port', port }, path: [field], value: `${port}` }]
   })
 }

@@ -20,6 +20,24 @@ export interface Gap {
   readonly remedy: string
 }
 
+/** What a finding means to later stages of the checker, which must not depend on the wording of its message. It is not reported. */
+export type Diagnosis =
+  /** Helm cannot render the chart, or cannot without more values. `error` is Helm's text, which is removed when Secrets are masked. */
+  | { readonly type: 'helm-error' | 'needs-values'; readonly error?: string }
+  /** A referenced object is not in the input. `missing-release-object`: its name suggests that the chart should create it. */
+  | { readonly type: 'missing-object' | 'missing-release-object'; readonly object: string }
+  | { readonly type: 'unknown-field'; readonly field: string }
+  /** A probe uses a port that the container is not known to serve. */
+  | { readonly type: 'unserved-port'; readonly port: number }
+  /** A change removes the Service, or the port, that a route uses. */
+  | { readonly type: 'backend-removed' }
+  /** The API server rejects the object unless a feature gate is enabled. */
+  | { readonly type: 'needs-feature-gate' }
+  /** The kind is served under another apiVersion. */
+  | { readonly type: 'wrong-api-version' }
+  /** An object ignores the value that moves the rest of its chart to another namespace. */
+  | { readonly type: 'ignores-namespace-override' }
+
 export interface Finding {
   readonly severity: Severity
   /** The name of the lint that found it, if one did. For a renamed lint this is the former name, and `rule` is the current one. */
@@ -36,6 +54,7 @@ export interface Finding {
   /** `Deployment default/web`; absent if the document could not be read as an object. */
   readonly object?: string
   readonly message: string
+  readonly diagnosis?: Diagnosis
   /** Set when a value in the message is masked: the `id` that a baseline has for the original message. */
   readonly baselineId?: string
   /** Details, one line each: Events, container states, a timeline. */
@@ -45,6 +64,17 @@ export interface Finding {
   /** For a finding of `--search-values`, the values with which it occurs. */
   readonly trigger?: Trigger
 }
+
+/** Helm's error, if the finding is that a chart cannot be rendered. */
+export const helmErrorOf = ({ diagnosis }: Finding): string | undefined =>
+  diagnosis && 'error' in diagnosis ? diagnosis.error : undefined
+
+/** The message without the subject that precedes its first colon, or Helm's error if it is known. */
+export const causeOf = (finding: Finding): string => helmErrorOf(finding) ?? finding.message.replace(/^.*?: /, '')
+
+/** Whether the finding is that the object with this title is not in the input. */
+export const reportsMissing = ({ diagnosis }: Finding, title: string): boolean =>
+  diagnosis?.type === 'missing-object' && diagnosis.object === title
 
 /** `Deployment default/web: it runs only one replica [single-replica]` */
 export const headline = ({ object, message, lint, rule }: Finding): string =>

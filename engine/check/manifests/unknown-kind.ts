@@ -43,6 +43,7 @@ function notServed(manifest: Manifest, served: readonly ServedKind[], server: st
     return findingAt(manifest, ['apiVersion'], 'error', {
       rule: RULE,
       message: `${server} does not serve ${kind} in ${apiVersion}`,
+      diagnosis: { type: 'wrong-api-version' },
       fix: `Use apiVersion: ${apiVersionOf(elsewhere)}.`,
     })
   const meant = similarName(

@@ -79,13 +79,9 @@ function findingItem(finding: Finding): readonly Item[] {
 
 function scenarioItems({ scenarios, objects }: ApplicationResult): readonly Item[] {
   const isRelevant = objects.some(({ object }) => /^(Deployment|StatefulSet|DaemonSet) /.test(object))
-  return scenarios.flatMap(({ scenario, skipped }): readonly Item[] => {
+  return scenarios.flatMap(({ scenario, skipped, gap }): readonly Item[] => {
     if (!skipped || !isRelevant || scenario === 'rollback') return []
-    const [reason = skipped, advice] = skipped.split('; ')
-    const remedy = /node|zone/.test(reason)
-      ? 'use --nodes, or cluster.nodes in kubefold.yaml'
-      : 'make the workloads ready'
-    return [{ reason, remedy: advice ?? remedy, unit: 'scenario' }]
+    return [{ ...(gap ?? { reason: skipped, remedy: 'make the workloads ready' }), unit: 'scenario' }]
   })
 }
 

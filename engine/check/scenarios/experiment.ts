@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Deployed } from '../cluster/deploy.ts'
-import type { Finding, Place } from '../manifests/finding.ts'
+import type { Finding, Gap, Place } from '../manifests/finding.ts'
 import type { ReplicaSeries } from './result.ts'
 import type { Subject } from './tracks.ts'
 import type { Workload } from './workload.ts'
@@ -29,6 +29,8 @@ export interface Cause {
   readonly place: Place
   readonly message: string
   readonly fix: string
+  /** In a rolling update, the new Pod waits for the volume of the old Pod, which waits for the new one. */
+  readonly isVolumeDeadlock?: boolean
   /** Further evidence, and the guesses on which the result depends. */
   readonly notes?: readonly string[]
 }
@@ -51,7 +53,7 @@ export interface Observation {
   readonly note?: string
 }
 
-export type ScenarioRun = readonly Observation[] | { readonly skipped: string }
+export type ScenarioRun = readonly Observation[] | { readonly skipped: string; readonly gap?: Gap }
 
 export type Progress = (text: string) => void
 

@@ -4,6 +4,7 @@ import { act } from '../../cluster/run.ts'
 import { injectionFacts } from '../../search/faults/catalogue.ts'
 import { weakCache } from '../../std/cache.ts'
 import { minutes } from '../../std/time.ts'
+import type { Gap } from '../manifests/finding.ts'
 import { type Experiment, judgeAvailability, stallProblem } from './availability.ts'
 import { nodesOf } from './cluster-state.ts'
 import { allZones, nodeDomains, zoneDomains } from './domains.ts'
@@ -12,6 +13,15 @@ import { type Domain, redundancyCause } from './placement-causes.ts'
 import { stallCause } from './stall-causes.ts'
 import { intervene, isRecovered, liveReplicas, type Monitor, runMonitored, startMonitor, type Track } from './tracks.ts'
 import { desiredReplicas, nodeOf } from './workload.ts'
+
+const ONE_NODE: Gap = {
+  reason: 'the cluster has only one node',
+  remedy: 'use --nodes, or cluster.nodes in kubefold.yaml',
+}
+const ONE_ZONE: Gap = {
+  reason: 'the cluster has only one zone',
+  remedy: 'list more in cluster.nodes[].zones in kubefold.yaml',
+}
 
 /** The node is marked NotReady after 50 s, and its Pods are evicted 5 minutes later. A volume is force-detached after 6 more. */
 const TIME_TO_REPLACE = minutes(5)
@@ -77,12 +87,11 @@ function lose(baseline: Baseline, domain: Domain, onProgress: Progress): readonl
 }
 
 export function nodeLoss(baseline: Baseline, onProgress: Progress): ScenarioRun {
-  if (nodesOf(baseline.world).length < 2) return { skipped: 'the cluster has only one node' }
+  if (nodesOf(baseline.world).length < 2) return { skipped: ONE_NODE.reason, gap: ONE_NODE }
   return nodeDomains(baseline).flatMap((domain) => lose(baseline, domain, onProgress))
 }
 
 export function zoneLoss(baseline: Baseline, onProgress: Progress): ScenarioRun {
-  if (allZones(baseline).length < 2)
-    return { skipped: 'the cluster has only one zone; list more in cluster.nodes[].zones in kubefold.yaml' }
+  if (allZones(baseline).length < 2) return { skipped: `${ONE_ZONE.reason}; ${ONE_ZONE.remedy}`, gap: ONE_ZONE }
   return zoneDomains(baseline).flatMap((domain) => lose(baseline, domain, onProgress))
 }

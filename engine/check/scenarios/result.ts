@@ -1,5 +1,7 @@
 /** What a built-in scenario found out about each workload. */
+
 import type { Millis } from '../../std/time.ts'
+import type { Gap } from '../manifests/finding.ts'
 
 export const SCENARIO_NAMES = ['drain', 'rollout', 'node-loss', 'zone-loss', 're-apply', 'rollback'] as const
 
@@ -33,6 +35,8 @@ export interface ScenarioResult {
   readonly scenario: ScenarioName
   /** Why the scenario did not run. */
   readonly skipped?: string
+  /** The same for the coverage summary, if the remedy is not to make the workloads ready. */
+  readonly gap?: Gap
   readonly workloads: readonly WorkloadOutcome[]
   /** For each workload, the experiment with its longest outage. */
   readonly availability?: readonly ReplicaSeries[]

@@ -74,7 +74,7 @@ function resultOf(
   workloads: readonly Workload[],
   excluded: readonly Excluded[],
 ): ScenarioResult {
-  if ('skipped' in run) return { scenario, skipped: run.skipped, workloads: [] }
+  if ('skipped' in run) return { scenario, ...run, workloads: [] }
   const byWorkload = groupBy(run, ({ workload }) => workload.title)
   const reasons = new Map(excluded.map(({ workload, reason }) => [workload.title, reason]))
   const outcomes = workloads.map((one) => outcomeOf(one, byWorkload.get(one.title) ?? [], reasons.get(one.title)))

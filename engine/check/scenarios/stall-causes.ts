@@ -73,6 +73,7 @@ function volumeCause(stall: Stall, pod: Pod, evidence: string): Cause {
     : 'the new Pod cannot be scheduled'
   return {
     id: 'exclusive-volume',
+    isVolumeDeadlock: stall.isRollout,
     summary: `${mount?.claim.spec?.accessModes?.[0]} volume${stall.isRollout ? ' with a rolling update' : ' is still attached'}`,
     severity: 'error',
     place: placeIn(workload, ...POD_SPEC, 'volumes', String(index)),

@@ -34,8 +34,14 @@ const KEYWORD = /^[a-z]{0,9}$/i
 const isFinding = (result: object): result is Finding =>
   'severity' in result && 'message' in result && 'place' in result
 
+/** A tool's error can quote a part of a Secret, and only the message is searched for such parts. */
+function withoutHelmError(finding: Finding): Finding {
+  const { diagnosis } = finding
+  return diagnosis && 'error' in diagnosis ? { ...finding, diagnosis: { type: diagnosis.type } } : finding
+}
+
 function maskFinding(finding: Finding, secrets: Secrets): Finding {
-  const masked = maskToolError(maskFields(finding, secrets))
+  const masked = maskToolError(maskFields(withoutHelmError(finding), secrets))
   return masked.message === finding.message ? masked : { ...masked, baselineId: baselineIdOf(finding) }
 }
 

@@ -1,7 +1,7 @@
 /** The defaults of a discovered chart may never be deployed. If they are incomplete, it is a gap and not an error. */
 import { isMap, type JsonValue } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import type { Finding, Gap, Place } from '../manifests/finding.ts'
+import { causeOf, type Finding, type Gap, helmErrorOf, type Place } from '../manifests/finding.ts'
 import { containersOf, inventoryOf } from '../manifests/inventory.ts'
 import { type Application, coverageGap, failed, type Loaded } from './application.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
@@ -82,10 +82,10 @@ export function withDefaultsOnly(
   const incomplete = incompleteImage(chart, loaded, leaves)
   if (incomplete) return { ...failed([incomplete]), ...(loaded.rendered && { needsValues: loaded.rendered }) }
   const findings = loaded.findings.map((finding) => {
-    const { message, place, because } = finding
+    const { place, because } = finding
     const cause = finding.isInconclusive
-      ? /because it needs values: (.*)/s.exec(message)?.[1]
-      : finding.severity === 'error' && isSetElsewhere(files, chart, finding) && message.replace(/^.*?: /, '')
+      ? finding.diagnosis?.type === 'needs-values' && helmErrorOf(finding)
+      : finding.severity === 'error' && isSetElsewhere(files, chart, finding) && causeOf(finding)
     return cause ? { ...needsValues(chart, place, cause), ...(because && { because }) } : finding
   })
   return { ...loaded, findings, blankValues: leaves.flatMap(([key, isBlank]) => (isBlank ? key.toLowerCase() : [])) }

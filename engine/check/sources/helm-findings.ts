@@ -148,7 +148,8 @@ function incompatibleVersion({ path, kubeVersion }: Source, place: Place, cause:
   const unknown = `Give your cluster's version with --kubernetes-version, or widen kubeVersion if the chart supports v${KUBERNETES_SERIES}.`
   if (kubeVersion === undefined) return notChecked(RULE, place, `${path} was not checked: ${cause}`, unknown)
   const fix = `Use a version of the chart that supports ${kubeVersion}, or widen its kubeVersion.`
-  return { severity: 'error', rule: RULE, place, message: `Helm cannot render ${path}: ${cause}`, fix }
+  const message = `Helm cannot render ${path}: ${cause}`
+  return { severity: 'error', rule: RULE, place, message, diagnosis: { type: 'helm-error', error: cause }, fix }
 }
 
 export function faultFinding(source: Source, chart: Chart | undefined, hasValues: boolean, fault: string): Finding {
@@ -168,8 +169,10 @@ export function faultFinding(source: Source, chart: Chart | undefined, hasValues
     return {
       ...notChecked(RULE, place, `${source.path} was not checked, because it needs values: ${cause}`, fix),
       ...details,
+      diagnosis: { type: 'needs-values', error: String(cause) },
     }
   const message = `Helm cannot render ${source.path}: ${cause}`
   const remedy = source.place ? DEPLOYER_FIX : fix
-  return { severity: 'error', rule: RULE, place, message, ...details, ...(needsValues && { fix: remedy }) }
+  const diagnosis = { type: 'helm-error', error: String(cause) } as const
+  return { severity: 'error', rule: RULE, place, message, diagnosis, ...details, ...(needsValues && { fix: remedy }) }
 }

@@ -22,6 +22,10 @@ import { downloadOf, missingPart, withLocalPlaces } from './remote-parts.ts'
 import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
+/** The message of the assumption for a kustomization that was built without load restrictions. */
+export const READS_OUTSIDE_ROOT =
+  'reads files outside its folder; built with --load-restrictor LoadRestrictionsNone, as Flux does'
+
 const RULE = 'kustomize-build'
 
 const placeOfReference = (files: FileTree, { file, field, entry }: Reference): Place =>
@@ -158,7 +162,7 @@ function build(files: FileTree, root: string, references: readonly Reference[], 
   const assumption: Assumption = {
     topic: 'input',
     subject: root,
-    message: 'reads files outside its folder; built with --load-restrictor LoadRestrictionsNone, as Flux does',
+    message: READS_OUTSIDE_ROOT,
     place: startOf(kustomizationFile(files, root) ?? root),
   }
   return {

@@ -36,12 +36,11 @@ function diagnosePod(world: World, pod: Pod, { error }: Failure): Problem {
     return { message: to('on the other side of the network partition'), fix: UNAVOIDABLE }
   const isNew = status?.containerStatuses?.every(({ restartCount }) => restartCount === 0)
   const lacksProbe = isNew && spec.containers.every(({ readinessProbe }) => !readinessProbe)
-  return { message: to('which is not listening'), ...(lacksProbe && { fix: READINESS_PROBE }) }
+  return { message: to('which is not listening'), reason: 'not-listening', ...(lacksProbe && { fix: READINESS_PROBE }) }
 }
 
 function diagnose(world: World, failure: Failure): Problem | undefined {
-  if (failure.address === undefined)
-    return failure.error.endsWith('times out') ? explainBlockedDns(world, failure.pod) : undefined
+  if (failure.address === undefined) return failure.isLookupTimeout ? explainBlockedDns(world, failure.pod) : undefined
   const pod = podWithAddress(world, failure.address)
   if (failure.isDenied) return failure.denied && explainDenial(world, failure.pod, pod, failure.denied)
   if (pod) return diagnosePod(world, pod, failure)

@@ -94,9 +94,10 @@ function explainWalk(
   const item = items.find((one) => evaluate(body!, scopeOf(one)) === actual)
   if (item === undefined) return undefined
   const inner = explainNode(body!, scopeOf(item), actual)
-  const prefix = `it ${actual ? 'holds' : 'does not hold'} for `
-  const rest = inner.message.startsWith(prefix) ? `, ${inner.message.slice(prefix.length)}` : `: ${inner.message}`
-  return { ...inner, message: `${prefix}${valueText(item)}${rest}` }
+  // Nested macros list their items in one sentence.
+  const rest = inner.quantified?.actual === actual ? `, ${inner.quantified.text}` : `: ${inner.message}`
+  const text = valueText(item) + rest
+  return { ...inner, message: `it ${actual ? 'holds' : 'does not hold'} for ${text}`, quantified: { actual, text } }
 }
 
 function explainNode(node: Node, scope: Scope, actual: boolean): Problem {

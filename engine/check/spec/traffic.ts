@@ -82,6 +82,8 @@ export interface Failure {
   /** The address that the connection was sent to in the end. */
   readonly address?: string
   readonly isDenied?: boolean
+  /** No DNS server answered the client. */
+  readonly isLookupTimeout?: boolean | undefined
   /** Undefined if the client is a node. */
   readonly pod?: Pod | undefined
   /** The packet that NetworkPolicies denied. */
@@ -123,6 +125,7 @@ interface Client {
   readonly place: NetworkLocation
   readonly addresses: readonly string[]
   readonly lookupError?: string
+  readonly isLookupTimeout?: boolean
   readonly pod?: Pod
 }
 
@@ -149,7 +152,9 @@ function podClient(world: World, pod: Pod, host: string): Client {
   const addresses = addressesOf(world, metadata.namespace!, host)
   const found = resolveHost({ ...world, factCount: 0 }, from, host)
   if ('address' in found) return { ...client, addresses: addresses.length > 0 ? addresses : [found.address] }
-  return { ...client, addresses, lookupError: `the DNS lookup of "${host}" ${found.after ? 'times out' : 'fails'}` }
+  const isLookupTimeout = Boolean(found.after)
+  const lookupError = `the DNS lookup of "${host}" ${isLookupTimeout ? 'times out' : 'fails'}`
+  return { ...client, addresses, lookupError, isLookupTimeout }
 }
 
 const podClients = (world: World, isClient: (pod: Pod) => boolean, host: string): readonly Client[] =>
@@ -179,9 +184,9 @@ function send(machines: NetworkTopology, clients: readonly Client[], port: numbe
     return decision
   }
   const watched = machines.checkPolicies ? { ...machines, checkPolicies: judge } : machines
-  for (const { name, place, addresses, lookupError, pod } of clients) {
+  for (const { name, place, addresses, lookupError, isLookupTimeout, pod } of clients) {
     if (lookupError || addresses.length === 0)
-      failures.push({ client: name, pod, error: lookupError ?? 'the name has no address' })
+      failures.push({ client: name, pod, isLookupTimeout, error: lookupError ?? 'the name has no address' })
     for (const address of addresses)
       for (const connection of connectToEachEndpoint(watched, place, address, port)) {
         if (connection.verdict.outcome === 'answered') {

@@ -2,6 +2,7 @@
 
 import { targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'
 import type { Finding } from '../manifests/finding.ts'
+import { isSuggestion } from '../schema/did-you-mean.ts'
 import { type CheckFile, conditionsOf, type Expectation } from './check-file.ts'
 import { allStepsOf, counterexampleLines, reproduce, reproductionLines, stepsText } from './counterexample.ts'
 import { UNAVOIDABLE } from './explain-traffic.ts'
@@ -82,8 +83,8 @@ function judgeViolation(judging: Judging, failure: FailedRun): Verdicts {
   const { expectation } = violation.monitor
   const unmatched = unmatchedReference(judging, expectation)
   const isCrash = allStepsOf(failure.run).some((step) => 'fault' in step && step.fault === 'ContainerCrash')
-  const isConnection = violation.problem.message.endsWith('which is not listening')
-  const suggestion = unmatched?.fix?.startsWith('Did you mean') ? unmatched.fix : undefined
+  const isConnection = violation.problem.reason === 'not-listening'
+  const suggestion = isSuggestion(unmatched?.fix) ? unmatched?.fix : undefined
   const fix = suggestion ?? ineffective?.fix ?? (isCrash && isConnection ? UNAVOIDABLE : violation.problem.fix)
   const details = [
     ...(expectation.because ? [`Because: ${expectation.because}`] : []),

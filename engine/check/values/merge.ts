@@ -9,8 +9,8 @@ import { candidateOf, includes } from './trials.ts'
 const lineOf = (finding: Finding): string => `${placeText(finding.place)} ${withoutValues(stableMessage(finding))}`
 
 /** The value that is invalid, or the object that is missing. */
-const invalidValueOf = ({ message }: Finding): string | undefined =>
-  /Invalid value: "[^"]+"|\w+ \S+ is named after the release/.exec(message)?.[0]
+const invalidValueOf = ({ message, diagnosis }: Finding): string | undefined =>
+  diagnosis?.type === 'missing-release-object' ? diagnosis.object : /Invalid value: "[^"]+"/.exec(message)?.[0]
 
 /** The length of the release name that the bug needs, or 0. */
 const nameLengthOf = ({ parts }: Bug): number => candidateOf(parts).releaseName?.length ?? 0

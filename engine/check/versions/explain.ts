@@ -25,7 +25,7 @@ export function explainForVersion(findings: readonly Finding[], minor: number): 
   return findings.flatMap((one) => {
     if (one.rule === DEPRECATED && one.severity === 'note' && warned.has(placeText(one.place))) return []
     // The verdict of the version replaces the doubt about a gate.
-    if (one.rule === 'feature-gate' && one.message.includes(' is rejected unless ')) return []
+    if (one.diagnosis?.type === 'needs-feature-gate') return []
     if (one.rule === 'unknown-kind')
       return { ...one, message: one.message.replace(/^Kubernetes v1\.\d+/, `Kubernetes ${minorText(minor)}`) }
     const since = isWarning(one) ? deprecatedSince(one) : 0
@@ -68,6 +68,6 @@ export function withVersionHints(findings: readonly Finding[], manifests: readon
     const owners = REFUSALS.includes(one.rule) ? (byTitle.get(one.object ?? '') ?? []) : []
     const [text] = owners.flatMap((manifest) => hintFor(one, manifest) ?? [])
     if (!text) return one
-    return { ...one, fix: one.fix?.startsWith('Use apiVersion') ? `${one.fix} ${text}` : text }
+    return { ...one, fix: one.diagnosis?.type === 'wrong-api-version' ? `${one.fix} ${text}` : text }
   })
 }

@@ -15,7 +15,16 @@ import {
 import { parsePerl } from './parse-perl.ts'
 import { parsePosix } from './parse-posix.ts'
 import { programOf } from './program.ts'
-import { type Anchor, ASCII_WORD, anchor, checkDepth, combine, fail, type Node, type Parsed } from './syntax.ts'
+import {
+  type Anchor,
+  ASCII_WORD,
+  anchor,
+  checkDepth,
+  combine,
+  failNotModelled,
+  type Node,
+  type Parsed,
+} from './syntax.ts'
 
 const PATTERN_SIZE: Limit = { what: 'elements in a regular expression, with repetitions expanded', max: 100_000 }
 
@@ -123,9 +132,9 @@ function withExtent(root: Node, extent: RegexOptions['extent']): Node {
 function build(source: string, syntax: Syntax, options: RegexOptions): Regex | RegexProblem {
   const isPerl = syntax === 'perl' || syntax === 'oniguruma'
   try {
-    if (source.length > 4 * PATTERN_SIZE.max) fail(limitMessage(PATTERN_SIZE))
+    if (source.length > 4 * PATTERN_SIZE.max) failNotModelled(limitMessage(PATTERN_SIZE))
     const parsed = isPerl ? parsePerl(source, syntax === 'oniguruma', options) : parsePosix(source, syntax, options)
-    if (sizeOf(parsed.root, 0) > PATTERN_SIZE.max) fail(limitMessage(PATTERN_SIZE))
+    if (sizeOf(parsed.root, 0) > PATTERN_SIZE.max) failNotModelled(limitMessage(PATTERN_SIZE))
     return matcherOf({ ...parsed, root: withExtent(parsed.root, options.extent) }, isPerl, options.longest ?? !isPerl)
   } catch (thrown) {
     // The parsers leave the names in `\p{Name}` to RE2.

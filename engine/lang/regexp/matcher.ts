@@ -48,4 +48,6 @@ export interface Regex {
 export interface RegexProblem {
   /** The message of the real library, without the name of the program: `Unmatched ( or \(`. */
   readonly problem: string
+  /** The real library accepts the pattern, but kubefold lacks a construct or has a lower limit. */
+  readonly isNotModelled?: true
 }

@@ -18,6 +18,7 @@ import {
   consume,
   escapeCodePoint,
   fail,
+  failNotModelled,
   isAtEnd,
   lookingAt,
   type Node,
@@ -55,7 +56,8 @@ const PROBLEMS = {
 const reject = (parser: Parser, problem: keyof typeof PROBLEMS): never =>
   fail(PROBLEMS[problem][parser.isOniguruma ? 1 : 0])
 
-const notModelled = (construct: string): never => fail(`kubefold does not model "${construct}" in regular expressions`)
+const notModelled = (construct: string): never =>
+  failNotModelled(`kubefold does not model "${construct}" in regular expressions`)
 
 const ignoresCase = ({ flags }: Parser): boolean => flags.includes('i')
 

@@ -53,6 +53,11 @@ export function fail(problem: string): never {
   throw { problem } satisfies RegexProblem
 }
 
+/** Fails for a pattern that the real library accepts. */
+export function failNotModelled(problem: string): never {
+  throw { problem, isNotModelled: true } satisfies RegexProblem
+}
+
 export const lookingAt = ({ source, at }: Cursor, text: string): boolean => source.startsWith(text, at)
 
 export const isAtEnd = ({ source, at }: Cursor): boolean => at >= source.length
@@ -78,7 +83,7 @@ export function nextCodePoint(cursor: Cursor): number {
 }
 
 export function checkDepth(depth: number): void {
-  if (depth > NESTING_DEPTH.max) fail(limitMessage(NESTING_DEPTH))
+  if (depth > NESTING_DEPTH.max) failNotModelled(limitMessage(NESTING_DEPTH))
 }
 
 export function nested(cursor: Cursor, parse: () => Node): Node {

@@ -80,6 +80,8 @@ interface BuildContext {
 interface BuildError {
   readonly reason: string
   readonly code: number
+  /** Podman reports the error without naming the step. */
+  readonly omitsStep?: true
 }
 
 const buildError = (reason: string, code = 125): BuildError => ({ reason, code })
@@ -188,7 +190,7 @@ function sourceFiles(
 ): { readonly files: Files; readonly image?: LocalImage } {
   if (from === undefined) return { files: withoutIgnored(filesBelow(ctx.files, ctx.buildOptions.context)) }
   const image = ctx.built.get(from) ?? findLocalImage(ctx.images, from) ?? pullBase(ctx, from)
-  if (!image) throw buildError(`COPY --from=${from}: no stage or image found with that name`)
+  if (!image) throw { ...buildError(`COPY --from=${from}: no stage or image found with that name`), omitsStep: true }
   return { files: filesOf(image), image }
 }
 
@@ -392,9 +394,9 @@ function buildStage(ctx: BuildContext, stage: Stage, prefix: string, isLast: boo
     try {
       image = runInstruction(ctx, image, step, scope, at === 1 ? comment : undefined)
     } catch (thrown) {
-      const { reason, code } = thrown as BuildError
+      const { reason, code, omitsStep } = thrown as BuildError
       if (reason === undefined) throw thrown
-      throw reason.startsWith('COPY --from') ? thrown : buildError(`building at STEP "${step.text}": ${reason}`, code)
+      throw omitsStep ? thrown : buildError(`building at STEP "${step.text}": ${reason}`, code)
     }
     if (at < count - 1 || !isLast) emit(ctx, `--> ${shortId(image.id)}\n`)
   }

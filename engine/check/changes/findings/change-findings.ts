@@ -20,8 +20,8 @@ function isPredictionOf(shown: Finding, finding: Finding): boolean {
   return shown.rule === 'rollout-stuck' && finding.object === shown.object && isPrediction
 }
 
-const isAboutBackend = (shown: Finding, { lint, message }: Finding): boolean =>
-  lint !== undefined && shown.message.includes('its backend') && /Service "/.test(message)
+const isAboutBackend = (shown: Finding, { lint, rule = lint }: Finding): boolean =>
+  shown.diagnosis?.type === 'backend-removed' && rule === 'missing-ingress-backend'
 
 const notJudged = (manifest: Manifest, message: string, fix: string): Finding =>
   findingAt(manifest, ['metadata', 'name'], 'note', { rule: 'change-not-checked', message, fix })

@@ -4,7 +4,7 @@ import { matchesSelector } from '../../../api/selector.ts'
 import type { World } from '../../../cluster/world.ts'
 import { maxUnavailable } from '../../../controllers/deployment/deployment.ts'
 import { possibleCreator } from '../../cluster/operators.ts'
-import type { Place, Severity } from '../../manifests/finding.ts'
+import type { Diagnosis, Place, Severity } from '../../manifests/finding.ts'
 import { titleOf } from '../../manifests/identity.ts'
 import { isExclusive, mountsOf } from '../../scenarios/cluster-state.ts'
 import { placeIn } from '../../scenarios/experiment.ts'
@@ -24,6 +24,7 @@ export interface OutageCause {
   readonly reason: string
   readonly fix: string
   readonly notes?: readonly string[]
+  readonly diagnosis?: Diagnosis
 }
 
 /** In the new revision, or else in the base. */
@@ -111,12 +112,14 @@ function routeCause(attempt: Attempt, { address: old }: AddressTrack, outage: In
     return {
       ...shared,
       ...(creator && { severity: 'warning', notes: [`This assumes that ${creator} does not create the Service.`] }),
+      diagnosis: { type: 'backend-removed' },
       reason: `the change deletes its backend, ${service}`,
       fix: 'Keep the Service, or name another one as the backend.',
     }
   if (until === undefined && fault === 'no-port')
     return {
       ...shared,
+      diagnosis: { type: 'backend-removed' },
       reason: `its backend, ${service}, has no port ${address.target.port} after the change`,
       fix: 'Keep the port, or name the new one in the backend.',
     }

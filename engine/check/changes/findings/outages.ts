@@ -24,6 +24,8 @@ interface Loss {
   readonly spans: readonly Span[]
   /** How the first span began. */
   readonly symptom: string
+  /** The Service has endpoints, but they refuse its requests. */
+  readonly isWrongPort?: boolean
   /** The workloads behind it. */
   readonly workloads: readonly string[]
   /** Absent for a workload without a Service. */
@@ -57,7 +59,8 @@ function addressLoss(attempt: Attempt, track: AddressTrack): readonly Loss[] {
   const subject = address.route === undefined ? address.object : `${address.object} (${address.route})`
   const cause = addressCause(attempt, track, first)
   if (!cause && isBrief(first)) return []
-  return [{ subject, spans, symptom: symptomOf(first), workloads: track.workloads, address, cause }]
+  const isWrongPort = first.fault === 'wrong-port'
+  return [{ subject, spans, symptom: symptomOf(first), isWrongPort, workloads: track.workloads, address, cause }]
 }
 
 /** The times without a ready Pod of a workload that ran before the change and is meant to run after it. */
@@ -93,7 +96,7 @@ function findingOf(attempt: Attempt, losses: readonly Loss[]): Finding {
     Loss,
     ...Loss[],
   ]
-  const { severity, object, place, reason, fix, notes = [] } = loss.cause!
+  const { severity, object, place, reason, fix, diagnosis, notes = [] } = loss.cause!
   const length = durationText(lengthOf(attempt, loss))
   const [from, until] = [loss.spans[0]!.from, loss.spans.at(-1)!.until]
   const end: Entry =
@@ -105,7 +108,7 @@ function findingOf(attempt: Attempt, losses: readonly Loss[]): Finding {
   const entries = [...podEntries(attempt, involved, end.at), { at: from, text: loss.symptom }, end]
   const also = [...new Set(others.map(({ subject }) => subject))].filter((subject) => subject !== loss.subject)
   const extent = isLasting(loss) ? 'after the change' : `for ${length} during the change`
-  const state = loss.symptom.includes('do not listen') ? 'fails requests' : 'is unavailable'
+  const state = loss.isWrongPort ? 'fails requests' : 'is unavailable'
   const isShort = severity === 'error' && !isLasting(loss) && lengthOf(attempt, loss) < CERTAIN_OUTAGE
   return {
     severity: isShort ? 'warning' : severity,
@@ -113,6 +116,7 @@ function findingOf(attempt: Attempt, losses: readonly Loss[]): Finding {
     place,
     object,
     message: `${loss.address?.object === object && loss.address.route ? `its route ${loss.address.route}` : loss.subject === object ? 'it' : loss.subject} ${state} ${extent}, because ${reason}`,
+    ...(diagnosis && { diagnosis }),
     because: [
       ...changeTimeline(attempt, [object, ...loss.workloads], entries),
       ...(also.length > 0 ? [`Also unavailable: ${also.join(', ')}.`] : []),

@@ -31,11 +31,14 @@ function rejectionOf(attempt: Attempt, { manifest }: DeliveryFailure, finding: F
   return { ...finding, rule: 'upgrade-rejected', because: [...timeline, ...(finding.because ?? [])] }
 }
 
+const isRenderFailure = ({ rule, gap, diagnosis }: Finding): boolean =>
+  rule === 'helm-render' && !gap && (diagnosis?.type === 'helm-error' || diagnosis?.type === 'needs-values')
+
 /** A chart that rendered in the base and no longer does. A missing dependency says nothing about the upgrade. */
 export function renderRejections(before: Application | undefined, findings: readonly Finding[]): readonly Finding[] {
   if (!before?.delivery?.release) return findings
   return findings.map((one) =>
-    one.rule === 'helm-render' && !one.gap && /^Helm cannot render |because it needs values: /.test(one.message)
+    isRenderFailure(one)
       ? {
           ...one,
           rule: 'upgrade-rejected',

@@ -111,7 +111,7 @@ function findingOf(attempt: Attempt, track: Track, cause: Cause, hasInferredNode
     predictedBy: [STUCK_LINT],
     place,
     object: title,
-    message: mayShareNode && cause.summary.endsWith('rolling update') ? MAY_STALL : message,
+    message: mayShareNode && cause.isVolumeDeadlock ? MAY_STALL : message,
     because: [...timeline, ...notes, ...(mayShareNode ? [SAME_NODE] : [])],
     fix,
   }

@@ -15,7 +15,7 @@ export const omissionsOf = ({ findings, manifests }: Application): readonly Find
 
 /** A missing dependency or value may be present where the revision is deployed. These errors are the same everywhere. */
 const preventsDeployment = (one: Finding): boolean =>
-  isUnbuilt(one) && !gapOf(one) && (one.rule !== 'helm-render' || one.message.startsWith('Helm cannot render '))
+  isUnbuilt(one) && !gapOf(one) && (one.rule !== 'helm-render' || one.diagnosis?.type === 'helm-error')
 
 /** Whether the change corrects the errors for which the base could not be rendered. */
 const isRepair = (old: readonly Finding[], next: readonly Finding[]): boolean =>

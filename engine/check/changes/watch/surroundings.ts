@@ -1,4 +1,5 @@
 /** Gives the cluster of one revision what the other revision was assumed to find: nodes, images, existing objects and placeholders. */
+
 import { keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import { advanceHistory, applyAction, type History } from '../../../cluster/history.ts'
@@ -17,6 +18,7 @@ import { EXISTS } from '../../cluster/missing-objects.ts'
 import { describedPools, machinesOf } from '../../cluster/nodes.ts'
 import type { Planning } from '../../cluster/planning.ts'
 import { type Applied, applyManifests, type Substitute } from '../../manifests/apply.ts'
+import { reportsMissing } from '../../manifests/finding.ts'
 import { builtInKindOf, isBuiltIn, kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
 import { inventoryOf } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -88,7 +90,7 @@ function withOldKeys(manifest: Manifest, old: Manifest | undefined): Manifest {
 /** Whether nothing in the input creates the object for which the placeholder stands. */
 const isOnlyAssumed = ({ assumptions, findings }: Planning, title: string): boolean =>
   assumptions.some(({ subject, message }) => subject === title && message === EXISTS) ||
-  findings.some(({ rule, message }) => rule === 'missing-object' && message.includes(`${title} `))
+  findings.some((finding) => reportsMissing(finding, title))
 
 /**
  * @param from The revision that runs.

@@ -3,11 +3,13 @@
  *
  * Upstream: github.com/fluxcd/pkg/kustomize, github.com/fluxcd/pkg/sourceignore
  */
+
 import { isList, isMap, withoutKey } from '../../../std/json-value.ts'
 import { failed, type Loaded } from '../../sources/application.ts'
 import type { Context } from '../../sources/context.ts'
 import { matches, type Rules, rulesOf } from '../../sources/exclusions.ts'
 import { type FileTree, isFile, isFolder, sortedNames } from '../../sources/file-tree.ts'
+import { READS_OUTSIDE_ROOT } from '../../sources/kustomize.ts'
 import { readKustomization } from '../../sources/kustomize-references.ts'
 import { loadOverlay } from '../../sources/overlay.ts'
 import { join, relative, segmentsOf } from '../../sources/paths.ts'
@@ -108,5 +110,5 @@ export function buildPath(context: Context, deployer: Deployer, source: SourceFo
   )
   if (loaded.findings.length > 0) readAll(context, [folder, ...paths, ...components])
   // Flux always builds without load restrictions.
-  return { ...loaded, assumptions: loaded.assumptions.filter(({ message }) => !message.includes('--load-restrictor')) }
+  return { ...loaded, assumptions: loaded.assumptions.filter(({ message }) => message !== READS_OUTSIDE_ROOT) }
 }

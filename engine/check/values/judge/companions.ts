@@ -118,7 +118,7 @@ export const leavesSecretToUser = (failureCase: FailureCase): boolean =>
 /** The objects that stay behind have a value of their own for their namespace. */
 export function hasOwnNamespace(failureCase: FailureCase): boolean {
   const override = failureCase.candidate.settings.find(isOverride)
-  if (!override || !failureCase.failure.finding.message.startsWith('it stays')) return false
+  if (!override || failureCase.failure.finding.diagnosis?.type !== 'ignores-namespace-override') return false
   const isRead = readByFailingTemplate(failureCase)
   return allValues(failureCase)
     .filter(

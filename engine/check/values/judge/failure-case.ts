@@ -19,9 +19,9 @@ export interface FailureCase {
   readonly failuresOf: (candidate: Candidate) => readonly Failure[]
 }
 
-/** For a custom resource, the message goes on to name the schema. */
-export const unknownFieldOf = ({ message }: Finding): string | undefined =>
-  unknownFieldIn(message.replace(/", according to .*/, '"'))
+/** For a built-in kind, the message is the API server's. */
+export const unknownFieldOf = ({ message, diagnosis }: Finding): string | undefined =>
+  diagnosis?.type === 'unknown-field' ? diagnosis.field : unknownFieldIn(message)
 
 /** The field that the message of a rejection names. */
 export const fieldIn = (finding: Finding): readonly string[] =>

@@ -172,11 +172,14 @@ export const needsNumber = (failureCase: FailureCase): boolean =>
   )
 
 /** The candidate points a probe at a made-up port. */
-export const choosesProbePort = (failureCase: FailureCase): boolean =>
-  chosenIn(failureCase)
-    .filter(({ path }) => /probe|liveness|readiness|startup|health/i.test(path.join()))
-    .flatMap(({ value }) => partsOf(value))
-    .some((part) => typeof part === 'number' && failureCase.failure.finding.message.includes(`uses port ${part},`))
+export function choosesProbePort(failureCase: FailureCase): boolean {
+  const { diagnosis } = failureCase.failure.finding
+  if (diagnosis?.type !== 'unserved-port') return false
+  const probeSettings = chosenIn(failureCase).filter(({ path }) =>
+    /probe|liveness|readiness|startup|health/i.test(path.join()),
+  )
+  return probeSettings.some(({ value }) => partsOf(value).includes(diagnosis.port))
+}
 
 /** The candidate supplies whole manifests, as through `extraObjects`. */
 export const suppliesObjects = (failureCase: FailureCase): boolean =>

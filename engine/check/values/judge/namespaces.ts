@@ -63,6 +63,7 @@ function referenceFindings(manifest: Manifest, move: Move): readonly Finding[] {
 function stayingFinding([first, ...others]: readonly Manifest[], move: Move): Finding {
   return findingAt(first!, ['metadata', 'namespace'], 'warning', {
     rule: RULE,
+    diagnosis: { type: 'ignores-namespace-override' },
     message: `it stays in namespace "${move.from}", although ${move.key} moves other objects of the chart to "${move.to}"`,
     ...(others.length > 0 && { because: [`These stay too: ${others.map(titleOf).join(', ')}.`] }),
     fix: fixFor(move),

@@ -5,7 +5,7 @@
 import { possibleCreator } from '../../cluster/operators.ts'
 import type { Planning } from '../../cluster/planning.ts'
 import { referenceKey } from '../../cluster/undeclared-objects.ts'
-import type { Finding } from '../../manifests/finding.ts'
+import { type Finding, reportsMissing } from '../../manifests/finding.ts'
 import { findingAt, pathText } from '../../manifests/identity.ts'
 import { type Reference, referencesOf } from '../../manifests/references.ts'
 
@@ -20,13 +20,14 @@ export function missingOwnObjects({ input, assumptions, findings }: Planning, re
     one.name.startsWith(releaseName) &&
     assumed.has(referenceKey(one)) &&
     !input.find(one.kind, one.namespace, one.name) &&
-    !findings.some(({ message }) => message.includes(`${referenceKey(one)} is not`)) &&
+    !findings.some((finding) => reportsMissing(finding, referenceKey(one))) &&
     !(one.kind === 'Secret' && possibleCreator(input, 'secrets'))
   return referencesOf(input)
     .filter(isMissing)
     .map((reference) =>
       findingAt(reference.from, reference.path, 'warning', {
         rule: 'missing-object',
+        diagnosis: { type: 'missing-release-object', object: referenceKey(reference) },
         message: `${pathText(reference.path)}: ${referenceKey(reference)} is named after the release, but the chart does not create it`,
         fix: `Create the ${reference.kind} under the same condition and name as this reference.`,
       }),

@@ -36,7 +36,7 @@ function prepare(
     longest: flags.includes('l'),
   })
   if (!('problem' in regex)) return { text, regex, flags }
-  if (regex.problem.includes('kubefold')) throw notModelled(`the pattern ${JSON.stringify(pattern)} (${regex.problem})`)
+  if (regex.isNotModelled) throw notModelled(`the pattern ${JSON.stringify(pattern)} (${regex.problem})`)
   throw jqError(`Regex failure: ${regex.problem}`)
 }
 

@@ -65,8 +65,18 @@ function applyLine(ruleset: Ruleset, table: FirewallTable, line: string, known: 
   return isIptablesError(command) ? command : editRules(ruleset, command, known)
 }
 
-/** Returns the new ruleset, or the error message. */
-function restore(before: Ruleset, text: string, { flags, values }: Arguments, known: KnownRules): Ruleset | string {
+interface RestoreError {
+  readonly err: string
+  readonly code: number
+}
+
+/** Returns the new ruleset, or the message and exit code of the error. */
+function restore(
+  before: Ruleset,
+  text: string,
+  { flags, values }: Arguments,
+  known: KnownRules,
+): Ruleset | RestoreError {
   const lines = text
     .replace(/\n$/, '')
     .split('\n')
@@ -76,21 +86,21 @@ function restore(before: Ruleset, text: string, { flags, values }: Arguments, kn
     if (line === '' || line.startsWith('#')) continue
     if (table === undefined) {
       const name = line.slice(1)
-      if (!line.startsWith('*') || !isTable(name)) return `iptables-restore: line ${index + 1} failed\n`
+      if (!line.startsWith('*') || !isTable(name))
+        return { err: `iptables-restore: line ${index + 1} failed\n`, code: 1 }
       table = name
       if (!flags.has('n')) ruleset = { ...ruleset, [table]: {} }
       continue
     }
     const result = applyLine(ruleset, table, line, known)
-    if (isIptablesError(result))
-      return errorText('iptables-restore', {
-        ...result,
-        error: `${result.error}\nError occurred at line: ${index + 1}`,
-      })
+    if (isIptablesError(result)) {
+      const error = `${result.error}\nError occurred at line: ${index + 1}`
+      return { err: errorText('iptables-restore', { ...result, error }), code: 2 }
+    }
     ruleset = result
     if (line === 'COMMIT') table = undefined
   }
-  if (table !== undefined) return `iptables-restore: COMMIT expected at line ${lines.length + 1}\n`
+  if (table !== undefined) return { err: `iptables-restore: COMMIT expected at line ${lines.length + 1}\n`, code: 1 }
   return values.T !== undefined && isTable(values.T) ? { ...before, [values.T]: ruleset[values.T] } : ruleset
 }
 
@@ -102,7 +112,7 @@ function restoreFrom(host: NodeHost, input: string, command: CommandHost): Comma
   const text = file === undefined ? input : command.files.read(absolutePath(command.directory, file))
   if (isFileFailure(text)) return { err: `Can't open ${file}: ${text.failure}\n`, code: 1 }
   const restored = restore(loadRuleset(host), text, args, knownRulesOf(rulesetOf(rulesOf(host).tables, undefined, 0)))
-  if (typeof restored === 'string') return { err: restored, code: restored.includes('Error occurred') ? 2 : 1 }
+  if ('err' in restored) return restored
   const problem = args.flags.has('t') ? undefined : storeRuleset(host, restored)
   return problem ? { err: errorText('iptables-restore', problem), code: problem.code } : {}
 }
