@@ -119,7 +119,7 @@ test('kubectl declares every real subcommand and flag', () => {
     .filter((path) => path !== 'kubectl help')
     .flatMap((path) => {
       const found = findCommand(words(path).slice(1), KUBECTL)
-      if (found.words.length > 0) return path
+      if (found.args.length > 0) return path
       const unknown = [...ownOptions('kubectl', kubectlNames), ...ownOptions(path, kubectlNames)].filter(
         (option) => parseFlags(found.flags, [option]).unknown,
       )

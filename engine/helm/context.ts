@@ -36,7 +36,7 @@ export interface HelmCommand {
   readonly short: string
   readonly flags: Flags
   /** The minimum and maximum number of arguments. */
-  readonly argCount: readonly [least: number, most: number]
+  readonly argCount: readonly [min: number, max: number]
   readonly commands?: readonly HelmCommand[]
   readonly run?: Run
   readonly resume?: (ctx: HelmContext, progress: Progress) => HelmContinuation | undefined

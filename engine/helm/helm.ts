@@ -119,7 +119,7 @@ function connectionFlags(flags: FlagValues): FlagValues {
 }
 
 function prepareCommand(argv: readonly string[], client: Client): readonly [HelmCommand, string, HelmContext] | string {
-  const { command, path, words, flags } = findCommand(argv, ROOT, 'helm', GLOBAL_FLAGS)
+  const { command, path, args: words, flags } = findCommand(argv, ROOT, 'helm', GLOBAL_FLAGS)
   const line = parseFlags(flags, words)
   const subcommand = command.commands && words[firstPositionalIndex(flags, words)]
   const missing = subcommand === undefined ? '' : subcommandError(path, subcommand, '')

@@ -69,7 +69,7 @@ const VERSION = /^v?(\d+)\.(\d+)/
 /** Helm compares and prints a version without the suffix of its provider, such as `-eks-abc`. */
 const withoutSuffix = (version: string): string => version.replace(/[-+].*/, '')
 
-/** `onMiss` is called with each API that a template asks for and that is not listed. */
+/** `onMiss` is called with each API that a template queries and that is not listed. */
 export function capabilitiesWith(
   version: string,
   apiVersions: readonly string[],

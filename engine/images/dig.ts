@@ -90,8 +90,8 @@ const NO_RESPONSE: DnsResponse = { rcode: 'SERVFAIL', flags: [], answer: [], aut
 /** Resolves a name to its first IP address through the search list. */
 export function resolveAddress(host: DnsClient, name: string): string | undefined {
   const config = resolverConfig(host)
-  const ask = (query: Query): DnsResponse => host.queryDns?.(config.nameservers[0] ?? '', query) ?? NO_RESPONSE
-  return lookUp(name, config, ask).addresses[0]
+  const resolve = (query: Query): DnsResponse => host.queryDns?.(config.nameservers[0] ?? '', query) ?? NO_RESPONSE
+  return lookUp(name, config, resolve).addresses[0]
 }
 
 const NOT_FOUND = 2

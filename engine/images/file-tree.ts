@@ -23,6 +23,7 @@ import {
   WRITE,
 } from './file-permissions.ts'
 
+/** A file, directory or symlink in a container's or a machine's file system. */
 export interface FileNode {
   readonly kind: 'file' | 'directory' | 'link'
   /** Permission bits: 0o644. */
@@ -168,6 +169,7 @@ export const baseName = (path: string): string => path.slice(path.lastIndexOf('/
 
 const ROOT = directory()
 
+/** The mount that contains a path. */
 export function mountFor(mounts: readonly Mount[], path: string): Mount {
   let best = mounts[0]!
   for (const mount of mounts)

@@ -1,7 +1,7 @@
 /**
  * kubefold's generic Ingress controller: a reverse proxy that routes requests to Pods by Ingress rules and explains
  * failures in the response. It reads the annotations of ingress-nginx, but has none of its defaults: it does not
- * redirect to HTTPS, limit the body or retry unless it is told to.
+ * redirect to HTTPS, limit the body or retry unless it is configured to.
  *
  * Upstream: the Ingress API
  */

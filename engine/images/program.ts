@@ -69,6 +69,7 @@ export interface ProgramHost {
   readonly watchedView: () => View
 }
 
+/** A network error: the request of `ProgramHost.fetch` got no HTTP response. */
 export interface FetchFailure {
   readonly error: 'refused' | 'no-such-host' | 'timeout' | 'unreachable'
   /** The IP address that the host name resolved to. */
@@ -83,6 +84,7 @@ export interface FetchFailure {
 
 export const isFetchFailure = (result: HttpResponse | FetchFailure): result is FetchFailure => 'error' in result
 
+/** The effects of handling one input, which the container runtime applies. */
 export interface ProgramOutput {
   readonly stdout?: string
   readonly stderr?: string

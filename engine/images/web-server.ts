@@ -58,6 +58,7 @@ function start<Host extends ProgramHost>(
   return listenOutput(requested, typeof banner === 'function' ? banner(host) : banner)
 }
 
+/** Builds the program of an HTTP server. */
 export const httpServer = <Host extends ProgramHost = ProgramHost>(
   server: HttpServerOptions<Host>,
 ): Program<string, Host> => {

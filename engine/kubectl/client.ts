@@ -71,6 +71,7 @@ export interface Files {
  * A followed log returns all text so far, with the header `x-stream-ended: true` once the stream has closed.
  */
 
+/** The environment of kubectl or helm: the clock, files, standard input and the transport to the API server. */
 export interface Client {
   /** The simulation time, and the same instant as Unix time. */
   readonly now: Millis

@@ -34,7 +34,7 @@ function withHelp(commands: Command, client: Client): Command {
     short: 'Help about any command',
     flags: {},
     complete: ({ args }, prefix) => {
-      const { command, words } = findCommand(args, root)
+      const { command, args: words } = findCommand(args, root)
       return command === root && words.length > 0 ? [] : subcommands(root, command, prefix, client)
     },
   }
@@ -85,7 +85,7 @@ interface LastWord {
 const NAMES_FLAG = /^(?:--([^=]+)|-[^-=]*([^-=]))$/s
 
 /** Detects whether a flag's value is being completed: `-o=…`, `--output=…`, or the word after `-o` or `--output`. */
-function lastWord({ command, flags, words }: FoundCommand, prefix: string): LastWord {
+function lastWord({ command, flags, args: words }: FoundCommand, prefix: string): LastWord {
   const equals = prefix.startsWith('-') ? prefix.indexOf('=') : -1
   if (equals < 0 && prefix.startsWith('-')) return { prefix, precedingWords: words }
   const [, long, short] = NAMES_FLAG.exec(equals < 0 ? (words.at(-1) ?? '') : prefix.slice(0, equals)) ?? []
@@ -146,7 +146,7 @@ function completionsFor(root: Command, words: readonly string[], client: Client)
   const found = findCommand(before, root)
   const flags = enabledFlags(found.flags, client.env)
   const { command, path } = found
-  if (command === root && firstPositionalIndex(flags, found.words) >= 0) {
+  if (command === root && firstPositionalIndex(flags, found.args) >= 0) {
     const { completion, err } = completionError(`unable to find a command for arguments: [${before.join(' ')}]`)
     return { completion, err: (before[0]!.startsWith('-') ? '' : CLEARED_FLAGS_MESSAGE) + err }
   }

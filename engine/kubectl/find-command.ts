@@ -19,7 +19,7 @@ export interface FoundCommand<Kind extends CommandNode = Command> {
   readonly command: Kind
   /** The canonical command path, such as `kubectl create configmap`. */
   readonly path: string
-  readonly words: readonly string[]
+  readonly args: readonly string[]
   readonly flags: Flags
 }
 
@@ -48,14 +48,14 @@ export const commandNamed = <Kind extends CommandNode>(commands: readonly Kind[]
 
 /** `persistentFlags` are inherited by every command. */
 export function findCommand<Kind extends CommandNode>(
-  words: readonly string[],
+  args: readonly string[],
   command: Kind,
   path: string = command.name,
   persistentFlags: Flags = GLOBAL_FLAGS,
 ): FoundCommand<Kind> {
   const flags = { ...persistentFlags, ...command.flags }
-  const at = command.commands ? firstPositionalIndex(flags, words) : -1
-  const next = at < 0 ? undefined : commandNamed(command.commands as readonly Kind[], words[at]!)
-  if (!next) return { command, path, words, flags }
-  return findCommand([...words.slice(0, at), ...words.slice(at + 1)], next, `${path} ${next.name}`, persistentFlags)
+  const at = command.commands ? firstPositionalIndex(flags, args) : -1
+  const next = at < 0 ? undefined : commandNamed(command.commands as readonly Kind[], args[at]!)
+  if (!next) return { command, path, args, flags }
+  return findCommand([...args.slice(0, at), ...args.slice(at + 1)], next, `${path} ${next.name}`, persistentFlags)
 }

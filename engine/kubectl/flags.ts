@@ -44,6 +44,7 @@ export interface Flag {
   readonly malformed?: string
 }
 
+/** The definitions of a command's flags, by long name. */
 export type Flags = Readonly<Record<string, Flag>>
 
 /** Drops feature-gated flags whose environment variable is not set. */
@@ -54,6 +55,7 @@ export const enabledFlags = (flags: Flags, env: Readonly<Record<string, string>>
 
 type FlagValue = string | boolean | number | readonly string[]
 
+/** Typed access to the parsed flags of a command. */
 export interface FlagValues {
   readonly text: (name: string) => string
   readonly on: (name: string) => boolean
@@ -194,8 +196,8 @@ function parseLongArg(parser: ParserState, word: string): FlagError | undefined 
   const flag = name === 'help' ? HELP : Object.hasOwn(parser.flags, name) ? parser.flags[name] : undefined
   if (!flag) return { problem: `unknown flag: --${name}`, unknown: `--${name}` }
   if (equals >= 0) return setFlag(parser, name, body.slice(equals + 1))
-  const alone = noOptDefaultOf(flag)
-  if (alone !== undefined) return setFlag(parser, name, alone)
+  const noOptValue = noOptDefaultOf(flag)
+  if (noOptValue !== undefined) return setFlag(parser, name, noOptValue)
   if (parser.at >= parser.words.length) return { problem: `flag needs an argument: ${word}` }
   return setFlag(parser, name, parser.words[parser.at++]!)
 }
@@ -210,13 +212,13 @@ function parseShortArg(parser: ParserState, word: string): FlagError | undefined
     if (!name)
       return { problem: `unknown shorthand flag: ${quoteChar(short)} in -${word.slice(at)}`, unknown: `-${short}` }
     const rest = word.slice(at + 1)
-    const alone = noOptDefaultOf(own(parser.flags, name) ?? HELP)
+    const noOptValue = noOptDefaultOf(own(parser.flags, name) ?? HELP)
     if (rest.startsWith('=')) return setFlag(parser, name, rest.slice(1))
-    if (alone === undefined && rest !== '') return setFlag(parser, name, rest)
-    if (alone === undefined && parser.at >= parser.words.length)
+    if (noOptValue === undefined && rest !== '') return setFlag(parser, name, rest)
+    if (noOptValue === undefined && parser.at >= parser.words.length)
       return { problem: `flag needs an argument: ${quoteChar(short)} in -${word.slice(at)}` }
-    const problem = setFlag(parser, name, alone ?? parser.words[parser.at++]!)
-    if (problem || alone === undefined) return problem
+    const problem = setFlag(parser, name, noOptValue ?? parser.words[parser.at++]!)
+    if (problem || noOptValue === undefined) return problem
   }
   return undefined
 }

@@ -130,7 +130,7 @@ const finished = (out: string, err: string, code: number): Outcome => ({ out, er
 
 function prepare(argv: readonly string[], client: Client, isConnected = false): Prepared | Outcome {
   const found = resolveCommand(argv)
-  const { command, path, words } = found
+  const { command, path, args: words } = found
   const flags = enabledFlags(found.flags, client.env)
   const unknown = command === ROOT ? words[firstPositionalIndex(flags, words)] : undefined
   if (unknown !== undefined) return finished('', formatKubectlError(unknownCommand(unknown)), 1)
@@ -204,13 +204,13 @@ function pluginFor(argv: readonly string[], client: Client, own: number): readon
 }
 
 /** Plugins can add subcommands only to `create`. */
-const acceptsPlugin = ({ command, words }: FoundCommand): boolean =>
+const acceptsPlugin = ({ command, args: words }: FoundCommand): boolean =>
   command === ROOT || (command.name === 'create' && words.length > 0 && !words[0]!.startsWith('-'))
 
 function runPlugin(argv: readonly string[], client: Client): Outcome | undefined {
   const found = resolveCommand(argv)
   const isRoot = found.command === ROOT
-  if (!acceptsPlugin(found) || firstPositionalIndex(found.flags, found.words) < 0) return undefined
+  if (!acceptsPlugin(found) || firstPositionalIndex(found.flags, found.args) < 0) return undefined
   if (isRoot && argv[0]!.startsWith('-'))
     return finished('', `Error: flags cannot be placed before plugin name: ${argv[0]}\n`, 1)
   const runs = pluginFor(argv, client, isRoot ? 0 : 1)

@@ -167,8 +167,8 @@ function applyOptions(
   argv: readonly string[],
   defaults: OptionDefaults,
 ): readonly string[] | KubercError {
-  const { flags, words } = findCommand(argv, root)
-  const line = parseFlags(flags, words)
+  const { flags, args } = findCommand(argv, root)
+  const line = parseFlags(flags, args)
   const given = 'problem' in line ? [] : line.provided
   const unset = defaults.options.filter(({ name }) => !given.includes(name))
   for (const option of unset) {

@@ -21,6 +21,7 @@ export interface RunningCommand {
   readonly warned?: readonly string[]
 }
 
+/** What one step of kubectl or helm printed, and whether the command has ended. */
 export interface Outcome {
   readonly out: string
   readonly err: string

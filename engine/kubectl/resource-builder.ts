@@ -371,17 +371,17 @@ export const targetPath = ({ resource, namespace, name }: Target, subresource?: 
 export function getTarget(
   session: Session,
   target: Target,
-  question: Partial<RestRequest> = {},
+  requestOptions: Partial<RestRequest> = {},
   subresource?: string,
 ): JsonObject | KubectlError {
   if (target.name === '') return kubectlError('resource name may not be empty')
-  const object = requestObject(session, { method: 'GET', path: targetPath(target, subresource), ...question })
+  const object = requestObject(session, { method: 'GET', path: targetPath(target, subresource), ...requestOptions })
   const { namespace } = target
   if (!isKubectlError(object) || !isNotFound(object) || namespace === '' || namespace === 'default') return object
   const namespaceResult = requestObject(session, {
     method: 'GET',
     path: `/api/v1/namespaces/${namespace}`,
-    ...question,
+    ...requestOptions,
   })
   return isKubectlError(namespaceResult) && isNotFound(namespaceResult) ? namespaceResult : object
 }
@@ -392,7 +392,7 @@ export const DEFAULT_CHUNK_SIZE = '500'
 export function listObjects(
   session: Session,
   listing: ListRequest,
-  question: Partial<RestRequest> = {},
+  requestOptions: Partial<RestRequest> = {},
   limit?: string,
 ): JsonObject | KubectlError {
   const query = {
@@ -405,8 +405,8 @@ export function listObjects(
     const page = requestObject(session, {
       method: 'GET',
       path: pathOf(listing.resource, listing.namespace),
-      ...question,
-      query: { ...(next && { continue: next }), ...query, ...question.query },
+      ...requestOptions,
+      query: { ...(next && { continue: next }), ...query, ...requestOptions.query },
     })
     if (isKubectlError(page)) return listError(page, listing)
     combined = combined ? joinPages(combined, page) : page
@@ -460,7 +460,7 @@ export interface FoundObjects {
 
 interface FindOptions extends TargetOptions {
   readonly latest?: boolean
-  readonly question?: Partial<RestRequest>
+  readonly requestOptions?: Partial<RestRequest>
   readonly limit?: string | undefined
 }
 
@@ -484,14 +484,15 @@ export function findObjects(session: Session, options: FindOptions): FoundObject
   const errors: KubectlError[] = plan.kind === 'targets' ? [...plan.errors] : []
   if (plan.kind === 'listings') {
     for (const listing of plan.listings) {
-      const list = listObjects(session, listing, options.question, options.limit)
+      const list = listObjects(session, listing, options.requestOptions, options.limit)
       if (isKubectlError(list)) errors.push(list)
       else targets.push(...itemsOf(list, listing.resource).map((object) => targetOf(listing.resource, object)))
     }
     return { targets, errors, single: false }
   }
   for (const target of plan.targets) {
-    const object = plan.fromFiles && !options.latest ? target.object : getTarget(session, target, options.question)
+    const object =
+      plan.fromFiles && !options.latest ? target.object : getTarget(session, target, options.requestOptions)
     if (isKubectlError(object)) errors.push(object)
     else targets.push({ ...target, object })
   }
@@ -501,7 +502,7 @@ export function findObjects(session: Session, options: FindOptions): FoundObject
 export interface VisitOptions {
   /** Fetch the live object even if it comes from a file. */
   readonly latest?: boolean
-  readonly question?: Partial<RestRequest>
+  readonly requestOptions?: Partial<RestRequest>
   readonly limit?: string | undefined
   /** Do not fetch named objects. */
   readonly local?: boolean
@@ -517,13 +518,13 @@ export function visitObjects(
   const errors: KubectlError[] = plan.kind === 'targets' ? [...plan.errors] : []
   const collect = (error: KubectlError | undefined): void => void (error && errors.push(error))
   for (const listing of plan.kind === 'listings' ? plan.listings : []) {
-    const list = listObjects(session, listing, options.question, options.limit)
+    const list = listObjects(session, listing, options.requestOptions, options.limit)
     if (isKubectlError(list)) collect(list)
     else for (const object of itemsOf(list, listing.resource)) collect(visit(targetOf(listing.resource, object)))
   }
   for (const target of plan.kind === 'targets' ? plan.targets : []) {
     const needsFetch = options.latest || (plan.kind === 'targets' && !plan.fromFiles)
-    const object = needsFetch && !options.local ? getTarget(session, target, options.question) : target.object
+    const object = needsFetch && !options.local ? getTarget(session, target, options.requestOptions) : target.object
     collect(isKubectlError(object) ? object : visit({ ...target, object }))
   }
   return errors

@@ -29,6 +29,7 @@ export interface SessionState {
   hasFetchedDiscovery?: true
 }
 
+/** What a command needs to send requests and to print. */
 export interface Session {
   readonly client: Client
   /** The command path, such as `kubectl create configmap`, sent in the kubectl-command header. */

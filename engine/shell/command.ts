@@ -67,6 +67,7 @@ export interface FileFailure {
 export const isFileFailure = (value: unknown): value is FileFailure =>
   typeof value === 'object' && value !== null && 'failure' in value
 
+/** An event delivered to a command. */
 export type CommandInput =
   | { readonly type: 'start' }
   /** Data on stdin; `end` marks EOF. Delivered only after the command has set `reads`. */
@@ -78,6 +79,7 @@ export type CommandInput =
   /** Ctrl-C, termination or a closed output pipe. */
   | { readonly type: 'signal'; readonly signal: 'SIGINT' | 'SIGTERM' | 'SIGPIPE' }
 
+/** The effects of handling one input: what the command prints, and whether it exits or what it waits for. */
 export interface CommandOutput {
   readonly stdout?: string
   readonly stderr?: string
@@ -130,6 +132,7 @@ export interface Command<State = unknown> {
   readonly description?: string
 }
 
+/** The output and exit code of a command that completes in one step. */
 export interface CommandResult {
   readonly out?: string
   readonly err?: string

@@ -95,8 +95,11 @@ const INT64_MAX = 2n ** 63n - 1n
 function formatInteger(value: bigint, { flags, precision = 0, kind }: Specifier): readonly [string, string] {
   if (kind === 'd' || kind === 'i') {
     const magnitude = value < 0n ? -value : value
-    const most = value < 0n ? INT64_MAX + 1n : INT64_MAX
-    return [signOf(value < 0n, flags), String(magnitude > most ? most : magnitude).padStart(precision, '0')]
+    const maxMagnitude = value < 0n ? INT64_MAX + 1n : INT64_MAX
+    return [
+      signOf(value < 0n, flags),
+      String(magnitude > maxMagnitude ? maxMagnitude : magnitude).padStart(precision, '0'),
+    ]
   }
   const digits = BigInt.asUintN(64, value).toString(kind === 'u' ? 10 : kind === 'o' ? 8 : 16)
   const prefix = flags.includes('#') && value !== 0n && kind !== 'u' ? `0${kind.replace('o', '')}` : ''

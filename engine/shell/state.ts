@@ -164,6 +164,7 @@ export interface Task {
   readonly parent?: number
 }
 
+/** The saved state of a shell between two calls to `resume`. */
 export interface Shell {
   readonly tasks: Readonly<Record<number, Task>>
   /** The unread data of each pipe. */

@@ -38,9 +38,9 @@ export function sourceOf(node: Node): string {
     case 'name':
       return node.name
     case 'field':
-      return `${operand(node.of)}.${node.isOptional ? '?' : ''}${node.name}`
+      return `${operand(node.operand)}.${node.isOptional ? '?' : ''}${node.name}`
     case 'has':
-      return `has(${operand(node.of)}.${node.name})`
+      return `has(${operand(node.operand)}.${node.name})`
     case 'call':
       return callSource(node)
     case 'walk':

@@ -21,6 +21,7 @@ import { parseSemver } from './semver.ts'
 /** File contents by path, relative to the chart's directory. */
 export type Files = Readonly<Record<string, string>>
 
+/** An entry of `dependencies` in Chart.yaml. */
 export type Dependency = {
   readonly name: string
   readonly version?: string
@@ -46,6 +47,7 @@ export type Metadata = {
   readonly dependencies?: readonly Dependency[]
 }
 
+/** A loaded chart: its metadata, default values, templates, files and subcharts. */
 export interface Chart {
   readonly metadata: Metadata
   /** All files of the chart. */

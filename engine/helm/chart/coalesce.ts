@@ -11,6 +11,7 @@ import { own, setOwn } from '../../std/own.ts'
 /** A mutable map that is private to the code that merges values. */
 export type Table = Record<string, Value>
 
+/** Helm calls a map of values a table. */
 export const isTable = (value: Value): value is Table => isMap(value)
 
 export const valueOfKey = (table: Value, key: string): Value => (isMap(table) ? own<Value>(table, key) : undefined)

@@ -22,7 +22,7 @@ interface Output {
 
 /**
  * The renders that share a cache must have the same time, seed and `lookup`. Their values, release and capabilities may differ.
- * `onRead` does not hear of the clock or the random draws of a reused template.
+ * `onRead` is not called for the clock or the random draws of a reused template.
  */
 export interface OutputCache {
   /** By template path, with the most recently used first. */

@@ -22,7 +22,7 @@ interface Schema {
 }
 
 interface SchemaError {
-  readonly place: string
+  readonly pointer: string
   readonly message: string
   readonly inner?: readonly SchemaError[]
 }
@@ -108,7 +108,7 @@ const unknownProperties = (value: Value, schema: Schema): readonly string[] =>
 
 /** The position of a value, and the schema document that `$ref` is resolved in. */
 interface Context {
-  readonly place: string
+  readonly pointer: string
   readonly root: Schema
   readonly checks: Budget
   /** The number of enclosing schemas, which a cycle of references increases without end. */
@@ -119,7 +119,7 @@ const SCHEMA_CHECKS: Limit = { what: 'checks of Helm values against values.schem
 
 const childContext = (context: Context, key: string | number): Context => ({
   ...context,
-  place: `${context.place}/${key}`,
+  pointer: `${context.pointer}/${key}`,
 })
 
 function checkItems(list: readonly Value[], schema: Schema, context: Context): readonly SchemaError[] {
@@ -129,7 +129,7 @@ function checkItems(list: readonly Value[], schema: Schema, context: Context): r
   const errors = list.flatMap((item, at) => check(item, prefix[at] ?? rest, childContext(context, at)))
   const needsMatch = schema.contains !== undefined && schema.minContains !== 0
   return needsMatch && !list.some((item) => check(item, schema.contains, context).length === 0)
-    ? [...errors, { place: context.place, message: 'no items match contains schema' }]
+    ? [...errors, { pointer: context.pointer, message: 'no items match contains schema' }]
     : errors
 }
 
@@ -142,7 +142,7 @@ function checkDependents(map: ValueMap, schema: Schema, context: Context): reado
     if (!Array.isArray(dependent)) return check(map, dependent, context)
     const missing = dependent.filter((other) => !Object.hasOwn(map, other)).map(formatValue)
     const message = `properties ${missing.join(', ')} required, if ${formatValue(name)} exists`
-    return missing.length > 0 ? [{ place: context.place, message }] : []
+    return missing.length > 0 ? [{ pointer: context.pointer, message }] : []
   })
 }
 
@@ -150,9 +150,9 @@ function checkProperties(map: ValueMap, schema: Schema, context: Context): reado
   const errors = Object.keys(map).flatMap((name) => {
     const declared = declaredSchemas(name, schema)
     const schemas = declared.length > 0 ? declared : [schema.additionalProperties || true]
-    const inner = check(name, schema.propertyNames, { ...context, place: '' })
+    const inner = check(name, schema.propertyNames, { ...context, pointer: '' })
     const invalidName =
-      inner.length > 0 ? [{ place: '', message: `invalid propertyName ${formatValue(name)}`, inner }] : []
+      inner.length > 0 ? [{ pointer: '', message: `invalid propertyName ${formatValue(name)}`, inner }] : []
     return [...invalidName, ...schemas.flatMap((item) => check(map[name], item, childContext(context, name)))]
   })
   return [...errors, ...checkDependents(map, schema, context)]
@@ -160,21 +160,21 @@ function checkProperties(map: ValueMap, schema: Schema, context: Context): reado
 
 /** `allOf`, `anyOf`, `oneOf`, `not` and `if`. */
 function checkCombinations(value: Value, schema: Schema, context: Context): readonly SchemaError[] {
-  const { place } = context
+  const { pointer } = context
   const each = (keyword: string): readonly (readonly SchemaError[])[] =>
     ((schema[keyword] ?? []) as readonly unknown[]).map((item) => check(value, item, context))
   const passes = (item: unknown): boolean => check(value, item, context).length === 0
   const inner = each('allOf').flat()
-  const errors: SchemaError[] = inner.length > 0 ? [{ place, message: "'allOf' failed", inner }] : []
+  const errors: SchemaError[] = inner.length > 0 ? [{ pointer, message: "'allOf' failed", inner }] : []
   for (const keyword of ['anyOf', 'oneOf']) {
     const tried = each(keyword)
     const matched = tried.flatMap((found, index) => (found.length === 0 ? [index] : []))
     const message = `'${keyword}' failed${keyword === 'oneOf' ? ', none matched' : ''}`
-    if (tried.length > 0 && matched.length === 0) errors.push({ place, message, inner: tried.flat() })
+    if (tried.length > 0 && matched.length === 0) errors.push({ pointer, message, inner: tried.flat() })
     if (keyword === 'oneOf' && matched.length > 1)
-      errors.push({ place, message: `'oneOf' failed, subschemas ${matched[0]}, ${matched[1]} matched` })
+      errors.push({ pointer, message: `'oneOf' failed, subschemas ${matched[0]}, ${matched[1]} matched` })
   }
-  if (schema.not && passes(schema.not)) errors.push({ place, message: "'not' failed" })
+  if (schema.not && passes(schema.not)) errors.push({ pointer, message: "'not' failed" })
   if (schema.if !== undefined) errors.push(...check(value, passes(schema.if) ? schema.then : schema.else, context))
   return errors
 }
@@ -190,9 +190,9 @@ function resolve(reference: unknown, root: Schema): unknown {
 const ignoresRefSiblings = ({ $schema }: Schema): boolean => /draft-0[467]/.test(String($schema))
 
 function check(value: Value, expected: unknown, outer: Context): readonly SchemaError[] {
-  const { place } = outer
+  const { pointer } = outer
   if (typeof expected !== 'object' || expected === null)
-    return expected === false ? [{ place, message: 'false schema' }] : []
+    return expected === false ? [{ pointer, message: 'false schema' }] : []
   const schema = expected as Schema
   spend(outer.checks)
   enforce(NESTING_DEPTH, outer.depth)
@@ -201,7 +201,7 @@ function check(value: Value, expected: unknown, outer: Context): readonly Schema
   const referenced = check(value, resolve(schema.$ref, context.root), context)
   if (schema.$ref !== undefined && ignoresRefSiblings(context.root)) return referenced
   const wrongType = validateType(value, schema.type)
-  if (wrongType) return [{ place, message: wrongType }]
+  if (wrongType) return [{ pointer, message: wrongType }]
   const violations = Object.keys(KEYWORDS)
     .filter(
       (word) =>
@@ -211,7 +211,7 @@ function check(value: Value, expected: unknown, outer: Context): readonly Schema
     .flatMap((word) => KEYWORDS[word]!(value, schema[word] as never) || [])
   const unknown = unknownProperties(value, schema)
   const more = unknown.length > 0 ? [`additional properties ${unknown.map(formatValue).join(', ')} not allowed`] : []
-  const own = [...violations, ...more].map((message): SchemaError => ({ place, message }))
+  const own = [...violations, ...more].map((message): SchemaError => ({ pointer, message }))
   const inner = isList(value)
     ? checkItems(value, schema, context)
     : isMap(value)
@@ -232,12 +232,14 @@ function validate(values: ValueMap, { schema, metadata, raw }: Chart): readonly 
   if ('problem' in parsed) return invalid(String(parsed.problem))
   const root = known?.text === schema ? known.root : (JSON.parse(schema) as Schema)
   parsedSchemas.set(raw, { text: schema, root })
-  const errors = recovering(() => check(values, root, { place: '', root, checks: newBudget(SCHEMA_CHECKS), depth: 0 }))
+  const errors = recovering(() =>
+    check(values, root, { pointer: '', root, checks: newBudget(SCHEMA_CHECKS), depth: 0 }),
+  )
   return isTemplateError(errors) ? invalid(errors.message) : errors
 }
 
-const formatError = ({ place, message, inner = [] }: SchemaError, indent = ''): string =>
-  `${indent}- at '${place}': ${message}\n${inner.map((item) => formatError(item, `${indent}  `)).join('')}`
+const formatError = ({ pointer, message, inner = [] }: SchemaError, indent = ''): string =>
+  `${indent}- at '${pointer}': ${message}\n${inner.map((item) => formatError(item, `${indent}  `)).join('')}`
 
 /** Validates the values of a chart and its subcharts. Returns the formatted errors, or an empty string. */
 export function validateAgainstSchema(chart: Chart, values: ValueMap): string {

@@ -379,8 +379,8 @@ function uninstall(ctx: HelmContext, names: readonly string[] = ctx.args): HelmC
   for (const name of names) {
     if (ctx.flags.on('dry-run')) getRelease(ctx, namespace, name)
     const action = ctx.flags.on('dry-run') ? undefined : startUninstall(ctx, namespace, name)
-    const waits = action && advanceAction(ctx, action, rollbackOnFailure)
-    if (waits) return waits
+    const continuation = action && advanceAction(ctx, action, rollbackOnFailure)
+    if (continuation) return continuation
     writeStdout(ctx.session, `release "${name}" uninstalled\n`)
   }
 }

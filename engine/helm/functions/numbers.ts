@@ -96,10 +96,10 @@ function sequence(...numbers: readonly number[]): string {
   if (numbers.length === 0 || numbers.length > 3) return ''
   const [first, second, third] = numbers as [number, number?, number?]
   const [from, to] = second === undefined ? [1, first] : [first, third ?? second]
-  const towards = to < from ? -1 : 1
-  const by = third === undefined ? towards : second!
-  if (towards < 0 && by > 0) return ''
-  return steps(from, to + towards, by).join(' ')
+  const direction = to < from ? -1 : 1
+  const by = third === undefined ? direction : second!
+  if (direction < 0 && by > 0) return ''
+  return steps(from, to + direction, by).join(' ')
 }
 
 function round(value: Value, places: number, from = 0.5): number {

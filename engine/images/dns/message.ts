@@ -8,6 +8,7 @@ export type RecordType = 'A' | 'AAAA' | 'CNAME' | 'NS' | 'PTR' | 'SOA' | 'SRV' |
 
 export type Rcode = 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED'
 
+/** The question of a DNS request. */
 export interface Query {
   /** The trailing dot is optional. Matching ignores case, and the response preserves it. */
   readonly name: string
@@ -33,6 +34,7 @@ export interface DnsResponse {
   readonly additional: readonly ResourceRecord[]
 }
 
+/** The fully qualified form of a DNS name, which ends with a dot. */
 export const absolute = (name: string): string => (name.endsWith('.') ? name : `${name}.`)
 
 /** Normalizes a name for comparison: lower case, without the trailing dot. */

@@ -95,8 +95,8 @@ function chooseBackend({ view, ingresses, request, host }: Exchange, route: Rout
 
 /** The Ingresses with rules for the most specific host that matches. */
 function ingressesOfHost(ingresses: readonly Ingress[], name: string): readonly Ingress[] {
-  const withHost = (wanted: string) =>
-    ingresses.filter(({ spec }) => spec.rules?.some(({ host = '' }) => host === wanted))
+  const withHost = (hostName: string) =>
+    ingresses.filter(({ spec }) => spec.rules?.some(({ host = '' }) => host === hostName))
   return [name, wildcardOf(name), ''].map(withHost).find(({ length }) => length > 0) ?? []
 }
 

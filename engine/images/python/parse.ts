@@ -12,12 +12,12 @@ export type Expression =
   | { readonly kind: 'value'; readonly value: string | number | WholeFloat | boolean | null }
   | { readonly kind: 'name'; readonly name: string }
   | { readonly kind: 'list'; readonly items: readonly Expression[] }
-  | { readonly kind: 'attribute'; readonly of: Expression; readonly name: string }
-  | { readonly kind: 'index'; readonly of: Expression; readonly at: Expression }
+  | { readonly kind: 'attribute'; readonly operand: Expression; readonly name: string }
+  | { readonly kind: 'index'; readonly operand: Expression; readonly at: Expression }
   | {
       readonly kind: 'call'
-      readonly of: Expression
-      readonly words: readonly Expression[]
+      readonly operand: Expression
+      readonly args: readonly Expression[]
       readonly named: Readonly<Record<string, Expression>>
     }
   | { readonly kind: 'operation'; readonly operator: string; readonly left: Expression; readonly right: Expression }
@@ -141,7 +141,7 @@ function parseOperand(cursor: Cursor): Expression {
 
 function parseAtom(cursor: Cursor): Expression {
   const { kind, text } = peek(cursor)
-  if (accept(cursor, '[')) return { kind: 'list', items: parseList(cursor, ']').words }
+  if (accept(cursor, '[')) return { kind: 'list', items: parseList(cursor, ']').args }
   if (accept(cursor, '(')) {
     const inside = parseBinary(cursor)
     expect(cursor, ')')
@@ -166,29 +166,29 @@ const parseFString = (text: string): Expression => ({
 })
 
 function parseList(cursor: Cursor, end: string) {
-  const words: Expression[] = []
+  const args: Expression[] = []
   const named: Record<string, Expression> = {}
   while (!accept(cursor, end)) {
     const { kind, text } = peek(cursor)
     if (kind === 'word' && cursor.tokens[cursor.at + 1]?.text === '=') {
       cursor.at += 2
       setOwn(named, text, parseBinary(cursor))
-    } else words.push(parseBinary(cursor))
+    } else args.push(parseBinary(cursor))
     if (!accept(cursor, ',') && peek(cursor).text !== end) throw { line: cursor.line } satisfies UnsupportedSyntax
   }
-  return { words, named }
+  return { args, named }
 }
 
 /** Calls, indexes and attributes. */
-function parsePostfix(cursor: Cursor, of: Expression): Expression {
+function parsePostfix(cursor: Cursor, operand: Expression): Expression {
   if (/^[(.[]$/.test(peek(cursor).text)) enforce(NESTING_DEPTH, ++cursor.depth)
-  if (accept(cursor, '(')) return parsePostfix(cursor, { kind: 'call', of, ...parseList(cursor, ')') })
+  if (accept(cursor, '(')) return parsePostfix(cursor, { kind: 'call', operand, ...parseList(cursor, ')') })
   if (accept(cursor, '.'))
-    return parsePostfix(cursor, { kind: 'attribute', of, name: cursor.tokens[cursor.at++]!.text })
-  if (!accept(cursor, '[')) return of
+    return parsePostfix(cursor, { kind: 'attribute', operand, name: cursor.tokens[cursor.at++]!.text })
+  if (!accept(cursor, '[')) return operand
   const at = parseBinary(cursor)
   expect(cursor, ']')
-  return parsePostfix(cursor, { kind: 'index', of, at })
+  return parsePostfix(cursor, { kind: 'index', operand, at })
 }
 
 export function parseExpression(line: string): Expression {

@@ -225,29 +225,30 @@ const METHODS: Readonly<Record<string, (text: string, args: readonly Value[]) =>
 /** The dotted name of an attribute chain, such as `os.environ.get`. */
 function dottedName(expression: Expression): string {
   if (expression.kind === 'name') return expression.name
-  return expression.kind === 'attribute' ? `${dottedName(expression.of)}.${expression.name}` : ''
+  return expression.kind === 'attribute' ? `${dottedName(expression.operand)}.${expression.name}` : ''
 }
 
-function call(run: Interpreter, { of, words: args, named }: Extract<Expression, { kind: 'call' }>): Value {
+function call(run: Interpreter, { operand, args, named }: Extract<Expression, { kind: 'call' }>): Value {
   const values = args.map((arg) => evaluate(run, arg))
-  const builtin = own(FUNCTIONS, dottedName(of))
+  const builtin = own(FUNCTIONS, dottedName(operand))
   const keywords = Object.fromEntries(Object.entries(named).map(([name, element]) => [name, evaluate(run, element)]))
-  const result = builtin ? builtin(run, values, keywords) : callFileFunction(run, dottedName(of), values, keywords)
+  const result = builtin ? builtin(run, values, keywords) : callFileFunction(run, dottedName(operand), values, keywords)
   if (result !== undefined) return result
-  if (of.kind === 'attribute' && FILE_METHODS.includes(of.name) && of.of.kind !== 'attribute') {
-    const file = evaluate(run, of.of)
-    if (isOpenFile(file)) return callFileMethod(run, file, of.name, values)
+  if (operand.kind === 'attribute' && FILE_METHODS.includes(operand.name) && operand.operand.kind !== 'attribute') {
+    const file = evaluate(run, operand.operand)
+    if (isOpenFile(file)) return callFileMethod(run, file, operand.name, values)
   }
-  const method = of.kind === 'attribute' ? own(METHODS, of.name) : undefined
-  if (of.kind !== 'attribute' || !method) return fail(`NameError: kubefold does not support '${dottedName(of)}'`)
-  return method(String(evaluate(run, of.of)), values)
+  const method = operand.kind === 'attribute' ? own(METHODS, operand.name) : undefined
+  if (operand.kind !== 'attribute' || !method)
+    return fail(`NameError: kubefold does not support '${dottedName(operand)}'`)
+  return method(String(evaluate(run, operand.operand)), values)
 }
 
-function elementOf(run: Interpreter, of: Expression, key: Value): Value {
-  if (dottedName(of) === 'os.environ')
+function elementOf(run: Interpreter, container: Expression, key: Value): Value {
+  if (dottedName(container) === 'os.environ')
     return run.environment.get(String(key)) ?? fail(`KeyError: ${formatValue(key, true)}`)
   if (isFloat(key)) return fail('TypeError: list indices must be integers or slices, not float')
-  const all = dottedName(of) === 'sys.argv' ? run.argv : (evaluate(run, of) as readonly Value[])
+  const all = dottedName(container) === 'sys.argv' ? run.argv : (evaluate(run, container) as readonly Value[])
   return all.at(Number(key)) ?? fail('IndexError: list index out of range')
 }
 
@@ -297,7 +298,7 @@ function evaluateNode(run: Interpreter, expression: Expression): Value {
     case 'text':
       return expression.parts.map((part) => formatValue(evaluate(run, part))).join('')
     case 'index':
-      return elementOf(run, expression.of, evaluate(run, expression.at))
+      return elementOf(run, expression.operand, evaluate(run, expression.at))
     case 'operation':
       return operation(run, expression)
     case 'call':
@@ -308,8 +309,8 @@ function evaluateNode(run: Interpreter, expression: Expression): Value {
 }
 
 function sequenceOf(run: Interpreter, over: Expression): Sequence {
-  if (over.kind === 'call' && dottedName(over.of) === 'range')
-    return rangeOf(over.words.map((arg) => evaluate(run, arg)))
+  if (over.kind === 'call' && dottedName(over.operand) === 'range')
+    return rangeOf(over.args.map((arg) => evaluate(run, arg)))
   const value = evaluate(run, over)
   return { items: [...((isOpenFile(value) ? callFileMethod(run, value, 'readlines', []) : value) as Iterable<Value>)] }
 }

@@ -9,6 +9,7 @@ export interface Executable {
   readonly program: string
 }
 
+/** What a container gets from its image: the image's configuration, programs and files. */
 export interface ImageContent {
   readonly entrypoint?: readonly string[]
   readonly command?: readonly string[]
@@ -43,6 +44,7 @@ export interface ImageContent {
   readonly tree?: Files
 }
 
+/** An image that can be pulled from the simulated registry. */
 export interface RegistryImage extends ImageContent {
   /** `docker.io/library/nginx` */
   readonly repository: string

@@ -1,5 +1,5 @@
 /**
- * How the user says that container images behave: the one thing that manifests do not specify.
+ * How the user configures the behaviour of container images: the one thing that manifests do not specify.
  */
 import type { Millis } from '../../std/time.ts'
 
@@ -25,6 +25,7 @@ export interface ImageRule {
   readonly defined?: { readonly commands: readonly string[] }
 }
 
+/** How the simulation treats the images that Pods name. */
 export interface ImageSettings {
   /** What happens to an image that kubefold has no model of and no rule matches. */
   readonly unknownImages: 'stand-in' | 'fail'

@@ -24,10 +24,10 @@ const numbersOf = (version: string): readonly number[] => version.split(/[.:]/).
 const HEADROOM = [3, 12, 30] as const
 
 /** Compares each number with the highest one among the known versions that share the numbers before it. */
-function isPlausibleVersion(asked: readonly number[], versions: string): boolean {
+function isPlausibleVersion(requested: readonly number[], versions: string): boolean {
   let known = versions.split(' ').map(numbersOf)
   for (const [position, headroom] of HEADROOM.entries()) {
-    const number = asked[position]
+    const number = requested[position]
     const seen = known.flatMap((version) => version[position] ?? [])
     if (number === undefined || seen.length === 0) return true
     if (number > Math.max(...seen) + headroom) return false

@@ -7,6 +7,7 @@
 import { KUBERNETES_VERSION } from '../../std/kubernetes-version.ts'
 import { own } from '../../std/own.ts'
 
+/** The newest Kubernetes release that can be installed. */
 export const LATEST = KUBERNETES_VERSION
 
 interface Series {
@@ -36,6 +37,7 @@ export const isSeries = (series: string): boolean => Object.hasOwn(SERIES, serie
 export const releasesIn = (series: string): readonly string[] =>
   Array.from({ length: SERIES[series]!.last + 1 }, (_, at) => `v${series}.${SERIES[series]!.last - at}`)
 
+/** The minor releases of Kubernetes that can be installed. */
 export const ALL_SERIES: readonly string[] = Object.keys(SERIES)
 
 export const RELEASES: readonly string[] = ALL_SERIES.flatMap(releasesIn)

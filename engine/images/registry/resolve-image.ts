@@ -41,7 +41,7 @@ function catalogued(reference: ImageReference): RegistryImage | undefined {
 export const bareNameOf = ({ repository }: ImageReference): string | undefined =>
   /^docker\.io\/library\/([^/]+)$/.exec(repository)?.[1]
 
-/** The model of the closest known tag, under the tag and digest that were asked for. */
+/** The model of the closest known tag, under the tag and digest that were requested. */
 function closestModel(reference: ImageReference): RegistryImage | undefined {
   const { tag = 'latest', digest } = reference
   const tagged = (one: string) => catalogued({ ...reference, tag: one, digest: undefined })

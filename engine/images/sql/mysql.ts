@@ -70,8 +70,8 @@ function formatTable(columns: readonly string[], rows: readonly (readonly string
 const formatTabSeparated = (columns: readonly string[], rows: readonly (readonly string[])[]): string =>
   rows.length === 0 ? '' : [columns, ...rows].map((cells) => `${cells.join('\t')}\n`).join('')
 
-function connectionError(why: string, { server, port }: Connection): string {
-  return why === 'no-such-host'
+function connectionError(cause: string, { server, port }: Connection): string {
+  return cause === 'no-such-host'
     ? `ERROR 2005 (HY000): Unknown MySQL server host '${server}' (-2)\n`
     : `ERROR 2003 (HY000): Can't connect to MySQL server on '${server}:${port}' (111)\n`
 }

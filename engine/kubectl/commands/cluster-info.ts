@@ -46,7 +46,7 @@ function showServices(invocation: Invocation): KubectlError | undefined {
     {
       args: ['services'],
       labelSelector: 'kubernetes.io/cluster-service=true',
-      question: { accept: 'application/json, */*' },
+      requestOptions: { accept: 'application/json, */*' },
     },
   )
   if (isKubectlError(found)) return found

@@ -178,8 +178,8 @@ function run(invocation: Invocation): CommandResult {
   const errors: (KubectlError | undefined)[] = isKubectlError(service) ? [service] : []
   if (service && !isKubectlError(service)) errors.push(printer.print(typedObject(service)))
   if (!isAttaching(flags)) errors.push(printer.print(typedObject(created)))
-  const refusal = combineErrors(errors.filter(isKubectlError))
-  return refusal || !isAttaching(flags) ? refusal : beginAttachment(session, attachmentTo(invocation))
+  const failure = combineErrors(errors.filter(isKubectlError))
+  return failure || !isAttaching(flags) ? failure : beginAttachment(session, attachmentTo(invocation))
 }
 
 function attachmentTo({ args, flags, session }: Invocation): Attachment {

@@ -169,9 +169,9 @@ function checkWatchEvents(
   if (isKubectlError(batch)) return batch
   for (const { type, object } of batch.events) {
     if (type === 'DELETED' || type === 'ERROR') continue
-    const met = isMet(object, condition)
-    if (isKubectlError(met)) return met
-    if (met) return { kind: 'met', object }
+    const isSatisfied = isMet(object, condition)
+    if (isKubectlError(isSatisfied)) return isSatisfied
+    if (isSatisfied) return { kind: 'met', object }
   }
   return { kind: 'waits', cursor: batch.cursor }
 }
@@ -182,9 +182,9 @@ function checkOnce({ session }: Invocation, target: Target, condition: Condition
   const notMet = kubectlError(`condition not met for ${target.resource.plural}/${target.name}`)
   if (isKubectlError(object))
     return condition.kind === 'delete' && isNotFound(object) ? { kind: 'met', object: target.object } : object
-  const met = condition.kind === 'delete' ? false : isMet(object, condition)
-  if (isKubectlError(met)) return met
-  return met ? { kind: 'met', object } : notMet
+  const isSatisfied = condition.kind === 'delete' ? false : isMet(object, condition)
+  if (isKubectlError(isSatisfied)) return isSatisfied
+  return isSatisfied ? { kind: 'met', object } : notMet
 }
 
 function checkCondition(

@@ -39,20 +39,20 @@ function elementOf({ definitions, at }: SchemaNode): SchemaNode | undefined {
   return { definitions, at: isMap(at.additionalProperties) ? at.additionalProperties : {} }
 }
 
-function typeName(place: SchemaNode): string {
-  if (hasFields(place)) return 'Object'
-  const element = elementOf(place)
-  if (!element) return String(place.at.type ?? '')
-  if (referenceOf(place) !== undefined) return typeName(element)
-  return `${place.at.type === 'array' ? '[]' : 'map[string]'}${typeName(element)}`
+function typeName(schemaNode: SchemaNode): string {
+  if (hasFields(schemaNode)) return 'Object'
+  const element = elementOf(schemaNode)
+  if (!element) return String(schemaNode.at.type ?? '')
+  if (referenceOf(schemaNode) !== undefined) return typeName(element)
+  return `${schemaNode.at.type === 'array' ? '[]' : 'map[string]'}${typeName(element)}`
 }
 
-function lookupField(place: SchemaNode, path: readonly string[]): SchemaNode | KubectlError {
+function lookupField(schemaNode: SchemaNode, path: readonly string[]): SchemaNode | KubectlError {
   const [name, ...rest] = path
-  if (name === undefined) return place
-  const field = jsonAtPath(place.at, 'properties', name)
-  if (isMap(field)) return lookupField({ ...place, at: field }, rest)
-  const element = elementOf(place)
+  if (name === undefined) return schemaNode
+  const field = jsonAtPath(schemaNode.at, 'properties', name)
+  if (isMap(field)) return lookupField({ ...schemaNode, at: field }, rest)
+  const element = elementOf(schemaNode)
   return element ? lookupField(element, path) : kubectlError(`field "${name}" does not exist`)
 }
 
@@ -89,10 +89,15 @@ const indented = (text: string, indent: number): string =>
 
 const descriptionOf = ({ at }: SchemaNode): string => (typeof at.description === 'string' ? at.description : '')
 
-function fieldsText(place: SchemaNode, indent: number, recursive: boolean, within: readonly string[] = []): string {
-  const { definitions, at } = place
-  const reference = referenceOf(place)
-  const element = elementOf(place)
+function fieldsText(
+  schemaNode: SchemaNode,
+  indent: number,
+  recursive: boolean,
+  within: readonly string[] = [],
+): string {
+  const { definitions, at } = schemaNode
+  const reference = referenceOf(schemaNode)
+  const element = elementOf(schemaNode)
   if (reference !== undefined && within.includes(reference)) return ''
   if (element) return fieldsText(element, indent, recursive, reference === undefined ? within : [...within, reference])
   const { properties, required } = at
@@ -108,9 +113,9 @@ function fieldsText(place: SchemaNode, indent: number, recursive: boolean, withi
 }
 
 /** Joins the descriptions of a schema and its element schemas. */
-function descriptionText(place: SchemaNode): string {
+function descriptionText(schemaNode: SchemaNode): string {
   const texts: string[] = []
-  for (let next: SchemaNode | undefined = place; next; next = elementOf(next)) texts.push(descriptionOf(next))
+  for (let next: SchemaNode | undefined = schemaNode; next; next = elementOf(next)) texts.push(descriptionOf(next))
   const description = texts.map((text, index) => text && (index > 0 ? '\n' : '') + indented(text, TEXT_INDENT)).join('')
   return `DESCRIPTION:\n${description || `${' '.repeat(TEXT_INDENT)}<empty>\n`}`
 }
@@ -127,8 +132,8 @@ export function renderOpenApiV2(
     const kinds = jsonAtPath(definition, 'x-kubernetes-group-version-kind')
     return isList(kinds) && kinds.some((each) => jsonEquals(each, { group, version, kind }))
   })
-  const place = groupVersion({ group, version })
-  if (!isMap(root)) return kubectlError(`couldn't find resource for "${group ? '' : '/'}${place}, Kind=${kind}"`)
+  const schemaNode = groupVersion({ group, version })
+  if (!isMap(root)) return kubectlError(`couldn't find resource for "${group ? '' : '/'}${schemaNode}, Kind=${kind}"`)
   const found = lookupField({ definitions, at: root }, path)
   if (isKubectlError(found)) return found
   let innermost: SchemaNode = found
@@ -136,5 +141,5 @@ export function renderOpenApiV2(
   const label = hasFields(innermost) ? 'RESOURCE: ' : innermost.at.type ? 'FIELD:    ' : ''
   const heading = label && path.length > 0 ? `${label}${path.at(-1)} <${typeName(found)}>\n\n` : ''
   const fields = hasFields(innermost) ? `\nFIELDS:\n${fieldsText(innermost, FIELD_INDENT, recursive)}` : ''
-  return `KIND:     ${kind}\nVERSION:  ${place}\n\n${heading}${descriptionText(found)}${fields}`
+  return `KIND:     ${kind}\nVERSION:  ${schemaNode}\n\n${heading}${descriptionText(found)}${fields}`
 }

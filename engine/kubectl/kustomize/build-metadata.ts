@@ -23,14 +23,14 @@ export function withBuildMetadata(
   const own = jsonAtPath(object, 'metadata', 'annotations')
   const texts = Object.entries(isMap(own) ? own : {}).map(([key, value]) => [key, String(value ?? '')])
   const annotations = { ...Object.fromEntries(texts), ...buildAnnotations }
-  const noted =
+  const withOrigin =
     Object.keys(annotations).length > 0
       ? withJsonAtPath(object, ['metadata', 'annotations'], annotations)
       : { ...object, metadata: withoutKey(object.metadata as JsonObject, 'annotations') }
   return (
     options.includes('managedByLabel')
-      ? withJsonAtPath(noted, ['metadata', 'labels', 'app.kubernetes.io/managed-by'], 'kustomize-v5.8.1')
-      : noted
+      ? withJsonAtPath(withOrigin, ['metadata', 'labels', 'app.kubernetes.io/managed-by'], 'kustomize-v5.8.1')
+      : withOrigin
   ) as JsonObject
 }
 

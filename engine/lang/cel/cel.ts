@@ -25,12 +25,13 @@ export const LANGUAGE = [...STANDARD, STRINGS, LISTS]
 
 export const NO_FUNCTIONS = functionsOf()
 
+/** A compiled CEL expression. */
 export interface Program {
   readonly type: Type
   /** Stops at the cost limit of one expression, and charges what it cost to `budget`. */
   readonly evaluateWithCost: (names: Readonly<Record<string, Value>>, budget?: CostBudget) => Value
   /** The worst-case cost, given the size limits of the inputs. */
-  readonly cost: (of: SizeBound) => number
+  readonly cost: (rootBound: SizeBound) => number
 }
 
 export interface CompileFailure {
@@ -74,7 +75,7 @@ export function compile(source: string, scope: Scope): Program | CompileFailure 
   return {
     type: types.get(node)!,
     evaluateWithCost: (names, budget) => evaluate(node, { names, functions, resolved }, budget),
-    cost: (of) => estimateMaxCost(node, { of, types, functions }),
+    cost: (rootBound) => estimateMaxCost(node, { rootBound, types, functions }),
   }
 }
 

@@ -69,18 +69,19 @@ const TYPES_OF_NAMES: Readonly<Record<string, string>> = {
 
 function nameType(ctx: CheckContext, name: string, at: number): Type {
   if (Object.hasOwn(ctx.variables, name)) return ctx.variables[name]!
-  if (TYPE_NAMES.test(name)) return { name: 'type', of: [typeOf(TYPES_OF_NAMES[name] ?? name)] }
+  if (TYPE_NAMES.test(name)) return { name: 'type', parameters: [typeOf(TYPES_OF_NAMES[name] ?? name)] }
   const objectType = ctx.objects?.(name)
-  return objectType ? { name: 'type', of: [objectType] } : undeclared(ctx, at, name)
+  return objectType ? { name: 'type', parameters: [objectType] } : undeclared(ctx, at, name)
 }
 
 /** A field of an optional value is optional too. */
-function fieldType(ctx: CheckContext, of: Type, name: string, at: number): Type {
-  if (isOptional(of)) return optionalOf(fieldType(ctx, of.of![0]!, name, at))
-  if (isAny(of)) return of
-  if (of.name === 'map') return of.of![1]!
-  if (!of.field) return reportError(ctx, at, `type '${typeText(of)}' does not support field selection`)
-  return of.field(name) ?? reportError(ctx, at, `undefined field '${name}'`)
+function fieldType(ctx: CheckContext, operandType: Type, name: string, at: number): Type {
+  if (isOptional(operandType)) return optionalOf(fieldType(ctx, operandType.parameters![0]!, name, at))
+  if (isAny(operandType)) return operandType
+  if (operandType.name === 'map') return operandType.parameters![1]!
+  if (!operandType.field)
+    return reportError(ctx, at, `type '${typeText(operandType)}' does not support field selection`)
+  return operandType.field(name) ?? reportError(ctx, at, `undefined field '${name}'`)
 }
 
 const argsText = (takes: readonly Type[], isMember: boolean): string => {
@@ -152,7 +153,7 @@ function commonType(ctx: CheckContext, nodes: readonly Node[], types: readonly T
   return common
 }
 
-const inner = (type: Type): Type => (isOptional(type) ? type.of![0]! : type)
+const inner = (type: Type): Type => (isOptional(type) ? type.parameters![0]! : type)
 
 /** The type of an element of a list, map or object. An optional one (`?x`) is unwrapped. */
 function checkElement(ctx: CheckContext, node: Node, isOptionalElement: boolean): Type {
@@ -198,8 +199,8 @@ function checkObject(ctx: CheckContext, { type, fields, at }: Extract<Node, { ki
 }
 
 const ITERATION_TYPES: Readonly<Record<string, (range: Type) => readonly Type[]>> = {
-  list: ({ of }) => [INT, of![0]!],
-  map: ({ of }) => of!,
+  list: ({ parameters }) => [INT, parameters![0]!],
+  map: ({ parameters }) => parameters!,
   dyn: () => [DYN, DYN],
   '!error!': () => [DYN, DYN],
 }
@@ -217,11 +218,11 @@ function namesOf(ctx: CheckContext, { range, names, name }: Comprehension, type:
 }
 
 const RESULTS: Readonly<Record<string, (range: Type, last: Type) => Type>> = {
-  filter: (range) => (range.name === 'map' ? listOf(range.of![0]!) : range),
+  filter: (range) => (range.name === 'map' ? listOf(range.parameters![0]!) : range),
   sortBy: (range) => range,
   map: (_range, last) => listOf(last),
   transformList: (_range, last) => listOf(last),
-  transformMap: (range, last) => mapOf(range.name === 'map' ? range.of![0]! : INT, last),
+  transformMap: (range, last) => mapOf(range.name === 'map' ? range.parameters![0]! : INT, last),
   transformMapEntry: (_range, last) => last,
   optMap: (_range, last) => optionalOf(last),
   optFlatMap: (_range, last) => last,
@@ -240,7 +241,7 @@ function checkComprehension(ctx: CheckContext, walk: Comprehension): Type {
 
 const TYPE_SIZE: Limit = { what: 'parts of the type of a CEL expression', max: 500 }
 
-const sizeOfType = ({ of = [] }: Type): number => of.reduce((sum, part) => sum + sizeOfType(part), 1)
+const sizeOfType = ({ parameters = [] }: Type): number => parameters.reduce((sum, part) => sum + sizeOfType(part), 1)
 
 function checkNode(ctx: CheckContext, node: Node): Type {
   const found = typeOfNode(ctx, node)
@@ -256,11 +257,11 @@ function typeOfNode(ctx: CheckContext, node: Node): Type {
     case 'name':
       return nameType(ctx, node.name, node.at)
     case 'field': {
-      const found = fieldType(ctx, checkNode(ctx, node.of), node.name, node.at)
+      const found = fieldType(ctx, checkNode(ctx, node.operand), node.name, node.at)
       return node.isOptional && !isOptional(found) ? optionalOf(found) : found
     }
     case 'has':
-      fieldType(ctx, checkNode(ctx, node.of), node.name, node.at)
+      fieldType(ctx, checkNode(ctx, node.operand), node.name, node.at)
       return BOOL
     case 'call':
       return checkCall(ctx, node)

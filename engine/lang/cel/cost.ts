@@ -40,11 +40,11 @@ interface CostEstimate {
   readonly length?: SizeEstimate | undefined
   readonly content?: Content | undefined
   /** Undefined for values that the expression builds. */
-  readonly place?: SizeBound | undefined
+  readonly bound?: SizeBound | undefined
 }
 
 interface CostContext {
-  readonly of: SizeBound
+  readonly rootBound: SizeBound
   readonly types: ReadonlyMap<Node, Type>
   readonly functions: Functions
   readonly names: Readonly<Record<string, CostEstimate>>
@@ -92,22 +92,22 @@ function literalSizeOf(node: Node): SizeEstimate | undefined {
 
 const SCALARS: readonly string[] = ['bool', 'double', 'duration', 'int', 'timestamp', 'uint']
 
-const isScalar = ({ name, of }: Type): boolean =>
-  name === 'optional_type' ? isScalar(of![0]!) : SCALARS.includes(name)
+const isScalar = ({ name, parameters }: Type): boolean =>
+  name === 'optional_type' ? isScalar(parameters![0]!) : SCALARS.includes(name)
 
 const lengthOfScalar = (type: Type): SizeEstimate | undefined => (isScalar(type) ? exactly(1) : undefined)
 
 /** The result of a path that leads to no known value. */
 const NO_BOUND: SizeBound = { max: Number.NaN, inside: () => undefined }
 
-const lengthAt = (place: SizeBound | undefined): SizeEstimate | undefined =>
-  place && place !== NO_BOUND ? upTo(place.max) : undefined
+const lengthAt = (bound: SizeBound | undefined): SizeEstimate | undefined =>
+  bound && bound !== NO_BOUND ? upTo(bound.max) : undefined
 
 const lengthOf = ({ length }: CostEstimate): SizeEstimate => length ?? UNKNOWN
 
 /** For values that the expression builds, upstream starts again at the root object. */
-const childBound = ({ of }: CostContext, { place }: CostEstimate, step: string): SizeBound =>
-  place ? (place.inside(step) ?? NO_BOUND) : of
+const childBound = ({ rootBound }: CostContext, { bound }: CostEstimate, step: string): SizeBound =>
+  bound ? (bound.inside(step) ?? NO_BOUND) : rootBound
 
 interface CallArguments {
   readonly nodes: readonly Node[]
@@ -145,14 +145,14 @@ const additionCost: CostEstimator = ({ types: [type], lengths: [one, other], est
 
 /** The size of a list's items, and the cost of visiting one. */
 function itemsIn({ types, estimates }: CallArguments): { readonly item: SizeEstimate; readonly cost: number } {
-  const [type] = types[0]!.of ?? []
-  const item = lengthAt(estimates[0]!.place?.inside(ITEMS)) ?? UNKNOWN
+  const [type] = types[0]!.parameters ?? []
+  const item = lengthAt(estimates[0]!.bound?.inside(ITEMS)) ?? UNKNOWN
   return { item, cost: type && mayBe(type, ...STRING_TYPES) && !isAny(type) ? 1 + traversalCost(item) : 1 }
 }
 
 const scanCost: CostEstimator = (args) => {
   const { types, lengths } = args
-  return { cost: types[0]!.of ? capped(lengths[0]!.max * itemsIn(args).cost) : traversalCost(lengths[0]!) }
+  return { cost: types[0]!.parameters ? capped(lengths[0]!.max * itemsIn(args).cost) : traversalCost(lengths[0]!) }
 }
 
 const transformCost: CostEstimator = ({ lengths: [text] }) => ({ cost: traversalCost(text!), length: text })
@@ -212,7 +212,7 @@ const pairwiseCost = (items: SizeEstimate, areTexts: boolean): number =>
 const pairwiseSize = ({ max }: SizeEstimate): SizeEstimate => upTo(max ** 2)
 
 const sortCost: CostEstimator = ({ types: [type], lengths: [list] }) => ({
-  cost: pairwiseCost(list!, isText(type!.of?.[0])),
+  cost: pairwiseCost(list!, isText(type!.parameters?.[0])),
   length: pairwiseSize(list!),
 })
 
@@ -314,7 +314,7 @@ function conditionalCost([condition, one, other]: readonly CostEstimate[]): Cost
 
 function indexCost(ctx: CostContext, estimates: readonly CostEstimate[]): CostEstimate {
   const [from] = estimates
-  return { cost: capped(sum(estimates) + 1), length: from!.content?.value, place: childBound(ctx, from!, ITEMS) }
+  return { cost: capped(sum(estimates) + 1), length: from!.content?.value, bound: childBound(ctx, from!, ITEMS) }
 }
 
 function callCost(ctx: CostContext, call: Call): CostEstimate {
@@ -338,8 +338,8 @@ function callCost(ctx: CostContext, call: Call): CostEstimate {
 
 /** The estimate for a comprehension's loop variable. */
 function loopVariable(ctx: CostContext, range: CostEstimate, type: Type, isKey: boolean): CostEstimate {
-  const place = childBound(ctx, range, isKey ? KEYS : ITEMS)
-  return { cost: 1, place, length: lengthAt(place) ?? lengthOfScalar(type) ?? range.content?.[isKey ? 'key' : 'value'] }
+  const bound = childBound(ctx, range, isKey ? KEYS : ITEMS)
+  return { cost: 1, bound, length: lengthAt(bound) ?? lengthOfScalar(type) ?? range.content?.[isKey ? 'key' : 'value'] }
 }
 
 /** One variable binds the list item or map key; two bind index or key and value. */
@@ -349,7 +349,7 @@ function namesIn(
   estimates: CostEstimate,
 ): CostContext['names'] {
   const type = ctx.types.get(range)!
-  const [first = DYN, last = first] = type.of ?? []
+  const [first = DYN, last = first] = type.parameters ?? []
   if (name.startsWith('opt')) return { ...ctx.names, [one!]: { cost: 1, length: lengthOfScalar(first) } }
   const item = loopVariable(ctx, estimates, last, false)
   const key = type.name === 'map' ? loopVariable(ctx, estimates, first, true) : { cost: 1, length: exactly(1) }
@@ -404,11 +404,11 @@ function comprehensionCost(ctx: CostContext, walk: Comprehension): CostEstimate 
 }
 
 function fieldCost(ctx: CostContext, node: Extract<Node, { kind: 'field' }>): CostEstimate {
-  const of = estimate(ctx, node.of)
-  const type = ctx.types.get(node.of)!
-  if (node.isOptional) return { cost: of.cost + 1 }
+  const operandCost = estimate(ctx, node.operand)
+  const type = ctx.types.get(node.operand)!
+  if (node.isOptional) return { cost: operandCost.cost + 1 }
   const isLookedUp = type.name === 'map' || type.field !== undefined
-  return { cost: of.cost + (isLookedUp ? 1 : 0), place: childBound(ctx, of, node.name) }
+  return { cost: operandCost.cost + (isLookedUp ? 1 : 0), bound: childBound(ctx, operandCost, node.name) }
 }
 
 /** The size range of a literal's elements. */
@@ -436,11 +436,11 @@ function costIn(ctx: CostContext, node: Node): CostEstimate {
     case 'literal':
       return { cost: 0 }
     case 'name':
-      return Object.hasOwn(ctx.names, node.name) ? ctx.names[node.name]! : { cost: 1, place: ctx.of }
+      return Object.hasOwn(ctx.names, node.name) ? ctx.names[node.name]! : { cost: 1, bound: ctx.rootBound }
     case 'field':
       return fieldCost(ctx, node)
     case 'has':
-      return { cost: estimate(ctx, node.of).cost }
+      return { cost: estimate(ctx, node.operand).cost }
     case 'call':
       return callCost(ctx, node)
     case 'list':
@@ -457,7 +457,7 @@ function costIn(ctx: CostContext, node: Node): CostEstimate {
 function estimate(ctx: CostContext, node: Node): CostEstimate {
   const estimates = costIn(ctx, node)
   const length =
-    estimates.length ?? literalSizeOf(node) ?? lengthAt(estimates.place) ?? lengthOfScalar(ctx.types.get(node)!)
+    estimates.length ?? literalSizeOf(node) ?? lengthAt(estimates.bound) ?? lengthOfScalar(ctx.types.get(node)!)
   return { ...estimates, length }
 }
 

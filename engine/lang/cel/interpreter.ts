@@ -267,9 +267,9 @@ function valueOfNode(node: Node, run: Run): Value {
     case 'name':
       return variable(node.name, run)
     case 'field':
-      return access(evaluateParent(node.of, run), node.name, node.isOptional, run)
+      return access(evaluateParent(node.operand, run), node.name, node.isOptional, run)
     case 'has':
-      return has(evaluateParent(node.of, run), node.name)
+      return has(evaluateParent(node.operand, run), node.name)
     case 'call':
       return evaluateCall(node, run)
     case 'list':

@@ -45,8 +45,8 @@ export function sortedBy(keys: List, itemAt: (index: number) => Value): Value {
   return [...keys.keys()].sort((one, other) => compareValues(keys[one]!, keys[other]!)).map(itemAt)
 }
 
-const size = (of: List | ReadonlyMap<Value, Value>): bigint =>
-  BigInt(isList(of) ? of.length : (of as Map<Value, Value>).size)
+const size = (collection: List | ReadonlyMap<Value, Value>): bigint =>
+  BigInt(isList(collection) ? collection.length : (collection as Map<Value, Value>).size)
 
 const bytes = (value: TaggedValue): bigint => BigInt(bytesIn(value).length)
 

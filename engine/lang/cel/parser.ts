@@ -44,11 +44,17 @@ export interface Comprehension extends Positioned {
   readonly steps: readonly Node[]
 }
 
+/** A node of the syntax tree of a CEL expression. */
 export type Node =
   | (Positioned & { readonly kind: 'literal'; readonly value: Value })
   | (Positioned & { readonly kind: 'name'; readonly name: string })
-  | (Positioned & { readonly kind: 'field'; readonly of: Node; readonly name: string; readonly isOptional: boolean })
-  | (Positioned & { readonly kind: 'has'; readonly of: Node; readonly name: string })
+  | (Positioned & {
+      readonly kind: 'field'
+      readonly operand: Node
+      readonly name: string
+      readonly isOptional: boolean
+    })
+  | (Positioned & { readonly kind: 'has'; readonly operand: Node; readonly name: string })
   | (Positioned & { readonly kind: 'list'; readonly items: readonly Node[]; readonly optional: ReadonlySet<number> })
   | (Positioned & { readonly kind: 'map'; readonly entries: readonly Entry[] })
   | (Positioned & { readonly kind: 'object'; readonly type: string; readonly fields: readonly NamedField[] })
@@ -208,14 +214,14 @@ function parsePostfix(parser: Parser, operand: Node): Node {
   return node
 }
 
-function parseIndex(parser: Parser, of: Node, { at }: Token): Node {
+function parseIndex(parser: Parser, operand: Node, { at }: Token): Node {
   const isOptional = accept(parser, '?') !== undefined
   const index = parseExpression(parser)
   expectToken(parser, ']')
-  return call(isOptional ? '_[?_]' : '_[_]', at, [of, index])
+  return call(isOptional ? '_[?_]' : '_[_]', at, [operand, index])
 }
 
-function parseSelectOrCall(parser: Parser, of: Node, dot: Token): Node {
+function parseSelectOrCall(parser: Parser, operand: Node, dot: Token): Node {
   const isOptional = accept(parser, '?') !== undefined
   const name = take(parser)
   if (Object.hasOwn(KEYWORDS, name.text)) abort(parser, `mismatched input '${name.text}' expecting IDENTIFIER`, name.at)
@@ -224,8 +230,8 @@ function parseSelectOrCall(parser: Parser, of: Node, dot: Token): Node {
     abort(parser, `no viable alternative at input '${parser.text.slice(dot.at, end)}'`, name.at)
   }
   const open = isOptional ? undefined : accept(parser, '(')
-  if (!open) return { kind: 'field', of, name: name.text, isOptional, at: dot.at }
-  return expandMacro(parser, call(name.text, open.at, args(parser), of))
+  if (!open) return { kind: 'field', operand, name: name.text, isOptional, at: dot.at }
+  return expandMacro(parser, call(name.text, open.at, args(parser), operand))
 }
 
 function args(parser: Parser): readonly Node[] {
@@ -296,7 +302,7 @@ function expandMacro(parser: Parser, callNode: Call): Node {
 }
 
 function expandHas(parser: Parser, node: Node, at: number): Node {
-  if (node.kind === 'field') return { kind: 'has', of: node.of, name: node.name, at }
+  if (node.kind === 'field') return { kind: 'has', operand: node.operand, name: node.name, at }
   reportError(parser, 'invalid argument to has() macro', node.at)
   return node
 }
@@ -419,8 +425,8 @@ function parseMap(parser: Parser, at: number): Node {
 function parseRoot(parser: Parser): Node {
   const node = parseExpression(parser)
   const { kind, text } = peek(parser)
-  const how = peek(parser, 1).kind === 'end' ? 'extraneous' : 'mismatched'
-  if (kind !== 'end') abort(parser, `${how} input '${text}' expecting <EOF>`)
+  const problemKind = peek(parser, 1).kind === 'end' ? 'extraneous' : 'mismatched'
+  if (kind !== 'end') abort(parser, `${problemKind} input '${text}' expecting <EOF>`)
   return node
 }
 

@@ -13,7 +13,7 @@ export function childrenOf(node: Node): readonly Node[] {
   switch (node.kind) {
     case 'field':
     case 'has':
-      return [node.of]
+      return [node.operand]
     case 'call':
       return node.target ? [node.target, ...node.args] : node.args
     case 'walk':

@@ -5,10 +5,11 @@
  */
 import { memoizeByString } from '../../std/cache.ts'
 
+/** A CEL type, as the type checker sees it. */
 export interface Type {
   readonly name: string
   /** The type arguments of a list, map or optional. */
-  readonly of?: readonly Type[]
+  readonly parameters?: readonly Type[]
   /** For object types, the type of a field; undefined if there is no such field. */
   readonly field?: (name: string) => Type | undefined
 }
@@ -23,7 +24,7 @@ export function splitTypeList(list: string): readonly string[] {
 /** Parses a type such as `map(string, A)`. */
 export const typeOf: (text: string) => Type = memoizeByString((text): Type => {
   const [, name = text, inside] = /^([^(]+)\((.*)\)$/.exec(text) ?? []
-  return inside === undefined ? { name } : { name, of: splitTypeList(inside).map(typeOf) }
+  return inside === undefined ? { name } : { name, parameters: splitTypeList(inside).map(typeOf) }
 })
 
 export const DYN = typeOf('dyn')
@@ -37,9 +38,9 @@ export const NULL = typeOf('null')
 /** The error type is assignable to everything, so one error does not cause more. */
 export const ERROR_TYPE: Type = { name: '!error!' }
 
-export const listOf = (item: Type): Type => ({ name: 'list', of: [item] })
-export const mapOf = (key: Type, value: Type): Type => ({ name: 'map', of: [key, value] })
-export const optionalOf = (inner: Type): Type => ({ name: 'optional_type', of: [inner] })
+export const listOf = (item: Type): Type => ({ name: 'list', parameters: [item] })
+export const mapOf = (key: Type, value: Type): Type => ({ name: 'map', parameters: [key, value] })
+export const optionalOf = (inner: Type): Type => ({ name: 'optional_type', parameters: [inner] })
 
 export const objectType = (name: string, fields: Readonly<Record<string, Type>>): Type => ({
   name,
@@ -60,10 +61,10 @@ const isNullable = ({ name, field }: Type): boolean => NULLABLE.includes(name) |
 /** The type that both are, once their undetermined parts are filled in. Undefined if they differ. */
 export function unify(one: Type, other: Type): Type | undefined {
   if (one === UNDETERMINED || other === UNDETERMINED) return one === UNDETERMINED ? other : one
-  if (one.name !== other.name || one.of?.length !== other.of?.length) return undefined
-  const parts = one.of?.map((part, index) => unify(part, other.of![index]!))
+  if (one.name !== other.name || one.parameters?.length !== other.parameters?.length) return undefined
+  const parts = one.parameters?.map((part, index) => unify(part, other.parameters![index]!))
   if (!parts) return one
-  return parts.every((part) => part !== undefined) ? { ...one, of: parts } : undefined
+  return parts.every((part) => part !== undefined) ? { ...one, parameters: parts } : undefined
 }
 
 function bindTypeParameter(actual: Type, { name }: Type, bindings: TypeBindings): boolean {
@@ -82,17 +83,18 @@ export function isAssignable(actual: Type, expected: Type, bindings: TypeBinding
   if (actual.name === 'type' && expected.name === 'type') return true
   if (actual.name === 'null') return isNullable(expected)
   if (expected.name === 'null') return isNullable(actual)
-  if (actual.name !== expected.name || actual.of?.length !== expected.of?.length) return false
-  return (expected.of ?? []).every((inner, index) => isAssignable(actual.of![index]!, inner, bindings))
+  if (actual.name !== expected.name || actual.parameters?.length !== expected.parameters?.length) return false
+  return (expected.parameters ?? []).every((inner, index) => isAssignable(actual.parameters![index]!, inner, bindings))
 }
 
 /** Replaces type parameters with their bindings. */
 export function substitute(type: Type, bindings: TypeBindings): Type {
   if (isTypeParameter(type)) return bindings.get(type.name) ?? UNDETERMINED
-  return type.of ? { ...type, of: type.of.map((inner) => substitute(inner, bindings)) } : type
+  return type.parameters ? { ...type, parameters: type.parameters.map((inner) => substitute(inner, bindings)) } : type
 }
 
 /** Formats a type as upstream does. */
-export const typeText = ({ name, of }: Type): string => (of ? `${name}(${of.map(typeText).join(', ')})` : name)
+export const typeText = ({ name, parameters }: Type): string =>
+  parameters ? `${name}(${parameters.map(typeText).join(', ')})` : name
 
 export const sameType = (one: Type, other: Type): boolean => one === other || typeText(one) === typeText(other)

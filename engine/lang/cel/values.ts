@@ -23,6 +23,7 @@ export interface ErrorValue {
   readonly errorMessage: string
 }
 
+/** A CEL value at run time. Errors are values too. */
 export type Value =
   | null
   | boolean

@@ -21,6 +21,7 @@ export interface GoFunction {
   readonly cost?: Cost
 }
 
+/** The functions that a template can call, by name. */
 export type Functions = Readonly<Record<string, GoFunction>>
 
 const SIGNATURE = /^(\w+)\(([^)]*)\) (\w+)$/

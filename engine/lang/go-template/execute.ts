@@ -59,7 +59,7 @@ import {
   type ValueMap,
 } from './values.ts'
 
-/** Is told whether an `if`, `with` or `range` in a definition runs its body, or else its `else` part, which may be empty. */
+/** Is called with whether an `if`, `with` or `range` in a definition runs its body, or else its `else` part, which may be empty. */
 export type BranchObserver = (definition: Definition, control: Control, runsBody: boolean) => void
 
 /** Associated templates, which can invoke each other. */
@@ -369,7 +369,7 @@ function followFields(run: ExecState, dot: TypedValue, operand: WithFields, invo
   run.currentNode = operand
   let typedValue = dot
   if (operand.kind === 'variable') typedValue = variableNamed(run, operand.name)[1]
-  if (operand.kind === 'chain') typedValue = evaluate(run, dot, operand.of)
+  if (operand.kind === 'chain') typedValue = evaluate(run, dot, operand.receiver)
   spend(run.set.meter.steps, operand.names.length / 2)
   for (const [index, name] of operand.names.entries()) {
     const isLast = index === operand.names.length - 1

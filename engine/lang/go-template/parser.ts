@@ -22,7 +22,7 @@ export type Operand = Positioned &
     | { readonly kind: 'number'; readonly text: string }
     | { readonly kind: 'field'; readonly names: readonly string[] }
     | { readonly kind: 'variable'; readonly name: string; readonly names: readonly string[] }
-    | { readonly kind: 'chain'; readonly of: Operand; readonly names: readonly string[] }
+    | { readonly kind: 'chain'; readonly receiver: Operand; readonly names: readonly string[] }
     | { readonly kind: 'function'; readonly name: string }
     | { readonly kind: 'pipeline'; readonly pipeline: Pipeline }
   )
@@ -37,6 +37,7 @@ export interface Pipeline extends Positioned {
   readonly calls: readonly Call[]
 }
 
+/** An `if`, `with` or `range` action. */
 export interface Control extends Positioned {
   readonly kind: 'if' | 'with' | 'range'
   readonly pipeline: Pipeline
@@ -316,7 +317,7 @@ function parseOperand(reader: Reader, context: string): Operand {
   if (operand.kind === 'field' || operand.kind === 'variable')
     return { ...operand, names: [...operand.names, ...names], at }
   if (isValue(operand)) syntaxError(reader, at, `unexpected . after term ${goQuote(textOf(operand))}`)
-  return { kind: 'chain', of: operand, names, at }
+  return { kind: 'chain', receiver: operand, names, at }
 }
 
 function parseTerm(reader: Reader, context: string): Operand {
@@ -400,7 +401,7 @@ export function textOf(operand: Operand): string {
     case 'variable':
       return operand.name + fieldsText(operand.names)
     case 'chain':
-      return textOf(operand.of) + fieldsText(operand.names)
+      return textOf(operand.receiver) + fieldsText(operand.names)
     case 'function':
       return operand.name
     case 'pipeline':

@@ -197,8 +197,9 @@ function parseGroup(parser: Parser): Node {
   const name = consume(parser, /^\?(?:P?<([A-Za-z_]\w*)>|'([A-Za-z_]\w*)')/)
   if (name || !accept(parser, '?'))
     return { kind: 'group', index: parser.groupNames.push(name?.[1] ?? name?.[2]), body: parseGroupBody(parser) }
-  const look = consume(parser, /^(<?)([=!])/)
-  if (look) return { kind: look[1] ? 'behind' : 'ahead', isNegated: look[2] === '!', body: parseGroupBody(parser) }
+  const lookaround = consume(parser, /^(<?)([=!])/)
+  if (lookaround)
+    return { kind: lookaround[1] ? 'behind' : 'ahead', isNegated: lookaround[2] === '!', body: parseGroupBody(parser) }
   if (accept(parser, '>')) return { kind: 'atomic', body: parseGroupBody(parser) }
   const target = consume(parser, /^P=(\w+)\)/)
   if (target) return reference(parser, target[1]!)

@@ -251,6 +251,7 @@ const isFlattened = ({ files }: Machine): boolean => hasSorted(files, '')
 
 const isWithin = (path: string, top: string): boolean => path === top || path.startsWith(`${top}/`)
 
+/** The file at a path of a machine's file system. */
 export const fileOn = (machine: Machine, path: string): FileNode | undefined =>
   getSorted(machine.files, path) ?? (isFlattened(machine) ? undefined : getSorted(baseLayerOf(machine), path))
 

@@ -189,8 +189,8 @@ function formatSyncError(record: PodRecord, [container, { reason, message }]: re
 /** The kubelet's most recent entries about a Pod. */
 function podLines(machine: Machine, record: PodRecord): readonly JournalLine[] {
   const pid = pidAt('kubelet', machine.kubelet.startedAt)
-  const begun = Math.max(0, ...record.runtime.containers.map(({ startedAt }) => startedAt))
-  const seen = record.worker.syncedAt ?? begun
+  const lastStartedAt = Math.max(0, ...record.runtime.containers.map(({ startedAt }) => startedAt))
+  const seen = record.worker.syncedAt ?? lastStartedAt
   const running = record.runtime.containers.filter(({ state }) => state === 'running').length > 0
   const name = keyOf(record)
   const ready: KlogEntry = [
@@ -203,7 +203,7 @@ function podLines(machine: Machine, record: PodRecord): readonly JournalLine[] {
     (entry): KlogEntry => [0, 'E', 'pod_workers.go:1338', formatSyncError(record, entry)],
   )
   return [
-    ...(running && begun >= machine.kubelet.startedAt ? [kubeletLine(begun, pid, ready)] : []),
+    ...(running && lastStartedAt >= machine.kubelet.startedAt ? [kubeletLine(lastStartedAt, pid, ready)] : []),
     ...failures.map((entry) => kubeletLine(seen, pid, entry)),
   ]
 }

@@ -187,8 +187,10 @@ const untilRuntimeCheck = (ctx: NodeContext): number => untilNext(ctx, RUNTIME_C
  */
 function scheduleReadinessUpdate(ctx: NodeContext, timeout = 0): void {
   const { now } = ctx.at
-  const noticed = now + untilRuntimeCheck(ctx) + (timeout && timeout - RUNTIME_CHECK_INTERVAL)
-  scheduleAfter(ctx, noticed - now + untilNext(ctx, STATUS_UPDATE_INTERVAL, noticed), { type: 'node/conditionsDue' })
+  const detectedAt = now + untilRuntimeCheck(ctx) + (timeout && timeout - RUNTIME_CHECK_INTERVAL)
+  scheduleAfter(ctx, detectedAt - now + untilNext(ctx, STATUS_UPDATE_INTERVAL, detectedAt), {
+    type: 'node/conditionsDue',
+  })
 }
 
 const hasNetworkConfig = (machine: Machine): boolean =>

@@ -126,10 +126,10 @@ const crioKeys = (machine: Machine): readonly string[] =>
 
 const MAX_NAMES = 10
 
-function messageFor(place: string, names: readonly string[]): readonly string[] {
+function messageFor(location: string, names: readonly string[]): readonly string[] {
   const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : ''
   const list = names.slice(0, MAX_NAMES).join(', ') + more
-  return names.length === 0 ? [] : [`kubefold does not model these settings ${place} and ignores them: ${list}`]
+  return names.length === 0 ? [] : [`kubefold does not model these settings ${location} and ignores them: ${list}`]
 }
 
 /** The warnings for a service that starts now. */

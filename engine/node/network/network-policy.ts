@@ -67,13 +67,13 @@ function matchesPeer(
 
 /** A named port refers to a container port of the target Pod. */
 function matchesPort({ protocol, port, endPort }: NetworkPolicyPort, { packet, target }: NewConnection): boolean {
-  const { destinationPort: asked } = packet
+  const { destinationPort: policyNames } = packet
   if ((protocol ?? 'TCP').toLowerCase() !== packet.protocol) return false
   if (port === undefined) return true
-  if (typeof port === 'number') return asked === port || (asked > port && asked <= (endPort ?? port))
+  if (typeof port === 'number') return policyNames === port || (policyNames > port && policyNames <= (endPort ?? port))
   const ports = target?.pod.spec.containers.flatMap(({ ports = [] }) => ports) ?? []
   return ports.some(
-    (one) => one.name === port && one.containerPort === asked && (one.protocol ?? 'TCP') === (protocol ?? 'TCP'),
+    (one) => one.name === port && one.containerPort === policyNames && (one.protocol ?? 'TCP') === (protocol ?? 'TCP'),
   )
 }
 
@@ -123,8 +123,8 @@ function evaluateDirection(
     if (index >= 0)
       return { allowed: true, reasons: [`${where}: ${direction.rules}[${index}] of ${policy.metadata.name} allows it`] }
   }
-  const asked = policies.map(({ metadata }) => metadata.name).join(', ')
-  return { allowed: false, reasons: [`${where}: no rule of ${asked} allows it`] }
+  const policyNames = policies.map(({ metadata }) => metadata.name).join(', ')
+  return { allowed: false, reasons: [`${where}: no rule of ${policyNames} allows it`] }
 }
 
 /** Checks the source's egress rules, then the target's ingress rules. */

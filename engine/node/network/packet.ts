@@ -1,6 +1,7 @@
 /** The plain data types of a packet trace: packets, hops and outcomes, named as tcpdump names them. */
 import type { FirewallTable, Hook, Protocol } from './rule.ts'
 
+/** The header fields of an IP packet that routing, netfilter and tcpdump read. */
 export interface Packet {
   readonly protocol: Protocol
   readonly source: string

@@ -34,11 +34,13 @@ const ETHERNET_MTU = 1500
 const TRACED_SEGMENTS = 4
 
 /** The largest segment that an endpoint offers to receive: what fits its own interface. */
-function segmentSizeAt({ machines }: TraceState, place: NetworkLocation, destination: string): number {
-  const network = place.kind === 'outside' ? undefined : machines.network(place.node)
+function segmentSizeAt({ machines }: TraceState, location: NetworkLocation, destination: string): number {
+  const network = location.kind === 'outside' ? undefined : machines.network(location.node)
   if (!network) return ETHERNET_MTU - IP_AND_TCP_HEADERS
   const mtu =
-    place.kind === 'pod' ? mtuOf(network, 'eth0', place.uid) : mtuOf(network, routeTo(network, destination).device)
+    location.kind === 'pod'
+      ? mtuOf(network, 'eth0', location.uid)
+      : mtuOf(network, routeTo(network, destination).device)
   return mtu - IP_AND_TCP_HEADERS
 }
 
@@ -58,7 +60,7 @@ export function withMessage(
 export interface Peer {
   /** The SYN or SYN-ACK that it sent. */
   readonly syn: Packet
-  /** Sends a packet. A failure has an `mtu` if the sender was told of it. */
+  /** Sends a packet. A failure has an `mtu` if the sender received an ICMP error with it. */
   readonly send: (packet: Packet) => Arrival
   /** Its next sequence number, relative to the handshake. */
   next: number

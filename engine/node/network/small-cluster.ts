@@ -80,8 +80,8 @@ export function smallCluster(
     network: named,
     proxyTables: (node) => iptablesRules(view, proxies.find(({ name }) => name === node)!),
     nodeOf: (address) => networks.find((network) => network.address === address)?.node,
-    listens: (place: NetworkLocation, _protocol, _address, port) =>
-      place.kind === 'pod' && place.uid !== 'client' && port === 80,
+    listens: (location: NetworkLocation, _protocol, _address, port) =>
+      location.kind === 'pod' && location.uid !== 'client' && port === 80,
     draw: drawForSeed(7),
     ...extra,
   }

@@ -9,6 +9,7 @@ import type { PolicyDecision } from './network-policy.ts'
 import type { NetworkLocation, Packet } from './packet.ts'
 import type { Protocol, Tables } from './rule.ts'
 
+/** Everything that a packet trace reads from the cluster. */
 export interface NetworkTopology {
   /** Undefined if the machine does not exist or is off. */
   readonly network: (node: string) => MachineNetwork | undefined
@@ -19,7 +20,7 @@ export interface NetworkTopology {
   /** Whether a host outside the cluster has this address on the node network. */
   readonly isNeighbour?: (address: string) => boolean
   /** Whether a process is listening. For a Pod, the address is always its own. */
-  readonly listens: (place: NetworkLocation, protocol: Protocol, address: string, port: number) => boolean
+  readonly listens: (location: NetworkLocation, protocol: Protocol, address: string, port: number) => boolean
   /** Whether two machines are partitioned. `outside` counts as a machine. */
   readonly isPartitioned?: (from: string, to: string) => boolean
   /** Session affinity: whether the machine sent this source to this endpoint within the given time. */

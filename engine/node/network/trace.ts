@@ -31,6 +31,7 @@ export interface TraceQuery {
   readonly payload?: Payload
 }
 
+/** The path of a request and its reply, and what they changed on each machine. */
 export interface Trace {
   /** The hops of the request, then those of the reply. */
   readonly hops: readonly Hop[]
@@ -116,7 +117,7 @@ const REFUSAL_LENGTHS: Partial<Record<Protocol, number>> = { tcp: 40, sctp: 48 }
 
 function replyTo(request: Packet, isOpen: boolean): Packet {
   const { protocol, source, sourcePort, destination, destinationPort } = request
-  const refusal = protocol === 'tcp' ? '.R' : protocol === 'sctp' ? 'ABORT' : 'udp port unreachable'
+  const closedPortReply = protocol === 'tcp' ? '.R' : protocol === 'sctp' ? 'ABORT' : 'udp port unreachable'
   return {
     protocol,
     source: destination,
@@ -125,7 +126,7 @@ function replyTo(request: Packet, isOpen: boolean): Packet {
     destinationPort: sourcePort,
     ttl: 64,
     length: isOpen ? LENGTHS[protocol] : (REFUSAL_LENGTHS[protocol] ?? request.length + 28),
-    flagsOrType: isOpen ? REPLY_FLAGS_OR_TYPE[protocol] : refusal,
+    flagsOrType: isOpen ? REPLY_FLAGS_OR_TYPE[protocol] : closedPortReply,
   }
 }
 
@@ -249,6 +250,7 @@ function ignoresEcho({ machines }: TraceState, location: NetworkLocation): boole
   return network !== undefined && (sysctlOf(network, IGNORE_ECHO) ?? '0') !== '0'
 }
 
+/** Follows one request and its reply. It changes nothing; the caller stores the new conntrack entries. */
 export function trace(machines: NetworkTopology, query: TraceQuery): Trace {
   const { from, payload } = query
   const state = newTraceState(machines)
@@ -292,6 +294,7 @@ const ERRORS: Readonly<Record<Outcome, string | undefined>> = {
 /** How long ARP is retried before failing. */
 export const UNREACHABLE_AFTER_MILLIS = 3000
 
+/** A trace, with the result that the client's system call returns. */
 export interface Connection extends Trace {
   readonly query: TraceQuery
   readonly answeredBy?: NetworkLocation
@@ -310,6 +313,7 @@ const DELAYS: Partial<Record<Outcome, number>> = {
   misdirected: Number.POSITIVE_INFINITY,
 }
 
+/** Traces a connection attempt and reports it as the client sees it. */
 export function connect(
   machines: NetworkTopology,
   from: NetworkLocation,

@@ -163,17 +163,17 @@ const run: InstructionHandler = (ctx, image, { rest }, { variables, given }) => 
       const before = filesOf(image)
       const environment = Object.fromEntries(given.map((name) => [name, variables.get(name) ?? '']))
       const at = { now: ctx.now, draw: ctx.draw }
-      const ran = runInContainer(image.content, argv, environment, at, idOf(image.id, rest, ctx.now))
-      if (typeof ran === 'string') throw buildError(ran, 127)
-      for (const { text, stream } of ran.printed) emit(ctx, text, 0, stream === 'stderr' ? true : undefined)
-      if (ran.code === undefined) throw buildError('the command never exits')
-      if (ran.code !== 0) {
-        for (let time = 0; time < 2; time++) emit(ctx, `subprocess exited with status ${ran.code}\n`, 0, true)
-        throw buildError(`exit status ${ran.code}`, ran.code)
+      const execution = runInContainer(image.content, argv, environment, at, idOf(image.id, rest, ctx.now))
+      if (typeof execution === 'string') throw buildError(execution, 127)
+      for (const { text, stream } of execution.printed) emit(ctx, text, 0, stream === 'stderr' ? true : undefined)
+      if (execution.code === undefined) throw buildError('the command never exits')
+      if (execution.code !== 0) {
+        for (let time = 0; time < 2; time++) emit(ctx, `subprocess exited with status ${execution.code}\n`, 0, true)
+        throw buildError(`exit status ${execution.code}`, execution.code)
       }
-      ctx.now += ran.duration
+      ctx.now += execution.duration
       const content = BUILD_TOOLS.test(rest) ? { ...image.content, otherwise: 'stand-in' } : image.content
-      return withLayer(ran.files, content, before)
+      return withLayer(execution.files, content, before)
     },
   }
 }
@@ -243,7 +243,7 @@ const copy: InstructionHandler = (ctx, image, { keyword, rest, flags }, { variab
   }
   const metadataStep = copyFiles(noFiles, from, { ...copySpec, now: 0 })
   const depends = idOf(textOfFiles((metadataStep as { files: Files }).files))
-  const what = done.moved.size === 1 ? 'file' : sources.length === 1 ? 'dir' : 'multi'
+  const subject = done.moved.size === 1 ? 'file' : sources.length === 1 ? 'dir' : 'multi'
   const existing = [...(other?.content.executables ?? []), ...made.map((path) => ({ path, program: 'stand-in' }))]
   const programs = existing.flatMap(({ path, program }) => {
     const to = done.moved.get(path)
@@ -252,7 +252,7 @@ const copy: InstructionHandler = (ctx, image, { keyword, rest, flags }, { variab
   const executables = [...(image.content.executables ?? []), ...programs]
   return {
     depends,
-    by: `/bin/sh -c #(nop) ${keyword} ${what}:${depends} in ${target} `,
+    by: `/bin/sh -c #(nop) ${keyword} ${subject}:${depends} in ${target} `,
     make: () => withLayer(done.files, { ...image.content, executables }, before),
   }
 }
@@ -287,13 +287,13 @@ const historyOnly: InstructionHandler = (_ctx, image, { keyword, rest }) =>
 /** A Docker-format instruction, which OCI images ignore with a warning. */
 const dockerOnly: InstructionHandler = (ctx, image, step, scope) => {
   const { keyword, rest } = step
-  const what =
+  const subject =
     keyword === 'SHELL'
       ? `, [${(parseJsonForm(rest) ?? [rest]).join(' ')}]`
       : keyword === 'ONBUILD'
         ? `, ${rest}`
         : ' and'
-  const reason = `${keyword} is not supported for OCI image format${what} will be ignored. Must use \`docker\` format`
+  const reason = `${keyword} is not supported for OCI image format${subject} will be ignored. Must use \`docker\` format`
   emit(ctx, `time="${timestamp(ctx.now)}" level=warning msg="${reason}"\n`, 0, true)
   return historyOnly(ctx, image, step, scope)
 }

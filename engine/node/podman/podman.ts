@@ -106,8 +106,8 @@ function parseCommandLine(verb: string, args: readonly string[]): CommandLine {
     const [name = '', given] = arg.replace(/^--?/, '').split(/=(.*)/s)
     const known = own(values, name) ?? (arg.startsWith('--') ? undefined : own(values, name.slice(-1)))
     const value = known || WITH_VALUE.test(arg) ? (given ?? args[++at] ?? '') : 'true'
-    const wanted = known ?? name
-    flags.set(wanted, [...(flags.get(wanted) ?? []), value])
+    const requested = known ?? name
+    flags.set(requested, [...(flags.get(requested) ?? []), value])
   }
   return { flags, operands }
 }
@@ -169,10 +169,10 @@ const listImages: Subcommand = ({ flags, operands }, { images }, host) => {
     return failed(
       `invalid image filter "${filter.split('=')[0]}": must be in the format "filter=value or filter!=value"`,
     )
-  const wanted = operands[0] ?? /^reference=(.*)/.exec(filter ?? '')?.[1]
+  const requested = operands[0] ?? /^reference=(.*)/.exec(filter ?? '')?.[1]
   const isDangling = filter === 'dangling=true'
   const found = shown.filter(({ names }) =>
-    isDangling ? names.length === 0 : wanted === undefined || names.some((name) => name.includes(wanted)),
+    isDangling ? names.length === 0 : requested === undefined || names.some((name) => name.includes(requested)),
   )
   const format = flags.get('format')?.at(-1)
   if (format !== undefined) {
@@ -228,29 +228,29 @@ const pullImage: Subcommand = ({ operands }, store) => {
 function deleteUntagged(
   all: readonly LocalImage[],
   id: string,
-): readonly [left: readonly LocalImage[], gone: readonly string[]] {
+): readonly [left: readonly LocalImage[], removedIds: readonly string[]] {
   let images = all
-  const gone: string[] = []
+  const removedIds: string[] = []
   const isFree = (one: LocalImage) => one.names.length === 0 && !images.some(({ parent }) => parent === one.id)
   for (let next = images.find((one) => one.id === id); next && isFree(next); ) {
     const { id: own, parent } = next
-    gone.push(own)
+    removedIds.push(own)
     images = images.filter((one) => one.id !== own)
     next = images.find((one) => one.id === parent)
   }
-  return [images, gone]
+  return [images, removedIds]
 }
 
 const removeImage = withImage((image, { operands, flags }, store) => {
-  const [wanted = ''] = operands
-  const isOne = image.names.length > 1 && !image.id.startsWith(wanted) && !flags.has('f')
+  const [requested = ''] = operands
+  const isOne = image.names.length > 1 && !image.id.startsWith(requested) && !flags.has('f')
   const lost = isOne
-    ? image.names.filter((name) => [qualifyLocalName(wanted), parseImageName(wanted)].includes(name))
+    ? image.names.filter((name) => [qualifyLocalName(requested), parseImageName(requested)].includes(name))
     : image.names
   const left = { ...image, names: image.names.filter((name) => !lost.includes(name)) }
   const kept = store.images.map((one) => (one.id === image.id ? left : one))
-  const [images, gone] = deleteUntagged(kept, image.id)
-  const output = [...lost.map((name) => `Untagged: ${name}\n`), ...gone.map((id) => `Deleted: ${id}\n`)]
+  const [images, removedIds] = deleteUntagged(kept, image.id)
+  const output = [...lost.map((name) => `Untagged: ${name}\n`), ...removedIds.map((id) => `Deleted: ${id}\n`)]
   return { store: { ...store, images }, output: output.map((text) => ({ text })), code: 0 }
 })
 
@@ -270,9 +270,9 @@ const prune: Subcommand = (_line, store) => {
   const dangling = shownImages(store.images, false).filter(({ names }) => names.length === 0)
   let { images } = store
   const output = dangling.flatMap(({ id }): readonly OutputChunk[] => {
-    const [left, gone] = deleteUntagged(images, id)
+    const [left, removedIds] = deleteUntagged(images, id)
     images = left
-    return gone.map((text) => ({ text: `${text}\n` }))
+    return removedIds.map((text) => ({ text: `${text}\n` }))
   })
   return { store: { ...store, images }, output, code: 0 }
 }
@@ -305,20 +305,20 @@ const runImage: Subcommand = ({ flags, operands }, store, host) => {
   }
   const environment = Object.fromEntries((flags.get('env') ?? []).map((text) => pairOf(text, host.environment)))
   const at = { now: host.now(), draw: host.draw }
-  const ran = runInContainer(own, argv, environment, at, idOf('container', image.id, at.now))
+  const execution = runInContainer(own, argv, environment, at, idOf('container', image.id, at.now))
   const before = (fetched?.output ?? []).slice(0, -1)
   const then = { store: { ...store, images } }
-  if (typeof ran === 'string') {
-    const text = `Error: runc: runc create failed: unable to start container process: ${ran}: OCI runtime attempted to invoke a command that was not found\n`
+  if (typeof execution === 'string') {
+    const text = `Error: runc: runc create failed: unable to start container process: ${execution}: OCI runtime attempted to invoke a command that was not found\n`
     return { ...then, output: [...before, { text, isError: true }], code: 127 }
   }
   let last: Millis = at.now
-  const output = ran.printed.map(({ text, stream, at: when }): OutputChunk => {
+  const output = execution.printed.map(({ text, stream, at: when }): OutputChunk => {
     const after = when - last
     last = when
     return { text, after, ...(stream === 'stderr' && { isError: true }) }
   })
-  return { ...then, output: [...before, ...output], code: ran.code }
+  return { ...then, output: [...before, ...output], code: execution.code }
 }
 
 const inspectImages: Subcommand = ({ flags, operands }, { images }) => {

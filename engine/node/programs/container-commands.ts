@@ -60,9 +60,9 @@ const identityCommand = (describe: IdentityCommand): CommandFactory =>
 const envCommand =
   (name: 'env' | 'printenv'): CommandFactory =>
   (host) => {
-    const alone = host.argv.length === 1 && host.argv[0]!.endsWith('env')
+    const isBareEnv = host.argv.length === 1 && host.argv[0]!.endsWith('env')
     const all = () => host.environment.map(([name, value]) => `${name}=${value}\n`).join('')
-    return alone ? simpleCommand(() => ({ out: all() })) : COMMANDS[name]!
+    return isBareEnv ? simpleCommand(() => ({ out: all() })) : COMMANDS[name]!
   }
 
 const DEVICES: Readonly<Record<string, string>> = { cgroup2: 'cgroup', ext4: '/dev/sda1' }

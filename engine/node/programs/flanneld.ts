@@ -52,12 +52,12 @@ function readConfig(host: NodeHost, flags: Flags): FlannelConfig | string {
 }
 
 function interfaceErrors({ address }: MachineNetwork, flags: Flags): readonly LogEntry[] {
-  const wanted = flagValues(flags, 'iface')
-  if (wanted.length === 0 || wanted.some((name) => name === 'eth0' || name === address)) return []
+  const requested = flagValues(flags, 'iface')
+  if (requested.length === 0 || requested.some((name) => name === 'eth0' || name === address)) return []
   const notFound = (name: string): string =>
     `Could not find valid interface matching ${name}: error looking up interface ${name}: route ip+net: no such network interface`
   return [
-    ...wanted.map((name): LogEntry => ['I', 'main.go:336', notFound(name)]),
+    ...requested.map((name): LogEntry => ['I', 'main.go:336', notFound(name)]),
     ['E', 'main.go:367', 'Failed to find interface to use that matches the interfaces and/or regexes provided'],
   ]
 }

@@ -81,10 +81,10 @@ export function writeIfSpace(host: NodeHost, path: string, text: string, origin?
   const unstored = source?.size === undefined ? 0 : Math.max(0, source.size - source.text.length)
   const size = text.length + unstored
   if (size >= MEBIBYTE) requestUsageCheck(host.kernel().ctx)
-  const room = mayBeFull(host, path) ? freeSpaceFor(host, path) : undefined
-  if (room && Math.max(1, size) > room.bytes) return { failure: NO_SPACE }
+  const freeSpace = mayBeFull(host, path) ? freeSpaceFor(host, path) : undefined
+  if (freeSpace && Math.max(1, size) > freeSpace.bytes) return { failure: NO_SPACE }
   const failed = host.files().write(path, text, undefined, unstored > 0 ? size : undefined)
-  if (!failed && room && size > room.untilOomKill) killForMemory(host)
+  if (!failed && freeSpace && size > freeSpace.untilOomKill) killForMemory(host)
   return failed && { failure: ERRNO_MESSAGES[failed.problem] }
 }
 

@@ -24,16 +24,16 @@ function withRoots(host: NodeHost, base: FileTree): FileTree {
     <Found>(operation: (tree: FileTree, path: string) => Found) =>
     (path: string): Found =>
       operation(...resolveRoot(host, base, path))
-  const refusal = (...paths: readonly string[]): FileError | undefined =>
+  const accessError = (...paths: readonly string[]): FileError | undefined =>
     paths.some((path) => resolveRoot(host, base, path)[0] !== base) ? { problem: 'ENOTSUP' } : undefined
   return {
     ...base,
-    write: (path, ...rest) => refusal(path) ?? base.write(path, ...rest),
-    makeDirectory: (path) => refusal(path) ?? base.makeDirectory(path),
-    makeLink: (path, target) => refusal(path) ?? base.makeLink(path, target),
-    remove: (path) => refusal(path) ?? base.remove(path),
-    rename: (from, to) => refusal(from, to) ?? base.rename(from, to),
-    chmod: (path, mode) => refusal(path) ?? base.chmod(path, mode),
+    write: (path, ...rest) => accessError(path) ?? base.write(path, ...rest),
+    makeDirectory: (path) => accessError(path) ?? base.makeDirectory(path),
+    makeLink: (path, target) => accessError(path) ?? base.makeLink(path, target),
+    remove: (path) => accessError(path) ?? base.remove(path),
+    rename: (from, to) => accessError(from, to) ?? base.rename(from, to),
+    chmod: (path, mode) => accessError(path) ?? base.chmod(path, mode),
     stat: redirected((tree, path) => tree.stat(path)),
     lstat: redirected((tree, path) => tree.lstat(path)),
     read: redirected((tree, path) => tree.read(path)),

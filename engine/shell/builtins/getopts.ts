@@ -28,13 +28,13 @@ export const getopts: Builtin = (interpreter, task, [letters, name, ...given]) =
   }
   const [letter, rest] = [group.charAt(offset), group.slice(offset + 1)]
   const next = rest === '' ? index + 1 : index
-  const complain = (option: string, problem: string): number => {
+  const reportError = (option: string, problem: string): number => {
     if (letters.startsWith(':')) return report(option, next, letter)
     write(interpreter, task, 2, `${scope.name}: ${problem} -- ${letter}\n`)
     return report('?', next)
   }
-  if (letter === ':' || !letters.includes(letter)) return complain('?', 'illegal option')
+  if (letter === ':' || !letters.includes(letter)) return reportError('?', 'illegal option')
   if (!letters.includes(`${letter}:`)) return report(letter, next)
   if (rest !== '') return report(letter, index + 1, rest)
-  return index < args.length ? report(letter, index + 2, args[index]) : complain(':', 'option requires an argument')
+  return index < args.length ? report(letter, index + 2, args[index]) : reportError(':', 'option requires an argument')
 }

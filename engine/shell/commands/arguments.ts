@@ -8,6 +8,7 @@ import { joinBytes, textOfByte } from '../../std/raw-bytes.ts'
 import { absolutePath, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
 import { optionError } from '../options/not-modelled.ts'
 
+/** A parsed command line: its options and operands. */
 export interface Arguments {
   readonly flags: ReadonlySet<string>
   readonly values: Readonly<Record<string, string>>

@@ -7,7 +7,7 @@ import { bytesIn } from '../../std/ustar.ts'
 export const BINARY_SIZE: Limit = { what: 'bytes to encode, compress, archive or checksum', max: 12_000_000 }
 
 /**
- * Some archives, such as those of Helm and podman, are binary strings with one character per byte. They are told from
+ * Some archives, such as those of Helm and podman, are binary strings with one character per byte. They are distinguished from
  * UTF-8 by gzip's magic number, or by tar's block size.
  */
 const isArchive = (text: string): boolean =>

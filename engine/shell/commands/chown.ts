@@ -29,16 +29,16 @@ function changeOwner(host: CommandHost, args: Arguments, owner: string, group: s
   const gid = group ? resolveId(host, '/etc/group', group) : ownGroup
   const invalid = owner !== '' && uid === undefined ? 'user' : group && gid === undefined ? 'group' : undefined
   if (invalid) return { err: `${host.argv[0]}: invalid ${invalid}: ‘${spec}’\n`, code: 1 }
-  const what = owner === '' ? 'group' : 'ownership'
+  const attribute = owner === '' ? 'group' : 'ownership'
   return changeFiles(host, names, args, (path, name, before) => {
     const failed = host.files.chown?.(path, uid, gid, !args.flags.has('R') && !args.flags.has('h'))
-    if (failed) return { error: `changing ${what} of '${name}': ${failed.failure}` }
+    if (failed) return { error: `changing ${attribute} of '${name}': ${failed.failure}` }
     const isChanged = (uid ?? before.uid) !== before.uid || (gid ?? before.gid) !== before.gid
     const [oldUser, oldGroup] = (before.owner ?? '').split(' ')
     const old = [owner && oldUser, gid !== undefined && oldGroup].filter(Boolean).join(':')
     const report = isChanged
-      ? `changed ${what} of '${name}' from ${old} to ${spec}`
-      : `${what} of '${name}' retained as ${spec}`
+      ? `changed ${attribute} of '${name}' from ${old} to ${spec}`
+      : `${attribute} of '${name}' retained as ${spec}`
     return { isChanged, report }
   })
 }

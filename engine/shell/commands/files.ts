@@ -101,7 +101,7 @@ function longLines(
   })
 }
 
-/** Orders names as -t, -S and -r ask. */
+/** Orders names according to -t, -S and -r. */
 function inListOrder(host: CommandHost, path: string, names: readonly string[], { flags }: Arguments): string[] {
   const rank = (name: string) =>
     (host.files.stat(absolutePath(path, name)) ?? DIRECTORY)[flags.has('S') ? 'size' : 'modified']

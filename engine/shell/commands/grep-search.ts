@@ -22,7 +22,7 @@ const COLORS = { match: '01;31', name: '35', number: '32', separator: '36' } as 
 
 const isColored = ({ options }: Search): boolean => options.long.get('color')?.at(-1) === 'always'
 
-const paint = (search: Search, role: keyof typeof COLORS, text: string): string =>
+const colorize = (search: Search, role: keyof typeof COLORS, text: string): string =>
   isColored(search) ? `\x1b[${COLORS[role]}m\x1b[K${text}\x1b[m\x1b[K` : text
 
 function print(search: Search, text: string): void {
@@ -42,7 +42,7 @@ function matchesIn({ patterns, budget }: Search, line: string): readonly Span[] 
 function highlight(search: Search, line: string): string {
   let [result, at] = ['', 0]
   for (const { start, end, text } of matchesIn(search, line)) {
-    result += line.slice(at, start) + paint(search, 'match', text)
+    result += line.slice(at, start) + colorize(search, 'match', text)
     at = end
   }
   return result + line.slice(at)
@@ -50,7 +50,7 @@ function highlight(search: Search, line: string): string {
 
 const namePrefix = (search: Search, name: string, separator: string): string =>
   search.showsNames
-    ? paint(search, 'name', name) + (search.options.flags.has('Z') ? '\0' : paint(search, 'separator', separator))
+    ? colorize(search, 'name', name) + (search.options.flags.has('Z') ? '\0' : colorize(search, 'separator', separator))
     : ''
 
 interface File {
@@ -66,7 +66,7 @@ function printLine(search: Search, { name, lines, selected, offsets }: File, ind
   const { flags } = search.options
   const [line, separator, ending] = [lines[index]!, selected.has(index) ? ':' : '-', flags.has('z') ? '\0' : '\n']
   const number = (value: number): string =>
-    paint(search, 'number', String(value)) + paint(search, 'separator', separator)
+    colorize(search, 'number', String(value)) + colorize(search, 'separator', separator)
   const prefix = namePrefix(search, name, separator) + (flags.has('n') ? number(index + 1) : '')
   const hasMatches = selected.has(index) !== flags.has('v')
   let [offset, passed] = [offsets[index] ?? 0, 0]
@@ -76,12 +76,12 @@ function printLine(search: Search, { name, lines, selected, offsets }: File, ind
   }
   if (!flags.has('o')) printAt(0, hasMatches && isColored(search) ? highlight(search, line) : line)
   else if (hasMatches)
-    for (const { start, text } of matchesIn(search, line)) printAt(start, paint(search, 'match', text))
+    for (const { start, text } of matchesIn(search, line)) printAt(start, colorize(search, 'match', text))
 }
 
 function printWithContext(search: Search, file: File): void {
   const { context, long } = search.options
-  const separator = paint(search, 'separator', long.get('group-separator')?.at(-1) ?? '--')
+  const separator = colorize(search, 'separator', long.get('group-separator')?.at(-1) ?? '--')
   let next = 0
   for (const index of file.selected) {
     const from = Math.max(next, index - (context?.before ?? 0))
@@ -118,7 +118,7 @@ export function searchText(search: Search, { name, text }: NamedText): void {
   const selected = selectLines(search, lines, isOneEnough ? Math.min(1, maxCount) : maxCount)
   if (isOneEnough) {
     const isListed = !flags.has('q') && flags.has(selected.size > 0 ? 'l' : 'L')
-    if (isListed) print(search, paint(search, 'name', name) + (flags.has('Z') ? '\0' : '\n'))
+    if (isListed) print(search, colorize(search, 'name', name) + (flags.has('Z') ? '\0' : '\n'))
   } else if (flags.has('c')) print(search, `${namePrefix(search, name, ':')}${selected.size}\n`)
   else if (!isBinary)
     printWithContext(search, { name, lines, selected, offsets: flags.has('b') ? byteOffsets(lines) : [] })

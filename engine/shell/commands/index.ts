@@ -9,6 +9,7 @@ import { sudo } from './sudo.ts'
 import { cat, cut, less, rev, tac, uniq, wc } from './text.ts'
 import { env, printenv, sleep, timeCommand, timeout, watch } from './time.ts'
 
+/** The commands that terminals and containers share, by name. */
 export const COMMANDS: Readonly<Record<string, Command>> = {
   ...CHECKSUM_COMMANDS,
   awk: lazyTool('awk'),

@@ -76,8 +76,11 @@ export const timeCommand: Command<Millis> = {
   run: (started, input, host) => {
     if (input.type === 'signal') return [started ?? 0, { exit: 130 }]
     if (input.type !== 'ended') return [host.now(), { runs: { argv: host.argv.slice(host.argv[1] === '-p' ? 2 : 1) } }]
-    const took = (host.now() - started!) / 1000
-    return [started!, { stderr: `\nreal\t${Math.floor(took / 60)}m${(took % 60).toFixed(3)}s\n`, exit: input.code }]
+    const elapsedSeconds = (host.now() - started!) / 1000
+    return [
+      started!,
+      { stderr: `\nreal\t${Math.floor(elapsedSeconds / 60)}m${(elapsedSeconds % 60).toFixed(3)}s\n`, exit: input.code },
+    ]
   },
 }
 

@@ -60,14 +60,14 @@ const wordsOf = (line: string): readonly string[] =>
 
 function groupsBySize(items: Argv, command: Argv): readonly Argv[] {
   const groups: string[][] = []
-  let room = 0
+  let remainingChars = 0
   for (const item of items) {
-    if (room <= item.length) {
+    if (remainingChars <= item.length) {
       groups.push([])
-      room = COMMAND_LINE_SIZE - command.join(' ').length - 1
+      remainingChars = COMMAND_LINE_SIZE - command.join(' ').length - 1
     }
     groups.at(-1)!.push(item)
-    room -= item.length + 1
+    remainingChars -= item.length + 1
   }
   return groups
 }

@@ -111,9 +111,9 @@ function prepareCompound(task: Task, node: Compound, expansion: Expansion, inter
     }
     case 'test': {
       const { code, evaluated, groups } = evaluateConditional(node.words, expansion)
-      for (const question of evaluated) {
-        charge(task.scope, question.length >> 5)
-        trace(interpreter, task, `[[ ${question} ]]`)
+      for (const test of evaluated) {
+        charge(task.scope, test.length >> 5)
+        trace(interpreter, task, `[[ ${test} ]]`)
       }
       return () => {
         if (groups) putList(task.scope, 'BASH_REMATCH', groups)

@@ -97,6 +97,6 @@ export interface Interpreter {
   steps: number
   /** The tasks that have taken a step in this time slice. */
   readonly active: Set<number>
-  /** The task that was last seen holding an end of a pipe. It is asked first. */
+  /** The task that was last seen holding an end of a pipe. It is checked first. */
   readonly holders: Map<number, number>
 }

@@ -121,10 +121,10 @@ export const commandExists = (interpreter: Interpreter, task: Task, name: string
 
 /** Finds an executable script by its path or on the PATH. */
 function findScript({ host: { files } }: Interpreter, { scope }: Task, name: string): string | undefined {
-  const places = name.includes('/')
+  const candidatePaths = name.includes('/')
     ? [name]
     : (scope.variables.PATH?.value ?? '').split(':').map((at) => `${at}/${name}`)
-  return places
+  return candidatePaths
     .map((place) => absolutePath(scope.directory, place))
     .find((path) => {
       const stat = files.stat(path)

@@ -91,10 +91,10 @@ export const advanceProgram: Advance<'program'> = (interpreter, task, frame) => 
   frame.state = state === undefined ? null : state
   if (output.stdout) delete frame.consumedInput
   if (output.errorsFirst) write(interpreter, task, 2, output.stderr ?? '')
-  const heard = write(interpreter, task, 1, output.stdout ?? '')
+  const wasWritten = write(interpreter, task, 1, output.stdout ?? '')
   if (!output.errorsFirst) write(interpreter, task, 2, output.stderr ?? '')
   if (output.exit !== undefined) popWith(task, output.exit)
-  else if (!heard) popWith(task, 141)
+  else if (!wasWritten) popWith(task, 141)
   else waitFor(interpreter, task, frame, output)
   return true
 }

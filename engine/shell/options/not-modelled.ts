@@ -1,5 +1,5 @@
 /**
- * Decides what a tool says about an option or a subcommand that it does not implement. It gives the real tool's error only
+ * Decides what a tool prints for an option or a subcommand that it does not implement. It gives the real tool's error only
  * if the real tool is known to lack the name. The names are loaded when a command first needs them.
  */
 import { part } from '../../std/part.ts'

@@ -198,7 +198,7 @@ function evaluateOperand(frame: Frame, operand: Operand, dot: Term, args: readon
     case 'variable':
       return follow(variableOf(frame, operand.name)?.term ?? OPAQUE, operand.names)
     case 'chain':
-      return follow(evaluateOperand(frame, operand.of, dot), operand.names)
+      return follow(evaluateOperand(frame, operand.receiver, dot), operand.names)
     case 'function':
       return callFunction(frame, operand.name, [])
     default:

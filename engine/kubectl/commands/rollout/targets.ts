@@ -34,7 +34,7 @@ export const findRollouts = ({ args, flags, session }: Invocation): FoundObjects
     labelSelector: flags.text('selector'),
     typeMeansAll: true,
     latest: true,
-    question: { accept: ACCEPT_ANY },
+    requestOptions: { accept: ACCEPT_ANY },
   })
 
 export const printNoResources = ({ session }: Invocation): void =>

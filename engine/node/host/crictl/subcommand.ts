@@ -23,7 +23,7 @@ export type CrictlOutput = CommandOutput
 export interface Subcommand {
   /** The supported flags, in the grammar of `parseCommandLine`. */
   readonly flags: string
-  readonly run: (question: Invocation) => CrictlOutput
+  readonly run: (invocation: Invocation) => CrictlOutput
 }
 
 export const printText = (stdout: string): CrictlOutput => ({ stdout, exit: 0 })

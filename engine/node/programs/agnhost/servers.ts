@@ -126,7 +126,7 @@ interface Guestbook {
   readonly replicas: readonly string[]
 }
 
-const EMPTY_BOOK: Guestbook = { entries: {}, replicas: [] }
+const EMPTY_GUESTBOOK: Guestbook = { entries: {}, replicas: [] }
 
 type GuestbookStep = readonly [Guestbook, ProgramOutput]
 
@@ -140,47 +140,54 @@ function callPeer(host: ProgramHost, name: string, path: string): string | undef
 
 const BACKEND_UNAVAILABLE = textResponse('encountered error: connect: connection refused\n', 417)
 
-function handleGuestbook(book: Guestbook, request: HttpRequest, host: ProgramHost): readonly [Guestbook, HttpResponse] {
+function handleGuestbook(
+  guestbook: Guestbook,
+  request: HttpRequest,
+  host: ProgramHost,
+): readonly [Guestbook, HttpResponse] {
   const query = queryOf(request)
   const [key, value] = [query.get('key') ?? '', query.get('value') ?? '']
   switch (pathOf(request)) {
     case '/register': {
-      const replicas = [...book.replicas, query.get('host') ?? '']
-      return [{ ...book, replicas }, textResponse(JSON.stringify({ data: book.entries }))]
+      const replicas = [...guestbook.replicas, query.get('host') ?? '']
+      return [{ ...guestbook, replicas }, textResponse(JSON.stringify({ data: guestbook.entries }))]
     }
     case '/get':
-      return [book, textResponse(JSON.stringify({ data: key ? (own(book.entries, key) ?? '') : book.entries }))]
+      return [
+        guestbook,
+        textResponse(JSON.stringify({ data: key ? (own(guestbook.entries, key) ?? '') : guestbook.entries })),
+      ]
     case '/set': {
-      for (const replica of book.replicas) callPeer(host, replica, `/set?key=${key}&value=${value}`)
-      return [{ ...book, entries: { ...book.entries, [key]: value } }, textResponse('{"message":"Updated"}')]
+      for (const replica of guestbook.replicas) callPeer(host, replica, `/set?key=${key}&value=${value}`)
+      return [{ ...guestbook, entries: { ...guestbook.entries, [key]: value } }, textResponse('{"message":"Updated"}')]
     }
     case '/guestbook': {
       const isSet = query.get('cmd') === 'set'
       const path = `/${isSet ? 'set' : 'get'}?key=${key}&value=${value}`
       const reply = callPeer(host, isSet ? 'agnhost-primary' : 'agnhost-replica', path)
-      return [book, reply === undefined ? BACKEND_UNAVAILABLE : textResponse(reply)]
+      return [guestbook, reply === undefined ? BACKEND_UNAVAILABLE : textResponse(reply)]
     }
     default:
-      return [book, textResponse('404 page not found\n', 404)]
+      return [guestbook, textResponse('404 page not found\n', 404)]
   }
 }
 
 const RETRY_INTERVAL = seconds(1)
 
 /** Registers a replica with its primary and copies the entries, retrying until the primary responds. */
-function register(book: Guestbook, host: ProgramHost): GuestbookStep {
+function register(guestbook: Guestbook, host: ProgramHost): GuestbookStep {
   const primary = flagText(host, 'replicaof')
-  if (!primary) return [book, {}]
+  if (!primary) return [guestbook, {}]
   const hosts = host.files().read('/etc/hosts')
   const line = isFileError(hosts)
     ? undefined
     : hosts.split('\n').find((text) => text.split(/\s+/).includes(host.hostname))
   const reply = callPeer(host, primary, `/register?host=${line?.split(/\s+/)[0] ?? host.hostname}`)
-  if (reply === undefined) return [book, { wakeAt: host.now() + RETRY_INTERVAL }]
+  if (reply === undefined) return [guestbook, { wakeAt: host.now() + RETRY_INTERVAL }]
   return [
     {
-      ...book,
-      entries: expectObject<{ readonly data: typeof book.entries }>(
+      ...guestbook,
+      entries: expectObject<{ readonly data: typeof guestbook.entries }>(
         reply,
         `${primary} is not a guestbook server`,
         'data',
@@ -193,13 +200,13 @@ function register(book: Guestbook, host: ProgramHost): GuestbookStep {
 /** A key-value store that writes to a primary and reads from replicas. */
 export const guestbook: Program<Guestbook> = {
   run: (state, input, host) => {
-    const book = state ?? EMPTY_BOOK
+    const guestbook = state ?? EMPTY_GUESTBOOK
     if (input.type === 'start')
-      return [EMPTY_BOOK, { listens: [flagNumber(host, 'http-port', 80)], wakeAt: host.now() + 1 }]
-    if (input.type === 'signal') return [book, { exit: GO_EXITS.SIGTERM }]
-    if (input.type === 'timer') return register(book, host)
-    if (input.type !== 'http') return [book, {}]
-    const [next, response] = handleGuestbook(book, input.request, host)
+      return [EMPTY_GUESTBOOK, { listens: [flagNumber(host, 'http-port', 80)], wakeAt: host.now() + 1 }]
+    if (input.type === 'signal') return [guestbook, { exit: GO_EXITS.SIGTERM }]
+    if (input.type === 'timer') return register(guestbook, host)
+    if (input.type !== 'http') return [guestbook, {}]
+    const [next, response] = handleGuestbook(guestbook, input.request, host)
     return [next, { response }]
   },
 }

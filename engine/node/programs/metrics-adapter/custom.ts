@@ -34,10 +34,10 @@ function valueOf(host: NodeHost, resource: string, object: KubeObject, metric: s
   const text = own(object.metadata.annotations, VALUE_PREFIX + metric)
   if (text !== undefined) {
     const quantity = parseQuantity(text.trim())
-    const place = `annotation ${VALUE_PREFIX}${metric} of ${resource} "${object.metadata.name}"`
+    const origin = `annotation ${VALUE_PREFIX}${metric} of ${resource} "${object.metadata.name}"`
     return quantity
       ? quantityText(quantity)
-      : internalError(`${place} is ${JSON.stringify(text)}: use a quantity such as 30, 500m or 2k`)
+      : internalError(`${origin} is ${JSON.stringify(text)}: use a quantity such as 30, 500m or 2k`)
   }
   const rate = RATE_METRICS.includes(metric) ? requestRate(host, resource, object) : undefined
   return rate === undefined
@@ -92,9 +92,9 @@ function parseSubject([root, namespace = '', resource = '', ...rest]: readonly s
   return { resource: qualified, namespace, name: rest[0]!, metric: rest[1]! }
 }
 
-function missingMetric({ resource, name, metric }: Subject, why: string): Status {
+function missingMetric({ resource, name, metric }: Subject, cause: string): Status {
   const subject = name === '*' ? resource : `${resource} ${name}`
-  return failure(404, 'NotFound', `the server could not find the metric ${metric} for ${subject} (${why})`)
+  return failure(404, 'NotFound', `the server could not find the metric ${metric} for ${subject} (${cause})`)
 }
 
 /** The labels of a metric are those of the object that it describes. */

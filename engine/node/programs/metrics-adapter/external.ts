@@ -38,7 +38,7 @@ function listLength(host: NodeHost, server: string, port: number, key: string): 
     remote: '127.0.0.1:50000',
     local,
   })
-  const cannotRead = (why: string) => internalError(`cannot read the Redis list "${key}" at ${local}: ${why}`)
+  const cannotRead = (cause: string) => internalError(`cannot read the Redis list "${key}" at ${local}: ${cause}`)
   if (isFetchFailure(response)) return cannotRead(LIBC_ERRORS[response.error])
   const reply = response.body.trim()
   return /^\d+$/.test(reply) ? reply : cannotRead(`unexpected reply ${JSON.stringify(reply.split('\n')[0])}`)
@@ -51,10 +51,10 @@ function valueOf(host: NodeHost, { metadata, data }: ConfigMap, metric: string):
   if (server)
     return listLength(host, server.includes('.') ? server : `${server}.${metadata.namespace}`, Number(port), key!)
   const quantity = parseQuantity(text)
-  const place = `key ${metric} of ConfigMap ${metadata.namespace}/${metadata.name}`
+  const origin = `key ${metric} of ConfigMap ${metadata.namespace}/${metadata.name}`
   return quantity
     ? quantityText(quantity)
-    : internalError(`${place} is ${JSON.stringify(text)}: use a quantity such as 30, or redis://HOST/LIST`)
+    : internalError(`${origin} is ${JSON.stringify(text)}: use a quantity such as 30, or redis://HOST/LIST`)
 }
 
 export function serveExternalMetrics(host: NodeHost, { groupVersion, segments, labelSelector }: MetricsQuery): object {

@@ -32,9 +32,9 @@ export function checkCertificates(files: FileTree, http: readonly Directive[]): 
     const failed = files.access(path, READ)
     if (!failed) continue
     const [system, bio] = OPENSSL_ERRORS[failed.problem === 'EACCES' ? 'denied' : 'missing']
-    const what = name.endsWith('key') ? 'certificate key' : 'certificate'
+    const fileKind = name.endsWith('key') ? 'certificate key' : 'certificate'
     fail(
-      `cannot load ${what} "${path}": BIO_new_file() failed (SSL: error:${system}:calling fopen(${path}, r) error:${bio})`,
+      `cannot load ${fileKind} "${path}": BIO_new_file() failed (SSL: error:${system}:calling fopen(${path}, r) error:${bio})`,
       '',
     )
   }

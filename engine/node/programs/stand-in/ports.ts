@@ -15,8 +15,8 @@ export function probedPortsOf(container: Container): readonly number[] {
   const probed = [livenessProbe, readinessProbe, startupProbe].map(
     (probe) => probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port,
   )
-  const hooked = [lifecycle?.postStart?.httpGet?.port, lifecycle?.preStop?.httpGet?.port]
-  return [...probed, ...hooked].flatMap((port) => (port === undefined ? [] : (portNumber(container, port) ?? [])))
+  const hookPorts = [lifecycle?.postStart?.httpGet?.port, lifecycle?.preStop?.httpGet?.port]
+  return [...probed, ...hookPorts].flatMap((port) => (port === undefined ? [] : (portNumber(container, port) ?? [])))
 }
 
 export const portsNamedBy = (container: Container): readonly number[] => [

@@ -44,8 +44,8 @@ function runsToCompletion({ metadata, spec }: Pod, container: Container): boolea
 /** A CPU limit below what start-up uses stretches it in proportion. */
 function startupTime({ startup = 0, milliCpu }: ImageRule, { resources }: Container): Millis {
   const limit = milliOf((resources?.limits?.cpu as string | undefined) ?? '0')
-  const wanted = milliCpu?.startup ?? 0
-  return limit > 0 && wanted > limit ? Math.round((startup * wanted) / limit) : startup
+  const startupMilliCpu = milliCpu?.startup ?? 0
+  return limit > 0 && startupMilliCpu > limit ? Math.round((startup * startupMilliCpu) / limit) : startup
 }
 
 const CAUSES: Readonly<Record<FetchFailure['error'], string>> = {
@@ -138,8 +138,8 @@ function terminate(state: State, host: NodeHost): Step {
 /** Clients get 503 while a dependency is down. The kubelet fails the readiness probe itself, so that liveness is unaffected. */
 function respond(request: HttpRequest, host: NodeHost): HttpResponse {
   const { pod, running } = host.kernel()
-  const unmet = pod.processes.find(({ id }) => id === running.id)?.unmetNeed
-  return unmet && !isProbe(request) ? textResponse(`${unmet}\n`, 503) : standInResponse(request)
+  const missingDependency = pod.processes.find(({ id }) => id === running.id)?.unmetNeed
+  return missingDependency && !isProbe(request) ? textResponse(`${missingDependency}\n`, 503) : standInResponse(request)
 }
 
 const STOP_SIGNALS: readonly string[] = ['SIGTERM', 'SIGINT', 'SIGQUIT']

@@ -70,14 +70,14 @@ export function dd(host: NodeHost, { argv, directory, draw }: CommandHost): Writ
   if (!source) return { err: `dd: can't open '${operands.if}': No such file or directory\n`, code: 1 }
   const requested = Math.min(source.size, count * block)
   const to = absolutePath(directory, operands.of)
-  const room = to === '/dev/null' ? undefined : freeSpaceFor(host, to)
-  const copied = room ? Math.min(requested, room.bytes, room.untilOomKill) : requested
+  const freeSpace = to === '/dev/null' ? undefined : freeSpaceFor(host, to)
+  const copied = freeSpace ? Math.min(requested, freeSpace.bytes, freeSpace.untilOomKill) : requested
   if (copied === Number.POSITIVE_INFINITY)
     return { err: `dd: kubefold does not model unbounded copies: specify count=\n`, code: 1 }
   const problem =
     to === '/dev/null' ? undefined : files.write(to, contentOf(source, from, copied, draw), undefined, copied)
   if (isFileError(problem)) return { err: `dd: can't open '${operands.of}': ${problem.problem}\n`, code: 1 }
-  if (copied === room?.untilOomKill) return OOM_KILLED
+  if (copied === freeSpace?.untilOomKill) return OOM_KILLED
   const isFull = copied < requested
   const read = isFull ? Math.min(requested, (Math.floor(copied / block) + 1) * block) : copied
   const counts = `${formatRecords(read, block)} records in\n${formatRecords(copied, block)} records out\n`

@@ -312,10 +312,10 @@ const fetchIndexLine = (repository: string): CommandOutput => ({
 })
 
 function apkFetchFailed(argv: readonly string[]): readonly OutputStep[] {
-  const doing = argv.includes('--no-cache') ? 'fetching' : 'updating and opening'
+  const activity = argv.includes('--no-cache') ? 'fetching' : 'updating and opening'
   return REPOSITORIES.flatMap((repository): readonly OutputStep[] => [
     [0, emit(fetchIndexLine(repository))],
-    [DNS_TIMEOUT, emit({ stderr: `WARNING: ${doing} ${INDEX}/${repository}: temporary error (try again later)\n` })],
+    [DNS_TIMEOUT, emit({ stderr: `WARNING: ${activity} ${INDEX}/${repository}: temporary error (try again later)\n` })],
   ])
 }
 

@@ -54,8 +54,8 @@ function substitute(call: Call, max: number): number {
   const regex = regexAt(call, 0)
   const pieces = scannedAt(call, 1).split(/(\\\\(?=\\?&)|\\?&)/)
   const target = args[2] ?? RECORD
-  const place = isTarget(target) ? placeOf(machine, target) : undefined
-  const text = place ? toText(machine, place.get()) : textAt(call, 2)
+  const lvalue = isTarget(target) ? placeOf(machine, target) : undefined
+  const text = lvalue ? toText(machine, lvalue.get()) : textAt(call, 2)
   let [result, from, count] = ['', 0, 0]
   for (const match of matchesOf(regex, text)) {
     result += text.slice(from, match.start)
@@ -67,7 +67,7 @@ function substitute(call: Call, max: number): number {
     from = match.end
     if (++count === max) break
   }
-  if (count > 0) place?.set(charged(machine, result + text.slice(from)))
+  if (count > 0) lvalue?.set(charged(machine, result + text.slice(from)))
   return count
 }
 

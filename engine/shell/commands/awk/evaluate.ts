@@ -115,16 +115,16 @@ function evaluateBinary(machine: Machine, { operator, left, right }: Node<'binar
 
 function assign(machine: Machine, { target, operator, value }: Node<'assign'>): Value {
   const right = evaluate(machine, value)
-  const place = placeOf(machine, target)
-  const result = operator === '' ? right : arithmetic(operator, toNumber(place.get()), toNumber(right))
-  place.set(result)
+  const lvalue = placeOf(machine, target)
+  const result = operator === '' ? right : arithmetic(operator, toNumber(lvalue.get()), toNumber(right))
+  lvalue.set(result)
   return result
 }
 
 function increment(machine: Machine, { target, by, isPrefix }: Node<'increment'>): Value {
-  const place = placeOf(machine, target)
-  const old = toNumber(place.get())
-  place.set(old + by)
+  const lvalue = placeOf(machine, target)
+  const old = toNumber(lvalue.get())
+  lvalue.set(old + by)
   return isPrefix ? old + by : old
 }
 
@@ -191,7 +191,7 @@ function evaluateCompound(machine: Machine, expression: Exclude<Expression, { ki
     case 'in':
       return Number(arrayOf(machine, expression.name).has(keyOf(machine, expression.index)))
     case 'unary':
-      return evaluateUnary(expression.operator, evaluate(machine, expression.of))
+      return evaluateUnary(expression.operator, evaluate(machine, expression.operand))
     case 'choice':
       return evaluate(machine, holds(machine, expression.condition) ? expression.yes : expression.no)
     case 'getline':
@@ -232,9 +232,9 @@ function runForIn(machine: Machine, { variable, name, body }: Node<'each'>): Jum
   const keys = [...arrayOf(machine, name).keys()]
   spend(machine.budget, 4 * keys.length)
   if (keys.every((key) => /^\d{1,15}$/.test(key))) keys.sort((left, right) => Number(left) - Number(right))
-  const place = placeOf(machine, variable)
+  const lvalue = placeOf(machine, variable)
   for (const key of keys) {
-    place.set(inputValue(key))
+    lvalue.set(inputValue(key))
     const jump = run(machine, body)
     if (jump === 'break') break
     if (jump && jump !== 'continue') return jump

@@ -107,7 +107,7 @@ export function parseBinary(cursor: Cursor, minPrecedence: number): Expression {
 
 function parseUnary(cursor: Cursor): Expression {
   for (const operator of ['!', '-', '+'])
-    if (accept(cursor, operator)) return { kind: 'unary', operator, of: nested(cursor, parseUnary) }
+    if (accept(cursor, operator)) return { kind: 'unary', operator, operand: nested(cursor, parseUnary) }
   const left = parsePostfix(cursor)
   return accept(cursor, '^') ? { kind: 'binary', operator: '^', left, right: nested(cursor, parseUnary) } : left
 }

@@ -12,7 +12,7 @@ export type Expression =
   /** `operator` is empty for a plain assignment. */
   | { readonly kind: 'assign'; readonly target: Target; readonly operator: string; readonly value: Expression }
   | { readonly kind: 'increment'; readonly target: Target; readonly by: number; readonly isPrefix: boolean }
-  | { readonly kind: 'unary'; readonly operator: string; readonly of: Expression }
+  | { readonly kind: 'unary'; readonly operator: string; readonly operand: Expression }
   /** The operator of a concatenation is a space. */
   | { readonly kind: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression }
   | { readonly kind: 'choice'; readonly condition: Expression; readonly yes: Expression; readonly no: Expression }

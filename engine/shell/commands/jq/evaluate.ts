@@ -45,19 +45,19 @@ function access(item: Item, key: Json, isOptional: boolean, { machine }: Scope, 
   }
 }
 
-const index: Rule<'index'> = ({ of, key, isOptional = false }, scope, input, next) => {
+const index: Rule<'index'> = ({ operand, key, isOptional = false }, scope, input, next) => {
   const withKey = (value: Json): Step =>
-    of.kind === 'identity'
+    operand.kind === 'identity'
       ? access(input, value, isOptional, scope, next)
-      : evaluate(of, scope, input, (item) => access(item, value, isOptional, scope, next))
+      : evaluate(operand, scope, input, (item) => access(item, value, isOptional, scope, next))
   return key.kind === 'value' ? withKey(key.value) : eachValue(key, scope, input, withKey)
 }
 
-const slice: Rule<'slice'> = ({ of, from, to, isOptional = false }, scope, input, next) =>
+const slice: Rule<'slice'> = ({ operand, from, to, isOptional = false }, scope, input, next) =>
   eachValue(from, scope, input, (start) =>
     eachValue(to, scope, input, (end) => {
       spendOnObject(scope.machine.budget, 2)
-      return evaluate(of, scope, input, (item) => access(item, objectOf({ start, end }), isOptional, scope, next))
+      return evaluate(operand, scope, input, (item) => access(item, objectOf({ start, end }), isOptional, scope, next))
     }),
   )
 
@@ -149,17 +149,19 @@ const RULES: { readonly [Is in Filter['kind']]: Rule<Is> } = {
     emitValue(next, applyFormat(name, input.value, machine.budget), input),
   index,
   slice,
-  iterate: ({ of, isOptional = false }, scope, input, next) =>
-    evaluate(of, scope, input, (item) => iterate(scope.machine, item, isOptional, next)),
-  negative: ({ of }, scope, input, next) =>
-    eachValue(of, scope, input, (value) => {
+  iterate: ({ operand, isOptional = false }, scope, input, next) =>
+    evaluate(operand, scope, input, (item) => iterate(scope.machine, item, isOptional, next)),
+  negative: ({ operand }, scope, input, next) =>
+    eachValue(operand, scope, input, (value) => {
       const number = plain(value)
       if (typeof number !== 'number') throw jqError(`${describeValue(value)} cannot be negated`)
       return emitValue(next, -number, input)
     }),
-  list: ({ of }, scope, input, next) => {
+  list: ({ operand }, scope, input, next) => {
     spend(scope.machine.budget, 2)
-    return of ? collect(of, scope, input, (values) => emitValue(next, values, input)) : emitValue(next, [], input)
+    return operand
+      ? collect(operand, scope, input, (values) => emitValue(next, values, input))
+      : emitValue(next, [], input)
   },
   object,
   pipe: ({ left, right }, scope, input, next) =>

@@ -114,7 +114,7 @@ const PROCESS_FUNCTIONS: NativeFunctions = {
 const NOT_MODELLED =
   'modulemeta/0 get_search_list/0 get_jq_origin/0 get_prog_origin/0 j0/0 j1/0 jn/2 y0/0 y1/0 yn/2 erf/0 erfc/0 gamma/0 lgamma/0 lgamma_r/0 tgamma/0 fma/3'
 
-const refusal = (name: string): readonly [string, NativeFunction] => [
+const unsupported = (name: string): readonly [string, NativeFunction] => [
   name,
   () => {
     throw notModelled(`the builtin ${name}`)
@@ -131,5 +131,5 @@ export const NATIVE_FUNCTIONS: ReadonlyMap<string, NativeFunction> = new Map([
     DATE_FUNCTIONS,
     REGEX_FUNCTIONS,
   ].flatMap((table) => Object.entries(table)),
-  ...NOT_MODELLED.split(' ').map(refusal),
+  ...NOT_MODELLED.split(' ').map(unsupported),
 ])

@@ -150,7 +150,7 @@ function parseUnary(parser: Parser): Filter {
   }
   // Negation has the precedence of subtraction, so its operand is a product.
   if (accept(parser, '-'))
-    return { kind: 'negative', of: nested(parser, () => parseOperators(parser, PRECEDENCE_LEVELS.length - 1)) }
+    return { kind: 'negative', operand: nested(parser, () => parseOperators(parser, PRECEDENCE_LEVELS.length - 1)) }
   const term = parsePostfix(parser)
   if (!accept(parser, 'as')) return term
   const patterns = parsePatterns(parser)
@@ -205,10 +205,10 @@ function parsePostfix(parser: Parser): Filter {
     const token = peek(parser)
     if (token.kind === 'field') {
       parser.at++
-      term = { kind: 'index', of: term, key: textValue(token.text) }
+      term = { kind: 'index', operand: term, key: textValue(token.text) }
     } else if (isToken(token, '.') && peek(parser, 1).kind === 'text') {
       parser.at++
-      term = { kind: 'index', of: term, key: parseTerm(parser) }
+      term = { kind: 'index', operand: term, key: parseTerm(parser) }
     } else if (isToken(token, '[') || (isToken(token, '.') && isToken(peek(parser, 1), '['))) {
       parser.at += isToken(token, '.') ? 2 : 1
       term = parseBrackets(parser, term)
@@ -220,22 +220,22 @@ function parsePostfix(parser: Parser): Filter {
 }
 
 /** Parses the rest of an index, slice or iteration after `[`: `]`, `2]`, `1:]`, `:2]`. */
-function parseBrackets(parser: Parser, of: Filter): Filter {
-  if (accept(parser, ']')) return { kind: 'iterate', of }
+function parseBrackets(parser: Parser, operand: Filter): Filter {
+  if (accept(parser, ']')) return { kind: 'iterate', operand }
   if (accept(parser, ':')) {
     const to = parsePipe(parser)
     expect(parser, ']')
-    return { kind: 'slice', of, from: NULL, to }
+    return { kind: 'slice', operand, from: NULL, to }
   }
   const key = parsePipe(parser)
   if (!accept(parser, ':')) {
     expect(parser, ']')
-    return { kind: 'index', of, key }
+    return { kind: 'index', operand, key }
   }
-  if (accept(parser, ']')) return { kind: 'slice', of, from: key, to: NULL }
+  if (accept(parser, ']')) return { kind: 'slice', operand, from: key, to: NULL }
   const to = parsePipe(parser)
   expect(parser, ']')
-  return { kind: 'slice', of, from: key, to }
+  return { kind: 'slice', operand, from: key, to }
 }
 
 function parseTerm(parser: Parser): Filter {
@@ -248,7 +248,7 @@ function parseTerm(parser: Parser): Filter {
     case 'format':
       return parseFormat(parser, token.text)
     case 'field':
-      return { kind: 'index', of: IDENTITY, key: textValue(token.text) }
+      return { kind: 'index', operand: IDENTITY, key: textValue(token.text) }
     case 'variable':
       return variableFilter(parser, token)
     case 'name':
@@ -332,7 +332,7 @@ function parseBracketed(parser: Parser, token: Extract<Token, { text: string }>)
       return { kind: 'everything' }
     case '.': {
       const next = peek(parser)
-      return next.kind === 'text' ? { kind: 'index', of: IDENTITY, key: parseTerm(parser) } : IDENTITY
+      return next.kind === 'text' ? { kind: 'index', operand: IDENTITY, key: parseTerm(parser) } : IDENTITY
     }
     case '(': {
       const inner = parsePipe(parser)
@@ -341,9 +341,9 @@ function parseBracketed(parser: Parser, token: Extract<Token, { text: string }>)
     }
     case '[': {
       if (accept(parser, ']')) return { kind: 'list' }
-      const of = parsePipe(parser)
+      const operand = parsePipe(parser)
       expect(parser, ']')
-      return { kind: 'list', of }
+      return { kind: 'list', operand }
     }
     case '{':
       return parseObject(parser)
@@ -373,7 +373,7 @@ function parseEntry(parser: Parser): Entry {
   const key = parseKey(parser)
   if (accept(parser, ':')) return { key, value: parseEntryValue(parser) }
   if (isToken(token, '(')) throw unexpected(peek(parser))
-  return { key, value: { kind: 'index', of: IDENTITY, key } }
+  return { key, value: { kind: 'index', operand: IDENTITY, key } }
 }
 
 /** An object value may contain `|`, but a comma ends it unless it is in parentheses. */

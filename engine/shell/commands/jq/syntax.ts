@@ -7,17 +7,17 @@ export type Filter =
   | { readonly kind: 'value'; readonly value: Json }
   | { readonly kind: 'text'; readonly parts: readonly (string | Filter)[]; readonly format: string }
   | { readonly kind: 'format'; readonly name: string }
-  | { readonly kind: 'index'; readonly of: Filter; readonly key: Filter; readonly isOptional?: true }
+  | { readonly kind: 'index'; readonly operand: Filter; readonly key: Filter; readonly isOptional?: true }
   | {
       readonly kind: 'slice'
-      readonly of: Filter
+      readonly operand: Filter
       readonly from: Filter
       readonly to: Filter
       readonly isOptional?: true
     }
-  | { readonly kind: 'iterate'; readonly of: Filter; readonly isOptional?: true }
-  | { readonly kind: 'negative'; readonly of: Filter }
-  | { readonly kind: 'list'; readonly of?: Filter }
+  | { readonly kind: 'iterate'; readonly operand: Filter; readonly isOptional?: true }
+  | { readonly kind: 'negative'; readonly operand: Filter }
+  | { readonly kind: 'list'; readonly operand?: Filter }
   | { readonly kind: 'object'; readonly entries: readonly Entry[] }
   | { readonly kind: 'pipe' | 'comma' | 'alternative' | 'and' | 'or'; readonly left: Filter; readonly right: Filter }
   | { readonly kind: 'binary'; readonly operator: string; readonly left: Filter; readonly right: Filter }

@@ -170,14 +170,14 @@ function newChain(ruleset: Ruleset, { table, operands: [chain = ''] }: IptablesC
 }
 
 function deleteChains(ruleset: Ruleset, table: FirewallTable, names: readonly string[]): Result {
-  const doomed = new Set(names.filter((chain) => !isBuiltIn(table, chain)))
+  const toDelete = new Set(names.filter((chain) => !isBuiltIn(table, chain)))
   const entries = Object.entries(ruleset[table])
   const used = new Set(
     entries.flatMap(([, rules]) => rules.map(({ target }) => target?.to === 'chain' && target.chain)),
   )
-  const busy = [...doomed].find((chain) => used.has(chain) || ruleset[table][chain]!.length > 0)
+  const busy = [...toDelete].find((chain) => used.has(chain) || ruleset[table][chain]!.length > 0)
   if (busy) return kernelProblem('CHAIN_DEL', 'Device or resource busy', `chain ${busy}`)
-  return { ...ruleset, [table]: Object.fromEntries(entries.filter(([chain]) => !doomed.has(chain))) }
+  return { ...ruleset, [table]: Object.fromEntries(entries.filter(([chain]) => !toDelete.has(chain))) }
 }
 
 export function editRules(ruleset: Ruleset, command: IptablesCommand, known: KnownRules): Result {

@@ -50,7 +50,7 @@ const LONG_OPTIONS: Readonly<Record<string, string>> = {
 }
 
 /** The options that take operands, with the least and the greatest number of them. */
-const OPERANDS: Readonly<Record<string, readonly [least: number, most: number]>> = {
+const OPERANDS: Readonly<Record<string, readonly [min: number, max: number]>> = {
   ...Object.fromEntries([...'ACNt'].map((letter) => [letter, [1, 1]])),
   ...Object.fromEntries([...'FXwW'].map((letter) => [letter, [0, 1]])),
   ...Object.fromEntries([...'LSZ'].map((letter) => [letter, [0, 2]])),
@@ -77,13 +77,13 @@ export function parseCommand(args: readonly string[], defaultTable = 'filter'): 
     const [word = '', ...more] = expandOption(words.shift()!)
     words.unshift(...more)
     const letter = /^-.$/.test(word) ? word[1]! : ''
-    const [least, most] = own(OPERANDS, letter) ?? [0, 0]
+    const [min, max] = own(OPERANDS, letter) ?? [0, 0]
     const values: string[] = []
-    while (values.length < most && /^[^-!]/.test(words[0] ?? '')) values.push(words.shift()!)
-    if (values.length < least) return usageProblem(`option "${word}" requires an argument`)
+    while (values.length < max && /^[^-!]/.test(words[0] ?? '')) values.push(words.shift()!)
+    if (values.length < min) return usageProblem(`option "${word}" requires an argument`)
     if (letter === 't') table = values[0]!
     else if (/[nvx4wWVh#]/.test(letter)) flags.add(letter)
-    else if (most === 0) rule.push(word, ...words.splice(0, valueCountOf(word)))
+    else if (max === 0) rule.push(word, ...words.splice(0, valueCountOf(word)))
     else if (verb !== '')
       return letter === 'Z' ? notModelled(`-Z with -${verb}`) : usageProblem(`Cannot use -${letter} with -${verb}`)
     else [verb, operands] = [letter, values]

@@ -39,7 +39,7 @@ interface Option {
   /** The number of values; one if absent. */
   readonly values?: 0 | 2
   /** The option exists once one of these matches, protocols or targets has been named. */
-  readonly of?: readonly string[]
+  readonly modules?: readonly string[]
   readonly apply: (draft: Draft, value: string, negation: Negation, second: string) => IptablesError | undefined
 }
 
@@ -135,7 +135,7 @@ function setTransport(draft: Draft, fields: Partial<TransportMatch>): undefined 
 }
 
 const portOption = (side: 'source' | 'destination'): Option => ({
-  of: TRANSPORTS,
+  modules: TRANSPORTS,
   apply: (draft, value, negation) => {
     const ports = parseRanges([value], negation)
     return isIptablesError(ports) ? ports : setTransport(draft, { [side]: ports })
@@ -143,7 +143,7 @@ const portOption = (side: 'source' | 'destination'): Option => ({
 })
 
 const multiportOption = (side: 'sports' | 'dports' | 'ports'): Option => ({
-  of: ['multiport'],
+  modules: ['multiport'],
   apply: (draft, value, negation) => {
     if (!TRANSPORTS.includes(draft.rule.protocol ?? ''))
       return usageProblem("multiport needs `-p tcp', `-p udp', `-p udplite', `-p sctp' or `-p dccp'")
@@ -166,7 +166,7 @@ function setFlags(draft: Draft, mask: string, negation: Negation, set: string): 
 }
 
 const stateOption = (match: 'conntrack' | 'state'): Option => ({
-  of: [match],
+  modules: [match],
   apply: (draft, value, negation) => {
     const names = value.toUpperCase().split(',')
     if (names.some((name) => !STATES.includes(name as ConnectionState))) return usageProblem(`Bad ctstate "${value}"`)
@@ -175,7 +175,7 @@ const stateOption = (match: 'conntrack' | 'state'): Option => ({
 })
 
 const addressTypeOption = (side: 'src' | 'dst'): Option => ({
-  of: ['addrtype'],
+  modules: ['addrtype'],
   apply: (draft, value, negation) =>
     addMatch(
       draft,
@@ -196,13 +196,16 @@ function parseMark(text: string): readonly [value: number, mask: number] | undef
 }
 
 /** An option that creates or refines a target. `parse` returns undefined for a bad value. */
-const targetOption = (of: readonly string[], parse: (value: string, draft: Draft) => Target | undefined): Option => ({
-  of,
+const targetOption = (
+  targets: readonly string[],
+  parse: (value: string, draft: Draft) => Target | undefined,
+): Option => ({
+  modules: targets,
   apply: (draft, value) => {
     const target = parse(value, draft)
     return target
       ? setRule(draft, { target })
-      : usageProblem(`${of.find((name) => draft.modules.has(name))}: bad or unsupported value "${value}"`)
+      : usageProblem(`${targets.find((name) => draft.modules.has(name))}: bad or unsupported value "${value}"`)
   },
 })
 
@@ -247,14 +250,14 @@ const OPTIONS: Readonly<Record<string, Option>> = {
   '--ports': multiportOption('ports'),
   '--dport --destination-port': portOption('destination'),
   '--sport --source-port': portOption('source'),
-  '--tcp-flags': { values: 2, of: ['tcp'], apply: setFlags },
+  '--tcp-flags': { values: 2, modules: ['tcp'], apply: setFlags },
   '--syn': {
     values: 0,
-    of: ['tcp'],
+    modules: ['tcp'],
     apply: (draft, _value, negation) => setFlags(draft, 'FIN,SYN,RST,ACK', negation, 'SYN'),
   },
   '--icmp-type': {
-    of: ['icmp'],
+    modules: ['icmp'],
     apply: (draft, value, negation) => {
       const type = own(ICMP_TYPES, value) ?? /^\d{1,3}(\/\d{1,3})?$/.exec(value)?.[0]
       return addMatch(
@@ -263,20 +266,20 @@ const OPTIONS: Readonly<Record<string, Option>> = {
       )
     },
   },
-  '--comment': { of: ['comment'], apply: (draft, comment) => addMatch(draft, { match: 'comment', comment }) },
+  '--comment': { modules: ['comment'], apply: (draft, comment) => addMatch(draft, { match: 'comment', comment }) },
   '--ctstate': stateOption('conntrack'),
   '--state': stateOption('state'),
   '--src-type': addressTypeOption('src'),
   '--dst-type': addressTypeOption('dst'),
   '--length': {
-    of: ['length'],
+    modules: ['length'],
     apply: (draft, value, negation) => {
       const lengths = parseRanges([value], negation)
       return addMatch(draft, isIptablesError(lengths) ? badValue('--length', value) : { match: 'length', ...lengths })
     },
   },
   '--mark': {
-    of: ['mark'],
+    modules: ['mark'],
     apply: (draft, value, negation) => {
       const parsed = parseMark(value)
       return addMatch(
@@ -286,11 +289,11 @@ const OPTIONS: Readonly<Record<string, Option>> = {
     },
   },
   '--mode': {
-    of: ['statistic'],
+    modules: ['statistic'],
     apply: (_draft, mode) => (mode === 'random' ? undefined : notModelled(`--mode ${mode}`)),
   },
   '--probability': {
-    of: ['statistic'],
+    modules: ['statistic'],
     apply: (draft, value) =>
       Number(value) >= 0 && Number(value) <= 1
         ? addMatch(draft, { match: 'statistic', share: Math.round(Number(value) * 2 ** 31) })
@@ -341,7 +344,7 @@ function applyOptions(draft: Draft, args: readonly string[]): IptablesError | un
     const isList = /^--[sd]port$/.test(name) && draft.modules.has('multiport') && args[at + 1]?.includes(',')
     const option = findOption(isList ? `${name}s` : name)
     if (!option && !isInvalidOption('iptables', name)) return notModelled(`the option ${name}`)
-    if (!option || option.of?.every((module) => !draft.modules.has(module)))
+    if (!option || option.modules?.every((module) => !draft.modules.has(module)))
       return usageProblem(`unknown option "${name}"`)
     const count = option.values ?? 1
     if (at + count >= args.length) return usageProblem(`option "${name}" requires an argument`)

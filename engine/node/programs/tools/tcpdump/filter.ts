@@ -109,10 +109,10 @@ function headerFilter(parser: Parser, field: string): Filter {
   const mask = take(parser, /^&$/) ? constant(parser) : 0xff
   const operator = take(parser, /^(==?|!=)$/)
   if (!operator) return fail(parser)
-  const wanted = constant(parser)
+  const expected = constant(parser)
   const fieldOf = ({ flagsOrType }: Packet): number =>
     protocol === 'tcp' ? tcpFlagsOf(flagsOrType) : icmpTypeOf(flagsOrType)[0]
-  return (packet) => packet?.protocol === protocol && ((fieldOf(packet) & mask) === wanted) !== (operator === '!=')
+  return (packet) => packet?.protocol === protocol && ((fieldOf(packet) & mask) === expected) !== (operator === '!=')
 }
 
 function protocolFilter(parser: Parser, name: string): Filter {

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { kubectlError } from '../../../kubectl/errors.ts'
+import { parseScript } from '../../../shell/parse.ts'
+import { toFormat6 } from './migrate.ts'
+
+const migrated = (state: unknown) => (toFormat6({ state }) as { state: unknown }).state
+
+test('every node of a parsed script is migrated, including the bodies of loops and functions', () => {
+  const script = parseScript(
+    'is() { for ((i = 0; i < 2; i++)); do case $i in 0) (echo "$(date)" $((i))) ;; esac; done; }; if [[ a ]]; then for x in a; do is; done; fi',
+  )
+  const old = JSON.stringify(script)
+    .replace(/"kind":"(?!length|slice)([a-z]+)"/g, '"is":"$1"')
+    .replace('"nextCondition"', '"again"')
+  expect(old).toContain('"is":"function"')
+  expect(migrated(JSON.parse(old))).toEqual(script)
+})
+
+test('a waiting kubectl command keeps its cursor and its errors', () => {
+  const error = { refused: true, by: 'kubectl', message: 'timed out', exit: 1 }
+  const place = { path: '/api/v1/pods', name: 'web', seen: '7' }
+  const refusals = [{ refused: true, by: 'several', refusals: [error] }]
+  const waiting = { next: [], condition: 0, place, until: 5, refusals, visited: 1 }
+  expect(
+    migrated({ input: '', isOver: true, running: { argv: [], progress: { waiting }, lookAgainAfter: 200 } }),
+  ).toEqual({
+    input: '',
+    isStdinClosed: true,
+    running: {
+      argv: [],
+      resumeAfter: 200,
+      progress: {
+        waiting: {
+          next: [],
+          condition: 0,
+          cursor: { path: '/api/v1/pods', name: 'web', resourceVersion: '7' },
+          until: 5,
+          errors: [{ isKubectlError: true, origin: 'aggregate', errors: [kubectlError('timed out')] }],
+          visited: 1,
+        },
+      },
+    },
+  })
+})
+
+test("the body of a request is the user's, whatever its keys", () => {
+  const request = { body: { is: 'text', text: 'a', quoted: true } }
+  expect(migrated(request)).toEqual(request)
+})
