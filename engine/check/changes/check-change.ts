@@ -17,8 +17,8 @@ import { plannedChange } from './plan/plan.ts'
 import type { ChangeResult } from './result.ts'
 import type { Transition } from './transition.ts'
 import { type Attempt, attempt } from './watch/attempt.ts'
+import { withNodes } from './watch/prerequisites.ts'
 import { type Revision, rejectedIn } from './watch/revision.ts'
-import { withNodes } from './watch/surroundings.ts'
 
 export interface ChangeOptions {
   readonly before: ApplicationOptions

@@ -9,9 +9,9 @@ import type { World } from '../../cluster/world.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 
 /** The targets available to actions. */
-export interface Scene {
+export interface ActionTargets {
   readonly controllers: readonly string[]
-  readonly cohorts: readonly string[]
+  readonly sharedInformers: readonly string[]
   readonly machines: readonly string[]
   /** Deployments in the namespace `default`. Each has a manifest of the same name in the home directory. */
   readonly deployments: readonly string[]
@@ -20,9 +20,9 @@ export interface Scene {
   readonly inCloud: boolean
 }
 
-export const sceneOf = (world: World, deployments: readonly string[]): Scene => ({
+export const actionTargetsOf = (world: World, deployments: readonly string[]): ActionTargets => ({
   controllers: sortedKeys(world.controllers),
-  cohorts: SHARED_INFORMERS,
+  sharedInformers: SHARED_INFORMERS,
   machines: sortedKeys(world.machines),
   deployments,
   terminal: 'main',
@@ -36,7 +36,7 @@ const MAX_LOST_REQUESTS = 3
 const MAX_WRITES = 6
 
 /** About half of the crashes happen between two writes, interrupting a plan. */
-const crashes = ({ controllers, machines }: Scene): Actions =>
+const crashes = ({ controllers, machines }: ActionTargets): Actions =>
   fc
     .record({
       type: fc.constant('component/crashed' as const),
@@ -49,13 +49,13 @@ const crashes = ({ controllers, machines }: Scene): Actions =>
       ...(writes > 0 && writes <= MAX_WRITES && { afterWrites: writes }),
     }))
 
-const watchFaults = ({ controllers, cohorts }: Scene): Actions =>
+const watchFaults = ({ controllers, sharedInformers }: ActionTargets): Actions =>
   fc.record({
     type: fc.constantFrom('watch/stalled' as const, 'watch/resumed' as const, 'watch/dropped' as const),
-    client: fc.constantFrom(...controllers, ...cohorts),
+    client: fc.constantFrom(...controllers, ...sharedInformers),
   })
 
-const lostRequests = ({ controllers, machines }: Scene): Actions =>
+const lostRequests = ({ controllers, machines }: ActionTargets): Actions =>
   fc
     .record({
       client: fc.constantFrom(...controllers, 'kube-scheduler', ...machines),
@@ -69,13 +69,13 @@ const lostRequests = ({ controllers, machines }: Scene): Actions =>
       ...(answer && { responseOnly: true }),
     }))
 
-const powerFaults = ({ machines }: Scene): Actions =>
+const powerFaults = ({ machines }: ActionTargets): Actions =>
   fc.record({
     type: fc.constantFrom('machine/crashed' as const, 'machine/booted' as const),
     machine: fc.constantFrom(...machines),
   })
 
-const partitions = ({ machines }: Scene): Actions =>
+const partitions = ({ machines }: ActionTargets): Actions =>
   fc
     .tuple(
       fc.constantFrom('link/cut' as const, 'link/healed' as const),
@@ -86,7 +86,7 @@ const partitions = ({ machines }: Scene): Actions =>
 const MAX_LOAD_BALANCER_DELAY = 180_000
 
 /** Cloud provider faults. Instances are never deleted, because the cluster could not recover. */
-export const cloudFaults = ({ machines }: Scene): Actions =>
+export const cloudFaults = ({ machines }: ActionTargets): Actions =>
   fc
     .oneof(
       fc.record({ do: fc.constantFrom('stop' as const, 'start' as const), machine: fc.constantFrom(...machines) }),
@@ -103,7 +103,7 @@ const makeLoadBalancer = (service: string): string =>
   `kubectl patch service ${service} -p '{"spec":{"type":"LoadBalancer"}}'`
 
 /** kubectl commands. Long-running ones run in the background. */
-function commandLines({ deployments, machines, inCloud }: Scene): fc.Arbitrary<string> {
+function commandLines({ deployments, machines, inCloud }: ActionTargets): fc.Arbitrary<string> {
   const deployment = fc.constantFrom(...deployments)
   const machine = fc.constantFrom(...machines)
   const onDeployment = (line: (name: string) => string) => deployment.map(line)
@@ -140,17 +140,17 @@ function commandLines({ deployments, machines, inCloud }: Scene): fc.Arbitrary<s
   )
 }
 
-const userCommands = (scene: Scene): Actions =>
-  commandLines(scene).map((line) => ({ type: 'line/entered', terminal: scene.terminal, line }))
+const userCommands = (targets: ActionTargets): Actions =>
+  commandLines(targets).map((line) => ({ type: 'line/entered', terminal: targets.terminal, line }))
 
-export const faultsFor = (scene: Scene): Actions =>
+export const faultsFor = (targets: ActionTargets): Actions =>
   fc.oneof(
-    { weight: 3, arbitrary: crashes(scene) },
-    { weight: 3, arbitrary: lostRequests(scene) },
-    { weight: 3, arbitrary: watchFaults(scene) },
-    ...(scene.machines.length > 0 ? [{ weight: 3, arbitrary: powerFaults(scene) }] : []),
-    ...(scene.inCloud ? [{ weight: 3, arbitrary: cloudFaults(scene) }] : []),
-    ...(scene.machines.length > 1 ? [{ weight: 1, arbitrary: partitions(scene) }] : []),
+    { weight: 3, arbitrary: crashes(targets) },
+    { weight: 3, arbitrary: lostRequests(targets) },
+    { weight: 3, arbitrary: watchFaults(targets) },
+    ...(targets.machines.length > 0 ? [{ weight: 3, arbitrary: powerFaults(targets) }] : []),
+    ...(targets.inCloud ? [{ weight: 3, arbitrary: cloudFaults(targets) }] : []),
+    ...(targets.machines.length > 1 ? [{ weight: 1, arbitrary: partitions(targets) }] : []),
   )
 
 /** A crash after one of the first writes is the most likely to interrupt a reconcile. */
@@ -177,16 +177,16 @@ export function faultsOfComponent(clients: readonly string[], watcher: string): 
   )
 }
 
-/** Faults, and commands on the Deployments of the scene. */
-export const actionsFor = (scene: Scene): Actions =>
-  fc.oneof({ weight: 6, arbitrary: userCommands(scene) }, { weight: 13, arbitrary: faultsFor(scene) })
+/** Faults, and commands on the Deployments of the targets. */
+export const actionsFor = (targets: ActionTargets): Actions =>
+  fc.oneof({ weight: 6, arbitrary: userCommands(targets) }, { weight: 13, arbitrary: faultsFor(targets) })
 
 /** It retries, because the API server may need time to come back. */
 const uncordonAll = (machines: readonly string[]): string =>
   machines.length === 0 ? 'true' : `until kubectl uncordon ${machines.join(' ')}; do sleep 10; done`
 
 /** Starts the recovery phase: heals all faults, ends the terminal's jobs and uncordons the nodes. */
-export const healAllFaults = ({ machines, terminal }: Scene): readonly Fact[] => [
+export const healAllFaults = ({ machines, terminal }: ActionTargets): readonly Fact[] => [
   { type: 'faults/healed' },
   { type: 'key/pressed', terminal, press: 'interrupt' },
   { type: 'line/entered', terminal, line: `kill $(jobs -p) 2>/dev/null; ${uncordonAll(machines)}` },

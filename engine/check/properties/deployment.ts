@@ -11,13 +11,14 @@ import { exceedsReplicas, observesFutureGeneration } from './workload-status.ts'
 const isPaused = ({ spec }: Deployment): boolean => spec.paused === true
 
 function incompleteRolloutReason({ metadata, spec, status }: Deployment): string | undefined {
-  const wanted = spec.replicas ?? 1
+  const desired = spec.replicas ?? 1
   if ((status?.observedGeneration ?? 0) < (metadata.generation ?? 1))
     return 'its controller has not observed the latest generation'
-  if ((status?.updatedReplicas ?? 0) !== wanted) return `${status?.updatedReplicas ?? 0} of ${wanted} Pods are updated`
-  if ((status?.replicas ?? 0) !== wanted) return `${status?.replicas} Pods exist and ${wanted} are desired`
-  if ((status?.availableReplicas ?? 0) !== wanted)
-    return `${status?.availableReplicas ?? 0} of ${wanted} Pods are available`
+  if ((status?.updatedReplicas ?? 0) !== desired)
+    return `${status?.updatedReplicas ?? 0} of ${desired} Pods are updated`
+  if ((status?.replicas ?? 0) !== desired) return `${status?.replicas} Pods exist and ${desired} are desired`
+  if ((status?.availableReplicas ?? 0) !== desired)
+    return `${status?.availableReplicas ?? 0} of ${desired} Pods are available`
   return undefined
 }
 

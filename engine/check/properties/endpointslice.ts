@@ -30,12 +30,12 @@ function expectedAddresses(world: World, service: Service): readonly string[] {
 function findViolations(world: World, service: Service): readonly Violation[] {
   const key = `${service.metadata.namespace}/${service.metadata.name}`
   const slices = objectsByIndex(storeOf(world), 'endpointslices.discovery.k8s.io', 'service', key)
-  const [has, wants] = [readyAddresses(slices), expectedAddresses(world, service)].map((list) =>
+  const [listed, expected] = [readyAddresses(slices), expectedAddresses(world, service)].map((list) =>
     [...new Set(list)].sort().join(', '),
   )
-  return has === wants
+  return listed === expected
     ? []
-    : [{ object: `Service ${key}`, message: `its EndpointSlices list [${has}], its ready Pods are [${wants}]` }]
+    : [{ object: `Service ${key}`, message: `its EndpointSlices list [${listed}], its ready Pods are [${expected}]` }]
 }
 
 export const endpointSliceProperties: readonly Property[] = [

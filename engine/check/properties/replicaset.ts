@@ -14,11 +14,11 @@ const podsOf = (world: World, replicaSet: ReplicaSet): readonly Pod[] =>
   objectsByIndex(storeOf(world), 'pods', 'owner', replicaSet.metadata.uid)
 
 function findViolations(world: World, replicaSet: ReplicaSet): readonly Violation[] {
-  const wanted = replicaSet.spec.replicas ?? 1
+  const desired = replicaSet.spec.replicas ?? 1
   const count = podsOf(world, replicaSet).filter(isPodActive).length
   const object = `ReplicaSet ${replicaSet.metadata.namespace}/${replicaSet.metadata.name}`
-  if (count < wanted && isPodQuotaExhausted(world, replicaSet.metadata.namespace)) return []
-  return count === wanted ? [] : [{ object, message: `it wants ${wanted} Pods and has ${count}` }]
+  if (count < desired && isPodQuotaExhausted(world, replicaSet.metadata.namespace)) return []
+  return count === desired ? [] : [{ object, message: `it wants ${desired} Pods and has ${count}` }]
 }
 
 /** The highest replica count in the retained history, because a plan may date from before a scale-down. */

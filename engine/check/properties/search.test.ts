@@ -11,7 +11,7 @@ import { act, run, settle } from '../../cluster/run.ts'
 import type { World } from '../../cluster/world.ts'
 import { descriptionOfProperty, indexProperties } from '../../search/property.ts'
 import { minutes, seconds } from '../../std/time.ts'
-import { actionsFor, healAllFaults, sceneOf } from './arbitraries.ts'
+import { actionsFor, actionTargetsOf, healAllFaults } from './arbitraries.ts'
 import { PROPERTIES } from './cluster.ts'
 import { formatCounterexample, reported, runPlan, search } from './search.ts'
 import '../../parts/index.ts'
@@ -65,12 +65,12 @@ const properties = PROPERTIES.filter((property) => descriptionOfProperty(propert
 const RUNS = 60
 
 function searchFrom(world: World) {
-  const scene = sceneOf(world, ['web'])
+  const targets = actionTargetsOf(world, ['web'])
   return search({
     begin: (seed) => ({ ...world, seed }),
     properties,
-    actions: actionsFor(scene),
-    recovery: healAllFaults(scene),
+    actions: actionsFor(targets),
+    recovery: healAllFaults(targets),
     runs: RUNS,
     seed: 7,
   })
@@ -88,7 +88,7 @@ test('a controller that ignores its own writes is caught, and the counterexample
     indexProperties(properties),
     { ...world, seed: found!.seed },
     found!.plan,
-    healAllFaults(sceneOf(world, ['web'])),
+    healAllFaults(actionTargetsOf(world, ['web'])),
   )
   expect(replayed.violations.map(reported)).toEqual(found!.broken)
 })

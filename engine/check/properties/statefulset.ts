@@ -13,16 +13,16 @@ import { forEach } from './violations.ts'
 /** An unready Pod blocks the creation of later ones, so the check applies only when all Pods are available. */
 function findViolations(world: World, set: StatefulSet): readonly Violation[] {
   const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid)
-  const wanted = set.spec.replicas ?? 1
+  const desired = set.spec.replicas ?? 1
   const hasDesiredOrdinal = (pod: Pod): boolean => isOrdinalInRange(set, ordinalOf(set, pod) ?? -1)
   if (
-    (pods.length === wanted && pods.every(hasDesiredOrdinal)) ||
+    (pods.length === desired && pods.every(hasDesiredOrdinal)) ||
     !pods.every((pod) => isAvailablePod(set, pod, world.now))
   )
     return []
   const names = pods.map(({ metadata }) => metadata.name).join(', ') || 'none'
   const object = `StatefulSet ${set.metadata.namespace}/${set.metadata.name}`
-  return [{ object, message: `${wanted} replicas are desired and no Pod is unavailable, but its Pods are: ${names}` }]
+  return [{ object, message: `${desired} replicas are desired and no Pod is unavailable, but its Pods are: ${names}` }]
 }
 
 function unavailable(set: StatefulSet, world: World): string | undefined {

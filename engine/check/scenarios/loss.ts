@@ -78,9 +78,9 @@ const simulations = weakCache<Baseline, Map<string, Monitor>>()
 
 function lose(baseline: Baseline, domain: Domain, onProgress: Progress): readonly Observation[] {
   onProgress(`${domain.type}-loss ${domain.name}`)
-  const known = simulations.get(baseline) ?? new Map<string, Monitor>()
-  const monitor = known.get(domain.nodes.join()) ?? simulate(baseline, domain)
-  simulations.set(baseline, known.set(domain.nodes.join(), monitor))
+  const cached = simulations.get(baseline) ?? new Map<string, Monitor>()
+  const monitor = cached.get(domain.nodes.join()) ?? simulate(baseline, domain)
+  simulations.set(baseline, cached.set(domain.nodes.join(), monitor))
   const trigger =
     domain.type === 'node' ? `${domain.name} fails` : `zone ${domain.name} fails (${domain.nodes.join(', ')})`
   return monitor.tracks.map((track) => judge({ baseline, monitor, trigger }, track, domain))

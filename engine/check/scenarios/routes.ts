@@ -71,8 +71,8 @@ export const serviceTitle = ({ service: { metadata } }: Route): string =>
 const ANY_NODE = { name: '', address: '' }
 
 /** The backends of a route according to the EndpointSlices that kube-proxy has seen. */
-export function backendsOf(seen: Store, { service, port }: Route): readonly Backend[] {
-  const slices = slicesOf(proxyViewOf(seen).endpointSlices, service)
+export function backendsOf(proxyCache: Store, { service, port }: Route): readonly Backend[] {
+  const slices = slicesOf(proxyViewOf(proxyCache).endpointSlices, service)
   const listed = slices.flatMap(({ endpoints }) => endpoints ?? [])
   return usableEndpoints(endpointsOf(slices, port, ANY_NODE.name), port, ANY_NODE).cluster.map((endpoint) => {
     const { targetRef, nodeName = '' } = listed.findLast(({ addresses }) => addresses[0] === endpoint.address)!

@@ -81,24 +81,24 @@ function resultOf(
   return { scenario, workloads: outcomes, availability: [...byWorkload.values()].flatMap(worstSeries) }
 }
 
-interface Sighting extends Problem {
+interface Occurrence extends Problem {
   readonly scenario: ScenarioName
   readonly workload: Workload
 }
 
-/** One finding for all sightings of a root cause in a workload. The first of the most severe ones supplies the timeline. */
-function findingOf(sightings: readonly Sighting[]): Finding {
-  const shown = sightings.find(({ cause }) => cause.severity === 'error') ?? sightings[0]!
-  const { scenario, workload, timeline, cause } = shown
+/** One finding for all occurrences of a root cause in a workload. The first of the most severe ones supplies the timeline. */
+function findingOf(occurrences: readonly Occurrence[]): Finding {
+  const worst = occurrences.find(({ cause }) => cause.severity === 'error') ?? occurrences[0]!
+  const { scenario, workload, timeline, cause } = worst
   const { severity, place, message, fix, notes = [] } = cause
-  const others = [...new Set(sightings.map((one) => one.scenario))].filter((name) => name !== scenario)
+  const others = [...new Set(occurrences.map((one) => one.scenario))].filter((name) => name !== scenario)
   const because = [...timeline, ...notes, ...(others.length > 0 ? [`Also found by: ${others.join(', ')}.`] : [])]
   const predictedBy = lintsPredicting(cause)
   const finding = { severity, rule: `scenario/${scenario}`, place, object: workload.title, message, because, fix }
   return predictedBy.length > 0 ? { ...finding, predictedBy } : finding
 }
 
-const sightingsIn = (scenario: ScenarioName, run: ScenarioRun): readonly Sighting[] =>
+const occurrencesIn = (scenario: ScenarioName, run: ScenarioRun): readonly Occurrence[] =>
   'skipped' in run
     ? []
     : run.flatMap(({ workload, problems }) => problems.map((one) => ({ ...one, scenario, workload })))
@@ -123,17 +123,17 @@ function runOwn(deployed: Deployed, names: readonly OwnScenario[], onProgress: P
     scenario,
     run: baseline.subjects.length === 0 ? { skipped } : SCENARIOS[scenario](baseline, onProgress),
   }))
-  const sightings = [
+  const occurrences = [
     ...excluded.flatMap(({ workload, cause }) => (cause ? { scenario: names[0]!, workload, cause, timeline: [] } : [])),
-    ...runs.flatMap(({ scenario, run }) => sightingsIn(scenario, run)),
+    ...runs.flatMap(({ scenario, run }) => occurrencesIn(scenario, run)),
   ]
-  const byWorkload = groupBy(sightings, ({ workload }) => workload.title)
+  const byWorkload = groupBy(occurrences, ({ workload }) => workload.title)
   return {
     results: runs.map(({ scenario, run }) => resultOf(scenario, run, workloads, excluded)),
     findings: workloads.flatMap(({ title }) =>
       [...groupBy(byWorkload.get(title) ?? [], ({ cause }) => cause.id).values()].map(findingOf),
     ),
-    confirmedLints: sightings.flatMap(({ workload, cause }) => lintsConfirmedBy(workload, cause)),
+    confirmedLints: occurrences.flatMap(({ workload, cause }) => lintsConfirmedBy(workload, cause)),
     assumptions: names.includes('re-apply') ? autoscalerAssumptions(baseline) : [],
   }
 }

@@ -23,11 +23,16 @@ const namesOf = ({ server }: World, resource: string): readonly string[] =>
     namespace ? `${namespace}/${name}` : name,
   )
 
-function toName(wanted: string, namesIn: (world: World) => readonly string[], message: string, fix: string): Reference {
+function toName(
+  expected: string,
+  namesIn: (world: World) => readonly string[],
+  message: string,
+  fix: string,
+): Reference {
   return {
     isRequired: true,
-    matches: ({ world }) => namesIn(world).includes(wanted),
-    describe: ({ world }) => ({ message, fix: didYouMean(wanted, namesIn(world)) ?? fix }),
+    matches: ({ world }) => namesIn(world).includes(expected),
+    describe: ({ world }) => ({ message, fix: didYouMean(expected, namesIn(world)) ?? fix }),
   }
 }
 
@@ -74,7 +79,7 @@ function customResourcesIn(world: World): readonly string[] {
 }
 
 function toCustomResource(access: Access): Reference {
-  const [wanted, any] = [resourceText(access), `*.${access.group}`]
+  const [expected, any] = [resourceText(access), `*.${access.group}`]
   const knownIn = (world: World): readonly string[] => {
     const names = customResourcesIn(world)
     const defined = namesOf(world, CRD_RESOURCE).some((name) => name.endsWith(`.${access.group}`))
@@ -83,13 +88,13 @@ function toCustomResource(access: Access): Reference {
         ? names.some((name) => name.endsWith(`.${access.group}`))
         : names.includes(any) && !defined
     )
-      ? [wanted]
+      ? [expected]
       : names
   }
   return toName(
-    wanted,
+    expected,
     knownIn,
-    `no CustomResourceDefinition and no role names the resource "${wanted}"`,
+    `no CustomResourceDefinition and no role names the resource "${expected}"`,
     'Add its CustomResourceDefinition to the manifests.',
   )
 }

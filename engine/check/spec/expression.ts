@@ -73,7 +73,7 @@ const AUTHORIZATION_INPUTS = [ROLES, ROLE_BINDINGS, CLUSTER_ROLES, CLUSTER_ROLE_
 /** The parts of the store that the value of an expression depends on. */
 function inputsOf(root: Node, kinds: readonly ServedKind[]): (snapshot: Snapshot) => readonly unknown[] {
   const names = allNodes(root).flatMap((node) => ('name' in node && node.kind !== 'field' ? [node.name] : []))
-  const uses = (...wanted: readonly string[]) => names.some((name) => wanted.includes(name))
+  const uses = (...candidates: readonly string[]) => names.some((name) => candidates.includes(name))
   if (uses('runningPods')) return ({ world }) => [world.server.store, world.machines, world.faults]
   if (uses('events', 'objects')) return ({ world }) => [world.server.store]
   // The Node authorizer reads Pods and what they refer to.
@@ -89,8 +89,8 @@ function cachedEvaluator(root: Node, library: Library, kinds: readonly ServedKin
   let cached: Cached | undefined
   return (snapshot) => {
     const inputs = readInputs(snapshot)
-    const isCurrent = (known: Cached) =>
-      isSameList(known.inputs, inputs) && known.traffic.every(([probe, result]) => probe(snapshot.world) === result)
+    const isCurrent = (entry: Cached) =>
+      isSameList(entry.inputs, inputs) && entry.traffic.every(([probe, result]) => probe(snapshot.world) === result)
     if (!cached || !isCurrent(cached)) cached = { inputs, ...evaluateNow(root, library, snapshot) }
     return cached.evaluation
   }

@@ -35,8 +35,8 @@ const values = weakCache<KubeObject, Value>()
 const originals = weakCache<object, KubeObject>()
 
 function celValueOf(object: KubeObject): Value {
-  const known = values.get(object)
-  if (known !== undefined) return known
+  const cached = values.get(object)
+  if (cached !== undefined) return cached
   const value = valueOfJson(object)
   values.set(object, value)
   originals.set(value as object, object)

@@ -178,16 +178,16 @@ function guardsOf({ name, names, steps: [body] }: Comprehension): readonly Call[
 }
 
 function toGuard({ range, names }: Comprehension, { args: [field, literal] }: Call, evaluate: Evaluate): Reference {
-  const wanted = stringLiteral(literal)!
+  const expected = stringLiteral(literal)!
   const valuesIn = (snapshot: Snapshot): readonly string[] =>
     itemsOf(evaluate(range, snapshot))
       .map((item) => evaluate(field!, snapshot, { [names[0]!]: item }))
       .filter((value) => typeof value === 'string')
   return {
-    matches: (snapshot) => valuesIn(snapshot).includes(wanted),
+    matches: (snapshot) => valuesIn(snapshot).includes(expected),
     describe: (snapshot) => ({
-      message: `${sourceOf(field!)} was never "${wanted}" for any of ${sourceOf(range)}`,
-      fix: didYouMean(wanted, valuesIn(snapshot)) ?? 'Compare it with a value that occurs in the manifests.',
+      message: `${sourceOf(field!)} was never "${expected}" for any of ${sourceOf(range)}`,
+      fix: didYouMean(expected, valuesIn(snapshot)) ?? 'Compare it with a value that occurs in the manifests.',
     }),
   }
 }

@@ -157,10 +157,11 @@ function deployer(check: CheckFile, inputs: LoadedInputs, options: CheckOptions)
   }
   // Without a step that needs them, the Secrets of releases would only make the link to a counterexample longer.
   const stored = commandsOf(check).some(({ run }) => /\bhelm\b/.test(run)) ? releases : []
-  const known = new Map<number, WithReleases>()
+  const deployments = new Map<number, WithReleases>()
   return (seed) => {
-    if (!known.has(seed)) known.set(seed, withStoredReleases(deploy(inputs.manifests, { ...shared, seed }), stored))
-    return known.get(seed)!
+    if (!deployments.has(seed))
+      deployments.set(seed, withStoredReleases(deploy(inputs.manifests, { ...shared, seed }), stored))
+    return deployments.get(seed)!
   }
 }
 

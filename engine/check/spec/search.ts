@@ -140,15 +140,15 @@ interface RunSummary {
   readonly injected: readonly FaultKind[]
 }
 
-function summaryOf(check: CheckFile, run: CheckRun, shown: SearchResult): RunSummary {
+function summaryOf(check: CheckFile, run: CheckRun, observed: SearchResult): RunSummary {
   const references = referencesOf(check)
   return {
     hasFailed: failureKey(run) !== undefined && !lacksTarget(run),
-    isIncomplete: shown.incomplete !== undefined,
-    reached: [...shown.reached].map((expectation) => check.expect.indexOf(expectation)),
-    unmodelled: [...shown.unmodelled].map(([expectation, problem]) => [check.expect.indexOf(expectation), problem]),
-    unmatched: [...shown.unmatched].map((reference) => references.indexOf(reference)),
-    injected: [...shown.injected],
+    isIncomplete: observed.incomplete !== undefined,
+    reached: [...observed.reached].map((expectation) => check.expect.indexOf(expectation)),
+    unmodelled: [...observed.unmodelled].map(([expectation, problem]) => [check.expect.indexOf(expectation), problem]),
+    unmatched: [...observed.unmatched].map((reference) => references.indexOf(reference)),
+    injected: [...observed.injected],
   }
 }
 
@@ -164,24 +164,24 @@ function addSummary(check: CheckFile, result: SearchResult, summary: RunSummary)
 /** A run that the report describes is repeated here if another thread or shard did it. */
 function searchWithFaults(task: SearchTask, result: SearchResult, plans: Plans): SearchResult {
   const { check, executor = IN_ORDER, id = BATCH_IDS.firstSearch, timeShares = 1, stopAfter = task.runs } = task
-  let latest: { readonly index: number; readonly run: CheckRun; readonly shown: SearchResult } | undefined
+  let latest: { readonly index: number; readonly run: CheckRun; readonly observed: SearchResult } | undefined
   const runAt = (index: number) => {
     if (latest?.index === index) return latest
-    const shown = { ...emptyResult(check), unmatched: new Set(result.unmatched) }
-    latest = { index, run: observeRun(task, shown, plans.at(index)!), shown }
+    const observed = { ...emptyResult(check), unmatched: new Set(result.unmatched) }
+    latest = { index, run: observeRun(task, observed, plans.at(index)!), observed }
     return latest
   }
   const summaries = executor.results({
     id,
     timeShares,
     count: Math.max(0, Math.min(plans.count, stopAfter - result.runs)),
-    compute: (index) => summaryOf(check, runAt(index).run, runAt(index).shown),
+    compute: (index) => summaryOf(check, runAt(index).run, runAt(index).observed),
     isLast: ({ hasFailed }) => hasFailed,
   })
   for (const [index, summary] of summaries) {
     addSummary(check, result, summary)
     countRun(task, result)
-    if (summary.isIncomplete) result.incomplete ??= runAt(index).shown.incomplete!
+    if (summary.isIncomplete) result.incomplete ??= runAt(index).observed.incomplete!
     if (summary.hasFailed) return shrunk(task, result, plans.at(index)!, runAt(index).run)
   }
   return result

@@ -67,16 +67,18 @@ function selects(service: KubeObject, pod: KubeObject): boolean {
 }
 
 /** Whether an object has the same top-level owner as a subject or as a Pod behind a subject, or is the node of such a Pod. */
-function relatedTo(subjects: readonly KubeObject[], known: readonly KubeObject[]): (object: KubeObject) => boolean {
-  const byUid = new Map(known.map((object) => [object.metadata.uid, object]))
+function relatedTo(subjects: readonly KubeObject[], objects: readonly KubeObject[]): (object: KubeObject) => boolean {
+  const byUid = new Map(objects.map((object) => [object.metadata.uid, object]))
   const rootOf = (object: KubeObject, depth = 0): string => {
     const owner = object.metadata.ownerReferences?.[0]?.uid
     const parent = depth < MAX_OWNER_DEPTH ? byUid.get(owner ?? '') : undefined
     return parent ? rootOf(parent, depth + 1) : (owner ?? object.metadata.uid)
   }
-  const backends = known.filter((pod) => subjects.some((subject) => selects(subject, pod)))
+  const backends = objects.filter((pod) => subjects.some((subject) => selects(subject, pod)))
   const roots = new Set([...subjects, ...backends].map((object) => rootOf(object)))
-  const nodes = known.flatMap((pod) => (pod.kind === 'Pod' && roots.has(rootOf(pod)) ? (pod as Pod).spec.nodeName : []))
+  const nodes = objects.flatMap((pod) =>
+    pod.kind === 'Pod' && roots.has(rootOf(pod)) ? (pod as Pod).spec.nodeName : [],
+  )
   return (object) => roots.has(rootOf(object)) || (object.kind === 'Node' && nodes.includes(object.metadata.name))
 }
 

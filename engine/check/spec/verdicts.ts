@@ -16,7 +16,7 @@ export type Verdicts = Pick<CheckResult, 'expectations' | 'findings' | 'countere
 /** Makes a finding about the Check. */
 export type Reporter = (rule: string, problem: Problem) => Finding
 
-export interface Judging {
+export interface VerdictContext {
   readonly check: CheckFile
   readonly initial: InitialState
   readonly result: SearchResult
@@ -43,7 +43,7 @@ const withReproduction = (problem: Problem, { seed, run }: FailedRun): Problem =
 })
 
 function unmatchedReference(
-  { result, initial }: Judging,
+  { result, initial }: VerdictContext,
   expectation: Expectation,
   onlyRequired = false,
 ): Problem | undefined {
@@ -51,7 +51,11 @@ function unmatchedReference(
   return references.find((one) => result.unmatched.has(one) && (one.isRequired || !onlyRequired))?.describe(initial)
 }
 
-function verdictsAfterFailure({ check }: Judging, { run }: FailedRun, stopped: string): readonly ExpectationResult[] {
+function verdictsAfterFailure(
+  { check }: VerdictContext,
+  { run }: FailedRun,
+  stopped: string,
+): readonly ExpectationResult[] {
   const violation = trustedViolation(run)
   return check.expect.map((expectation) =>
     expectation === violation?.monitor.expectation
@@ -61,27 +65,27 @@ function verdictsAfterFailure({ check }: Judging, { run }: FailedRun, stopped: s
 }
 
 /** A violation after a failed step is usually its consequence, so it gets no finding of its own. */
-function judgeFailedStep(judging: Judging, failure: FailedRun, error: Problem): Verdicts {
+function judgeFailedStep(context: VerdictContext, failure: FailedRun, error: Problem): Verdicts {
   const violation = trustedViolation(failure.run)
   const after = violation
     ? [`In the same run, \`${violation.monitor.expectation.text}\` is broken: ${violation.problem.message}`]
     : []
   const problem = withReproduction({ ...error, details: [...(error.details ?? []), ...after] }, failure)
   return {
-    expectations: verdictsAfterFailure(judging, failure, 'a step failed'),
-    findings: [judging.report('check/step-failed', problem)],
+    expectations: verdictsAfterFailure(context, failure, 'a step failed'),
+    findings: [context.report('check/step-failed', problem)],
     shared: sharedOf(failure.run),
   }
 }
 
-function judgeViolation(judging: Judging, failure: FailedRun): Verdicts {
-  const expectations = verdictsAfterFailure(judging, failure, 'the search stopped at another violation')
-  if (judging.isVerdictsOnly) return { expectations, findings: [] }
+function judgeViolation(context: VerdictContext, failure: FailedRun): Verdicts {
+  const expectations = verdictsAfterFailure(context, failure, 'the search stopped at another violation')
+  if (context.isVerdictsOnly) return { expectations, findings: [] }
   const ineffective = failure.run.problems.find(({ kind }) => kind === 'unfinished' || kind === 'no match')
   const reproduced = reproduce(failure)
   const { counterexample, shared, violation } = reproduced
   const { expectation } = violation.monitor
-  const unmatched = unmatchedReference(judging, expectation)
+  const unmatched = unmatchedReference(context, expectation)
   const isCrash = allStepsOf(failure.run).some((step) => 'fault' in step && step.fault === 'ContainerCrash')
   const isConnection = violation.problem.reason === 'not-listening'
   const suggestion = isSuggestion(unmatched?.fix) ? unmatched?.fix : undefined
@@ -94,13 +98,13 @@ function judgeViolation(judging: Judging, failure: FailedRun): Verdicts {
   const message = `${titleOf(expectation)} is broken: ${expectation.text}`
   return {
     expectations,
-    findings: [judging.report('check/broken', { message, details, path: expectation.path, ...(fix && { fix }) })],
+    findings: [context.report('check/broken', { message, details, path: expectation.path, ...(fix && { fix }) })],
     counterexample,
     shared,
   }
 }
 
-function neverReached({ result: { runs } }: Judging, { is }: Expectation): Problem {
+function neverReached({ result: { runs } }: VerdictContext, { is }: Expectation): Problem {
   const inRuns = `in ${runs} ${runs === 1 ? 'run' : 'runs'}`
   if (is !== 'when' && is !== 'sometimes') return { message: `it was never evaluated ${inRuns}` }
   return {
@@ -110,7 +114,7 @@ function neverReached({ result: { runs } }: Judging, { is }: Expectation): Probl
 }
 
 /** A kind of fault that the Check asks for and that no run injected. */
-function missingFaults({ check: { faults }, result, initial }: Judging): Problem | undefined {
+function missingFaults({ check: { faults }, result, initial }: VerdictContext): Problem | undefined {
   if (!faults) return undefined
   const missing = faults.kinds.filter((kind) => !result.injected.has(kind))
   const possible = missing.filter((kind) => targetsOf(initial.world, kind).length > 0)
@@ -126,32 +130,32 @@ function missingFaults({ check: { faults }, result, initial }: Judging): Problem
   return kind && { path, message: `no run injected ${kind}, because there was no ${targetTypeOf(kind)} for it`, fix }
 }
 
-function inconclusive({ report }: Judging, prefix: string, problem: Problem): Finding {
+function inconclusive({ report }: VerdictContext, prefix: string, problem: Problem): Finding {
   const finding = report('check/inconclusive', { ...problem, message: `${prefix}${problem.message}` })
   return { ...finding, severity: 'warning', isInconclusive: true }
 }
 
-function judgeWithoutFailure(judging: Judging): Verdicts {
-  const { check, result } = judging
+function judgeWithoutFailure(context: VerdictContext): Verdicts {
+  const { check, result } = context
   const incomplete = result.incomplete && withReproduction(result.incomplete.problem, result.incomplete)
-  const general = [incomplete ?? [], missingFaults(judging) ?? []].flat()
-  const findings = general.map((problem) => inconclusive(judging, '', problem))
+  const general = [incomplete ?? [], missingFaults(context) ?? []].flat()
+  const findings = general.map((problem) => inconclusive(context, '', problem))
   const expectations = check.expect.map((expectation) => {
     const unmodelled = result.unmodelled.get(expectation)
-    const mistake = unmatchedReference(judging, expectation, true)
+    const mistake = unmatchedReference(context, expectation, true)
     if (mistake) {
       const message = `${titleOf(expectation)} is invalid: ${mistake.message}`
-      findings.push(judging.report('invalid-check', { ...mistake, message, path: expectation.path }))
+      findings.push(context.report('invalid-check', { ...mistake, message, path: expectation.path }))
       return verdictOf(expectation, 'not reached', mistake.message)
     }
     const isUnreached = !result.reached.has(expectation) && general.length === 0
     const own =
       unmodelled ??
-      unmatchedReference(judging, expectation) ??
-      (isUnreached ? neverReached(judging, expectation) : undefined)
+      unmatchedReference(context, expectation) ??
+      (isUnreached ? neverReached(context, expectation) : undefined)
     if (!own) return verdictOf(expectation, general[0] ? 'undecided' : 'held', general[0]?.message)
     findings.push(
-      inconclusive(judging, `${titleOf(expectation)} ${unmodelled ? 'cannot be decided' : 'was not tested'}: `, {
+      inconclusive(context, `${titleOf(expectation)} ${unmodelled ? 'cannot be decided' : 'was not tested'}: `, {
         ...own,
         path: expectation.path,
       }),
@@ -161,9 +165,9 @@ function judgeWithoutFailure(judging: Judging): Verdicts {
   return { expectations, findings }
 }
 
-export function judgeSearch(judging: Judging): Verdicts {
-  const { failure } = judging.result
-  if (!failure) return judgeWithoutFailure(judging)
+export function judgeSearch(context: VerdictContext): Verdicts {
+  const { failure } = context.result
+  if (!failure) return judgeWithoutFailure(context)
   const error = stepError(failure.run)
-  return error ? judgeFailedStep(judging, failure, error) : judgeViolation(judging, failure)
+  return error ? judgeFailedStep(context, failure, error) : judgeViolation(context, failure)
 }

@@ -112,7 +112,7 @@ function comparable(entries: readonly Entry[], { mask, written }: Comparison): R
 
 const MAX_VALUE_LENGTH = 80
 
-function shown(value: unknown): string {
+function valueText(value: unknown): string {
   const text = JSON.stringify(value) ?? 'not set'
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text
 }
@@ -122,7 +122,7 @@ function fieldDifferences(actual: unknown, expected: unknown, path: string): rea
   if (Array.isArray(actual) && Array.isArray(expected) && actual.length === expected.length)
     return actual.flatMap((item, index) => fieldDifferences(item, expected[index], `${path}[${index}]`))
   if (!isRecord(actual) || !isRecord(expected))
-    return [[path, `is ${shown(actual)}, but ${shown(expected)} in the fault-free run`]]
+    return [[path, `is ${valueText(actual)}, but ${valueText(expected)} in the fault-free run`]]
   return [...new Set([...Object.keys(expected), ...Object.keys(actual)])].flatMap((name) =>
     fieldDifferences(own(actual, name), own(expected, name), path ? `${path}.${name}` : name),
   )
@@ -160,9 +160,9 @@ export function stateDifferences(actual: Store, expected: Store, comparison: Com
       changes.flatMap((change): Entry[] => (change[name] ? [[change.resource, change[name]]] : [])),
       comparison,
     )
-  const [found, wanted] = [side('after'), side('before')]
-  return [...new Set([...wanted.keys(), ...found.keys()])].flatMap((title) =>
-    groupDifferences(title, found.get(title) ?? [], wanted.get(title) ?? []),
+  const [found, baseline] = [side('after'), side('before')]
+  return [...new Set([...baseline.keys(), ...found.keys()])].flatMap((title) =>
+    groupDifferences(title, found.get(title) ?? [], baseline.get(title) ?? []),
   )
 }
 

@@ -175,10 +175,10 @@ function search(scenario: Scenario, { executor, countsBaseline }: Sharing): Find
     ...singles.map((fault) => planOf(steps, [fault])),
     ...clusterPoints.slice(0, maxRuns - singles.length).map((fault) => planOf(steps, [], [fault])),
   ]
-  const known: Outcome[] = []
-  const single = (index: number): Outcome => (known[index] ??= outcomeOf(execute(singlePlans[index]!)))
+  const outcomesByIndex: Outcome[] = []
+  const single = (index: number): Outcome => (outcomesByIndex[index] ??= outcomeOf(execute(singlePlans[index]!)))
   for (const [index, outcome] of executor.results({ id: 0, count: singlePlans.length, compute: single })) {
-    known[index] = outcome
+    outcomesByIndex[index] = outcome
     outcomes.push(outcome)
     report(outcome, index, singlePlans[index]!)
   }

@@ -8,7 +8,7 @@ import { type Inventory, inventoryOf } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { Attempt } from '../watch/attempt.ts'
 import { routesOf } from '../watch/endpoints.ts'
-import { byTitle } from '../watch/surroundings.ts'
+import { byTitle } from '../watch/prerequisites.ts'
 import { changeTimeline } from './timeline.ts'
 
 /** `left` holds the one object that is left behind. The result completes a sentence about it. */

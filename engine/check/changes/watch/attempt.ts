@@ -21,11 +21,12 @@ import { stallTimeoutOf } from '../../scenarios/baseline.ts'
 import { workloadsOf } from '../../scenarios/workload.ts'
 import { watchAddresses } from './address-watch.ts'
 import { type Address, serviceTitleOf } from './endpoints.ts'
+import { preparePrerequisites } from './prerequisites.ts'
 import { brokenIn, type Revision } from './revision.ts'
-import { prepareSurroundings } from './surroundings.ts'
 import { type Watched, watchDelivery } from './watch.ts'
 
-export interface Order {
+/** An upgrade, a removal or a rollback, as the steps of a deployment tool. */
+export interface Operation {
   readonly isRollback: boolean
   readonly from: Revision & { readonly installation: Installation }
   readonly to: Revision
@@ -38,21 +39,22 @@ export interface Order {
   readonly peers: readonly Manifest[]
 }
 
-export interface Attempt extends Order, Watched {
+/** An operation, and what happened while it ran. */
+export interface Attempt extends Operation, Watched {
   /** The cluster just before the first write. */
   readonly start: World
   readonly assumptions: readonly Assumption[]
 }
 
-const installationsOf = ({ from, to }: Order): readonly Installation[] =>
+const installationsOf = ({ from, to }: Operation): readonly Installation[] =>
   [from.installation, to.installation ?? []].flat()
 
 /** The image rules of the new revision, and the stand-ins that either revision has needed. */
-function imagesFor(order: Order, more: readonly ImageRule[]): ImageSettings {
-  const standIns = installationsOf(order).flatMap(
+function imagesFor(operation: Operation, more: readonly ImageRule[]): ImageSettings {
+  const standIns = installationsOf(operation).flatMap(
     ({ deployed, options }) => deployed?.images.rules.slice(options.environment.config.images.length) ?? [],
   )
-  return { unknownImages: 'stand-in', rules: [...order.to.options.environment.config.images, ...standIns, ...more] }
+  return { unknownImages: 'stand-in', rules: [...operation.to.options.environment.config.images, ...standIns, ...more] }
 }
 
 /** Whether an object that was only assumed belongs to the release is not known. */
@@ -64,22 +66,22 @@ const withoutAdopting = (steps: readonly Step[], titles: ReadonlySet<string>): r
 /** Each retry can uncover one more layer: an init container, then the container behind it. */
 const MAX_RETRIES = 4
 
-function attemptOnce(history: History, order: Order, planning: Planning): Omit<Attempt, 'assumptions'> {
-  const { from, to, isRollback } = order
+function attemptOnce(history: History, operation: Operation, planning: Planning): Omit<Attempt, 'assumptions'> {
+  const { from, to, isRollback } = operation
   const { existing } = (to.installation?.options ?? to.options).environment
-  const prepared = prepareSurroundings(history, from.installation, { planning, existing, isRollback })
+  const prepared = preparePrerequisites(history, from.installation, { planning, existing, isRollback })
   const { substitutes, restore, inherited } = prepared
   const start = prepared.history.world
   const wasBroken = brokenIn(from)
-  const foreign = inventoryOf(order.peers).all<Ingress>('Ingress')
+  const foreign = inventoryOf(operation.peers).all<Ingress>('Ingress')
   const ingresses = foreign.map(({ object, namespace }) => ({ ...object, metadata: { ...object.metadata, namespace } }))
   const isWatched = ({ target }: Address): boolean => !wasBroken.has(serviceTitleOf(target))
-  const timeouts = installationsOf(order).flatMap(({ deployed }) => (deployed ? stallTimeoutOf(deployed) : []))
+  const timeouts = installationsOf(operation).flatMap(({ deployed }) => (deployed ? stallTimeoutOf(deployed) : []))
   const isStatic = !from.installation.deployed
   const watching = {
-    workloads: workloadsOf(installationsOf(order).flatMap(({ applied }) => applied)),
+    workloads: workloadsOf(installationsOf(operation).flatMap(({ applied }) => applied)),
     addresses: watchAddresses(start, ingresses, isWatched),
-    hopeless: brokenIn(to),
+    neverReady: brokenIn(to),
     stallTimeout: isStatic ? undefined : Math.max(...timeouts),
     restore,
   }
@@ -92,9 +94,9 @@ function attemptOnce(history: History, order: Order, planning: Planning): Omit<A
     hasInferredNodes: to.installation?.deployed?.hasInferredNodes,
   }
   const watched = watchDelivery(prepared.history, watching, (observer) =>
-    runSteps(prepared.history, withoutAdopting(order.steps, inherited), { ...options, observer }),
+    runSteps(prepared.history, withoutAdopting(operation.steps, inherited), { ...options, observer }),
   )
-  return { ...order, ...watched, start }
+  return { ...operation, ...watched, start }
 }
 
 /** The workloads with Pods that are not ready. */
@@ -110,14 +112,14 @@ export const historyAfter = ({ delivered, monitor }: Attempt): History => ({
   world: monitor.world,
 })
 
-export function attempt(history: History, order: Order): Attempt {
-  const options = order.to.installation?.options ?? order.to.options
-  const planning = planCluster(order.manifests, options, startCluster(NO_NODES, options.seed).world, false)
+export function attempt(history: History, operation: Operation): Attempt {
+  const options = operation.to.installation?.options ?? operation.to.options
+  const planning = planCluster(operation.manifests, options, startCluster(NO_NODES, options.seed).world, false)
   const rules: ImageRule[] = []
   const assumptions: Assumption[] = []
   for (let retries = 0; ; retries++) {
-    const settings = imagesFor(order, rules)
-    const done = attemptOnce(applyAction(history, { type: 'images/configured', settings }), order, planning)
+    const settings = imagesFor(operation, rules)
+    const done = attemptOnce(applyAction(history, { type: 'images/configured', settings }), operation, planning)
     const failed = { failures: podFailures(done), world: done.monitor.world }
     const fallbacks = retries < MAX_RETRIES ? fallbacksFor(failed, planning, settings) : []
     if (fallbacks.length === 0) return { ...done, assumptions }

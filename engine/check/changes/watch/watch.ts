@@ -15,14 +15,14 @@ import {
 } from '../../scenarios/tracks.ts'
 import { desiredReplicas, isReadyReplica, isStored, objectOf, type Workload } from '../../scenarios/workload.ts'
 import { type AddressWatch, observeAddresses } from './address-watch.ts'
-import { storedAs } from './surroundings.ts'
+import { storedAs } from './prerequisites.ts'
 
 export interface WatchOptions {
   /** Of both revisions. */
   readonly workloads: readonly Workload[]
   readonly addresses: AddressWatch
   /** The titles of workloads that are known not to become ready. */
-  readonly hopeless: ReadonlySet<string>
+  readonly neverReady: ReadonlySet<string>
   /** Undefined if the cluster has no nodes, so that no Pod starts. */
   readonly stallTimeout: Millis | undefined
   readonly restore: (world: World) => World
@@ -72,7 +72,7 @@ function awaitDeletions(monitor: Monitor, { deletions }: Delivered): void {
 
 export function watchDelivery(
   history: History,
-  { workloads, addresses, hopeless, stallTimeout, restore }: WatchOptions,
+  { workloads, addresses, neverReady, stallTimeout, restore }: WatchOptions,
   deliver: (observer: Observer) => Delivered,
 ): Watched {
   const monitor = startMonitor(
@@ -93,7 +93,7 @@ export function watchDelivery(
   runFor(REACTION)
   const isDone = (track: Track): boolean => isSteady(monitor.world, track)
   if (stallTimeout !== undefined)
-    runToCompletion(monitor, stallTimeout, (track) => hopeless.has(track.workload.title) || isDone(track))
+    runToCompletion(monitor, stallTimeout, (track) => neverReady.has(track.workload.title) || isDone(track))
   awaitDeletions(monitor, delivered)
   const unfinished = stallTimeout === undefined ? [] : monitor.tracks.filter((track) => !isDone(track))
   const isFinished = stallTimeout !== undefined && unfinished.length === 0 && delivered.failures.length === 0

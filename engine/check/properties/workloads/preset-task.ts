@@ -6,13 +6,13 @@ import fc from 'fast-check'
 import type { Fact } from '../../../cluster/fact.ts'
 import { ALL_PROPERTIES } from '../all.ts'
 import {
+  type ActionTargets,
+  actionTargetsOf,
   cloudFaults,
   faultsFor,
   faultsOfComponent,
   healAllFaults,
   IMAGES,
-  type Scene,
-  sceneOf,
 } from '../arbitraries.ts'
 import { controlPlaneActions } from '../control-plane/actions.ts'
 import { hasControlPlane } from '../control-plane/scope.ts'
@@ -30,7 +30,7 @@ const MAX_ACTIONS = 12
 const MAX_COUNT = 5
 const HALF_OF_FOCUS_RANGE = 2 ** 31
 
-function commandsFrom(commands: readonly UserCommand[], { machines, terminal }: Scene): fc.Arbitrary<Fact> {
+function commandsFrom(commands: readonly UserCommand[], { machines, terminal }: ActionTargets): fc.Arbitrary<Fact> {
   const choices = fc.record({
     count: fc.nat(MAX_COUNT),
     image: fc.constantFrom(...IMAGES),
@@ -48,10 +48,10 @@ const GENERIC_CONTROLLERS = ['generic-garbage-collector', 'namespace-controller'
  * The faults of the one component that a run concentrates on. Spread over all components, most faults would hit an idle
  * one, and two faults would hardly ever hit the same.
  */
-function focusedFaults(workloads: readonly Workload[], scene: Scene, focus: number): fc.Arbitrary<Fact> {
-  const { machines, inCloud } = scene
+function focusedFaults(workloads: readonly Workload[], targets: ActionTargets, focus: number): fc.Arbitrary<Fact> {
+  const { machines, inCloud } = targets
   const usesCloud = inCloud && workloads.some(({ cloudCommands }) => cloudCommands)
-  if (usesCloud && focus >= HALF_OF_FOCUS_RANGE) return cloudFaults(scene)
+  if (usesCloud && focus >= HALF_OF_FOCUS_RANGE) return cloudFaults(targets)
   const clients = [
     ...workloads.flatMap(({ controllers }) => controllers),
     'kube-scheduler',
@@ -63,20 +63,20 @@ function focusedFaults(workloads: readonly Workload[], scene: Scene, focus: numb
 
 function actionsOn(
   workloads: readonly Workload[],
-  scene: Scene,
+  targets: ActionTargets,
   focus: number,
   faults?: fc.Arbitrary<Fact>,
 ): fc.Arbitrary<Fact> {
   const commands = workloads.map(({ commands, cloudCommands = [] }) =>
-    commandsFrom(scene.inCloud ? [...commands, ...cloudCommands] : commands, scene),
+    commandsFrom(targets.inCloud ? [...commands, ...cloudCommands] : commands, targets),
   )
   const controllers = [...workloads.flatMap((workload) => workload.controllers), ...GENERIC_CONTROLLERS]
   return fc.oneof(
     { weight: 10, arbitrary: fc.oneof(...commands) },
-    { weight: 2, arbitrary: commandsFrom(NODE_COMMANDS, scene) },
-    { weight: 6, arbitrary: focusedFaults(workloads, scene, focus) },
-    { weight: 3, arbitrary: faultsFor({ ...scene, controllers }) },
-    { weight: 3, arbitrary: faultsFor(scene) },
+    { weight: 2, arbitrary: commandsFrom(NODE_COMMANDS, targets) },
+    { weight: 6, arbitrary: focusedFaults(workloads, targets, focus) },
+    { weight: 3, arbitrary: faultsFor({ ...targets, controllers }) },
+    { weight: 3, arbitrary: faultsFor(targets) },
     ...(faults ? [{ weight: 10, arbitrary: faults }] : []),
   )
 }
@@ -88,11 +88,11 @@ export interface PresetOptions {
   readonly faults?: fc.Arbitrary<Fact>
 }
 
-function swarmOf(scene: Scene, { workloads = WORKLOADS, faults }: PresetOptions): Swarm {
+function swarmOf(targets: ActionTargets, { workloads = WORKLOADS, faults }: PresetOptions): Swarm {
   const enabled = fc.subarray([...workloads], { minLength: 1, maxLength: Math.min(MAX_WORKLOADS, workloads.length) })
   return {
     worlds: fc.tuple(fc.nat(CLUSTER_SEEDS - 1), enabled).map(([seed, chosen]) => worldSeed(seed, chosen)),
-    actionsIn: (world, focus = 0) => actionsOn(workloadsOf(world), scene, focus, faults),
+    actionsIn: (world, focus = 0) => actionsOn(workloadsOf(world), targets, focus, faults),
     simpler: (world) => workloadsOf(world).map((workload) => world - worldSeed(0, [workload])),
   }
 }
@@ -100,15 +100,17 @@ function swarmOf(scene: Scene, { workloads = WORKLOADS, faults }: PresetOptions)
 /** Everything of a search but its seed and its number of runs. */
 export function presetTask(preset: string, options: PresetOptions = {}): Omit<SearchTask, 'runs' | 'seed'> {
   const { world } = initialHistory(preset, 0)
-  const scene = sceneOf(world, [])
+  const targets = actionTargetsOf(world, [])
   const faults = hasControlPlane(world) ? controlPlaneActions(world) : undefined
-  const swarm = faults ? withControlPlaneRuns(swarmOf(scene, { faults, ...options }), faults) : swarmOf(scene, options)
+  const swarm = faults
+    ? withControlPlaneRuns(swarmOf(targets, { faults, ...options }), faults)
+    : swarmOf(targets, options)
   return {
     begin: (seed) => initialHistory(preset, seed).world,
     properties: ALL_PROPERTIES,
     swarm,
     actions: swarm.actionsIn(worldSeed(0, options.workloads ?? WORKLOADS)),
-    recovery: healAllFaults(scene),
+    recovery: healAllFaults(targets),
     minActions: MIN_ACTIONS,
     maxActions: MAX_ACTIONS,
   }

@@ -38,7 +38,7 @@ export function storedAs(world: World, manifest: Manifest): Applied | undefined 
 const shapeOf = ({ name, address, ...shape }: MachineSpecification): string => JSON.stringify(shape)
 
 /** Inferred nodes have room for the old and the new Pods side by side. */
-function wantedMachines(from: Installation, to: Installation): readonly MachineSpecification[] {
+function requiredMachines(from: Installation, to: Installation): readonly MachineSpecification[] {
   const old = byTitle(from.planning.input.manifests)
   const changed = to.planning.known.manifests.filter((one) => !jsonEquals(old.get(titleOf(one))?.object, one.object))
   const described = describedPools(to.options.environment)
@@ -49,7 +49,7 @@ function wantedMachines(from: Installation, to: Installation): readonly MachineS
 export function withNodes(history: History, from: Installation, to: Installation): History {
   const present = history.actions.flatMap(({ fact }) => (fact.type === 'machine/added' ? fact.specification : []))
   const unmatched = groupBy(present, shapeOf)
-  const lacking = [...groupBy(wantedMachines(from, to), shapeOf)].flatMap(([shape, same]) =>
+  const lacking = [...groupBy(requiredMachines(from, to), shapeOf)].flatMap(([shape, same]) =>
     same.slice(unmatched.get(shape)?.length ?? 0),
   )
   const slots = numberedMachines(present.length + lacking.length).slice(present.length)
@@ -68,7 +68,7 @@ export function withNodes(history: History, from: Installation, to: Installation
   return advanceHistory(joined, joined.world.now + seconds(30))
 }
 
-export interface Surroundings {
+export interface Prerequisites {
   readonly history: History
   readonly substitutes: ReadonlyMap<Manifest, Substitute>
   /** The titles of objects that the old revision was only assumed to find, and that the new one defines. */
@@ -96,11 +96,11 @@ const isOnlyAssumed = ({ assumptions, findings }: Planning, title: string): bool
  * @param from The revision that runs.
  * @param planning The plan for the manifests that are about to be applied, with the objects of `existing`.
  */
-export function prepareSurroundings(
+export function preparePrerequisites(
   history: History,
   from: Installation,
   { planning, existing, isRollback }: { planning: Planning; existing: readonly Manifest[]; isRollback: boolean },
-): Surroundings {
+): Prerequisites {
   const [owned, next] = [byTitle(from.planning.input.manifests), byTitle(planning.input.manifests)]
   const assumed = byTitle(from.planning.placeholders)
   const provided = byTitle([...from.planning.placeholders, ...from.options.environment.existing])
