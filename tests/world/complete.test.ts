@@ -3,7 +3,7 @@
  * that none are missing.
  */
 import { expect, test } from 'vitest'
-import { complete } from '../../engine/api/normalize.ts'
+import { normalize } from '../../engine/api/normalize.ts'
 import { resourceNamed } from '../../engine/apiserver/resources.ts'
 import { reduce } from '../../engine/cluster/reduce.ts'
 import { storeOf } from '../../engine/cluster/world.ts'
@@ -19,7 +19,7 @@ test('stored objects have all fields that are always serialized', () => {
     const resource = resourceNamed(name)!
     const objects = listObjects(store, name)
     counts[name] = objects.length
-    for (const object of objects) expect(complete(object, undefined, resource.stored.type)).toEqual(object)
+    for (const object of objects) expect(normalize(object, undefined, resource.stored.type)).toEqual(object)
   }
   for (const name of ['pods', 'endpoints', 'endpointslices.discovery.k8s.io']) expect(counts[name]).toBeGreaterThan(1)
 })

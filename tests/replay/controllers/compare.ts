@@ -2,7 +2,7 @@
  * Compares a simulated object with a recorded one. All recorded fields must be equal, except that timestamps have a
  * tolerance and any two timestamps from before the recording match.
  */
-import { complete } from '../../../engine/api/normalize.ts'
+import { normalize } from '../../../engine/api/normalize.ts'
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { kindOfObject } from '../../../engine/api/schema-table.ts'
 import { textOfBase64 } from '../../../engine/std/base64.ts'
@@ -117,7 +117,7 @@ function withoutUnrecorded(object: KubeObject): unknown {
 /** Adds the fields that are serialized even when empty, which recorded Nodes lack. */
 function withZeroValues(object: KubeObject): KubeObject {
   const served = kindOfObject(object.apiVersion, object.kind)
-  return served ? complete(object, undefined, served.type) : object
+  return served ? normalize(object, undefined, served.type) : object
 }
 
 export const versionDifference = (actual: KubeObject, recorded: KubeObject): string | undefined =>
