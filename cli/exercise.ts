@@ -1,7 +1,7 @@
 /** `kubefold exercise`: creates an exercise in a folder, or proves that one is graded correctly. */
 import '../engine/parts/index.ts'
+import { counted } from '../engine/std/plural.ts'
 import { shellWord } from '../engine/std/shell-word.ts'
-import { counted } from './check/report/wording.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { type ExerciseFolder, readExerciseFolder } from './exercise/folder.ts'
 import { mutateExercise, type Verdict } from './exercise/mutate/mutate.ts'

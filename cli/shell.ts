@@ -5,8 +5,8 @@
 
 import { withInternet } from '../engine/cluster/internet.ts'
 import { utf8Bytes } from '../engine/std/base64.ts'
+import { counted } from '../engine/std/plural.ts'
 import { readStandardInput } from './check/files.ts'
-import { counted } from './check/report/wording.ts'
 import type { ParsedArgs, Subcommand } from './command.ts'
 import { EXIT } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'

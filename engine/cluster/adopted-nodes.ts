@@ -40,7 +40,7 @@ export const mergeIntoNode = (world: World, name: string, body: Draft, subresour
 
 /** Without the node IPAM controller, the Pod network chooses the CIDR, as many CNI plugins do. */
 export function withOwnPodCidr(world: World, { name, identity }: Machine): World {
-  if (getSorted(world.faults.down, 'node-ipam-controller') !== 'for good') return world
+  if (getSorted(world.faults.down, 'node-ipam-controller') !== 'permanent') return world
   if ((getObject(storeOf(world), 'nodes', name) as Node | undefined)?.spec?.podCIDR) return world
   const podCIDR = cidrAt(nodeIndex(identity.address))
   return mergeIntoNode(world, name, { spec: { podCIDR, podCIDRs: [podCIDR] } })
@@ -91,7 +91,7 @@ function adopt(world: World, node: Node): World {
     return recordEvent(world, IDENTITY, { involvedObject: node, type: 'Warning', reason: 'NotAdopted', message })
   }
   const previous = getSorted(world.machines, name)
-  if (previous && getSorted(world.faults.down, name) !== 'for good') return world
+  if (previous && getSorted(world.faults.down, name) !== 'permanent') return world
   const specification = specificationOf(node, previous?.identity.address ?? nodeAddress(world.machines.size))
   const imageSettings = imageSettingsOf(world) ?? { unknownImages: 'stand-in', allowsBareNames: true, rules: [] }
   const machine: Machine = { ...newMachine(specification, atOf(world).draw), imageSettings }
@@ -103,7 +103,7 @@ function adopt(world: World, node: Node): World {
 function release(world: World, name: string): World {
   if (!hasSorted(world.machines, name)) return world
   const stopped = crash(world, name)
-  return withFaults(stopped, { down: setSorted(stopped.faults.down, name, 'for good' as const) })
+  return withFaults(stopped, { down: setSorted(stopped.faults.down, name, 'permanent' as const) })
 }
 
 /** Handles a change to a Node that has or had the annotation. */

@@ -61,7 +61,7 @@ function setPower(world: World, cloud: Cloud, name: string, isOff: boolean): Wor
 function deleteInstance(world: World, cloud: Cloud, name: string): World {
   if (!getSorted(cloud.machines, name)) return world
   const crashed = crash(world, name)
-  const deleted = withFaults(crashed, { down: setSorted(crashed.faults.down, name, 'for good' as const) })
+  const deleted = withFaults(crashed, { down: setSorted(crashed.faults.down, name, 'permanent' as const) })
   return requeueCloudNode({ ...deleted, cloud: { ...cloud, machines: deleteSorted(cloud.machines, name) } }, name)
 }
 

@@ -49,8 +49,8 @@ export interface PendingCrash {
 }
 
 export interface Faults {
-  /** Powered-off machines and stopped components. `for good` marks a deleted cloud instance or a disabled component. */
-  readonly down: Sorted<true | 'for good'>
+  /** Powered-off machines and stopped components. `permanent` marks a deleted cloud instance or a disabled component. */
+  readonly down: Sorted<true | 'permanent'>
   readonly stalledWatches: Sorted<true>
   readonly pendingLosses: Sorted<PendingLoss>
   /** The clients that have lost the response to a request that took effect. */

@@ -29,8 +29,8 @@ test('a session of version 1 replays on the frozen scene, whose setup is in the 
   expect(terminalAfter(text)).toMatch(/kubectl apply -f scene\/[\s\S]* created\n[\s\S]*echo work > mine.txt/)
 })
 
-test('a session of version 4 replays on a scene whose setup is hidden', () => {
-  expect(terminalAfter(fixture('session-4.json'))).toMatch(
+test.each([4, 5])('a session of version %i replays on a scene whose setup is hidden', (version) => {
+  expect(terminalAfter(fixture(`session-${version}.json`))).toMatch(
     /^.*kubectl create configmap note.*\nconfigmap\/note created\n$/,
   )
 })

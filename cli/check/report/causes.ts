@@ -6,7 +6,8 @@ import type { Report } from '../../../engine/check/report.ts'
 import { isGapNote } from '../../../engine/check/results/coverage.ts'
 import { allFindings, bySeverity, findingKey, levelOf } from '../../../engine/check/results/findings.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted, foldKey, shortList } from './wording.ts'
+import { counted } from '../../../engine/std/plural.ts'
+import { foldKey, shortList } from './wording.ts'
 
 export interface Cause {
   /** The first one is explained. */

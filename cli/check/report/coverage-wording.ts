@@ -5,7 +5,7 @@ import { type ApplicationOutcome, applicationOutcome } from '../../../engine/che
 import { allAccepted } from '../../../engine/check/results/findings.ts'
 import { minorText, SIMULATED_MINOR } from '../../../engine/check/versions/version.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted } from './wording.ts'
+import { counted } from '../../../engine/std/plural.ts'
 
 const share = (part: number, whole: number, noun: string): string =>
   part === whole ? counted(whole, noun) : `${part} of ${counted(whole, noun)}`

@@ -6,6 +6,7 @@ import { environmentsOf } from '../../../engine/check/results/environments.ts'
 import { allAssumptions, levelOf } from '../../../engine/check/results/findings.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
+import { counted } from '../../../engine/std/plural.ts'
 import { type Cause, causesOf, reachText, ruleCounts, sectionOf } from './causes.ts'
 import {
   acceptedText,
@@ -23,7 +24,6 @@ import { searchLines } from './search-wording.ts'
 import {
   applicationText,
   assumptionGroups,
-  counted,
   detailsOf,
   expectationTitle,
   expectationVerdict,

@@ -1,5 +1,6 @@
 /** A plan as the lines of a diff, which the text and Markdown reports print. They are not yet escaped. */
 import type { ChangeResult, FieldChange, ObjectChange } from '../../../engine/check/changes/result.ts'
+import { counted } from '../../../engine/std/plural.ts'
 import {
   connectionText,
   fieldText,
@@ -10,7 +11,6 @@ import {
   restartText,
   steadyText,
 } from './plan-wording.ts'
-import { counted } from './wording.ts'
 
 export interface PlanLine {
   /** Empty for a remark. */

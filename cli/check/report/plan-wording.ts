@@ -11,8 +11,9 @@ import type {
 } from '../../../engine/check/changes/result.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
+import { counted } from '../../../engine/std/plural.ts'
 import { quantityText } from '../../../engine/std/quantity.ts'
-import { counted, roundedTime } from './wording.ts'
+import { roundedTime } from './wording.ts'
 
 export type ChangedApplication = ApplicationResult & { readonly change: ChangeResult }
 

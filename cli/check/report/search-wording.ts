@@ -2,7 +2,7 @@
 import type { Report } from '../../../engine/check/report.ts'
 import type { ValuesSearch } from '../../../engine/check/values/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted } from './wording.ts'
+import { counted } from '../../../engine/std/plural.ts'
 
 export const searchTitle = ({ name, environment }: ValuesSearch): string =>
   environment === undefined ? name : `${name} in ${environment}`

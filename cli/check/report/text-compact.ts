@@ -4,13 +4,14 @@ import type { Report } from '../../../engine/check/report.ts'
 import { type EnvironmentResult, environmentsOf } from '../../../engine/check/results/environments.ts'
 import { allAssumptions, levelOf } from '../../../engine/check/results/findings.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
+import { counted } from '../../../engine/std/plural.ts'
 import { type Cause, reachText, ruleCounts, sectionOf } from './causes.ts'
 import { outcomeCounts, withOutcome } from './coverage-wording.ts'
 import { printable } from './printable.ts'
 import type { Paint } from './style.ts'
 import { applicationHeading, sign } from './text-applications.ts'
 import { type Block, explained, type FindingStyle, headlineLines, indented, repeats } from './text-findings.ts'
-import { assumptionGroups, counted, isDisrupted, shortList } from './wording.ts'
+import { assumptionGroups, isDisrupted, shortList } from './wording.ts'
 
 /** How many causes are explained, and how many more get one line. The others are counted by rule. */
 type Allowance = readonly [explained: number, listed: number]

@@ -4,10 +4,11 @@ import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import { isGapNote } from '../../../engine/check/results/coverage.ts'
 import { bySeverity, findingKey, levelOf } from '../../../engine/check/results/findings.ts'
+import { counted } from '../../../engine/std/plural.ts'
 import { codeFrame, excerptOf } from './code-frame.ts'
 import { printable, printableLines } from './printable.ts'
 import type { Paint } from './style.ts'
-import { counted, foldedGroups, foldKey } from './wording.ts'
+import { foldedGroups, foldKey } from './wording.ts'
 
 /** Lines that are printed together. Blocks are separated by an empty line. */
 export type Block = readonly string[]

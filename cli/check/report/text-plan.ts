@@ -1,11 +1,11 @@
 /** The plans of `--base` in the report for the terminal. */
 import type { Report } from '../../../engine/check/report.ts'
+import { counted } from '../../../engine/std/plural.ts'
 import { PLAN_LIMITS, type PlanLimits, type PlanLine, planLines, WHOLE_PLAN } from './plan-lines.ts'
 import { planCounts, plannedApplications, planTitle } from './plan-wording.ts'
 import { printable } from './printable.ts'
 import type { Paint, Tone } from './style.ts'
 import type { Block, FindingStyle } from './text-findings.ts'
-import { counted } from './wording.ts'
 
 /** The plans are shortened until they have at most this many lines. */
 const MAX_LINES = 80

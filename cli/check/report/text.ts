@@ -7,6 +7,7 @@ import { allAccepted } from '../../../engine/check/results/findings.ts'
 import type { WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
 import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
+import { counted } from '../../../engine/std/plural.ts'
 import { causesOf } from './causes.ts'
 import { acceptedText, coverageText, leftOutText, problemText, versionText, withOutcome } from './coverage-wording.ts'
 import { baseText, withoutUnchanged } from './plan-wording.ts'
@@ -28,7 +29,6 @@ import { type Block, type FindingStyle, findingFormatter } from './text-findings
 import { planBlocks } from './text-plan.ts'
 import {
   assumptionGroups,
-  counted,
   expectationLevel,
   expectationTitle,
   expectationVerdict,

@@ -12,10 +12,9 @@ import type { ScenarioResult, WorkloadOutcome } from '../../../engine/check/scen
 import type { ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { formatDuration } from '../../../engine/std/duration.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
+import { counted } from '../../../engine/std/plural.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 import { printableLines } from './printable.ts'
-
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 /** As many items as fit in about `width` characters, and at least one: `web, db and 12 more`. */
 export function shortList(items: readonly string[], width: number): string {

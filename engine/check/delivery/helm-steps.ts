@@ -31,6 +31,8 @@ const annotationOf = ({ object }: Manifest, name: string): unknown =>
 
 export const helmEventsOf = (manifest: Manifest): readonly string[] => splitAnnotation(annotationOf(manifest, 'hook'))
 
+export const isHelmHook = (manifest: Manifest): boolean => helmEventsOf(manifest).length > 0
+
 export function without(manifests: readonly Manifest[], others: readonly Manifest[]): readonly Manifest[] {
   const keys = new Set(others.map(objectIdOf))
   return manifests.filter((one) => !keys.has(objectIdOf(one)))

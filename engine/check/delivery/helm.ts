@@ -1,4 +1,5 @@
 /** Delivers a chart as a Helm release: with the `helm` command by default, or as another client of Helm's library does. */
+
 import { hasKeepPolicy, MANAGER } from '../../helm/kube-client.ts'
 import { memoize } from '../../std/cache.ts'
 import type { JsonObject } from '../../std/json-value.ts'
@@ -12,7 +13,15 @@ import { hookEvents, runsOnInstall } from '../sources/hooks.ts'
 import type { Contents, Delivery, HelmRelease, Operation, Step, ToolName, WriteMethod } from './delivery.ts'
 import { newKindFindings } from './helm-new-kinds.ts'
 import { type Reader, readerOf, releaseNameIn, renderRevision } from './helm-render.ts'
-import { type ActionOptions, helmEventsOf, NO_CONTENTS, releaseSteps, uninstallSteps, without } from './helm-steps.ts'
+import {
+  type ActionOptions,
+  helmEventsOf,
+  isHelmHook,
+  NO_CONTENTS,
+  releaseSteps,
+  uninstallSteps,
+  without,
+} from './helm-steps.ts'
 
 /** A program that runs Helm's actions. */
 export interface HelmClient {
@@ -61,15 +70,14 @@ export interface ChartDelivery {
 }
 
 function contentsOf({ definitions }: RenderedRelease, manifests: readonly Manifest[]): Contents {
-  const isHook = (one: Manifest): boolean => helmEventsOf(one).length > 0
   const isDefinition = (one: Manifest): boolean => definitions.has(`${kindOf(one)} ${nameOf(one)}`)
   const isDeployed = ({ object }: Manifest): boolean =>
     hookEvents(object).length === 0 || runsOnInstall(hookEvents(object))
   const templated = manifests.filter((one) => !isDefinition(one))
   return {
     definitions: manifests.filter(isDefinition),
-    hooks: templated.filter(isHook),
-    objects: templated.filter((one) => !isHook(one) && isDeployed(one)),
+    hooks: templated.filter(isHelmHook),
+    objects: templated.filter((one) => !isHelmHook(one) && isDeployed(one)),
   }
 }
 

@@ -17,8 +17,7 @@ import type { CheckFailure } from './grade.ts'
 
 const TRAFFIC_TERMINAL = 'visitors'
 
-/** Saved worlds and frozen scenes hold this name, so changing it needs a migration. */
-const INCIDENT_TERMINAL_PREFIX = 'somebody-'
+const INCIDENT_TERMINAL_PREFIX = 'simulated-user-'
 
 export const isBackgroundTerminal = (name: string): boolean =>
   name === TRAFFIC_TERMINAL || name.startsWith(INCIDENT_TERMINAL_PREFIX)

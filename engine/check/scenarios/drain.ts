@@ -5,18 +5,12 @@
  */
 import { controllerOf, isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
+import { counted } from '../../std/plural.ts'
 import { seconds } from '../../std/time.ts'
 import { type Experiment, judgeAvailability, stallProblem } from './availability.ts'
 import { blockedEvictionCause } from './budget-causes.ts'
 import { nodeDomains } from './domains.ts'
-import {
-  type Baseline,
-  counted,
-  type Observation,
-  type Problem,
-  type Progress,
-  type ScenarioRun,
-} from './experiment.ts'
+import type { Baseline, Observation, Problem, Progress, ScenarioRun } from './experiment.ts'
 import { type Domain, redundancyCause } from './placement-causes.ts'
 import { evict, setUnschedulable } from './requests.ts'
 import { stallCause } from './stall-causes.ts'

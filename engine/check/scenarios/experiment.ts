@@ -66,5 +66,3 @@ export const placeInObject = (
   ...path: readonly string[]
 ): Place | undefined =>
   deployed.applied.find(({ object }) => object.metadata.uid === metadata.uid)?.manifest.placeOf(path)
-
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`

@@ -1,7 +1,8 @@
 /** Root causes in the number of replicas and in where they run. */
 import type { Node, Pod, PodAffinityTerm } from '../../api/types.generated.ts'
+import { counted } from '../../std/plural.ts'
 import { eligibleNodes, isExclusive, isReachableFrom, mountsOf, nodesOf, zoneOf } from './cluster-state.ts'
-import { type Baseline, type Cause, counted, placeIn, placeInObject } from './experiment.ts'
+import { type Baseline, type Cause, placeIn, placeInObject } from './experiment.ts'
 import type { Track } from './tracks.ts'
 import { autoscalerOf, declaredReplicas, nodeOf, objectOf, POD_SPEC, type Workload } from './workload.ts'
 

@@ -1,16 +1,9 @@
 /** The `re-apply` scenario: the unchanged manifests are applied again, as a GitOps tool does, after each autoscaler has scaled. */
 import type { World } from '../../cluster/world.ts'
+import { counted } from '../../std/plural.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import { judgeAvailability } from './availability.ts'
-import {
-  type Baseline,
-  type Cause,
-  counted,
-  type Observation,
-  type Progress,
-  placeIn,
-  type ScenarioRun,
-} from './experiment.ts'
+import { type Baseline, type Cause, type Observation, type Progress, placeIn, type ScenarioRun } from './experiment.ts'
 import { applyAgain, scale } from './requests.ts'
 import { timelineOf } from './timeline.ts'
 import { intervene, isRecovered, type Monitor, runMonitored, startMonitor } from './tracks.ts'

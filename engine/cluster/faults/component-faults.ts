@@ -32,7 +32,7 @@ const staleApiServer = part<typeof import('../control-plane/stale-api-server.ts'
 type Crash = Extract<FaultFact, { type: 'component/crashed' }>
 
 function crashComponent(world: World, { client, restartAfter, afterWrites }: Crash): World {
-  if (getSorted(world.faults.down, client) === 'for good') return world
+  if (getSorted(world.faults.down, client) === 'permanent') return world
   if (afterWrites !== undefined)
     return withFaults(world, {
       pendingCrashes: setSorted(world.faults.pendingCrashes, client, { writes: afterWrites - 1, restartAfter }),

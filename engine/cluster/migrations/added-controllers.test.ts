@@ -55,7 +55,7 @@ test('it gets its role if the saved world has created the default roles', () => 
 test('it does not run in a cluster that has only an API server', () => {
   const loaded = loadedWithoutController(cluster({ apiOnly: true }))
   loaded.advance('1s')
-  expect(getSorted(loaded.world().faults.down, NAME)).toBe('for good')
+  expect(getSorted(loaded.world().faults.down, NAME)).toBe('permanent')
 })
 
 test('a world that has every controller is loaded unchanged', () =>

@@ -16,9 +16,9 @@ import { atOf, scheduleFact, type World, withController } from '../world.ts'
 /** The controller is added as a stopped one, so it starts as after a crash: it waits for a leader, and then lists. */
 function addController(world: World, { name, identity = name, runsInApiServer }: Controller): World {
   const { down } = world.faults
-  const isDisabled = !runsInApiServer && getSorted(down, 'kube-controller-manager') === 'for good'
+  const isDisabled = !runsInApiServer && getSorted(down, 'kube-controller-manager') === 'permanent'
   const added = withController(world, name, restartedControllerState())
-  const stopped = withFaults(added, { down: setSorted(down, name, isDisabled ? 'for good' : true) })
+  const stopped = withFaults(added, { down: setSorted(down, name, isDisabled ? 'permanent' : true) })
   const server = withStartupObjectsNamed(world.server, [identity, `system:controller:${identity}`], atOf(world))
   const withRole = dispatchWatchEvents(stopped, { ...stopped, server })
   return isDisabled ? withRole : scheduleFact(withRole, 0, { type: 'component/started', client: name })

@@ -99,7 +99,7 @@ export function emptyWorld({
     scheduler: newScheduler(),
     machines: sortedFrom(machines.map((machine) => [machine.name, newMachine(machine, draw)] as const)),
     terminals: sortedFrom([['main', newTerminal(files)] as const]),
-    faults: { ...NO_FAULTS, down: disabled.reduce((down, name) => setSorted(down, name, 'for good'), NO_FAULTS.down) },
+    faults: { ...NO_FAULTS, down: disabled.reduce((down, name) => setSorted(down, name, 'permanent'), NO_FAULTS.down) },
     ...(cloud && { cloud }),
   }
 }

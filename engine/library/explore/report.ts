@@ -1,6 +1,7 @@
 /** The text of a report of `explore`, and the timeline of a failure. */
 
 import { type Folding, foldEntries, formatTimeline, type TimelineEntry } from '../../search/timeline.ts'
+import { counted } from '../../std/plural.ts'
 import type { Millis } from '../../std/time.ts'
 import type { ControllerFault, ExploreFailure, ExploreReport } from './types.ts'
 
@@ -53,8 +54,6 @@ function failureText({ problems, plan, timeline }: ExploreFailure, index: number
     `  Plan to replay: ${JSON.stringify(plan)}`,
   ].join('\n')
 }
-
-const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 export function reportText(report: Omit<ExploreReport, 'text'>): string {
   const { runs, comparisons, faults, invariants, failures, isExhaustive } = report

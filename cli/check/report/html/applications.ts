@@ -8,9 +8,10 @@ import {
   environmentsOf,
 } from '../../../../engine/check/results/environments.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
+import { counted } from '../../../../engine/std/plural.ts'
 import type { Tone } from '../../../../ui/object-card.ts'
 import { outcomeCounts } from '../coverage-wording.ts'
-import { applicationText, counted } from '../wording.ts'
+import { applicationText } from '../wording.ts'
 import { badge, el, folded, panel, placeOf, type Section, table } from './elements.ts'
 import type { FindingLinks } from './findings.ts'
 import { graphFigure, marksOf } from './graph.ts'

@@ -4,9 +4,9 @@ import { ruleNameOf } from '../../../../engine/check/accept/rules.ts'
 import type { Finding } from '../../../../engine/check/manifests/finding.ts'
 import { bySeverity, findingKey, levelOf } from '../../../../engine/check/results/findings.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
+import { counted } from '../../../../engine/std/plural.ts'
 import { type Cause, reachText } from '../causes.ts'
 import { type Excerpt, excerptOf } from '../code-frame.ts'
-import { counted } from '../wording.ts'
 import { badge, el, folded, LEVEL_TONES, link, list, panel, placeOf, prose, type Section } from './elements.ts'
 
 export interface FindingContext {

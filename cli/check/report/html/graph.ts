@@ -1,10 +1,10 @@
 /** Draws the graph of an application. The table of its objects is the text form. */
 import { type ComponentChildren, h } from 'preact'
 import type { ApplicationGraph, GraphEdge, GraphNode, Presence } from '../../../../engine/check/graph/result.ts'
+import { counted } from '../../../../engine/std/plural.ts'
 import { Legend } from '../../../../ui/chart.ts'
 import { ObjectCard, type Tone } from '../../../../ui/object-card.ts'
 import { Scroll } from '../../../../ui/table.ts'
-import { counted } from '../wording.ts'
 import { el, LEVEL_TONES } from './elements.ts'
 import { type Card, type GraphLayout, layoutOf, nameOf } from './graph-layout.ts'
 import { ACTIONS } from './plan.ts'

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact'
 import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/changes/result.ts'
 import type { Report } from '../../../../engine/check/report.ts'
+import { counted } from '../../../../engine/std/plural.ts'
 import type { Tone } from '../../../../ui/object-card.ts'
 import { byUrgency, changesOnlyVersionLabels } from '../plan-lines.ts'
 import {
@@ -17,7 +18,6 @@ import {
   restartText,
   steadyText,
 } from '../plan-wording.ts'
-import { counted } from '../wording.ts'
 import { badge, el, folded, list, panel, placeOf, type Section } from './elements.ts'
 import { replicaCharts } from './replica-chart.ts'
 

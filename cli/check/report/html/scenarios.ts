@@ -2,7 +2,8 @@
 import type { ComponentChildren } from 'preact'
 import type { ApplicationResult, Report } from '../../../../engine/check/report.ts'
 import type { WorkloadOutcome } from '../../../../engine/check/scenarios/result.ts'
-import { counted, isDisrupted, outcomeText, SCENARIO_LEGEND, scenarioTable } from '../wording.ts'
+import { counted } from '../../../../engine/std/plural.ts'
+import { isDisrupted, outcomeText, SCENARIO_LEGEND, scenarioTable } from '../wording.ts'
 import { badge, el, list, panel, type Section, table } from './elements.ts'
 import { replicaCharts } from './replica-chart.ts'
 

@@ -4,10 +4,12 @@
  * Upstream: github.com/fluxcd/helm-controller
  * Left out: remediation, tests, `serviceAccountName`, and the labels that name the HelmRelease.
  */
+
 import { sha256 } from '../../../std/digests.ts'
 import { formatYaml } from '../../../std/yaml.ts'
 import { helmDelivery } from '../../delivery/helm.ts'
 import { helmController } from '../../delivery/helm-controller.ts'
+import { isHelmHook } from '../../delivery/helm-steps.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -39,9 +41,8 @@ function releaseNameOf(deployer: Deployer): string {
 
 /** Hooks that repeat an object of the release, or another hook. A kustomization holds each object only once. */
 function repeatedHooks(manifests: readonly Manifest[]): ReadonlySet<Manifest> {
-  const isHook = ({ object }: Manifest): boolean => hookEvents(object).length > 0
-  const seen = new Set(manifests.filter((one) => !isHook(one)).map(titleOf))
-  return new Set(manifests.filter((one) => isHook(one) && seen.size === seen.add(titleOf(one)).size))
+  const seen = new Set(manifests.filter((one) => !isHelmHook(one)).map(titleOf))
+  return new Set(manifests.filter((one) => isHelmHook(one) && seen.size === seen.add(titleOf(one)).size))
 }
 
 function postRendered(files: FileTree, deployer: Deployer, loaded: Loaded, index: number): Loaded {

@@ -2,6 +2,11 @@
 import type { Renaming } from '../rename-keys.ts'
 import { FACTS } from './facts.ts'
 
+/** The terminals in which the first 100 incidents of an exercise run. The new names keep their places in the sorted map. */
+const INCIDENT_TERMINALS = Object.fromEntries(
+  Array.from({ length: 100 }, (_, index) => [`somebody-${index}`, `simulated-user-${index}`]),
+)
+
 const CLUSTER: readonly Renaming[] = [
   {
     has: ['happened', 'agenda', 'cohorts'],
@@ -24,6 +29,9 @@ const CLUSTER: readonly Renaming[] = [
       cut: 'cutLinks',
     },
   },
+  { under: ['down'], has: ['height'], values: { values: { 'for good': 'permanent' } } },
+  { under: ['terminals'], has: ['height'], values: { keys: INCIDENT_TERMINALS } },
+  { has: ['type', 'terminal'], values: { terminal: INCIDENT_TERMINALS } },
   { under: ['losing'], keys: { answer: 'responseOnly' } },
   { has: ['etcd', 'leaders'], keys: { logged: 'loggedRevision' } },
   { under: ['holder'], has: ['machine', 'since'], keys: { life: 'instanceId' } },
