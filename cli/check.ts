@@ -163,7 +163,7 @@ function checkWithProgress(files: FileTree, options: RunOptions, poll?: () => vo
   }
 }
 
-const wordsOf = (args: ParsedArgs, omitted?: readonly string[]): readonly string[] => [
+const argvOf = (args: ParsedArgs, omitted?: readonly string[]): readonly string[] => [
   ...flagWords(check, args, omitted),
   '--',
   ...args.positionals,
@@ -177,7 +177,7 @@ const readsPipe = (args: ParsedArgs): boolean =>
 
 function poolOptions(args: ParsedArgs, { stdin }: RunOptions): PoolOptions {
   const [jobs, time, splitsChecks] = [jobsOf(args), timeOf(args), shardOf(args) !== undefined]
-  const argv = ['check', ...wordsOf(args)]
+  const argv = ['check', ...argvOf(args)]
   return { argv, time, splitsChecks, stdin: stdin as Uint8Array | undefined, jobs: readsPipe(args) ? ONE_JOB : jobs }
 }
 
@@ -204,8 +204,8 @@ function requireShardable(args: ParsedArgs): void {
 }
 
 /** The arguments that determine the result, but not who computes it or how it is printed. */
-const searchWords = (args: ParsedArgs): readonly string[] =>
-  wordsOf(args, [...OUTPUT_FLAGS, ...Object.keys({ ...NETWORK_FLAGS, ...JOB_FLAGS }), 'jobs', 'shard'])
+const searchArguments = (args: ParsedArgs): readonly string[] =>
+  argvOf(args, [...OUTPUT_FLAGS, ...Object.keys({ ...NETWORK_FLAGS, ...JOB_FLAGS }), 'jobs', 'shard'])
 
 async function emitJob(args: ParsedArgs): Promise<number> {
   if (args.isSet('fetch'))
@@ -218,7 +218,7 @@ async function emitJob(args: ParsedArgs): Promise<number> {
   await optionsToCheck(args)
   const { indexedJob } = await import('./parallel/job.ts')
   const needs = ['the files to check, at the same paths as here']
-  process.stdout.write(indexedJob(args, { command: 'check', words: searchWords(args), needs }))
+  process.stdout.write(indexedJob(args, { command: 'check', argv: searchArguments(args), needs }))
   return EXIT.ok
 }
 
@@ -232,8 +232,8 @@ async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
   const report = withPool(poolOptions(args, options), (pool) =>
     checkWithProgress(files, { ...options, executor: shardExecutor(pool, shard, result) }, pool.poll),
   )
-  const words = searchWords(args)
-  console.log(shardLine({ command: 'check', arguments: words, inputs: Object.fromEntries(inputs), shard, result }))
+  const searchArgv = searchArguments(args)
+  console.log(shardLine({ command: 'check', arguments: searchArgv, inputs: Object.fromEntries(inputs), shard, result }))
   // Only all shards together can tell whether the result is inconclusive.
   return exitCodeOf(report, { allowInconclusive: true })
 }

@@ -39,14 +39,14 @@ function subchartNames(base: CommitTree, disk: FileTree, folder: string): readon
 }
 
 export function withBuiltDependencies(base: CommitTree, disk: FileTree, root: string): FileTree {
-  const known = new Map<string, readonly string[] | undefined>()
+  const cache = new Map<string, readonly string[] | undefined>()
   /** Undefined unless the path is the `charts` folder of a chart. */
   const namesAt = (path: string): readonly string[] | undefined => {
     if (nameOf(path) !== 'charts' || !isWithin(root, base.realPath(path))) return undefined
     const folder = openable(base.realPath(path))
     const isOfChart = (): boolean => isChart(base, parentOf(folder)) && !base.isIgnored(parentOf(folder))
-    if (!known.has(folder)) known.set(folder, isOfChart() ? subchartNames(base, disk, folder) : undefined)
-    return known.get(folder)
+    if (!cache.has(folder)) cache.set(folder, isOfChart() ? subchartNames(base, disk, folder) : undefined)
+    return cache.get(folder)
   }
   const isBuilt = (path: string): boolean =>
     path.endsWith('.tgz') && !base.stat(path) && namesAt(parentOf(path))?.includes(nameOf(path)) === true

@@ -73,7 +73,7 @@ interface Location {
 const ON_DISK: Node = { type: 'untracked' }
 
 function locator(nodes: Nodes, disk: FileTree, root: string): (path: string) => Location {
-  const known = new Map<string, Location>()
+  const locationCache = new Map<string, Location>()
   const here = disk.realPath('.')
   const step = ({ realPath, node: parent }: Location, name: string, links: number): Location => {
     if (name === '..') return locate(parentOf(realPath), links)
@@ -96,7 +96,10 @@ function locator(nodes: Nodes, disk: FileTree, root: string): (path: string) => 
     const name = path.slice(slash + 1)
     if (segmentsOf(path).length === 0) return { realPath: '/', node: root === '/' ? nodes.get(root) : ON_DISK }
     if (name === '' || name === '.') return locate(path.slice(0, slash), links)
-    return known.get(path) ?? known.set(path, step(locate(path.slice(0, slash), links), name, links)).get(path)!
+    return (
+      locationCache.get(path) ??
+      locationCache.set(path, step(locate(path.slice(0, slash), links), name, links)).get(path)!
+    )
   }
   return (path) => locate(path.startsWith('/') ? path : /^[A-Za-z]:/.test(path) ? `/${path}` : `${here}/${path}`, 0)
 }

@@ -63,6 +63,6 @@ export const recordsOf = (output: Buffer, separator = '\0'): readonly string[] =
 
 /** A command for the user, on a line of its own. It works in the current working directory. */
 export function commandLine(root: string, isHere: boolean, args: readonly string[]): string {
-  const words = ['git', ...(isHere ? [] : ['-C', openable(root)]), ...args]
-  return `\n  ${words.map(shellWord).join(' ')}`
+  const argv = ['git', ...(isHere ? [] : ['-C', openable(root)]), ...args]
+  return `\n  ${argv.map(shellWord).join(' ')}`
 }

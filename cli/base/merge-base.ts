@@ -22,11 +22,11 @@ function fetchTarget(name: string, remotes: readonly string[]): readonly string[
     const branch = short.slice(remote.length + 1)
     return [remote, `+${branch === 'HEAD' ? '' : 'refs/heads/'}${branch}:refs/remotes/${short}`]
   }
-  const usual = remotes.includes('origin') ? 'origin' : remotes[0]!
-  if (/^[0-9a-f]{40,64}$/.test(name)) return [usual, name]
-  if (/^[0-9a-f]{7,}$/.test(name)) return [usual, `+refs/heads/*:refs/remotes/${usual}/*`]
-  if (name.startsWith('refs/')) return [usual, `${name}:${name}`]
-  return /^v?\d+\.\d|-v?\d+\.\d+\.\d/.test(name) ? [usual, 'tag', name] : [usual, `${name}:${name}`]
+  const defaultRemote = remotes.includes('origin') ? 'origin' : remotes[0]!
+  if (/^[0-9a-f]{40,64}$/.test(name)) return [defaultRemote, name]
+  if (/^[0-9a-f]{7,}$/.test(name)) return [defaultRemote, `+refs/heads/*:refs/remotes/${defaultRemote}/*`]
+  if (name.startsWith('refs/')) return [defaultRemote, `${name}:${name}`]
+  return /^v?\d+\.\d|-v?\d+\.\d+\.\d/.test(name) ? [defaultRemote, 'tag', name] : [defaultRemote, `${name}:${name}`]
 }
 
 /** Undefined if there is no remote. `ref` is absent if only history is missing. */

@@ -179,11 +179,11 @@ export function scenariosOf(args: ParsedArgs): readonly ScenarioName[] | undefin
     ?.split(',')
     .map((name) => name.trim())
   if (!names) return undefined
-  const known = ['all', 'none', ...SCENARIO_NAMES]
-  const unknown = names.find((name) => !known.includes(name))
+  const validNames = ['all', 'none', ...SCENARIO_NAMES]
+  const unknown = names.find((name) => !validNames.includes(name))
   if (unknown !== undefined) {
-    const meant = similarName(unknown, known)
-    const hint = meant ? `Did you mean "${meant}"?` : `Use ${known.join(', ')}.`
+    const meant = similarName(unknown, validNames)
+    const hint = meant ? `Did you mean "${meant}"?` : `Use ${validNames.join(', ')}.`
     throw new UsageError(`--scenarios: there is no scenario "${unknown}". ${hint}`)
   }
   const chosen = SCENARIO_NAMES.filter((name) => names.includes(name) || names.includes('all'))

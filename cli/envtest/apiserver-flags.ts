@@ -77,9 +77,10 @@ function takesEffect({ name, value }: CommandFlag): boolean {
 }
 
 function validateFlag({ name, value }: CommandFlag): void {
-  const known = KNOWN_FLAGS['kube-apiserver']!.trim().split(/\s+/)
-  const flags = known.map((flag) => `--${flag}`)
-  if (!known.includes(name)) throw new UsageError(unknownName('flag', `--${name}`, flags, { shouldList: false }))
+  const upstreamFlags = KNOWN_FLAGS['kube-apiserver']!.trim().split(/\s+/)
+  const flags = upstreamFlags.map((flag) => `--${flag}`)
+  if (!upstreamFlags.includes(name))
+    throw new UsageError(unknownName('flag', `--${name}`, flags, { shouldList: false }))
   const plugins = [...SWITCHABLE, ...ALWAYS_ENABLED, ...NEVER_ENABLED]
   if (name.endsWith('able-admission-plugins') && !plugins.includes(value))
     throw new UsageError(`--${name}: ${unknownName('admission plugin', value, plugins, { shouldList: false })}`)

@@ -1,5 +1,5 @@
 /** The flags of `kubefold explore`, and how their values are read. */
-import { type Flag, type ParsedArgs } from '../command.ts'
+import type { Flag, ParsedArgs } from '../command.ts'
 import { flagWords, JOB_FLAGS, JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
 import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 
@@ -47,7 +47,7 @@ export function rangeOf(args: ParsedArgs): RunRange {
 }
 
 /** The arguments that determine the search and its verdict, but not who does it. A module has a default seed of its own. */
-export function searchWords(args: ParsedArgs): readonly string[] {
+export function searchArguments(args: ParsedArgs): readonly string[] {
   const hasOwnSeed = args.positionals.length > 0 && args.given.includes('seed')
   const omitted = ['jobs', 'shard', 'shards', 'emit-job', 'image', 'json', ...(hasOwnSeed ? ['seed'] : [])]
   return [

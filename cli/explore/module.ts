@@ -12,7 +12,7 @@ import { help, helperData } from '../parallel/helper.ts'
 import { withPool } from '../parallel/pool.ts'
 import { shardExecutor } from '../parallel/shard-executor.ts'
 import { readTextFile } from '../text-file.ts'
-import { searchWords } from './flags.ts'
+import { searchArguments } from './flags.ts'
 import { jobManifest } from './job.ts'
 import { loadOptions } from './module-loader.ts'
 
@@ -102,13 +102,13 @@ export async function exploreModule(file: string, args: ParsedArgs): Promise<num
     await help(data, async (executor) => searchWith(file, await load(), executor, shard))
     return EXIT.ok
   }
-  const argv = ['explore', ...(shard ? [`--shard=${shard.index}/${shard.count}`] : []), ...searchWords(args)]
+  const argv = ['explore', ...(shard ? [`--shard=${shard.index}/${shard.count}`] : []), ...searchArguments(args)]
   const options = await load()
   const { report, ...part } = withPool({ argv, jobs: jobsOf(args), time: timeOf(args) }, (pool) =>
     searchWith(file, options, pool, shard),
   )
   if (!shard) return printReport([part], args, args.isSet('json'))
   const inputs = { [file]: fileDigest(file) ?? '' }
-  console.log(shardLine({ command: 'explore', arguments: searchWords(args), inputs, shard, result: part }))
+  console.log(shardLine({ command: 'explore', arguments: searchArguments(args), inputs, shard, result: part }))
   return report.ok ? EXIT.ok : EXIT.failed
 }

@@ -6,7 +6,7 @@ import type { Coverage, CoverageCount } from '../../engine/check/properties/cove
 import { EXIT, type ParsedArgs, parseFlags } from '../command.ts'
 import { damaged, type FoundShard, shardLine } from '../merge/shard-file.ts'
 import type { Shard } from '../parallel/flags.ts'
-import { EXPLORE_FLAGS, type RunRange, searchWords } from './flags.ts'
+import { EXPLORE_FLAGS, type RunRange, searchArguments } from './flags.ts'
 import { printExploration } from './report.ts'
 import type { Exploration } from './search.ts'
 
@@ -17,7 +17,7 @@ export function rangeOfShard({ first, runs }: RunRange, { index, count }: Shard)
 
 /** Returns the exit code. */
 export function printShard(result: Exploration, shard: Shard, args: ParsedArgs): number {
-  console.log(shardLine({ command: 'explore', arguments: searchWords(args), inputs: {}, shard, result }))
+  console.log(shardLine({ command: 'explore', arguments: searchArguments(args), inputs: {}, shard, result }))
   return result.found ? EXIT.failed : EXIT.ok
 }
 

@@ -15,9 +15,10 @@ import { parseUrl } from './mirrors.ts'
 type Env = NodeJS.ProcessEnv
 
 function helmFolder(env: Env): string {
-  const usual = join(homeOf(env), process.platform === 'darwin' ? 'Library/Preferences' : '.config')
+  const defaultConfigHome = join(homeOf(env), process.platform === 'darwin' ? 'Library/Preferences' : '.config')
   return (
-    env.HELM_CONFIG_HOME || join(env.XDG_CONFIG_HOME || (process.platform === 'win32' && env.APPDATA) || usual, 'helm')
+    env.HELM_CONFIG_HOME ||
+    join(env.XDG_CONFIG_HOME || (process.platform === 'win32' && env.APPDATA) || defaultConfigHome, 'helm')
   )
 }
 
@@ -89,7 +90,7 @@ export const registryHost = (name: string): string =>
     .replace(/^(index\.)?docker\.io$/, DOCKER_HUB)
 
 /** A helper fails if it has no login for the server, and public charts need none. */
-function askHelper(env: Env, helper: string, server: string): Promise<RegistryLogin | undefined> {
+function runCredentialHelper(env: Env, helper: string, server: string): Promise<RegistryLogin | undefined> {
   return new Promise((resolve) => {
     const options = { env, timeout: LIMITS.idleMillis, cwd: tmpdir() }
     const child = execFile(`docker-credential-${helper}`, ['get'], options, (error, stdout) => {
@@ -108,7 +109,7 @@ async function loginIn(env: Env, path: string, host: string): Promise<RegistryLo
     Object.keys(record ?? {}).find((key) => registryHost(key) === host) ?? ''
   const helper = own(config.credHelpers ?? {}, keyIn(config.credHelpers)) || config.credsStore
   const fromHelper =
-    helper && (await askHelper(env, helper, host === DOCKER_HUB ? 'https://index.docker.io/v1/' : host))
+    helper && (await runCredentialHelper(env, helper, host === DOCKER_HUB ? 'https://index.docker.io/v1/' : host))
   if (fromHelper) return fromHelper
   const { auth, username, password = '', identitytoken } = own(config.auths ?? {}, keyIn(config.auths)) ?? {}
   const basic = auth ? `Basic ${auth}` : username && basicAuth(username, password)

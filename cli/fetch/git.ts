@@ -45,14 +45,16 @@ async function resolveTarget(git: Git, address: string, { ref, semver }: GitSour
       )
     return { name, commit: tags.get(name)! }
   }
-  const wanted = ref || 'HEAD'
-  if (/^[-+]|[\s\p{Cc}~^:?*[\\]|\.\./u.test(wanted))
-    throw notFound(`"${wanted}" is not a valid name for a git reference`)
-  if (COMMIT.test(wanted) && wanted.length === 40) return { commit: wanted.toLowerCase() }
-  const references = await listReferences(git, address, [wanted, `${wanted}^{}`])
-  const name = ['', 'refs/', TAGS, 'refs/heads/'].map((prefix) => prefix + wanted).find((one) => references.has(one))
+  const requestedRef = ref || 'HEAD'
+  if (/^[-+]|[\s\p{Cc}~^:?*[\\]|\.\./u.test(requestedRef))
+    throw notFound(`"${requestedRef}" is not a valid name for a git reference`)
+  if (COMMIT.test(requestedRef) && requestedRef.length === 40) return { commit: requestedRef.toLowerCase() }
+  const references = await listReferences(git, address, [requestedRef, `${requestedRef}^{}`])
+  const name = ['', 'refs/', TAGS, 'refs/heads/']
+    .map((prefix) => prefix + requestedRef)
+    .find((one) => references.has(one))
   if (name) return { name, commit: references.get(name)! }
-  if (COMMIT.test(wanted)) return { commit: wanted.toLowerCase() }
+  if (COMMIT.test(requestedRef)) return { commit: requestedRef.toLowerCase() }
   throw notFound(ref ? `the repository has no branch or tag "${ref}"` : 'the repository has no default branch')
 }
 

@@ -66,12 +66,12 @@ export const isLoopback = (host: string): boolean =>
 
 const LOCAL_NAME = /^[^.]*\.?$|\.(localhost|local|localdomain|internal|lan|svc|home\.arpa|\d+|0x[\da-f]*)\.?$/
 
-const remedy = (url: URL): string => `If you trust it, add --allow-host ${url.host}`
+const allowHostHint = (url: URL): string => `If you trust it, add --allow-host ${url.host}`
 
 export function requireProtocol(guard: Guard, url: URL, secure: readonly string[], plain: readonly string[]): void {
   if (secure.includes(url.protocol)) return
   if (!plain.includes(url.protocol)) throw unavailable(`the scheme "${url.protocol.slice(0, -1)}" is not supported`)
-  if (!isAllowed(guard, url)) throw unavailable(`${shownUrl(url)} is not encrypted. ${remedy(url)}`)
+  if (!isAllowed(guard, url)) throw unavailable(`${shownUrl(url)} is not encrypted. ${allowHostHint(url)}`)
 }
 
 /**
@@ -84,10 +84,10 @@ export async function checkedAddresses(guard: Guard, url: URL, hasProxy = false)
   const addresses = isIP(host) ? [host] : await guard.resolve(host).catch((error: NodeJS.ErrnoException) => error)
   if (addresses instanceof Error || addresses.length === 0) {
     if (hasProxy && !LOCAL_NAME.test(host)) return []
-    if (hasProxy) throw unavailable(`${host} is not a public name. ${remedy(url)}`)
+    if (hasProxy) throw unavailable(`${host} is not a public name. ${allowHostHint(url)}`)
     const failure = addresses instanceof Error && addresses.code === 'EAI_AGAIN' ? transient : unavailable
     throw failure(`the name ${host} could not be resolved`)
   }
   if (isTrusted || addresses.every(isPublicAddress)) return addresses
-  throw unavailable(`${host} ${isIP(host) ? 'is not' : 'does not resolve to'} a public address. ${remedy(url)}`)
+  throw unavailable(`${host} ${isIP(host) ? 'is not' : 'does not resolve to'} a public address. ${allowHostHint(url)}`)
 }

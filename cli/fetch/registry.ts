@@ -53,7 +53,7 @@ function requestToken(
 interface Answer {
   readonly authorization: string | undefined
   /** What the user can do if the registry still refuses. */
-  readonly remedy: string
+  readonly hint: string
 }
 
 async function answerChallenge(
@@ -66,10 +66,10 @@ async function answerChallenge(
     ? { basic }
     : await session.once(`login ${api.host}`, () => registryLogin(session.env, api.host))
   const hasLogin = Boolean(login.basic || login.identityToken)
-  const usual = hasLogin
+  const defaultHint = hasLogin
     ? 'Your login was refused, or the repository does not exist'
     : `Check the name, or run helm registry login ${api.host}`
-  if (!/^bearer\b/i.test(challenge)) return { authorization: login.basic, remedy: usual }
+  if (!/^bearer\b/i.test(challenge)) return { authorization: login.basic, hint: defaultHint }
   const parameters = parametersOf(challenge)
   const realm = linkedUrl(session, parameters.get('realm') ?? '', api)
   const [service, isOwn] = [parameters.get('service'), isOwnRealm(session, api, realm)]
@@ -80,7 +80,7 @@ async function answerChallenge(
   const { token, access_token } = jsonOf<{ token: string; access_token: string }>(response.body) ?? {}
   const withheld = `Your login was not sent to ${realm.host}. If it issues this registry's tokens, add --token-host ${api.host}=${realm.host}`
   const bearer = token || access_token
-  return { authorization: bearer && `Bearer ${bearer}`, remedy: hasLogin && !isOwn ? withheld : usual }
+  return { authorization: bearer && `Bearer ${bearer}`, hint: hasLogin && !isOwn ? withheld : defaultHint }
 }
 
 const NAME = /^(\/[a-z0-9][\w.-]*)+$/i
@@ -106,8 +106,8 @@ export function openRepository(session: Session, address: string): Repository {
         if (answer.authorization) response = await send(target, request)
       }
       if (response.status !== 401 && response.status !== 403) return response
-      const remedy = answer ? `. ${answer.remedy}` : ''
-      throw unavailable(`${shownUrl(response.url)} answered ${response.status}: access was denied${remedy}`)
+      const hint = answer ? `. ${answer.hint}` : ''
+      throw unavailable(`${shownUrl(response.url)} answered ${response.status}: access was denied${hint}`)
     },
   }
 }

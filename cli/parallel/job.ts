@@ -7,7 +7,7 @@ import { jobsOf, shardCountOf } from './flags.ts'
 export interface JobSearch {
   readonly command: 'check' | 'explore'
   /** The arguments that determine the search. */
-  readonly words: readonly string[]
+  readonly argv: readonly string[]
   /** What the image needs besides kubefold. */
   readonly needs: readonly string[]
 }
@@ -21,13 +21,13 @@ const USER = 1000
 /** The kubelet expands `$(NAME)` in arguments, and `$$` to `$`. */
 const literal = (word: string): string => word.replaceAll('$', () => '$$')
 
-function containerOf(args: ParsedArgs, { command, words }: JobSearch, shards: number, image: string) {
+function containerOf(args: ParsedArgs, { command, argv }: JobSearch, shards: number, image: string) {
   const jobs = jobsOf(args).isExplicit ? jobsOf(args).count : 1
   const memory = `${jobs * MEMORY_PER_THREAD_GI}Gi`
   return {
     name: command,
     image,
-    command: ['kubefold', command, `--shards=${shards}`, `--jobs=${jobs}`, ...words].map(literal),
+    command: ['kubefold', command, `--shards=${shards}`, `--jobs=${jobs}`, ...argv].map(literal),
     resources: { requests: { cpu: String(jobs), memory }, limits: { memory } },
     securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
   }

@@ -9,7 +9,7 @@ import { complete } from '../../engine/cluster/terminal/completion.ts'
 import { promptOf } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import type { LiveWorld } from '../live-world.ts'
-import { askedIn, isQuiet, lastCode, printedReader, type Reader, TERMINAL } from './printed.ts'
+import { isQuiet, lastCode, pendingPromptOf, printedReader, type Reader, TERMINAL } from './printed.ts'
 
 /** The state of an interactive session. */
 interface Session {
@@ -30,7 +30,7 @@ const press = (session: Session, which: 'interrupt' | 'endOfInput'): void =>
 
 /** The current prompt, of the terminal or of a shell in a container. */
 const promptIn = (world: World): string | undefined =>
-  isQuiet(world) ? promptOf(terminalOf(world, TERMINAL)) : askedIn(world)
+  isQuiet(world) ? promptOf(terminalOf(world, TERMINAL)) : pendingPromptOf(world)
 
 const CLEAR_LINE = '\r\u001b[K'
 

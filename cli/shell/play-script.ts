@@ -6,7 +6,7 @@ import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { hours, type Millis } from '../../engine/std/time.ts'
 import { type Guard, newGuard } from '../guard.ts'
 import { startProgress } from '../progress.ts'
-import { askedIn, isPending, isQuiet, lastCode, printedReader, TERMINAL } from './printed.ts'
+import { isPending, isQuiet, lastCode, pendingPromptOf, printedReader, TERMINAL } from './printed.ts'
 import { endsByKey, type ScriptStep } from './script.ts'
 
 export interface Played {
@@ -52,7 +52,7 @@ export function playScript(
   const isReady = () => isReadyForLine(terminalOf(world, TERMINAL), world.now)
 
   const type = (line: string, isWaitedFor: boolean) => {
-    printStep(`${askedIn(world) ?? (isContinued(world) ? '> ' : '$ ')}${line}`)
+    printStep(`${pendingPromptOf(world) ?? (isContinued(world) ? '> ' : '$ ')}${line}`)
     world = guard.act(world, { type: 'line/entered', terminal: TERMINAL, line })
     show()
     if (!isWaitedFor || isPending(world) || isQuiet(world)) return

@@ -10,7 +10,7 @@ export const isQuiet = (world: World): boolean => isAtPrompt(terminalOf(world, T
 export const lastCode = (world: World): number => terminalOf(world, TERMINAL).shell.tasks[0]!.scope.lastCode
 
 /** The prompt of a shell in a container, if one is waiting for input. */
-export const askedIn = (world: World): string | undefined => foregroundPrompt(terminalOf(world, TERMINAL))
+export const pendingPromptOf = (world: World): string | undefined => foregroundPrompt(terminalOf(world, TERMINAL))
 
 /** Whether a multi-line command is still incomplete. */
 export const isPending = (world: World): boolean => terminalOf(world, TERMINAL).pending !== ''
@@ -28,10 +28,10 @@ export function printedReader(begin: World, wasShown: () => boolean = () => true
       const entries = sortedEntries(terminalOf(world, TERMINAL).printed, lastRead + 1)
       lastRead = entries.at(-1)?.[0] ?? lastRead
       const pieces = entries.map(([, piece]) => piece).filter(({ stream }) => stream !== 'typed' || !wasShown())
-      const asked = pieces.length > 0 ? askedIn(world) : undefined
-      if (asked === undefined) return pieces
+      const pendingPrompt = pieces.length > 0 ? pendingPromptOf(world) : undefined
+      if (pendingPrompt === undefined) return pieces
       const last = pieces.at(-1)!
-      return [...pieces.slice(0, -1), { ...last, text: last.text.slice(0, -asked.length) }]
+      return [...pieces.slice(0, -1), { ...last, text: last.text.slice(0, -pendingPrompt.length) }]
     },
   }
 }

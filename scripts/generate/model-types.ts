@@ -121,8 +121,8 @@ function expression(table: TypeTable, from: Declarations, node: ESTree.TSType): 
 
 /** The type expression for the type that a file declares. Where a type contains itself, any value is allowed. */
 export function typeOfFile(table: TypeTable, file: string, isRoot = false): string {
-  const known = table.expressions.get(file) ?? correctionOf(table, file)
-  if (typeof known === 'string') return known
+  const existing = table.expressions.get(file) ?? correctionOf(table, file)
+  if (typeof existing === 'string') return existing
   table.expressions.set(file, 'a')
   const from = readDeclarations(file)
   const { main } = from

@@ -17,7 +17,7 @@ export interface Cause {
 }
 
 /** The same complaint, wherever it is. Two workloads that are not ready have one cause only if the evidence agrees too. */
-function complaintKey(finding: Finding): string {
+function problemKey(finding: Finding): string {
   // Sources that are left out for one reason have one remedy.
   if (finding.isInconclusive && finding.gap) return [ruleNameOf(finding), finding.gap.reason].join('\0')
   const evidence = finding.rule?.startsWith('scenario/') ? [] : (finding.because ?? []).map(stableText)
@@ -51,7 +51,7 @@ export function causesOf(report: Report): readonly Cause[] {
     ({ finding }) => findingKey(finding),
   )
   const findings = bySeverity(allFindings(report).filter((finding) => !isGapNote(finding)))
-  return mergedByLine([...groupBy(findings, complaintKey).values()]).map((group) => {
+  return mergedByLine([...groupBy(findings, problemKey).values()]).map((group) => {
     const owners = group.flatMap((one) => sightings.get(findingKey(one)) ?? []).map(({ application }) => application)
     return {
       findings: group,

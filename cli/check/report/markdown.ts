@@ -77,8 +77,8 @@ function coverageBlocks(report: Report): readonly string[] {
 function applicationSection(report: Report): readonly string[] {
   if (report.applications.length < 2) return []
   return environmentsOf(report).flatMap(({ name, applications }) => {
-    const troubled = [...withOutcome(applications, 'failed'), ...withOutcome(applications, 'inconclusive')]
-    const rows = troubled.slice(0, MAX_ROWS).map((one) => [one.name, one.type, applicationText(one)])
+    const notPassed = [...withOutcome(applications, 'failed'), ...withOutcome(applications, 'inconclusive')]
+    const rows = notPassed.slice(0, MAX_ROWS).map((one) => [one.name, one.type, applicationText(one)])
     const title = name === undefined ? 'Applications' : `Applications of ${name}`
     return section(title, [`${outcomeCounts(applications)}.`], table(['Application', 'Type', 'Result'], rows))
   })

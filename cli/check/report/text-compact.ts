@@ -83,9 +83,9 @@ function listedCause({ findings }: Cause, paint: Paint): string {
 /** Each rule gets its turn before any gets a second one, so that a frequent problem does not hide a rare one. */
 function inTurns(causes: readonly Cause[]): readonly Cause[] {
   const byRule = groupBy(causes, ({ findings }) => ruleNameOf(findings[0]!))
-  const turns = new Map([...byRule.values()].flatMap((same) => same.map((cause, turn) => [cause, turn] as const)))
+  const rankInRule = new Map([...byRule.values()].flatMap((same) => same.map((cause, rank) => [cause, rank] as const)))
   const rank = (cause: Cause): number =>
-    (levelOf(cause.findings[0]!) === 'error' ? 0 : causes.length) + turns.get(cause)!
+    (levelOf(cause.findings[0]!) === 'error' ? 0 : causes.length) + rankInRule.get(cause)!
   return causes.toSorted((a, b) => rank(a) - rank(b))
 }
 
@@ -151,18 +151,20 @@ function environmentLine({ name, applications }: EnvironmentResult, isOnly: bool
 /** One line for each environment, and below it the applications that did not pass. */
 export function overviewBlock(report: Report, { lines }: Detail, paint: Paint): Block {
   if (report.applications.length < 2 && report.applications[0]?.environment === undefined) return []
-  const troubled = ({ applications }: EnvironmentResult) => [
+  const notPassed = ({ applications }: EnvironmentResult) => [
     ...withOutcome(applications, 'failed'),
     ...withOutcome(applications, 'inconclusive'),
   ]
-  const all = environmentsOf(report).toSorted((a, b) => Number(troubled(b).length > 0) - Number(troubled(a).length > 0))
+  const all = environmentsOf(report).toSorted(
+    (a, b) => Number(notPassed(b).length > 0) - Number(notPassed(a).length > 0),
+  )
   const environments = all.length > 2 * lines + 1 ? all.slice(0, 2 * lines) : all
-  const hasRoom = all.flatMap(troubled).length <= Math.min(lines, MAX_HEADINGS)
+  const hasRoom = all.flatMap(notPassed).length <= Math.min(lines, MAX_HEADINGS)
   const others = all.slice(environments.length)
   const rest = `… and ${others.length} more environments: ${outcomeCounts(others.flatMap((one) => one.applications))}`
   return [
     ...environments.flatMap((environment) => {
-      const own = troubled(environment)
+      const own = notPassed(environment)
       const names = printable(
         shortList(
           own.map(({ name }) => name),

@@ -66,18 +66,18 @@ export function findingFormatter(style: FindingStyle): (findings: readonly Findi
   const shownFindings = new Set<string>()
   const shownGroups = new Set<string | undefined>()
   return (findings) => {
-    const wanted = findings.filter((finding) => verbose || !isGapNote(finding))
-    const distinct = [...new Map(bySeverity(wanted).map((finding) => [findingKey(finding), finding])).values()]
+    const visibleFindings = findings.filter((finding) => verbose || !isGapNote(finding))
+    const distinct = [...new Map(bySeverity(visibleFindings).map((finding) => [findingKey(finding), finding])).values()]
     const fresh = distinct.filter((finding) => !shownFindings.has(findingKey(finding)))
     const groups = verbose ? fresh.map((finding) => [finding]) : foldedGroups(fresh)
-    const known = verbose ? [] : groups.filter(([first]) => shownGroups.has(foldKey(first!)))
-    const unknown = groups.filter((group) => !known.includes(group))
+    const alreadyShown = verbose ? [] : groups.filter(([first]) => shownGroups.has(foldKey(first!)))
+    const unknown = groups.filter((group) => !alreadyShown.includes(group))
     for (const finding of fresh) shownFindings.add(findingKey(finding))
     for (const key of fresh.map(foldKey)) if (key) shownGroups.add(key)
     const repeated = distinct.length - fresh.length
     return [
       ...unknown.map((group) => [...explained(group[0]!, style), ...repeats(group, paint)]),
-      known.flatMap((group) => brief(group, paint)),
+      alreadyShown.flatMap((group) => brief(group, paint)),
       repeated > 0 ? [paint('dim', `… and ${counted(repeated, 'finding')} already shown above.`)] : [],
     ]
   }

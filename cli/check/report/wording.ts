@@ -157,8 +157,8 @@ export interface ScenarioTable {
 
 /** A rollback is one operation, so its workloads share their causes. */
 function causeTexts(scenario: ScenarioResult['scenario'], workloads: readonly WorkloadOutcome[]): readonly string[] {
-  const troubled = workloads.filter(({ cause }) => cause)
-  const groups = groupBy(troubled, ({ workload, cause }) => (scenario === 'rollback' ? cause! : workload))
+  const unhealthy = workloads.filter(({ cause }) => cause)
+  const groups = groupBy(unhealthy, ({ workload, cause }) => (scenario === 'rollback' ? cause! : workload))
   return [...groups.values()].map((same) => `${same.map(({ workload }) => workload).join(', ')}: ${same[0]!.cause}`)
 }
 

@@ -27,7 +27,7 @@ const simulates = ({ mode }: Task): number => Number(mode === 'eventually' || mo
  * must be met. Which objects are bystanders depends on all tasks, so a protected exercise is then graded whole. One with
  * traffic is only graded whole, because each grading replays the rest of the traffic.
  */
-function unmetTask({ exercise }: ExerciseFolder, initial: World, world: World): string | undefined {
+function firstFailedTask({ exercise }: ExerciseFolder, initial: World, world: World): string | undefined {
   const { protect, ...unprotected } = exercise
   const sorted = exercise.tasks.toSorted((one, other) => simulates(one) - simulates(other))
   const singles = exercise.traffic ? [] : sorted.map((task) => ({ ...unprotected, tasks: [{ ...task, needs: [] }] }))
@@ -70,7 +70,7 @@ export function mutateExercise(folder: ExerciseFolder): MutationResult {
   const initial = initialWorld(folder)
   const reference = playReference(initial, solution)
   const { steps, end } = reference
-  const unmet = unmetTask(folder, initial, end)
+  const unmet = firstFailedTask(folder, initial, end)
   if (unmet) return { verdicts: [], problems: [`solution.sh: task "${unmet}" is not met. Fix the solution first.`] }
   const outcomeOf = outcomeReader(initial, text)
   const expected = outcomeOf(settled(end))
@@ -82,7 +82,7 @@ export function mutateExercise(folder: ExerciseFolder): MutationResult {
     // An unsafe command is wrong even if it ends in the same state.
     const isEdit = mutant.at < steps.length
     if (isEdit && mutant.id !== 'unsafe' && isSameOutcome(expected, outcomeOf(settled(played)))) return 'equivalent'
-    if (unmetTask(folder, initial, played)) return 'caught'
+    if (firstFailedTask(folder, initial, played)) return 'caught'
     const marker = markers.find((candidate) => allows(candidate, mutant, steps))
     if (marker) unused.delete(marker)
     return marker ? 'allowed' : 'survived'

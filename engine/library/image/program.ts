@@ -30,7 +30,7 @@ interface State {
 
 type Step = readonly [State, ProgramOutput]
 
-const placeOf = ({ match }: Model, handler: string): string => `image "${match}": ${handler}`
+const handlerLabel = ({ match }: Model, handler: string): string => `image "${match}": ${handler}`
 
 /** A state that was loaded from a saved world is no longer frozen. */
 const userStateOf = (place: string, { user }: State): Readonly<unknown> =>
@@ -77,7 +77,7 @@ function applyEffects(place: string, before: State, effects: Effects, host: Node
 type Handler = (state: Readonly<unknown>, container: RunningContainer) => unknown
 
 function handle(model: Model, name: string, state: State, host: NodeHost, handler: Handler): Step {
-  const place = placeOf(model, name)
+  const place = handlerLabel(model, name)
   const { command, args } = host.container
   const given = command ? host.argv : args ? host.argv.slice(host.argv.length - args.length) : []
   const effects = callHandler<Effects>(place, name === 'onRequest' ? REQUEST_EFFECTS : EFFECTS, () =>
@@ -126,7 +126,7 @@ function runMain(model: Model, state: State, input: ProgramInput, host: NodeHost
 
 function runCommand(model: Model, host: NodeHost): ProgramOutput {
   const name = host.argv[0]!
-  const place = placeOf(model, `the command "${name}"`)
+  const place = handlerLabel(model, `the command "${name}"`)
   const { pod, running } = host.kernel()
   const state = processById(pod.processes, running.id)!.state as State
   const result = callHandler<CommandResult>(place, COMMAND_RESULT, () =>

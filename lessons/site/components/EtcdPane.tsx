@@ -2,7 +2,7 @@
  * The etcd members: their connectivity, the leader, the votes, and the tail of each Raft log. Each entry shows its
  * term, and uncommitted entries have a different border.
  */
-import { type Tally, talliesOf } from '../page/election.ts'
+import { type VoteCount, voteCountsOf } from '../page/election.ts'
 import type { StringKey, Strings } from '../page/strings.ts'
 import { useScene } from '../page/use-ui-state.ts'
 import type { EntryView, MemberRole, MemberView } from '../worker/etcd-members.ts'
@@ -27,7 +27,13 @@ function Vote({ from, to }: { readonly from: Point; readonly to: Point }) {
 }
 
 /** Decorative: the text and the table have the same information. */
-function Ring({ members, tallies }: { readonly members: readonly MemberView[]; readonly tallies: readonly Tally[] }) {
+function Ring({
+  members,
+  voteCounts,
+}: {
+  readonly members: readonly MemberView[]
+  readonly voteCounts: readonly VoteCount[]
+}) {
   const positioned = members.map((member, at) => ({ member, ...positionOf(at, members.length) }))
   const pointOf = (name: string): Point => positioned.find(({ member }) => member.name === name)!
   return (
@@ -41,7 +47,7 @@ function Ring({ members, tallies }: { readonly members: readonly MemberView[]; r
           )
         }),
       )}
-      {tallies.flatMap(({ candidate, voters }) =>
+      {voteCounts.flatMap(({ candidate, voters }) =>
         voters
           .filter((voter) => voter !== candidate)
           .map((voter) => <Vote key={voter} from={pointOf(voter)} to={pointOf(candidate)} />),
@@ -87,8 +93,8 @@ function Row({ member, strings }: { readonly member: MemberView; readonly string
   )
 }
 
-function Votes({ tally, strings }: { readonly tally: Tally; readonly strings: Strings }) {
-  const { term, candidate, voters, quorum } = tally
+function Votes({ voteCount, strings }: { readonly voteCount: VoteCount; readonly strings: Strings }) {
+  const { term, candidate, voters, quorum } = voteCount
   return (
     <dl class="votes">
       <dt>{strings.term}</dt>
@@ -104,14 +110,14 @@ function Votes({ tally, strings }: { readonly tally: Tally; readonly strings: St
 export function EtcdPane({ strings }: { readonly strings: Strings }) {
   const members = useScene()?.members
   if (!members) return <p class="opening">{strings.opening}</p>
-  const tallies = talliesOf(members)
+  const voteCounts = voteCountsOf(members)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <section class="members" aria-label={strings.members} tabIndex={0}>
       <div class="election">
-        <Ring members={members} tallies={tallies} />
-        {tallies.map((tally) => (
-          <Votes key={tally.candidate} tally={tally} strings={strings} />
+        <Ring members={members} voteCounts={voteCounts} />
+        {voteCounts.map((voteCount) => (
+          <Votes key={voteCount.candidate} voteCount={voteCount} strings={strings} />
         ))}
       </div>
       <table>

@@ -34,8 +34,8 @@ const isImmutable = (url: string): boolean => url.startsWith(`${ROOT}_astro/`)
 /** An interrupted installation continues where it stopped. */
 async function save(cache: Cache, url: string): Promise<void> {
   if (await cache.match(url)) return
-  const known = isImmutable(url) ? await caches.match(url) : undefined
-  const response = known ?? (await fetch(url, { cache: isImmutable(url) ? 'default' : 'no-cache', priority: 'low' }))
+  const cached = isImmutable(url) ? await caches.match(url) : undefined
+  const response = cached ?? (await fetch(url, { cache: isImmutable(url) ? 'default' : 'no-cache', priority: 'low' }))
   if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`)
   // A browser refuses to navigate to a response that is marked as redirected.
   await cache.put(url, response.redirected ? new Response(response.body, response) : response)

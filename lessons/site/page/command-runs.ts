@@ -17,9 +17,9 @@ const linesOf = (commands: readonly string[]): string[] =>
 
 /** How often `history` contains all of `commands` in order, with any others in between. */
 export function countRuns(commands: readonly string[], history: readonly string[]): number {
-  const wanted = linesOf(commands)
-  if (wanted.length === 0) return 0
+  const expectedLines = linesOf(commands)
+  if (expectedLines.length === 0) return 0
   let matched = 0
-  for (const line of linesOf(history)) if (line === wanted[matched % wanted.length]) matched++
-  return Math.floor(matched / wanted.length)
+  for (const line of linesOf(history)) if (line === expectedLines[matched % expectedLines.length]) matched++
+  return Math.floor(matched / expectedLines.length)
 }

@@ -3,7 +3,7 @@ import { runCommand } from '../../../engine/check/cluster/start.ts'
 import { beginHistory } from '../../../engine/cluster/history.ts'
 import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import { membersOf } from '../worker/etcd-members.ts'
-import { talliesOf } from './election.ts'
+import { voteCountsOf } from './election.ts'
 import '../../../engine/parts/index.ts'
 
 test('after the leader fails, the others elect one of them in the next term, and its own vote stays in the old term', () => {
@@ -12,6 +12,6 @@ test('after the leader fails, the others elect one of them in the next term, and
   const members = membersOf([`poweroff ${old.name}`, 'sleep 5'].reduce(runCommand, start).world)!
   const leader = members.find(({ role }) => role === 'leads')!
   const voters = members.map(({ name }) => name).filter((name) => name !== old.name)
-  expect(talliesOf(members)).toEqual([{ term: old.term + 1, candidate: leader.name, voters, quorum: 2 }])
+  expect(voteCountsOf(members)).toEqual([{ term: old.term + 1, candidate: leader.name, voters, quorum: 2 }])
   expect(members.find(({ role }) => role === 'off')).toMatchObject({ term: old.term, votedFor: old.name })
 })

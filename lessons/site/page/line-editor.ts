@@ -15,7 +15,7 @@ export interface Line {
   /** The unfinished line, saved while browsing the history. */
   readonly draft: string
   /** The state of a reverse search (ctrl-r). */
-  readonly search: { readonly wanted: string; readonly found: number } | undefined
+  readonly search: { readonly query: string; readonly found: number } | undefined
 }
 
 export const newLine = (before: readonly string[] = []): Line => ({
@@ -76,15 +76,15 @@ function nextHistory(line: Line): Line {
 
 function searchHistory(line: Line, query: string, from: number): Line {
   const found = query === '' ? -1 : line.before.findLastIndex((text, index) => index <= from && text.includes(query))
-  if (found < 0) return { ...line, search: { wanted: query, found: line.search?.found ?? line.before.length } }
+  if (found < 0) return { ...line, search: { query, found: line.search?.found ?? line.before.length } }
   const text = line.before[found]!
-  return { ...withText(line, text, text.indexOf(query)), at: found, search: { wanted: query, found } }
+  return { ...withText(line, text, text.indexOf(query)), at: found, search: { query, found } }
 }
 
 const searchOlder = (line: Line): Line =>
   line.search
-    ? searchHistory(line, line.search.wanted, line.search.found - 1)
-    : { ...line, search: { wanted: '', found: line.before.length } }
+    ? searchHistory(line, line.search.query, line.search.found - 1)
+    : { ...line, search: { query: '', found: line.before.length } }
 
 const KEYS: Readonly<Record<string, (line: Line) => Line>> = {
   'ctrl-a': (line) => moveCursor(line, 0),
@@ -119,7 +119,7 @@ const leaveSearch = (line: Line): Line => (line.search ? { ...line, search: unde
 /** Applies an editing key. An unknown key leaves the text unchanged. */
 export function applyKey(line: Line, key: string): Line {
   const { search } = line
-  if (search && key === 'backspace') return searchHistory(line, search.wanted.slice(0, -1), line.before.length - 1)
+  if (search && key === 'backspace') return searchHistory(line, search.query.slice(0, -1), line.before.length - 1)
   if (search && (key === 'ctrl-g' || key === 'escape'))
     return { ...withText(leaveSearch(line), line.draft), at: line.before.length }
   const change = KEYS[key]
@@ -129,12 +129,11 @@ export function applyKey(line: Line, key: string): Line {
 /** Inserts typed or pasted text, or extends the query during a search. */
 export function applyText(line: Line, text: string): Line {
   if (!line.search) return insert(line, text)
-  return searchHistory(line, line.search.wanted + text, line.before.length - 1)
+  return searchHistory(line, line.search.query + text, line.before.length - 1)
 }
 
 /** The prompt during a reverse search. */
-export const searchPrompt = ({ search }: Line): string | undefined =>
-  search && `(reverse-i-search)\`${search.wanted}': `
+export const searchPrompt = ({ search }: Line): string | undefined => search && `(reverse-i-search)\`${search.query}': `
 
 export function commonPrefix(words: readonly string[]): string {
   let common = words[0] ?? ''

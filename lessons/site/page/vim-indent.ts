@@ -30,11 +30,11 @@ function moveToTabStop(view: EditorView, options: VimOptions, isForward: boolean
   if (!isForward && !/[ \t]$/.test(before)) return false
   if (!isForward && !isSoft) return replace(head - 1, '')
   const target = stop * (isForward ? Math.floor(column / stop) + 1 : Math.ceil(column / stop) - 1)
-  const wanted = kept + whiteSpace(start, Math.max(start, target), options)
+  const indented = kept + whiteSpace(start, Math.max(start, target), options)
   // The smallest change, because `.` repeats it elsewhere.
   let same = kept.length
-  while (same < before.length && before[same] === wanted[same]) same++
-  return replace(line.from + same, wanted.slice(same))
+  while (same < before.length && before[same] === indented[same]) same++
+  return replace(line.from + same, indented.slice(same))
 }
 
 /** Shifts the selected lines by `shiftwidth`. Empty lines stay empty. */

@@ -22,6 +22,6 @@ export function initialWorldFor(shared: Shared, manifests?: StageOrigin['manifes
   const world = initialWorldOf(shared.preset, shared.seed, manifests)
   if (!world || !shared.controllers) return world
   const { names, start } = bundled().checkControllers()
-  const wanted = [...new Set(shared.controllers)]
-  return wanted.every((name) => names.includes(name)) ? start(world, wanted) : undefined
+  const controllerNames = [...new Set(shared.controllers)]
+  return controllerNames.every((name) => names.includes(name)) ? start(world, controllerNames) : undefined
 }

@@ -129,9 +129,9 @@ export const pictureData: PictureData<PacketPath> = (world, _history, options) =
   const source = isExternal ? undefined : (findPod(pods, options.from, options.namespace) ?? defaultSource(pods))
   if (!source && !isExternal) return { data: undefined }
   const offered = source ? [...serviceTargets(services, source), ...podTargets(pods, source), ...external] : external
-  const wanted = options.to && (/:\d+$/.test(options.to) ? options.to : `${options.to}:${options.port ?? 80}`)
-  const isWantedKnown = wanted && isKnown(peers, wanted.split(':')[0]!)
-  const to = isWantedKnown ? wanted : offered[0]?.value
+  const requestedAddress = options.to && (/:\d+$/.test(options.to) ? options.to : `${options.to}:${options.port ?? 80}`)
+  const isRequestedPeer = requestedAddress && isKnown(peers, requestedAddress.split(':')[0]!)
+  const to = isRequestedPeer ? requestedAddress : offered[0]?.value
   if (!to) return { data: undefined }
   const targets = offered.slice(0, MAX_CHOICES)
   const sources = pods.filter((pod, index) => index < MAX_CHOICES || pod === source)
@@ -140,7 +140,7 @@ export const pictureData: PictureData<PacketPath> = (world, _history, options) =
     to,
     missing: [
       ...(options.from && source && !findPod(pods, options.from, options.namespace) ? [options.from] : []),
-      ...(wanted && !isWantedKnown ? [wanted] : []),
+      ...(requestedAddress && !isRequestedPeer ? [requestedAddress] : []),
     ],
     sources: [
       ...sources.map((pod) => ({ value: keyOf(pod), label: labelOf(pod) })),

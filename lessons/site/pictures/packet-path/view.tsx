@@ -180,7 +180,7 @@ function Walkthrough({ data, strings }: { readonly data: PacketPath; readonly st
     if (!isPlaying && (chosen === undefined || current === last)) setChosen(0)
     setPlaying(!isPlaying)
   }
-  const turn = (toReply: boolean) => {
+  const showDirection = (toReply: boolean) => {
     setReply(toReply)
     select(undefined)
   }
@@ -190,10 +190,15 @@ function Walkthrough({ data, strings }: { readonly data: PacketPath; readonly st
       <div class="packet-side">
         <div class="packet-player">
           <fieldset class="picture-toggle" aria-label={strings.direction}>
-            <button type="button" aria-pressed={!isReply} onClick={() => turn(false)}>
+            <button type="button" aria-pressed={!isReply} onClick={() => showDirection(false)}>
               {strings.request}
             </button>
-            <button type="button" aria-pressed={isReply} disabled={data.reply.length === 0} onClick={() => turn(true)}>
+            <button
+              type="button"
+              aria-pressed={isReply}
+              disabled={data.reply.length === 0}
+              onClick={() => showDirection(true)}
+            >
               {strings.reply}
             </button>
           </fieldset>

@@ -46,8 +46,8 @@ function readingOf(spec: MetricSpec, status: MetricStatus | undefined): MetricRe
   const { averageUtilization, averageValue, value } = source.target
   if (averageUtilization !== undefined) {
     const percent = measured?.averageUtilization
-    const known = percent !== undefined && { current: `${percent}%`, ratio: percent / averageUtilization }
-    return { name, target: `${averageUtilization}%`, ...known }
+    const utilization = percent !== undefined && { current: `${percent}%`, ratio: percent / averageUtilization }
+    return { name, target: `${averageUtilization}%`, ...utilization }
   }
   const target = averageValue ?? value ?? '0'
   const current = averageValue === undefined ? measured?.value : measured?.averageValue

@@ -20,7 +20,7 @@ const CONTROLLERS: Readonly<Record<string, string>> = {
 export const controllerName = (name: string): string =>
   CONTROLLERS[name] ?? name.replace(/^generic-|[-_]controller$/g, '')
 
-interface Words {
+interface TimelineStrings {
   readonly who: string
   readonly object: string
   readonly detail: string
@@ -71,7 +71,7 @@ const en = {
     rules: ({ who, object, detail }) =>
       `${who} updates the rules for ${object} on every node. Ready endpoints: ${detail}.`,
     fault: ({ who, detail }) => `${who} ${detail === 'down' ? 'stops running' : 'runs again'}.`,
-  } as Record<Action, (words: Words) => string>,
+  } as Record<Action, (words: TimelineStrings) => string>,
 }
 
 const zh: typeof en = {
