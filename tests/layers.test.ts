@@ -118,8 +118,8 @@ test.each(['cluster', 'scheduler', 'metrics', 'std'])('engine/%s has no import c
   expect(cyclesAmong(files, 'all')).toEqual([])
 })
 
-test('the command, and the code that it shares with the course, import nothing from the course', () => {
-  const files = ['cli', 'ui'].flatMap(sourcesIn)
+test('the command imports nothing from the course', () => {
+  const files = sourcesIn('cli')
   const imports = files.flatMap((path) => importsOf(path).all.map((target) => `${path} imports ${target}`))
   expect(imports.length).toBeGreaterThan(500)
   expect(imports.filter((line) => line.includes(' imports lessons/'))).toEqual([])

@@ -153,7 +153,7 @@ function functionsOf(path: string): Measured[] {
 const MAX_LINES = 70
 
 test('functions are short: the median under six lines, none over seventy', () => {
-  const all = ['engine', 'cli', 'scripts', 'lessons', 'ui', 'tests', 'exercises'].flatMap((folder) =>
+  const all = ['engine', 'cli', 'scripts', 'lessons', 'tests', 'exercises'].flatMap((folder) =>
     files(folder, isSource),
   )
   const functions = all.flatMap(functionsOf)
@@ -188,7 +188,7 @@ test('every kind folder has a kind.ts', () => {
 })
 
 test('no file contains a path of a development machine', () => {
-  const everything = ['engine', 'cli', 'scripts', 'lessons', 'ui', 'tests', 'exercises'].flatMap((folder) =>
+  const everything = ['engine', 'cli', 'scripts', 'lessons', 'tests', 'exercises'].flatMap((folder) =>
     files(folder, (path) => /\.(tsx?|mdx?|astro|css|ya?ml|sh|txt|mjs)$/.test(path)),
   )
   const machine = new RegExp(['/work/' + 'main', '/work/' + 'shared', '/root' + '/\\.'].join('|'))

@@ -27,7 +27,7 @@ const manifestIn = (folder: string): Manifest => JSON.parse(readFileSync(join(fo
 
 function importedPackages(): string[] {
   const declared = manifestIn(fromRoot()).devDependencies ?? {}
-  return ['cli', 'engine', 'lessons', 'ui']
+  return ['cli', 'engine', 'lessons']
     .flatMap((folder) => readdirSync(fromRoot(folder), { recursive: true }).map((name) => fromRoot(folder, `${name}`)))
     .filter((path) => /\.tsx?$/.test(path) && !/\.(test|bench)\.ts$/.test(path))
     .flatMap((path) => [...readFileSync(path, 'utf8').matchAll(/(?:from |import ?\(?)'((?:@[\w-]+\/)?\w[\w.-]*)/g)])

@@ -24,7 +24,7 @@ const course = (verbose: boolean): Target => ({
     'engine',
     'exercises',
     'lessons',
-    'ui',
+    'cli/ui',
     'docs',
     'README.md',
     ...PAGES_IN_ROOT,
@@ -59,7 +59,7 @@ const schemas: Target = {
 
 const licenses: Target = {
   name: 'licenses',
-  sources: ['cli', 'engine', 'lessons', 'ui', 'scripts/build', 'package-lock.json'],
+  sources: ['cli', 'engine', 'lessons', 'scripts/build', 'package-lock.json'],
   output: 'dist/THIRD-PARTY-LICENSES.txt',
   build: async () => writeFileSync(fromRoot(licenses.output), (await import('./licenses.ts')).licenseNotices()),
 }

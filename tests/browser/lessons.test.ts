@@ -3,8 +3,8 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { linkFor } from '../../cli/ui/share-link.ts'
 import { STRINGS } from '../../lessons/site/page/strings.ts'
-import { linkFor } from '../../ui/share-link.ts'
 import { runCommand, type Site, startSite, terminalText, typeInto, waitForOutput, waitForPrompt } from './site.ts'
 
 let site: Site

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
+import { sessionInUrl } from '../../cli/ui/share-link.ts'
 import type { Deployment, Pod } from '../../engine/api/types.generated.ts'
 import { type History, openShared, readShared, type Shared } from '../../engine/cluster/history.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
@@ -9,7 +10,6 @@ import { terminalOf } from '../../engine/cluster/world.ts'
 import { clusterFrom, loadWorld, minutes, type World } from '../../engine/index.ts'
 import { isValidFact } from '../../engine/library/facts.ts'
 import { sortedValues } from '../../engine/std/sorted.ts'
-import { sessionInUrl } from '../../ui/share-link.ts'
 
 const fixture = (name: string) => readFileSync(new URL(`./testdata/${name}`, import.meta.url))
 

@@ -1,6 +1,6 @@
 /** The checker page: an editor for manifests and Checks, the results, and a link that replays a counterexample. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { linkFor } from '../../../ui/share-link.ts'
+import { linkFor } from '../../../cli/ui/share-link.ts'
 import { problemsIn, runChecks, stopChecks } from '../page/checker.ts'
 import { type Language, STRINGS, type Strings } from '../page/strings.ts'
 import type { YamlEditor } from '../page/yaml-editor.ts'

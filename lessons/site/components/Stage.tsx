@@ -3,7 +3,7 @@
  * simulated world, which runs in the web worker.
  */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
-import { sessionInUrl } from '../../../ui/share-link.ts'
+import { sessionInUrl } from '../../../cli/ui/share-link.ts'
 import { closeClusters, openClusters } from '../page/clusters.ts'
 import {
   dismissNotice,

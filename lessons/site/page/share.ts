@@ -1,6 +1,7 @@
 /** Copies the link that replays a session, and tells the user what it contains. */
+
+import { linkFor } from '../../../cli/ui/share-link.ts'
 import type { Shared } from '../../../engine/cluster/history.ts'
-import { linkFor } from '../../../ui/share-link.ts'
 import type { Strings } from './strings.ts'
 
 const embeddedFiles = ({ actions }: Shared): readonly string[] => [

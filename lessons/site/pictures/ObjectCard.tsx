@@ -1,9 +1,9 @@
 /** Cards for API objects, joined by arrows, and the banner that states a picture's result. */
 import type { ComponentChildren } from 'preact'
-import type { Tone } from '../../../ui/object-card.ts'
-import '../../../ui/object-card.css'
+import type { Tone } from '../../../cli/ui/object-card.ts'
+import '../../../cli/ui/object-card.css'
 
-export { ObjectCard, type Tone } from '../../../ui/object-card.ts'
+export { ObjectCard, type Tone } from '../../../cli/ui/object-card.ts'
 
 export const Arrow = ({ isBroken = false }: { readonly isBroken?: boolean }) => (
   <span class={isBroken ? 'object-arrow is-broken' : 'object-arrow'} aria-hidden="true" />

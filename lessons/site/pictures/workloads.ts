@@ -1,8 +1,9 @@
 /** Finds the workloads that a chart can show, and their Pods. */
+
+import { shortKey } from '../../../cli/ui/format.ts'
 import { type KubeObject, keyOf, type ResourceName } from '../../../engine/api/object.ts'
 import type { Pod } from '../../../engine/api/types.generated.ts'
 import { listObjects, objectsByIndex, type Store } from '../../../engine/etcd/store.ts'
-import { shortKey } from '../../../ui/format.ts'
 import type { PictureOptions, Subject } from './picture.ts'
 
 export interface Candidate extends Subject {

@@ -9,7 +9,7 @@ import {
 } from '../../../../engine/check/results/environments.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import type { Tone } from '../../../../ui/object-card.ts'
+import type { Tone } from '../../../ui/object-card.ts'
 import { outcomeCounts } from '../coverage-wording.ts'
 import { applicationText } from '../wording.ts'
 import { badge, el, folded, panel, placeOf, type Section, table } from './elements.ts'

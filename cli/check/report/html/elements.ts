@@ -2,8 +2,8 @@
 import { type ComponentChildren, h, type JSX, type VNode } from 'preact'
 import { type Place, placeText } from '../../../../engine/check/manifests/finding.ts'
 import type { Level } from '../../../../engine/check/results/findings.ts'
-import type { Tone } from '../../../../ui/object-card.ts'
-import { Table } from '../../../../ui/table.ts'
+import type { Tone } from '../../../ui/object-card.ts'
+import { Table } from '../../../ui/table.ts'
 
 /** `el('p.note', text)` is `<p class="note">`. Node runs these sources directly, and has no JSX. */
 export function el(

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact'
 import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/changes/result.ts'
 import type { Report } from '../../../../engine/check/report.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import type { Tone } from '../../../../ui/object-card.ts'
+import type { Tone } from '../../../ui/object-card.ts'
 import { byUrgency, changesOnlyVersionLabels } from '../plan-lines.ts'
 import {
   type ChangedApplication,

@@ -4,8 +4,8 @@ import type { ReplicaSeries } from '../../../../engine/check/scenarios/result.ts
 import { durationText } from '../../../../engine/check/scenarios/timeline.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import type { Millis } from '../../../../engine/std/time.ts'
-import { CountAxis, Legend, stepArea, stepLine } from '../../../../ui/chart.ts'
-import { timeTicks } from '../../../../ui/format.ts'
+import { CountAxis, Legend, stepArea, stepLine } from '../../../ui/chart.ts'
+import { timeTicks } from '../../../ui/format.ts'
 import { shortList } from '../wording.ts'
 import { el, folded, table } from './elements.ts'
 

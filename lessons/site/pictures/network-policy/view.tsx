@@ -1,6 +1,6 @@
 /** The reachability matrix. Selecting a cell shows the egress and ingress decisions behind it. */
 import { useState } from 'preact/hooks'
-import { Scroll, Table } from '../../../../ui/table.ts'
+import { Scroll, Table } from '../../../../cli/ui/table.ts'
 import { Choice } from '../Choice.tsx'
 import { Banner, type Tone } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

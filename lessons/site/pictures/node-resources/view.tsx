@@ -1,6 +1,6 @@
 /** Stacked bars of requests, limits and usage for each node, against its allocatable CPU and memory. */
 import { useState } from 'preact/hooks'
-import { Table } from '../../../../ui/table.ts'
+import { Table } from '../../../../cli/ui/table.ts'
 import { Banner } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import type { Amounts, Measure, NodeLoad, NodeResources, Share } from './data.ts'

@@ -1,6 +1,6 @@
 /** The packet path: a box for each machine, with the steps on a rail that runs down one box and up the next. */
 import { useEffect, useState } from 'preact/hooks'
-import { Table } from '../../../../ui/table.ts'
+import { Table } from '../../../../cli/ui/table.ts'
 import { Choice } from '../Choice.tsx'
 import { Banner } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

@@ -1,8 +1,8 @@
 /** Desired against observed Pods, with the controller's actions. For an autoscaler, also its metric and its formula. */
 
-import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../ui/chart.ts'
-import { clockTime, shortDuration, timeTicks } from '../../../../ui/format.ts'
-import { Table } from '../../../../ui/table.ts'
+import { CountAxis, Legend, type Span, stepArea, stepLine } from '../../../../cli/ui/chart.ts'
+import { clockTime, shortDuration, timeTicks } from '../../../../cli/ui/format.ts'
+import { Table } from '../../../../cli/ui/table.ts'
 import type { Language } from '../../page/strings.ts'
 import { Cursor, pointerHandlers } from '../chart.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'

@@ -1,6 +1,6 @@
 /** The scheduler matrix: a column for each node, and a row for each Filter and Score plugin. */
 
-import { Scroll, Table } from '../../../../ui/table.ts'
+import { Scroll, Table } from '../../../../cli/ui/table.ts'
 import { Banner } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import type { SchedulerMatrix } from './data.ts'

@@ -1,6 +1,6 @@
 /** The lane names of the causal timeline, and a sentence for each kind of step. */
 
-import { shortKey } from '../../../../ui/format.ts'
+import { shortKey } from '../../../../cli/ui/format.ts'
 import type { Language } from '../../page/strings.ts'
 import type { Action, Actor, Step } from './step.ts'
 

@@ -1,8 +1,8 @@
 /** The causal timeline: one lane per component. Every arrow starts or ends at the API server. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { Legend } from '../../../../ui/chart.ts'
-import { shortDuration } from '../../../../ui/format.ts'
-import { Table } from '../../../../ui/table.ts'
+import { Legend } from '../../../../cli/ui/chart.ts'
+import { shortDuration } from '../../../../cli/ui/format.ts'
+import { Table } from '../../../../cli/ui/table.ts'
 import type { Language } from '../../page/strings.ts'
 import type { PictureView, ViewProps } from '../picture.ts'
 import { Sentence, Stepper } from '../Stepper.tsx'

@@ -1,6 +1,6 @@
 /** Volumes as chains of cards: Pod, PersistentVolumeClaim, PersistentVolume and the storage behind it. */
 
-import { Table } from '../../../../ui/table.ts'
+import { Table } from '../../../../cli/ui/table.ts'
 import { Arrow, ObjectCard, type Tone } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import type { Backing, Chain, Claim, Consumer, InlineVolume, Volumes } from './data.ts'

@@ -1,7 +1,7 @@
 /** Share links: the user's actions, compressed into the URL fragment, which is never sent to a server. */
 
-import type { Shared } from '../engine/cluster/history.ts'
-import { newBudget, spend, TEXT_LENGTH } from '../engine/std/budget.ts'
+import type { Shared } from '../../engine/cluster/history.ts'
+import { newBudget, spend, TEXT_LENGTH } from '../../engine/std/budget.ts'
 
 const FRAGMENT_PREFIX = '#s='
 
