@@ -17,6 +17,8 @@ export interface Renaming {
   readonly keys?: Readonly<Record<string, string>>
   /** For an old key, the new string for each old one, also in a list. */
   readonly values?: Readonly<Record<string, Readonly<Record<string, string>>>>
+  /** For an old key, a function that migrates its string, such as JSON text that has keys of its own. */
+  readonly texts?: Readonly<Record<string, (text: string) => string>>
 }
 
 type Fields = Readonly<Record<string, unknown>>
@@ -30,6 +32,8 @@ function renameEntry(node: Fields, holder: string, key: string, renamings: reado
   const value = node[key]
   const applying = renamings.filter((renaming) => matches(renaming, node, holder))
   const newKey = applying.map(({ keys = {} }) => own(keys, key)).find(Boolean)
+  const migrateText = applying.map(({ texts = {} }) => own(texts, key)).find(Boolean)
+  if (migrateText && typeof value === 'string') return [newKey ?? key, migrateText(value)]
   const tables = applying.map(({ values = {} }) => own(values, key)).filter((table) => table !== undefined)
   const renameString = (item: unknown): unknown =>
     tables.map((table) => typeof item === 'string' && own(table, item)).find(Boolean) || item
@@ -51,7 +55,7 @@ export function renameKeys(
   isUsersData: (node: Fields, holder: string) => boolean,
 ): unknown {
   const changes = renamings.flatMap((renaming) =>
-    Object.keys({ ...renaming.keys, ...renaming.values }).map((key) => ({ key, renaming })),
+    Object.keys({ ...renaming.keys, ...renaming.values, ...renaming.texts }).map((key) => ({ key, renaming })),
   )
   const byKey = groupBy(changes, ({ key }) => key)
   const renamedEntry = (node: Fields, holder: string, key: string): readonly [string, unknown] => {

@@ -47,3 +47,12 @@ test.each([
     worker: { ...worker, step: current, hasPendingUpdate: true },
   })
 })
+
+test('a status update that is in flight keeps the status that it is based on', () => {
+  const patch = { verb: 'patch', resource: 'pods' }
+  const [before, status] = [{ phase: 'Pending' }, { phase: 'Running' }]
+  expect(toFormat6({ ...patch, foreseen: { uid: 'uid', of: before, status } })).toEqual({
+    ...patch,
+    precomputedStatus: { uid: 'uid', baseStatus: before, status },
+  })
+})

@@ -47,3 +47,16 @@ test("the body of a request is the user's, whatever its keys", () => {
   const request = { body: { is: 'text', text: 'a', quoted: true } }
   expect(migrated(request)).toEqual(request)
 })
+
+test('a configured nginx keeps the directives in its blocks, and their arguments', () => {
+  const configuration = (key: string) => {
+    const directive = { name: 'return', args: ['200', '{"a":[],"inside":[]}'], [key]: [], at: 'nginx.conf:2' }
+    return JSON.stringify([{ name: 'server', args: [], [key]: [directive], at: 'nginx.conf:1' }])
+  }
+  expect(migrated(configuration('inside'))).toBe(configuration('children'))
+})
+
+test('the prompt of redis-cli keeps its server', () => {
+  const address = { server: 'cache', port: 6379 }
+  expect(migrated({ ...address, words: [] })).toEqual({ ...address, args: [] })
+})

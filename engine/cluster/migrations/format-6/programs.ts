@@ -102,6 +102,10 @@ const HELM: readonly Renaming[] = [
   },
 ]
 
+/** A configured nginx saves its directives as JSON. Quotes inside a JSON string are escaped, so only keys match. */
+const migrateNginxState = (state: string): string =>
+  state.startsWith('[{"name":') ? state.replaceAll('],"inside":[', '],"children":[') : state
+
 const NODE_PROGRAMS: readonly Renaming[] = [
   // systemd services and their events
   { has: ['enabled', 'wanted', 'since'], keys: { wanted: 'shouldRun', deaf: 'dialError', asked: 'pendingCsr' } },
@@ -114,7 +118,10 @@ const NODE_PROGRAMS: readonly Renaming[] = [
   // Captured packets, and ping
   { has: ['sourcePort', 'ttl', 'note'], keys: { note: 'flagsOrType' } },
   { has: ['address', 'begun', 'sent'], keys: { begun: 'startedAt', isOver: 'isFinished' } },
+  // redis-cli
+  { under: ['state'], has: ['server', 'port', 'words'], keys: { words: 'args' } },
   // Servers in containers
+  { texts: { state: migrateNginxState } },
   {
     has: ['mode', 'sick', 'took'],
     keys: { sick: 'isUnhealthy', took: 'allocatedMb', leaving: 'requestedExit' },
