@@ -169,7 +169,7 @@ function callEachEndpoint(
     isFailure(response) ? [] : [{ endpoint, answer: response }],
   )
   return {
-    isHealthy: healthy,
+    healthy,
     rows: healthy.map(({ endpoint, answer: response }) => row(endpoint, response)),
     failures,
   }
@@ -186,7 +186,7 @@ const endpointCommand =
   (line, host) => {
     const found = callEachEndpoint(line, host, call, row)
     if (isFailure(found)) return failureResult(found)
-    const { isHealthy: healthy, rows, failures } = found
+    const { healthy, rows, failures } = found
     const isJson = line.values['write-out'] === 'json'
     const objects = healthy.map(({ endpoint, answer: response }) =>
       formatJson({ Endpoint: endpoint, [name]: response }).trim(),
@@ -217,7 +217,7 @@ const health: Subcommand = (line, host) => {
       ? { endpoint, isHealthy: false, took: '5.001037s', error: response.failure, log: response.log ?? '' }
       : { endpoint, isHealthy: true, took: took(host, endpoint), error: '', log: '' },
   )
-  const allHealthy = rows.every(({ isHealthy: healthy }) => healthy)
+  const allHealthy = rows.every(({ isHealthy }) => isHealthy)
   const table = () =>
     formatTable(
       ['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'],

@@ -68,11 +68,11 @@ const ago = (at: Millis, now: Millis): string => `${humanDuration(now - at).repl
 
 /** Formats the Active line. A failing service is shown as waiting for its restart. */
 function activity(service: Service, now: Millis): string {
-  const { since, problem, shouldRun: options } = service
+  const { since, problem, shouldRun } = service
   const last = problem ? now - ((now - since) % RESTART_DELAY) : since
   const when = `since ${sinceText(last)}; ${ago(last, now)} ago`
   if (problem) return `activating (auto-restart) (Result: exit-code) ${when}`
-  return options ? `active (running) ${when}` : `inactive (dead) ${when}`
+  return shouldRun ? `active (running) ${when}` : `inactive (dead) ${when}`
 }
 
 function statusText(host: NodeHost, name: ServiceName, { lines: maxLines }: Options): string {

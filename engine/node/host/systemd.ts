@@ -47,7 +47,7 @@ function updateUnit(
   change: Partial<Service>,
   newState?: ServiceEvent['newState'],
 ): void {
-  const { problem: _problem, dialError: _deaf, pendingCsr: _asked, ...old } = serviceOf(ctx, name)
+  const { problem: _problem, dialError: _dialError, pendingCsr: _pendingCsr, ...old } = serviceOf(ctx, name)
   const since = newState ? ctx.at.now : old.since
   ctx.machine = {
     ...ctx.machine,

@@ -159,7 +159,7 @@ export function isIgnored({ flags }: KubeadmContext, name: string): boolean {
 const ADVICE =
   '[preflight] If you know what you are doing, you can make a check non-fatal with `--ignore-preflight-errors=...`\n'
 
-/** Runs the checks. `fails` is the final error message if any error is not ignored. */
+/** Runs the checks. `fatalError` is the final error message if any error is not ignored. */
 export function runChecks(ctx: KubeadmContext, checks: readonly Check[], fatalError: string): StepResult {
   let [warnings, errors] = ['', '']
   for (const [name, run] of checks) {

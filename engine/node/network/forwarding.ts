@@ -219,7 +219,7 @@ function overVeth(state: TraceState, current: PacketState, target: PodLink): Arr
   return arrivedAt({ kind: 'pod', node, uid: target.uid }, packet)
 }
 
-const isCut = ({ machines }: TraceState, from: string, to: string): boolean =>
+const isPartitioned = ({ machines }: TraceState, from: string, to: string): boolean =>
   machines.isPartitioned?.(from, to) ?? false
 
 const linkCut = (from: string, to: string): Stopped =>
@@ -241,7 +241,7 @@ function overTunnel(state: TraceState, current: PacketState, tunnel: TunnelRoute
   if (peer === undefined) return stoppedWith('lost', unknownVtepMessage(remote))
   const network = state.machines.network(peer)
   if (!network) return machineOff(peer)
-  if (isCut(state, node, peer)) return linkCut(node, peer)
+  if (isPartitioned(state, node, peer)) return linkCut(node, peer)
   recordHop(state, { node: peer, interface: 'eth0', frame, packet: outer, ...payload })
   const inner = filterOuter(state, network, outer, 'INPUT') ?? decapsulate(state, network, sent)
   return 'arrived' in inner ? inner : intoMachine(state, peer, inner)
@@ -262,7 +262,7 @@ function overUplink(state: TraceState, current: PacketState, { nextHop }: Route)
   if (!isReachable) return hostUnreachable(current, nextHop, network.uplink.cidr)
   const frame: Frame = { source: `${node}/eth0`, destination: peer ? `${peer}/eth0` : 'outside/br0' }
   recordHop(state, { node, interface: 'eth0', frame, packet })
-  if (isCut(state, node, peer ?? 'outside')) return linkCut(node, peer ?? 'outside')
+  if (isPartitioned(state, node, peer ?? 'outside')) return linkCut(node, peer ?? 'outside')
   if (peer === undefined && isPodAddress(network, packet.destination))
     return stoppedWith(
       'lost',
@@ -287,7 +287,7 @@ export function fromOutside(state: TraceState, packet: Packet): Arrival {
   if (node === undefined) return unroutableFromOutside(packet.destination)
   const frame: Frame = { source: 'outside/br0', destination: `${node}/eth0` }
   recordHop(state, { interface: 'br0', frame, packet })
-  if (isCut(state, 'outside', node)) return linkCut('outside', node)
+  if (isPartitioned(state, 'outside', node)) return linkCut('outside', node)
   if (!machines.network(node)) return machineOff(node)
   recordHop(state, { node, interface: 'eth0', frame, packet })
   return intoMachine(state, node, packet)

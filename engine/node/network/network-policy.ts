@@ -67,13 +67,15 @@ function matchesPeer(
 
 /** A named port refers to a container port of the target Pod. */
 function matchesPort({ protocol, port, endPort }: NetworkPolicyPort, { packet, target }: NewConnection): boolean {
-  const { destinationPort: policyNames } = packet
+  const { destinationPort } = packet
   if ((protocol ?? 'TCP').toLowerCase() !== packet.protocol) return false
   if (port === undefined) return true
-  if (typeof port === 'number') return policyNames === port || (policyNames > port && policyNames <= (endPort ?? port))
+  if (typeof port === 'number')
+    return destinationPort === port || (destinationPort > port && destinationPort <= (endPort ?? port))
   const ports = target?.pod.spec.containers.flatMap(({ ports = [] }) => ports) ?? []
   return ports.some(
-    (one) => one.name === port && one.containerPort === policyNames && (one.protocol ?? 'TCP') === (protocol ?? 'TCP'),
+    (one) =>
+      one.name === port && one.containerPort === destinationPort && (one.protocol ?? 'TCP') === (protocol ?? 'TCP'),
   )
 }
 

@@ -234,9 +234,9 @@ function dropReset(state: TraceState, request: Packet, isOpen: boolean): void {
     )
 }
 
-function finishStopped(state: TraceState, { outcome, explanation, icmpError: said, mtu }: Stopped): Trace {
+function finishStopped(state: TraceState, { outcome, explanation, icmpError: toSend, mtu }: Stopped): Trace {
   const before = finish(state, { outcome, explanation }, state.hops.length)
-  const icmpError = said && sendIcmpError(state, said)
+  const icmpError = toSend && sendIcmpError(state, toSend)
   return {
     ...before,
     kernelRecords: state.kernelRecords,

@@ -82,12 +82,12 @@ function countRegular(counts: StateCounts, pod: Pod, container: Container, statu
   else counts.waiting++
 }
 
-/** `ended` means that the Pod is terminal, so no container restarts regardless of its policy. */
+/** `isTerminal` means that the Pod is terminal, so no container restarts regardless of its policy. */
 export function phaseOf(
   pod: Pod,
   initStatuses: readonly ContainerStatus[],
   statuses: readonly ContainerStatus[],
-  ended: boolean,
+  isTerminal: boolean,
 ): Phase {
   const counts = { ...EMPTY }
   for (const container of initContainersOf(pod)) {
@@ -96,19 +96,19 @@ export function phaseOf(
     else countInit(counts, pod, container, status)
   }
   for (const container of containersOf(pod)) countRegular(counts, pod, container, statusNamed(statuses, container.name))
-  return phaseFromCounts(counts, statuses, ended)
+  return phaseFromCounts(counts, statuses, isTerminal)
 }
 
 const hasStarted = (status: ContainerStatus): boolean =>
   !status.state?.waiting || status.lastState?.terminated !== undefined
 
-function phaseFromCounts(counts: StateCounts, statuses: readonly ContainerStatus[], ended: boolean): Phase {
+function phaseFromCounts(counts: StateCounts, statuses: readonly ContainerStatus[], isTerminal: boolean): Phase {
   if (counts.failedInit > 0) return 'Failed'
   if (counts.pendingInit > 0 || (counts.pendingSidecars > 0 && !statuses.some(hasStarted))) return 'Pending'
   if (counts.waiting > 0 || counts.unknown > 0) return 'Pending'
   if (counts.running > 0) return 'Running'
   if (counts.stopped === 0) return 'Pending'
-  if (!ended && counts.restarting > 0) return 'Running'
+  if (!isTerminal && counts.restarting > 0) return 'Running'
   return counts.stopped === counts.succeeded ? 'Succeeded' : 'Failed'
 }
 
