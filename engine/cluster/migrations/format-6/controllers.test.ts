@@ -38,3 +38,10 @@ test('a planned request is migrated with its fallback, and its body is left alon
     { kind: 'request', request: { verb: 'create', resource: 'pods', body }, fallback: [{ kind: 'requeue' }] },
   ])
 })
+
+test("a kubelet's status patch that is in flight keeps the status that it is based on", () => {
+  const [pending, running] = [{ phase: 'Pending' }, { phase: 'Running' }]
+  const ask = { verb: 'patch', resource: 'pods', foreseen: { uid: 'u', of: pending, status: running } }
+  const { request } = toFormat6({ type: 'ask/arrived', from: 'node-1', ask })
+  expect(request.precomputedStatus).toEqual({ uid: 'u', baseStatus: pending, status: running })
+})

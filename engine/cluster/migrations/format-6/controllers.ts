@@ -112,6 +112,7 @@ const API_SERVER: readonly Renaming[] = [
       unreadable: 'parseError',
     },
   },
+  { under: ['foreseen'], has: ['uid', 'of', 'status'], keys: { of: 'baseStatus' } },
   {
     has: ['store', 'named'],
     keys: { named: 'generatedNameCounts', isGuarded: 'hasDynamicAdmission', told: 'auditAndEncryption' },
