@@ -284,10 +284,10 @@ function positionsIn(order: List, key: string | undefined): PositionOf {
   const positions = new Map<Json, number>()
   for (let at = order.length - 1; at >= 0; at--) positions.set(keyIn(order[at], key), at)
   return (item) => {
-    const orderedKeys = keyIn(item, key)
-    return typeof orderedKeys === 'object'
-      ? order.findIndex((candidate) => equalJson(keyIn(candidate, key), orderedKeys))
-      : (positions.get(orderedKeys) ?? -1)
+    const itemKey = keyIn(item, key)
+    return typeof itemKey === 'object'
+      ? order.findIndex((candidate) => equalJson(keyIn(candidate, key), itemKey))
+      : (positions.get(itemKey) ?? -1)
   }
 }
 

@@ -12,7 +12,7 @@ import type { IndexName, View } from './controller.ts'
 /** An object whose spec selects the aggregated objects. */
 type SelectingObject = KubeObject & { readonly spec: object }
 
-/** `Sum` is mutated in query and must not depend on the order of changes. */
+/** `Sum` is mutated in place and must not depend on the order of changes. */
 export interface AggregateSpec<Owner extends SelectingObject, T extends KubeObject, Sum> {
   readonly resource: ResourceName
   /** An index lookup that returns a superset of the selected objects. */
@@ -63,7 +63,7 @@ export function incrementalAggregate<Owner extends SelectingObject, T extends Ku
 }
 
 /**
- * An incremental aggregate over all objects of a resource. `update` mutates it in query and must be order-independent.
+ * An incremental aggregate over all objects of a resource. `update` mutates it in place and must be order-independent.
  */
 export function resourceAggregate<T extends KubeObject, Sum>(
   resource: ResourceName,

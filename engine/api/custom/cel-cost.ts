@@ -50,11 +50,11 @@ function rulesIn(location: RuleLocation, cardinality: Cardinality): readonly Com
   ]
 }
 
-const checkRuleCost = ({ path: at, keyword, cost }: CompiledExpression): readonly FieldError[] =>
+const checkRuleCost = ({ path, keyword, cost }: CompiledExpression): readonly FieldError[] =>
   cost > EXPRESSION_LIMIT
     ? [
         forbidden(
-          at,
+          path,
           costErrorMessage(
             keyword === 'rule' ? 'estimated rule cost' : 'estimated messageExpression cost',
             cost,
@@ -75,7 +75,7 @@ function checkTotalCost(rules: readonly CompiledExpression[], path: string): rea
     .slice(0, MAX_REPORTED)
   const message = 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema'
   return [
-    ...costliest.map(({ path: at }) => forbidden(at, message)),
+    ...costliest.map((rule) => forbidden(rule.path, message)),
     forbidden(
       path,
       costErrorMessage(

@@ -38,7 +38,7 @@ const distinctErrors = (all: readonly ValidationResult[]): readonly FieldError[]
 
 /** Merges results and removes duplicate errors. */
 function mergeResults(all: readonly ValidationResult[]): ValidationResult {
-  const withErrors = all.filter(({ errors: problems }) => problems.length > 0)
+  const withErrors = all.filter((result) => result.errors.length > 0)
   const errors = withErrors.length > 1 ? distinctErrors(withErrors) : (withErrors[0]?.errors ?? [])
   return { errors, matchCount: all.reduce((sum, { matchCount }) => sum + matchCount, 0) }
 }

@@ -43,23 +43,23 @@ export const authorizerOf = (decide: Decide): TaggedValue => ({ type: AUTHORIZER
 
 export const resourceCheckOf = (decide: Decide, attributes: CheckAttributes): TaggedValue => ({
   type: RESOURCE,
-  value: { attributes: attributes, decide },
+  value: { attributes, decide },
 })
 
 /** A builder method that sets one attribute. */
 const setter =
   <Name extends keyof CheckAttributes>(type: string, name: Name) =>
-  ({ value: is }: TaggedValue, value: CheckAttributes[Name]): TaggedValue => {
-    const { attributes, decide } = is as PendingCheck
+  (receiver: TaggedValue, value: CheckAttributes[Name]): TaggedValue => {
+    const { attributes, decide } = receiver.value as PendingCheck
     return { type, value: { attributes: { ...attributes, [name]: value }, decide } }
   }
 
-const check = ({ value: is }: TaggedValue, verb: string): TaggedValue => {
-  const { attributes, decide } = is as PendingCheck
+const check = (receiver: TaggedValue, verb: string): TaggedValue => {
+  const { attributes, decide } = receiver.value as PendingCheck
   return { type: DECISION, value: decide({ ...attributes, verb }) }
 }
 
-const decisionOf = ({ value: is }: TaggedValue): Decision => is as Decision
+const decisionOf = (receiver: TaggedValue): Decision => receiver.value as Decision
 
 export const AUTHORIZER_TABLE: FunctionTable = {
   [`${AUTHORIZER}.path(string): ${PATH}`]: setter(PATH, 'path'),

@@ -11,7 +11,7 @@ import { familyOf, hasLeadingZeros, isMapped } from '../validate/ip-families.ts'
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6
 
-const textOf = ({ value: is }: TaggedValue): string => is as string
+const textOf = ({ value }: TaggedValue): string => value as string
 
 const addressOf = (value: TaggedValue): Address => ipaddr.parse(textOf(value))
 

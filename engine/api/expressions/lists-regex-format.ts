@@ -111,11 +111,8 @@ const FORMAT_FUNCTIONS: FunctionTable = {
   ),
   'format.named(string): optional_type(kubernetes.NamedFormat)': (name: string) =>
     optionalValue(Object.hasOwn(NAMED_FORMATS, name) ? formatValue(name) : undefined),
-  'kubernetes.NamedFormat.validate(string): optional_type(list(string))': (
-    { value: is }: TaggedValue,
-    text: string,
-  ) => {
-    const errors = NAMED_FORMATS[is as string]!(text)
+  'kubernetes.NamedFormat.validate(string): optional_type(list(string))': ({ value }: TaggedValue, text: string) => {
+    const errors = NAMED_FORMATS[value as string]!(text)
     return optionalValue(errors.length > 0 ? errors : undefined)
   },
 }

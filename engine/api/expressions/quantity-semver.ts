@@ -80,7 +80,7 @@ export function versionOfText(text: string, isNormalized = false): Value {
   return errorValue(version === '' ? 'Version string empty' : 'No Major.Minor.Patch elements found')
 }
 
-const versionParts = ({ value: is }: TaggedValue): readonly string[] => SEMVER.exec(is as string)!.slice(1)
+const versionParts = ({ value }: TaggedValue): readonly string[] => SEMVER.exec(value as string)!.slice(1)
 
 const numberAt = (index: number) => (version: TaggedValue) => BigInt(versionParts(version)[index]!)
 

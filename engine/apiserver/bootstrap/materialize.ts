@@ -67,16 +67,16 @@ export function withBootstrapObjects(
  * Creates the bootstrap objects with these names now, for a server whose other bootstrap objects were created by an earlier
  * release. Objects that exist, and resources that have not been accessed yet, are left alone.
  */
-export function withStartupObjectsNamed(server: ApiServer, names: readonly string[], at: ServerContext): ApiServer {
+export function withStartupObjectsNamed(server: ApiServer, names: readonly string[], env: ServerContext): ApiServer {
   const { hasDynamicAdmission, ...withoutAdmission } = server
   const isNeeded = ({ verb, resource, namespace, body }: StartupRequest): boolean => {
     const name = (body as Partial<KubeObject> | undefined)?.metadata?.name ?? ''
     if (verb !== 'create' || !names.includes(name) || !server.bootstrap?.materialized.includes(resource)) return false
     return !getObject(server.store, resource, keyFor(namespace, name))
   }
-  const needed = startupRequests(at).filter(isNeeded)
+  const needed = startupRequests(env).filter(isNeeded)
   if (needed.length === 0) return server
   const create = (next: ApiServer, startup: StartupRequest): ApiServer =>
-    dispatch(next, { ...startup, user: API_SERVER, ...TRUSTED }, at)[0]
+    dispatch(next, { ...startup, user: API_SERVER, ...TRUSTED }, env)[0]
   return { ...needed.reduce(create, withoutAdmission), ...(hasDynamicAdmission && { hasDynamicAdmission }) }
 }

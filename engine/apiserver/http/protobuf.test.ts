@@ -65,10 +65,10 @@ test('garbage is refused with a reason and never throws', () => {
 
 test('a truncated body never throws', () => {
   const whole = writeProtobuf(CONFIG_MAP)!
-  let rejection = 0
+  let rejectedCount = 0
   for (let length = 0; length < whole.length; length++)
-    if ('problem' in readProtobuf(whole.slice(0, length))) rejection++
-  expect(rejection).toBeGreaterThan(whole.length / 2)
+    if ('problem' in readProtobuf(whole.slice(0, length))) rejectedCount++
+  expect(rejectedCount).toBeGreaterThan(whole.length / 2)
 })
 
 test('the server accepts and returns protobuf', () => {

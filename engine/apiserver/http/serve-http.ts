@@ -206,16 +206,16 @@ function authorizationAttributesOf(user: User, http: HttpRequest, info: RequestI
   }
 }
 
-/** Returns `fastResult` only to authorized users, so that a 404 does not leak information. */
+/** Returns `response` only to authorized users, so that a 404 does not leak information. */
 function ifAuthorized(
   server: ApiServer,
   user: User,
   http: HttpRequest,
   info: RequestInfo,
-  fastResult: HttpResponse,
+  response: HttpResponse,
 ): HttpResponse {
   const attributes = authorizationAttributesOf(user, http, info)
-  return isAllowed(server.store, attributes) ? fastResult : errorResponse(authorizationError(attributes))
+  return isAllowed(server.store, attributes) ? response : errorResponse(authorizationError(attributes))
 }
 
 const isStored = ({ served }: Route): boolean => served.verbs.some((verb) => verb !== 'create')
@@ -247,8 +247,8 @@ function serveResource(
 ): Served {
   const route = routeOf(info, server.store)
   if (!route) {
-    const fastResult = isBuiltInGroup(info.group) ? errorResponse(noSuchResource()) : unknownPathResponse(server, info)
-    return [server, ifAuthorized(server, user, http, info, fastResult)]
+    const response = isBuiltInGroup(info.group) ? errorResponse(noSuchResource()) : unknownPathResponse(server, info)
+    return [server, ifAuthorized(server, user, http, info, response)]
   }
   const verb = verbOf(http.method, route, isTrue(firstValue(url.query, 'watch')))
   if (!verb) return [server, ifAuthorized(server, user, http, info, unsupportedMethod(http.method, route))]
@@ -323,20 +323,20 @@ function serveNonResourcePath(
   const denial = authorizePath(server, user, http.method, url.path)
   if (denial) return errorResponse(denial)
   const accept = header(http, 'accept')
-  const fastResult = serveNonResource(server.store, url.path, url.query, accept, env)
-  if (fastResult && http.method !== 'GET' && isGetOnly(url.path)) return errorResponse(methodNotAllowed())
-  return fastResult ? encodeDiscovery(fastResult, accept, url.path) : notFoundResponse(url.path)
+  const response = serveNonResource(server.store, url.path, url.query, accept, env)
+  if (response && http.method !== 'GET' && isGetOnly(url.path)) return errorResponse(methodNotAllowed())
+  return response ? encodeDiscovery(response, accept, url.path) : notFoundResponse(url.path)
 }
 
 /** Discovery documents can be served as YAML. */
-function encodeDiscovery(fastResult: PlainResponse, accept: string | undefined, path: string): HttpResponse {
-  const { code, body } = fastResult
+function encodeDiscovery(response: PlainResponse, accept: string | undefined, path: string): HttpResponse {
+  const { code, body } = response
   const format = negotiate(accept, 'get', false, isGetOnly(path))
   const isDiscovery = /^\/apis?(\/|$)/.test(path) && typeof body === 'object'
   if (isDiscovery && isStatus(format) && !wantsAggregated(accept)) return errorResponse(format)
   return isDiscovery && !isStatus(format) && format.mediaType === YAML_TYPE
     ? encodeResponse(code, body, format)
-    : plainResponse(fastResult)
+    : plainResponse(response)
 }
 
 const TEXT = 'text/plain; charset=utf-8'

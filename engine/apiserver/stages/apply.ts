@@ -138,7 +138,7 @@ function checkDuplicateKeys({ request }: RequestContext): Status | readonly stri
   return badRequest([heading, ...strictErrors].join('\n  '))
 }
 
-/** Leaves the merged object in `body` for decoding, and the managedFields in `owners`. */
+/** Leaves the merged object in `body` for decoding, and its field ownership in `managedFields`. */
 export const apply: Stage = (ctx, _server, env) => {
   if (!ctx.old && ctx.request.subresource) return notFound(ctx.resource, ctx.request.name ?? '')
   const config = (ctx.request.body ?? {}) as Draft

@@ -96,9 +96,9 @@ type Namespace = KubeObject & { readonly spec?: { readonly finalizers?: readonly
 /** A Namespace becomes Terminating and stays until its spec.finalizers are removed. */
 function namespaceDeletion(namespace: Namespace, now: number): DeletionDecision {
   if (namespace.metadata.deletionTimestamp) return (namespace.spec?.finalizers?.length ?? 0) > 0 ? 'wait' : 'now'
-  const markTerminating = { ...namespace, status: { phase: 'Terminating' } }
+  const terminating = { ...namespace, status: { phase: 'Terminating' } }
   return {
-    marked: withMetadata(markTerminating, { deletionTimestamp: timestamp(now) }),
+    marked: withMetadata(terminating, { deletionTimestamp: timestamp(now) }),
     grace: Number.MAX_SAFE_INTEGER,
   }
 }

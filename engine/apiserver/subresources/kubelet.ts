@@ -153,7 +153,7 @@ function connectionRefusedError(kubeletRequest: KubeletRequest, server: ApiServe
 }
 
 /** Streams are plain data here, so a missing Upgrade header matters only if no kubelet responds. */
-function requested(
+function callKubelet(
   kubeletRequest: KubeletRequest,
   server: ApiServer,
   env: ServerContext,
@@ -201,7 +201,7 @@ const forwardToKubelet: Stage = (ctx, server, env) => {
   if (!node) return withoutNode(ctx)
   if (!getObject(ctx.store, 'nodes', node)) return notFound(ctx.resource, node)
   const { withoutUpgrade = false } = ctx.request
-  const result = requested(kubeletRequestFor(ctx, container), server, env, withoutUpgrade)
+  const result = callKubelet(kubeletRequestFor(ctx, container), server, env, withoutUpgrade)
   return isStatus(result) ? result : respondWith(ctx, 200, result)
 }
 

@@ -6,7 +6,7 @@
  * Left out: the burst limit of 250 Pods per sync.
  */
 import { controllerOf, isDeleting, type Key, keyFor, keyOf } from '../../api/object.ts'
-import type { DaemonSet, Node, Pod, Pod as PodState } from '../../api/types.generated.ts'
+import type { DaemonSet, Node, Pod } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { claimObjects, ownedBy, selectingOwners } from '../replicaset/controller-ref.ts'
@@ -177,7 +177,7 @@ function keysOfNode({ before, after }: Change, view: View): readonly Key[] {
 const selectingDaemonSets = selectingOwners(DAEMON_SETS)
 
 function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
-  const pod = (after ?? before) as PodState
+  const pod = (after ?? before) as Pod
   const owner = controllerOf(pod)
   if (owner) return owner.kind === 'DaemonSet' ? [keyFor(pod.metadata.namespace, owner.name)] : []
   return after && !isDeleting(after) && before?.metadata.labels !== after.metadata.labels

@@ -19,9 +19,9 @@ interface PodPair {
 /** The new and the old Pod on a node. Undefined if there are several of either. */
 function findUpdatedPodsOnNode({ set, hash }: SyncState, { pods }: NodePods): PodPair | undefined {
   const live = pods.filter((pod) => !isDeleting(pod))
-  const newPod = live.filter((pod) => isUpdated(set, pod, hash))
-  const old = live.filter((pod) => !newPod.includes(pod))
-  return newPod.length > 1 || old.length > 1 ? undefined : { newPod: newPod[0], old: old[0] }
+  const newPods = live.filter((pod) => isUpdated(set, pod, hash))
+  const oldPods = live.filter((pod) => !newPods.includes(pod))
+  return newPods.length > 1 || oldPods.length > 1 ? undefined : { newPod: newPods[0], old: oldPods[0] }
 }
 
 interface Limits {

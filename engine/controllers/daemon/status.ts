@@ -62,7 +62,7 @@ function nextAvailability({ set, view, nodes }: SyncState): Millis | undefined {
   const { minReadySeconds = 0 } = set.spec
   const waits = nodes
     .flatMap(({ pods }) => pods.map((pod) => availableIn(pod, minReadySeconds, view.now) ?? 0))
-    .filter((requeueAfter) => requeueAfter > 0)
+    .filter((wait) => wait > 0)
   return waits.length > 0 ? Math.min(...waits) : undefined
 }
 

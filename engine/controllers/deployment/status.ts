@@ -142,16 +142,16 @@ function withRollout(
   current: ReplicaSet | undefined,
   now: Millis,
 ): DeploymentStatus {
-  const progressing = (outcome: 'True' | 'False', reason: string, text: string) => {
+  const progressingCondition = (outcome: 'True' | 'False', reason: string, text: string) => {
     const subject = current ? `ReplicaSet "${current.metadata.name}"` : `Deployment "${deployment.metadata.name}"`
     return newCondition('Progressing', outcome, reason, `${subject} ${text}`, now)
   }
   if (isComplete(deployment, status))
-    return withCondition(status, progressing('True', PROGRESS_DONE, 'has successfully progressed.'))
+    return withCondition(status, progressingCondition('True', PROGRESS_DONE, 'has successfully progressed.'))
   if (isProgressing(deployment, status))
-    return withProgress(status, progressing('True', 'ReplicaSetUpdated', 'is progressing.'))
+    return withProgress(status, progressingCondition('True', 'ReplicaSetUpdated', 'is progressing.'))
   if (hasTimedOut(deployment, status, now))
-    return withCondition(status, progressing('False', TIMED_OUT, 'has timed out progressing.'))
+    return withCondition(status, progressingCondition('False', TIMED_OUT, 'has timed out progressing.'))
   return status
 }
 

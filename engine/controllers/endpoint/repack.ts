@@ -49,9 +49,9 @@ const addressesIn = (addresses: PortAddresses['addresses'], isReady: boolean): r
 
 export function repackSubsets(subsets: readonly Subset[]): readonly Subset[] {
   const groups = new Map<string, readonly PortAddresses[]>()
-  for (const byPortId of mapAddressesByPort(subsets)) {
-    const id = idOfAddresses(byPortId.addresses)
-    groups.set(id, [...(groups.get(id) ?? []), byPortId])
+  for (const entry of mapAddressesByPort(subsets)) {
+    const id = idOfAddresses(entry.addresses)
+    groups.set(id, [...(groups.get(id) ?? []), entry])
   }
   return [...groups.values()].map((group) => ({
     addresses: addressesIn(group[0]!.addresses, true),

@@ -54,10 +54,10 @@ const randomOrder =
   (view: View): Shuffle =>
   (endpoints) => {
     if (endpoints.size < 2) return endpoints
-    const randomKey = [...endpoints].map(
+    const withOrder = [...endpoints].map(
       (entry) => [view.draw('endpoint', entry[1].targetRef?.uid ?? ''), entry] as const,
     )
-    return new Map(randomKey.sort(([a], [b]) => a - b).map(([, entry]) => entry))
+    return new Map(withOrder.sort(([a], [b]) => a - b).map(([, entry]) => entry))
   }
 
 function withTriggerTime(slice: SliceDraft, time: string | undefined): SliceDraft {

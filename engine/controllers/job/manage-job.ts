@@ -5,7 +5,7 @@
  */
 
 import { controllerReference } from '../../api/object.ts'
-import type { Container, Job, Pod, Pod as PodState, PodTemplateSpec } from '../../api/types.generated.ts'
+import type { Container, Job, Pod, PodTemplateSpec } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
 import { allIndexes, freeIndexes, INDEX, withIndexes } from '../../kinds/batch/job/indexes.ts'
 import type { Millis } from '../../std/time.ts'
@@ -76,7 +76,7 @@ export const deleteActivePods = (state: JobSyncState): ManageResult =>
   )
 
 const podsToDelete = ({ view }: JobSyncState, pods: readonly Pod[], count: number): readonly Pod[] =>
-  getPodsToDelete(pods as readonly PodState[], [], count, view.now, view.draw) as readonly Pod[]
+  getPodsToDelete(pods, [], count, view.now, view.draw)
 
 /** Pods without a valid index, and duplicates of an index. */
 function duplicatedIndexPods(state: JobSyncState): readonly Pod[] {
@@ -130,7 +130,7 @@ function buildPod({ job, podsWithDelayedDeletion }: JobSyncState, index: number 
   const { template, backoffLimitPerIndex } = job.spec
   const podTemplate = index === undefined ? template : indexedTemplate(template, job, index)
   const { metadata, spec } = podTemplate
-  const events =
+  const failureAnnotations =
     index !== undefined && backoffLimitPerIndex !== undefined
       ? {
           annotations: {
@@ -144,7 +144,7 @@ function buildPod({ job, podsWithDelayedDeletion }: JobSyncState, index: number 
     kind: 'Pod',
     metadata: {
       ...inheritedMetadata(podTemplate),
-      ...events,
+      ...failureAnnotations,
       generateName: index === undefined ? `${job.metadata.name}-` : `${job.metadata.name}-${index}-`,
       namespace: job.metadata.namespace,
       ownerReferences: [controllerReference(job)],

@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/controller/job/job_controller.go
  */
-import type { Job, JobStatus, Pod, Pod as PodState } from '../../api/types.generated.ts'
+import type { Job, JobStatus, Pod } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import {
   allIndexes,
@@ -39,11 +39,9 @@ export interface JobSyncState {
   readonly backoff: BackoffRecord | undefined
 }
 
-const stateOf = (pod: Pod): PodState => pod
+export const isReady = (pod: Pod): boolean => isPodReady(pod)
 
-export const isReady = (pod: Pod): boolean => isPodReady(stateOf(pod))
-
-export const isTerminating = (pod: Pod): boolean => isPodTerminating(stateOf(pod))
+export const isTerminating = (pod: Pod): boolean => isPodTerminating(pod)
 
 /** Undefined if the Pod has no index, or one beyond `completions`. */
 export const indexIn = ({ spec }: Job, pod: Pod): number | undefined => indexOf(pod, spec.completions ?? 0)
@@ -116,7 +114,7 @@ export function jobSyncStateOf(
   const unrecorded = tracked.filter((pod) => !recorded.has(pod.metadata.uid))
   const newSucceeded = unrecorded.filter((pod) => pod.status?.phase === 'Succeeded')
   const newFailed = unrecorded.filter((pod) => isFailedPod(job, pod))
-  const active = pods.filter((pod) => isPodActive(stateOf(pod)))
+  const active = pods.filter((pod) => isPodActive(pod))
   const completions = job.spec.completions ?? 0
   const succeededPods = tracked.filter((pod) => pod.status?.phase === 'Succeeded')
   const succeededIndexes = withIndexes(readIndexes(status.completedIndexes, completions), indexesOf(job, succeededPods))

@@ -161,14 +161,14 @@ const withNormalizedCondition = (
 function scaleByMetrics(sync: HpaSync, target: ScaleTarget, from: number): HpaSync {
   const found = selectPods(sync, target)
   if ('error' in found) return failComputeReplicas(found, from, null)
-  const recommendations = computeReplicasForMetrics(sync, target, found)
-  if ('error' in recommendations) return failComputeReplicas(recommendations, from, recommendations.metrics)
+  const proposal = computeReplicasForMetrics(sync, target, found)
+  if ('error' in proposal) return failComputeReplicas(proposal, from, proposal.metrics)
   const { spec } = sync.hpa
-  const { metrics, replicas, metricName } = recommendations
+  const { metrics, replicas, metricName } = proposal
   const request = { now: sync.view.now, current: from, replicas }
   const stabilized = stabilizeRecommendation(spec, sync.history!, request)
   const bounded = applyScalingLimits(spec, sync.history!, { ...request, replicas: stabilized.replicas })
-  const withAbleToScale = withNormalizedCondition(recommendations.sync, 'AbleToScale', true, stabilized)
+  const withAbleToScale = withNormalizedCondition(proposal.sync, 'AbleToScale', true, stabilized)
   const withLimit = withNormalizedCondition(
     withAbleToScale,
     'ScalingLimited',

@@ -47,8 +47,8 @@ function overlappingAutoscalers({ view, hpa }: HpaSync, pods: readonly Pod[]): r
 
 /** Upstream lists them from a set, in random order. */
 function shuffle({ view, hpa }: HpaSync, keys: readonly Key[]): readonly Key[] {
-  const randomKey = keys.map((key) => ({ key, order: view.draw('rival', key, keyOf(hpa), view.now) }))
-  return randomKey.sort((a, b) => a.order - b.order).map(({ key }) => key)
+  const withOrder = keys.map((key) => ({ key, order: view.draw('rival', key, keyOf(hpa), view.now) }))
+  return withOrder.sort((a, b) => a.order - b.order).map(({ key }) => key)
 }
 
 export interface SelectedPods {

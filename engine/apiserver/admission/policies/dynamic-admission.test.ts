@@ -37,18 +37,18 @@ test('a webhook at a cluster IP is called, including for requests from controlle
   const caBundle = run("kubectl get cm kube-root-ca.crt -o jsonpath='{.data.ca\\.crt}' | base64 -w0").out
   const [webhook] = HOOK.webhooks
   const rules = [{ ...webhook!.rules[0], resources: ['pods'] }]
-  const env = (port: number) => {
+  const atPort = (port: number) => {
     const clientConfig = { url: `https://${address}:${port}/pods`, caBundle }
     return `echo '${JSON.stringify({ ...HOOK, webhooks: [{ ...webhook, clientConfig, rules }] })}' | kubectl apply -f -`
   }
-  run(env(443))
+  run(atPort(443))
   expect(run('kubectl run one --image=nginx').out).toBe('pod/one created\n')
   const refused = 'denied the request: the pod contains unwanted label'
   expect(run('kubectl run two --image=nginx --labels=webhook-e2e-test=webhook-disallow').err).toContain(refused)
   run('kubectl create deployment late --image=nginx')
   advance(10_000)
   expect(run('kubectl get deployment late').out).toContain('1/1')
-  run(env(444))
+  run(atPort(444))
   const silent = run('kubectl run three --image=nginx').err
   expect(silent).toContain(`Post "https://${address}:444/pods?timeout=10s": `)
 })

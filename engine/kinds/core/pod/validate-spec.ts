@@ -152,11 +152,11 @@ const WITH_USER_NAMESPACE = 'when `hostUsers` is false'
 
 const userNamespace: Check<PodSpec> = (spec, path) => {
   if (spec.hostUsers !== false) return NO_ERRORS
-  const shared = HOST_NAMESPACES.filter(([name]) => spec[name]).map(([, badValue]) => badValue)
+  const shared = HOST_NAMESPACES.filter(([name]) => spec[name]).map(([, field]) => field)
   const ofDevices: Visit = ({ volumeDevices }, childPath) =>
     itemsOf(volumeDevices).length > 0 ? [forbidden(`${childPath}.volumeDevices`, WITH_USER_NAMESPACE)] : NO_ERRORS
   return [
-    ...shared.map((badValue) => forbidden(`${path}.${badValue}`, WITH_USER_NAMESPACE)),
+    ...shared.map((field) => forbidden(`${path}.${field}`, WITH_USER_NAMESPACE)),
     ...visitContainers(spec, path, ofDevices),
   ]
 }

@@ -179,8 +179,8 @@ const allocated = (
   containers: readonly Container[] = [],
 ): readonly FieldError[] =>
   (list ?? []).flatMap(({ name, allocatedResourcesStatus = [] }, index) =>
-    allocatedResourcesStatus.flatMap((resource, childPath) => {
-      const field = `${path}[${index}].allocatedResourcesStatus[${childPath}]`
+    allocatedResourcesStatus.flatMap((resource, resourceIndex) => {
+      const field = `${path}[${index}].allocatedResourcesStatus[${resourceIndex}]`
       const container = containers.find((item) => item.name === name)
       return [...(container ? validateRequested(resource, container, field) : NO_ERRORS), ...devices(resource, field)]
     }),

@@ -45,25 +45,25 @@ function toSingleStack(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
 }
 
 function validateRelease(spec: ServiceSpec, old: ServiceSpec): readonly FieldError[] {
-  const specified = (subject: string) =>
+  const policyError = (subject: string) =>
     invalid(POLICY, spec.ipFamilyPolicy, `must be 'SingleStack' to release the secondary ${subject}`)
   return [
-    ...(shortened(spec, old, 'clusterIPs') ? [specified('cluster IP')] : NO_ERRORS),
-    ...(shortened(spec, old, 'ipFamilies') ? [specified('IP family')] : NO_ERRORS),
+    ...(shortened(spec, old, 'clusterIPs') ? [policyError('cluster IP')] : NO_ERRORS),
+    ...(shortened(spec, old, 'ipFamilies') ? [policyError('IP family')] : NO_ERRORS),
   ]
 }
 
 function validateSingleStack({ ipFamilyPolicy, clusterIPs = [], ipFamilies = [] }: ServiceSpec): readonly FieldError[] {
   if (ipFamilyPolicy !== 'SingleStack') return NO_ERRORS
-  const specified = (subject: string) =>
+  const policyError = (subject: string) =>
     invalid(
       POLICY,
       ipFamilyPolicy,
       `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${subject} are specified`,
     )
   return [
-    ...(clusterIPs.length === 2 ? [specified('cluster IPs')] : NO_ERRORS),
-    ...(ipFamilies.length === 2 ? [specified('IP families')] : NO_ERRORS),
+    ...(clusterIPs.length === 2 ? [policyError('cluster IPs')] : NO_ERRORS),
+    ...(ipFamilies.length === 2 ? [policyError('IP families')] : NO_ERRORS),
   ]
 }
 
