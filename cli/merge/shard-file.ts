@@ -5,13 +5,15 @@
 import manifest from '../../package.json' with { type: 'json' }
 import { UsageError } from '../command.ts'
 import type { Shard } from '../parallel/flags.ts'
+import { withScenarioGaps } from './format-3.ts'
 
-/** Format 2 adds the results of `--base`. */
-export const SHARD_FORMAT = 2
+export const SHARD_FORMAT = 3
 
-/** Format 2 only adds optional fields. */
-const migrated = (file: Partial<ShardFile> | undefined): Partial<ShardFile> | undefined =>
-  file?.kubefoldShard === 1 ? { ...file, kubefoldShard: 2 } : file
+/** Format 2 only adds optional fields, so format 1 is migrated in the same way. */
+function migrated(file: Partial<ShardFile> | undefined): Partial<ShardFile> | undefined {
+  if (file?.kubefoldShard !== 1 && file?.kubefoldShard !== 2) return file
+  return { ...file, kubefoldShard: 3, result: file.command === 'check' ? withScenarioGaps(file.result) : file.result }
+}
 
 export const SHARD_START = '{"kubefoldShard":'
 

@@ -1,7 +1,7 @@
 /** Shards of every released format can be merged. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { merge } from '../../cli/merge.ts'
 import manifest from '../../package.json' with { type: 'json' }
@@ -9,22 +9,55 @@ import { runCommand } from '../run-command.ts'
 
 const fixture = (name: string) => readFileSync(new URL(`./testdata/${name}`, import.meta.url), 'utf8')
 
-test('shards of format 1', async () => {
+/** Merges a fixture in a folder with the files that its shards read. */
+async function mergeFixture(name: string, files: Record<string, string>, ...flags: string[]) {
   const [start, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), 'kubefold-shards-'))]
   onTestFinished(() => {
     process.chdir(start)
     rmSync(folder, { recursive: true })
   })
   process.chdir(folder)
-  writeFileSync('app.yaml', fixture('baseline-1-input.yaml'))
-  writeFileSync(
-    'shards.log',
-    fixture('shards-1.jsonl').replaceAll('"kubefold":"0.2.0"', `"kubefold":"${manifest.version}"`),
-  )
-  const { code, text } = await runCommand(merge, 'shards.log', '--json', '--report', 'report.html')
-  const { findings, applications } = JSON.parse(text)
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(path), { recursive: true })
+    writeFileSync(path, content)
+  }
+  writeFileSync('shards.log', fixture(name).replaceAll('"kubefold":"0.2.0"', `"kubefold":"${manifest.version}"`))
+  const { code, text } = await runCommand(merge, 'shards.log', '--json', ...flags)
+  return { code, ...JSON.parse(text) }
+}
+
+const APPLICATION = { 'app.yaml': fixture('baseline-1-input.yaml') }
+
+const CHART = {
+  'chart/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+  'chart/values.yaml': 'tls: false\n',
+  'chart/templates/service.yaml': `apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec:
+  ports:
+  - {name: http, port: 80}
+  {{- if .Values.tls }}
+  - {name: http, port: 443}
+  {{- end }}
+`,
+}
+
+test('shards of format 1', async () => {
+  const { code, findings, applications } = await mergeFixture('shards-1.jsonl', APPLICATION, '--report', 'report.html')
   expect(code).toBe(1)
   expect(findings.map(({ ruleName }) => ruleName)).toEqual(expect.arrayContaining(['invalid-manifest', 'latest-tag']))
   expect(applications).toMatchObject([{ name: 'app.yaml' }])
   expect(readFileSync('report.html', 'utf8')).toContain('latest-tag')
+})
+
+test('shards of format 2 keep the remedies for skipped scenarios, and the outcomes of --search-values', async () => {
+  const { code, coverage, searches, findings } = await mergeFixture('shards-2.jsonl', { ...APPLICATION, ...CHART })
+  expect(code).toBe(1)
+  expect(coverage.leftOut).toMatchObject([
+    { reason: 'the cluster has only one node', remedy: 'use --nodes, or cluster.nodes in kubefold.yaml' },
+    { reason: 'the cluster has only one zone', remedy: 'list more in cluster.nodes[].zones in kubefold.yaml' },
+  ])
+  expect(searches).toMatchObject([{ name: 'chart', runs: 4, candidates: 3, branchesReached: 2 }])
+  expect(findings.flatMap(({ trigger }) => trigger?.flags ?? [])).toEqual(['--set tls=true'])
 })
