@@ -7,7 +7,18 @@ import { isShellSyntax, PROGRAMS } from './programs.ts'
 import { WORLD } from './world.ts'
 
 /** Keys that hold maps or documents whose keys a user chooses. */
-const USERS_DATA = new Set(['body', 'patch', 'values', 'variables', 'environment', 'env', 'labels', 'annotations'])
+const USERS_DATA = new Set([
+  'body',
+  'patch',
+  'values',
+  'variables',
+  'locals',
+  'aliases',
+  'environment',
+  'env',
+  'labels',
+  'annotations',
+])
 
 const isUsersData = (node: Readonly<Record<string, unknown>>, holder: string): boolean =>
   (USERS_DATA.has(holder) && !isShellSyntax(node)) || (hasOwn(node, 'apiVersion') && hasOwn(node, 'metadata'))

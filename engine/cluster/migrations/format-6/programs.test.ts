@@ -60,3 +60,8 @@ test('the prompt of redis-cli keeps its server', () => {
   const address = { server: 'cache', port: 6379 }
   expect(migrated({ ...address, words: [] })).toEqual({ ...address, args: [] })
 })
+
+test("a shell's local variables and aliases keep their names", () => {
+  const shell = { locals: { path: null, name: null, seen: { value: '1' } }, aliases: { input: 'cat', isOver: 'true' } }
+  expect(migrated(shell)).toEqual(shell)
+})
