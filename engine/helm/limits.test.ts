@@ -73,9 +73,9 @@ test.each([
 })
 
 test('prototype words are keys of values like any other', () => {
-  const values = { 'c/values.yaml': '__proto__: {a: 1}\ntoString: {b: 2}\nfault: x\n' }
+  const values = { 'c/values.yaml': '__proto__: {a: 1}\ntoString: {b: 2}\nmessage: x\n' }
   expect(render('{{ toJson .Values }}', ['--set', '__proto__.c=3,constructor[0]=4'], values)).toBe(
-    '{"__proto__":{"a":1,"c":3},"constructor":[4],"fault":"x","toString":{"b":2}}',
+    '{"__proto__":{"a":1,"c":3},"constructor":[4],"message":"x","toString":{"b":2}}',
   )
 })
 

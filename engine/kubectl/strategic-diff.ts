@@ -28,9 +28,9 @@ interface PatchMeta {
 const NO_PATCH_META: PatchMeta = { inside: undefined, merges: false, replaces: false, retainsKeys: false, key: '' }
 
 function elementTypeOf(field: Field): TypeName | undefined {
-  let is = field.fieldType
-  while ('list' in is || 'map' in is) is = 'list' in is ? is.list : is.map
-  return 'type' in is ? is.type : undefined
+  let element = field.fieldType
+  while ('list' in element || 'map' in element) element = 'list' in element ? element.list : element.map
+  return 'type' in element ? element.type : undefined
 }
 
 function patchMetaFor(type: TypeName | undefined, name: string): PatchMeta {

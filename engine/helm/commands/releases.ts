@@ -423,7 +423,7 @@ function reportSuccess(
 const runAction = (ctx: HelmContext, action: ActionState): HelmContinuation | undefined =>
   advanceAction(ctx, action, rollbackOnFailure) ?? reportSuccess(ctx, action)
 
-const follow =
+const resumeAction =
   (again?: (ctx: HelmContext) => HelmContinuation | undefined) =>
   (ctx: HelmContext, progress: Progress): HelmContinuation | undefined =>
     'again' in progress ? again?.(ctx) : runAction(ctx, progress as ActionState)
@@ -465,7 +465,7 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
     argCount: [1, Number.POSITIVE_INFINITY],
     flags: INSTALL_FLAGS,
     run: runInstall,
-    resume: (ctx, progress) => withErrorPrefix(INSTALLATION_FAILED, () => follow(runInstall)(ctx, progress)),
+    resume: (ctx, progress) => withErrorPrefix(INSTALLATION_FAILED, () => resumeAction(runInstall)(ctx, progress)),
   },
   {
     name: 'upgrade',
@@ -484,7 +484,7 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
       'reuse-values': { kind: 'bool', help: 'reuse the values of the last release and merge in the overrides' },
     },
     run: upgrade,
-    resume: follow(upgrade),
+    resume: resumeAction(upgrade),
   },
   {
     name: 'rollback',
@@ -493,7 +493,7 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
     argCount: [1, Number.POSITIVE_INFINITY],
     flags: { ...CHANGE_FLAGS, ...HISTORY_FLAG },
     run: rollback,
-    resume: follow(),
+    resume: resumeAction(),
   },
   {
     name: 'uninstall',
@@ -510,7 +510,7 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
       'no-hooks': { kind: 'bool', help: 'run no hooks' },
     },
     run: uninstall,
-    resume: follow(),
+    resume: resumeAction(),
   },
   {
     name: 'test',
@@ -523,6 +523,6 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
       logs: { kind: 'bool', help: 'print the logs of the test Pods', notModelled: 'kubectl logs POD prints them' },
     },
     run: test,
-    resume: follow(),
+    resume: resumeAction(),
   },
 ]

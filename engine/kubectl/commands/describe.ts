@@ -61,11 +61,11 @@ function describeOne(invocation: Invocation, target: Target, isSingle: boolean):
 
 function printAll(
   invocation: Invocation,
-  { targets, errors: refusals }: Pick<FoundObjects, 'targets' | 'errors'>,
+  { targets, errors: lookupErrors }: Pick<FoundObjects, 'targets' | 'errors'>,
 ): CommandResult {
   const { session } = invocation
-  const errors: KubectlError[] = [...refusals]
-  const isSingle = targets.length === 1 && refusals.length === 0
+  const errors: KubectlError[] = [...lookupErrors]
+  const isSingle = targets.length === 1 && lookupErrors.length === 0
   let printed = 0
   for (const target of targets) {
     const text = describeOne(invocation, target, isSingle)

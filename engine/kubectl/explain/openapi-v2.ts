@@ -132,8 +132,8 @@ export function renderOpenApiV2(
     const kinds = jsonAtPath(definition, 'x-kubernetes-group-version-kind')
     return isList(kinds) && kinds.some((each) => jsonEquals(each, { group, version, kind }))
   })
-  const schemaNode = groupVersion({ group, version })
-  if (!isMap(root)) return kubectlError(`couldn't find resource for "${group ? '' : '/'}${schemaNode}, Kind=${kind}"`)
+  const apiVersion = groupVersion({ group, version })
+  if (!isMap(root)) return kubectlError(`couldn't find resource for "${group ? '' : '/'}${apiVersion}, Kind=${kind}"`)
   const found = lookupField({ definitions, at: root }, path)
   if (isKubectlError(found)) return found
   let innermost: SchemaNode = found
@@ -141,5 +141,5 @@ export function renderOpenApiV2(
   const label = hasFields(innermost) ? 'RESOURCE: ' : innermost.at.type ? 'FIELD:    ' : ''
   const heading = label && path.length > 0 ? `${label}${path.at(-1)} <${typeName(found)}>\n\n` : ''
   const fields = hasFields(innermost) ? `\nFIELDS:\n${fieldsText(innermost, FIELD_INDENT, recursive)}` : ''
-  return `KIND:     ${kind}\nVERSION:  ${schemaNode}\n\n${heading}${descriptionText(found)}${fields}`
+  return `KIND:     ${kind}\nVERSION:  ${apiVersion}\n\n${heading}${descriptionText(found)}${fields}`
 }

@@ -23,9 +23,10 @@ export type Fields = (name: string) => MergedField | undefined
 
 export type MergeSchema = (object: JsonObject) => Fields | undefined
 
-const elementTypeOf = (is: FieldType): TypeName | undefined => {
-  if ('type' in is) return is.type
-  return 'list' in is ? elementTypeOf(is.list) : 'map' in is ? elementTypeOf(is.map) : undefined
+const elementTypeOf = (fieldType: FieldType): TypeName | undefined => {
+  if ('type' in fieldType) return fieldType.type
+  if ('list' in fieldType) return elementTypeOf(fieldType.list)
+  return 'map' in fieldType ? elementTypeOf(fieldType.map) : undefined
 }
 
 const mergedField = ({ fieldType, patch, patchKey }: Field): MergedField => {

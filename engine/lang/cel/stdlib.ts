@@ -24,7 +24,7 @@ import {
   valueEquals,
 } from './values.ts'
 
-const amountOf = ({ value: kind }: TaggedValue): bigint => kind as bigint
+const amountOf = ({ value }: TaggedValue): bigint => value as bigint
 
 const LIMIT = 2n ** 63n
 
@@ -127,16 +127,16 @@ function isZero(value: Value): boolean {
 
 const presentValues = (list: readonly TaggedValue[]): Value =>
   list.every((item) => kindOf(item) === 'optional_type')
-    ? list.flatMap(({ value: kind }) => (kind === undefined ? [] : [kind as Value]))
+    ? list.flatMap(({ value }) => (value === undefined ? [] : [value as Value]))
     : NO_OVERLOAD
 
 const OPTIONALS: FunctionTable = {
   'optional.of(A): optional_type(A)': optionalValue,
   'optional.ofNonZeroValue(A): optional_type(A)': (value: Value) => optionalValue(isZero(value) ? undefined : value),
   'optional.none(): optional_type(A)': () => optionalValue(undefined),
-  'optional_type(A).hasValue(): bool': ({ value: kind }: TaggedValue) => kind !== undefined,
-  'optional_type(A).value(): A': ({ value: kind }: TaggedValue) =>
-    (kind as Value | undefined) === undefined ? errorValue('optional.none() dereference') : (kind as Value),
+  'optional_type(A).hasValue(): bool': ({ value }: TaggedValue) => value !== undefined,
+  'optional_type(A).value(): A': ({ value }: TaggedValue) =>
+    value === undefined ? errorValue('optional.none() dereference') : (value as Value),
   'optional_type(A).or(optional_type(A)): optional_type(A)': declared,
   'optional_type(A).orValue(A): A': declared,
   'optional.unwrap(list(optional_type(A))): list(A)': presentValues,

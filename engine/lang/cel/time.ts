@@ -16,7 +16,7 @@ const SECONDS_PER_DAY = 86_400n
 /** The start of the years 1 and 10000. */
 const [FIRST_TIME, END_OF_TIME] = [-62_135_596_800n * SECOND, 253_402_300_800n * SECOND]
 
-const nanosOf = ({ value: kind }: TaggedValue): bigint => kind as bigint
+const nanosOf = ({ value }: TaggedValue): bigint => value as bigint
 
 const modulo = (value: bigint, by: bigint): bigint => ((value % by) + by) % by
 
