@@ -26,9 +26,9 @@ vi.mock('../../engine/apiserver/fast-path.ts', { spy: true })
 const SEED = Number(process.env.OPTIMIZATIONS_SEED ?? 23)
 const RUNS = Number(process.env.OPTIMIZATIONS_RUNS ?? 0)
 
-const watchFrom = (resource: string, seen: number): Watch => ({
+const watchFrom = (resource: string, lastRevision: number): Watch => ({
   resource,
-  seen,
+  lastRevision,
   options: {},
   sendsInitialEvents: false,
   marksInitialEnd: false,

@@ -60,8 +60,8 @@ function warmWorld(seed: number): World {
 function writerOf(fact: Fact): readonly string[] {
   if (fact.type !== 'component/requested') return ['unknown Update']
   if (fact.from !== 'kube-scheduler')
-    return [fact.ask.subresource === 'status' ? 'kubelet Update status' : 'kubelet Update']
-  return fact.ask.subresource === 'binding' ? [] : ['kube-scheduler Update status']
+    return [fact.request.subresource === 'status' ? 'kubelet Update status' : 'kubelet Update']
+  return fact.request.subresource === 'binding' ? [] : ['kube-scheduler Update status']
 }
 
 export class RecordedCluster {
@@ -114,11 +114,11 @@ export class RecordedCluster {
   }
 
   #steered(fact: Fact): Fact {
-    if (fact.type !== 'component/requested' || fact.ask.subresource !== 'binding') return fact
-    const node = this.#nodeFor(fact.ask.name!)
-    const body = fact.ask.body as { readonly target: object }
+    if (fact.type !== 'component/requested' || fact.request.subresource !== 'binding') return fact
+    const node = this.#nodeFor(fact.request.name!)
+    const body = fact.request.body as { readonly target: object }
     return node
-      ? { ...fact, request: { ...fact.ask, body: { ...body, target: { ...body.target, name: node } } } }
+      ? { ...fact, request: { ...fact.request, body: { ...body, target: { ...body.target, name: node } } } }
       : fact
   }
 
