@@ -23,6 +23,9 @@ export interface Renaming {
 
 type Fields = Readonly<Record<string, unknown>>
 
+export const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
 const matches = ({ has = [], where = {}, under }: Renaming, node: Fields, holder: string): boolean =>
   has.every((key) => hasOwn(node, key)) &&
   Object.entries(where).every(([key, value]) => own(node, key) === value) &&
@@ -48,11 +51,18 @@ export const renameOwnKeys = (node: Fields, holder: string, renamings: readonly 
 /** A node of a sorted map, whose `values` are held under the key of the map itself. */
 const isSortedNode = (node: Fields): boolean => hasOwn(node, 'height') && Array.isArray(node.keys)
 
-/** @param isUsersData Whether an object, which is held under that key, is stored as a user gave it. */
+/** The parts of a world whose keys a user chooses. */
+export interface UsersKeys {
+  /** Whether an object, which is held under that key, is stored as a user gave it. */
+  readonly isUsersData: (node: Fields, holder: string) => boolean
+  /** The keys that hold a map from a user's names to objects of the engine. Only the values of such a map are migrated. */
+  readonly mapsByName: ReadonlySet<string>
+}
+
 export function renameKeys(
   root: unknown,
   renamings: readonly Renaming[],
-  isUsersData: (node: Fields, holder: string) => boolean,
+  { isUsersData, mapsByName }: UsersKeys,
 ): unknown {
   const changes = renamings.flatMap((renaming) =>
     Object.keys({ ...renaming.keys, ...renaming.values, ...renaming.texts }).map((key) => ({ key, renaming })),
@@ -61,24 +71,28 @@ export function renameKeys(
   const renamedEntry = (node: Fields, holder: string, key: string): readonly [string, unknown] => {
     const candidates = (byKey.get(key) ?? []).map((change) => change.renaming)
     const [newKey, value] = renameEntry(node, holder, key, candidates)
-    return [newKey, visit(value, key === 'values' && isSortedNode(node) ? holder : key)]
+    const innerHolder = key === 'values' && isSortedNode(node) ? holder : key
+    const isMapByName = mapsByName.has(key) && isFields(value) && !isSortedNode(value)
+    return [newKey, visit(value, innerHolder, isMapByName)]
   }
   // Objects stay shared, because controllers compare versions by identity.
   const results = new Map<object, unknown>()
-  const renamed = (node: object, holder: string): unknown => {
+  const renamed = (node: object, holder: string, isMapByName: boolean): unknown => {
     if (Array.isArray(node)) {
       const items = node.map((item) => visit(item, holder))
       return items.every((item, index) => item === node[index]) ? node : items
     }
     const fields = node as Fields
-    const entries = Object.keys(fields).map((key) => renamedEntry(fields, holder, key))
+    const entries = Object.keys(fields).map((key) =>
+      isMapByName ? ([key, visit(fields[key], '')] as const) : renamedEntry(fields, holder, key),
+    )
     const isSame = entries.every(([key, value]) => hasOwn(fields, key) && fields[key] === value)
     return isSame ? node : Object.fromEntries(entries)
   }
-  const visit = (value: unknown, holder: string): unknown => {
+  const visit = (value: unknown, holder: string, isMapByName = false): unknown => {
     if (typeof value !== 'object' || value === null) return value
-    if (!Array.isArray(value) && isUsersData(value as Fields, holder)) return value
-    if (!results.has(value)) results.set(value, renamed(value, holder))
+    if (isFields(value) && isUsersData(value, holder)) return value
+    if (!results.has(value)) results.set(value, renamed(value, holder, isMapByName))
     return results.get(value)
   }
   return visit(root, '')

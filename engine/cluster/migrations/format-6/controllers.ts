@@ -78,40 +78,14 @@ const SAVED_STATES: readonly Renaming[] = [
   { has: ['balancers', 'slowness'], keys: { slowness: 'provisioningTime' } },
 ]
 
-const raftType = (type: string, newType: string, has: readonly string[]): Renaming => ({
-  where: { type },
-  has,
-  values: { type: { [type]: newType } },
-})
-
 const RAFT: readonly Renaming[] = [
   {
     has: ['votedFor', 'silentSince'],
     keys: { silentSince: 'contactLostAt', successor: 'leadTransferee', isBeating: 'isHeartbeatScheduled' },
   },
-  { has: ['isPre', 'term'], keys: { isPre: 'isPreVote' } },
-  raftType('vote/asked', 'MsgVote', ['term']),
-  raftType('vote/answered', 'MsgVoteResp', ['term']),
-  raftType('entries/sent', 'MsgApp', ['term']),
-  raftType('entries/answered', 'MsgAppResp', ['term']),
-  raftType('snapshot/sent', 'MsgSnap', ['term']),
-  raftType('campaign/asked', 'MsgTimeoutNow', ['term']),
-  raftType('silence/began', 'contact/lost', []),
-  raftType('silence/ended', 'contact/restored', []),
-  raftType('patience/ended', 'election/timedOut', ['since']),
-  raftType('transfer/asked', 'transfer/requested', ['to']),
 ]
 
 const API_SERVER: readonly Renaming[] = [
-  {
-    has: ['verb', 'resource'],
-    keys: {
-      foreseen: 'precomputedStatus',
-      isComplete: 'isNormalized',
-      mistakes: 'strictErrors',
-      unreadable: 'parseError',
-    },
-  },
   { under: ['foreseen'], has: ['uid', 'of', 'status'], keys: { of: 'baseStatus' } },
   {
     has: ['store', 'named'],

@@ -8,7 +8,7 @@ import type { ProbeKind, ProbeResult } from '../../../node/kubelet/prober/worker
 import type { Millis } from '../../../std/time.ts'
 import type { ControlPlaneEvent } from '../../control-plane/state.ts'
 import type { CloudOperation, Fact, FetchedResponse } from '../../fact.ts'
-import { type Renaming, renameOwnKeys } from '../rename-keys.ts'
+import { isFields, type Renaming, renameOwnKeys } from '../rename-keys.ts'
 
 type LegacyCloudOperation =
   | { readonly do: 'rent' | 'mend' }
@@ -64,7 +64,43 @@ const renamedFact = (oldType: string, type: string, keys: Renaming['keys'] = {})
   values: { type: { [oldType]: type } },
 })
 
+const raftType = (type: string, newType: string, has: readonly string[]): Renaming => ({
+  where: { type },
+  has,
+  values: { type: { [type]: newType } },
+})
+
+/** The inputs of an etcd member, and the messages in them. */
+const RAFT_FACTS: readonly Renaming[] = [
+  { has: ['isPre', 'term'], keys: { isPre: 'isPreVote' } },
+  raftType('vote/asked', 'MsgVote', ['term']),
+  raftType('vote/answered', 'MsgVoteResp', ['term']),
+  raftType('entries/sent', 'MsgApp', ['term']),
+  raftType('entries/answered', 'MsgAppResp', ['term']),
+  raftType('snapshot/sent', 'MsgSnap', ['term']),
+  raftType('campaign/asked', 'MsgTimeoutNow', ['term']),
+  raftType('silence/began', 'contact/lost', []),
+  raftType('silence/ended', 'contact/restored', []),
+  raftType('patience/ended', 'election/timedOut', ['since']),
+  raftType('transfer/asked', 'transfer/requested', ['to']),
+]
+
+const API_REQUESTS: readonly Renaming[] = [
+  {
+    has: ['verb', 'resource'],
+    keys: {
+      foreseen: 'precomputedStatus',
+      isComplete: 'isNormalized',
+      mistakes: 'strictErrors',
+      unreadable: 'parseError',
+    },
+  },
+  { under: ['foreseen'], has: ['uid', 'status'], keys: { of: 'baseStatus' } },
+]
+
 export const FACTS: readonly Renaming[] = [
+  ...RAFT_FACTS,
+  ...API_REQUESTS,
   renamedFact('calm/restored', 'faults/healed'),
   renamedFact('cloud/touched', 'cloud/changed', { deed: 'operation' }),
   renamedFact('ask/arrived', 'component/requested', { ask: 'request' }),
@@ -95,16 +131,22 @@ export const FACTS: readonly Renaming[] = [
   },
 ]
 
-/** The fields of a fact that hold an object with former names of its own. */
-const NESTED = ['deed', 'event']
+/** For each key of a fact or of its parts, the fields that hold an object with former names of its own. */
+const NESTED: Readonly<Record<string, readonly string[]>> = {
+  '': ['deed', 'event', 'ask'],
+  event: ['fact'],
+  fact: ['message'],
+  ask: ['foreseen'],
+}
+
+function migratePart(part: object, holder: string): object {
+  const fields: Record<string, unknown> = { ...part }
+  for (const key of NESTED[holder] ?? []) {
+    const nested = fields[key]
+    if (isFields(nested)) fields[key] = migratePart(nested, key)
+  }
+  return renameOwnKeys(fields, holder, FACTS)
+}
 
 /** Gives a fact from outside its current names. It validates nothing, and keeps whatever it does not know. */
-export function migrateFact(fact: Fact | LegacyFact): Fact {
-  const fields: Record<string, unknown> = { ...fact }
-  for (const key of NESTED) {
-    const nested = fields[key]
-    const isObject = typeof nested === 'object' && nested !== null && !Array.isArray(nested)
-    if (isObject) fields[key] = renameOwnKeys({ ...nested }, key, FACTS)
-  }
-  return renameOwnKeys(fields, '', FACTS) as unknown as Fact
-}
+export const migrateFact = (fact: Fact | LegacyFact): Fact => migratePart(fact, '') as Fact

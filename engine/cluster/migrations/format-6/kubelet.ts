@@ -7,7 +7,6 @@ const MACHINES: readonly Renaming[] = [
     keys: { held: 'allocated', waitingForRoom: 'podsAwaitingResize', manifests: 'staticPods' },
   },
   { has: ['registered', 'statusDue'], keys: { trouble: 'notReady', cutOff: 'disconnected' } },
-  { under: ['foreseen'], has: ['uid', 'status'], keys: { of: 'baseStatus' } },
   { under: ['pulls'], has: ['image', 'container'], keys: { askedAt: 'queuedAt' } },
 ]
 

@@ -6,7 +6,7 @@ import { KUBELET } from './kubelet.ts'
 import { isShellSyntax, PROGRAMS } from './programs.ts'
 import { WORLD } from './world.ts'
 
-/** Keys that hold maps or documents whose keys a user chooses. */
+/** Keys that hold maps or documents whose keys a user chooses. `user` holds the state of an image of `defineImage`. */
 const USERS_DATA = new Set([
   'body',
   'patch',
@@ -18,10 +18,18 @@ const USERS_DATA = new Set([
   'env',
   'labels',
   'annotations',
+  'user',
+])
+
+const MAPS_BY_NAME = new Set([
+  // Shell functions, and the keys of Redis and agnhost
+  ...['functions', 'expiries', 'entries'],
+  // The volumes and containers of a Pod
+  ...['volumes', 'had', 'backOff', 'pullBackOff', 'failures', 'stopping'],
 ])
 
 const isUsersData = (node: Readonly<Record<string, unknown>>, holder: string): boolean =>
   (USERS_DATA.has(holder) && !isShellSyntax(node)) || (hasOwn(node, 'apiVersion') && hasOwn(node, 'metadata'))
 
 export const toFormat6 = (world: unknown): unknown =>
-  renameKeys(world, [...WORLD, ...CONTROLLERS, ...KUBELET, ...PROGRAMS], isUsersData)
+  renameKeys(world, [...WORLD, ...CONTROLLERS, ...KUBELET, ...PROGRAMS], { isUsersData, mapsByName: MAPS_BY_NAME })

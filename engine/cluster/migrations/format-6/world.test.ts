@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { cluster } from '../../../index.ts'
 import { sortedFrom, sortedKeys, sortedValues } from '../../../std/sorted.ts'
 import { readShared } from '../../history.ts'
+import { migrateFact } from './facts.ts'
 import { toFormat6 } from './migrate.ts'
 
 test('the library accepts the former names of facts and their fields', () => {
@@ -52,4 +53,39 @@ test('the terminal of an incident is renamed, also in the facts that are due', (
   const world = toFormat6({ terminals, agenda: [{ type: 'program/woke', terminal: 'somebody-0' }] })
   expect(sortedKeys(world.terminals)).toEqual(['main', 'simulated-user-0', 'visitors'])
   expect(world.agenda).toEqual([{ type: 'terminal/timerFired', terminal: 'simulated-user-0' }])
+})
+
+test('a former fact gets the current names of its Raft message and of its API request', () => {
+  const arrival = (message) => ({ type: 'message/arrived', from: 'b', message })
+  const event = { type: 'etcd/happened', member: 'a', fact: arrival({ type: 'vote/asked', term: 2, isPre: true }) }
+  expect(migrateFact({ type: 'control-plane/happened', event }).event.fact).toEqual(
+    arrival({ type: 'MsgVote', term: 2, isPreVote: true }),
+  )
+  const target = { verb: 'patch', resource: 'pods', body: { do: 'retry' } }
+  const ask = { ...target, foreseen: { uid: 'u', of: {}, status: {} } }
+  expect(migrateFact({ type: 'ask/arrived', from: 'node-1', ask }).request).toEqual({
+    ...target,
+    precomputedStatus: { uid: 'u', baseStatus: {}, status: {} },
+  })
+})
+
+test.each([
+  ['the state of a defined image', { user: { jobs: [{ do: 'retry' }], timer: { at: 1, pause: 2 } }, timers: [] }],
+  ['the keys of Redis', { values: { at: 'a', pause: 'b' }, expiries: { at: 1, pause: 2 } }],
+  ['the keys of agnhost', { entries: { node: 'a', footprint: 'b' } }],
+  ['local variables', { locals: { input: { value: 'a' }, isOver: { value: 'b' } } }],
+  ['the names of containers', { backOff: { at: {}, pause: {} } }],
+])('the migration does not rename %s', (_name, state) => {
+  expect(toFormat6({ state })).toEqual({ state })
+})
+
+test('functions and volumes keep their names, and their contents are migrated whatever the names are', () => {
+  const group = { body: [], redirects: [] }
+  const [oldBody, body] = [
+    { is: 'group', ...group },
+    { kind: 'group', ...group },
+  ]
+  expect(toFormat6({ functions: { at: oldBody, pause: oldBody } })).toEqual({ functions: { at: body, pause: body } })
+  const { volumes } = toFormat6({ volumes: { env: sortedFrom([['/etcd.db', { collections: {}, diary: 1 }]]) } })
+  expect(sortedValues(volumes.env)).toEqual([{ collections: {}, events: 1 }])
 })
