@@ -285,8 +285,8 @@ export function deallocateClaims(
     return { message: NOTHING_TO_DEALLOCATE, effects: [] }
   const blocking = findClaimToDeallocate(state, pod, fitError)
   if (!blocking) return { message: 'still not schedulable', effects: [] }
-  const ask = { verb: 'update', ...claimAt(blocking), subresource: 'status' } as const
-  const effects: Effects = [{ kind: 'request', request: { ...ask, body: deallocate(blocking) } }]
+  const update = { verb: 'update', ...claimAt(blocking), subresource: 'status' } as const
+  const effects: Effects = [{ kind: 'request', request: { ...update, body: deallocate(blocking) } }]
   return { message: 'deallocation of ResourceClaim completed', effects }
 }
 

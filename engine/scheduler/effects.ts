@@ -34,8 +34,8 @@ export function bind({ metadata }: Pod, key: string, node: string): SchedulerEff
     metadata: { name, namespace, uid },
     target: { kind: 'Node', name: node },
   }
-  const ask = { verb: 'create', resource: 'pods', subresource: 'binding', namespace, name, body } as const
-  return { kind: 'request', tag: key, request: ask }
+  const request = { verb: 'create', resource: 'pods', subresource: 'binding', namespace, name, body } as const
+  return { kind: 'request', tag: key, request }
 }
 
 export function patchStatus({ metadata }: KubeObject, status: Readonly<Record<string, unknown>>): SchedulerEffect {

@@ -222,4 +222,4 @@ export function defaultConstraints(
 }
 
 export const hasLabels = (node: NodeInfo, constraints: readonly Constraint[]): boolean =>
-  constraints.every(({ topologyKey: label }) => own(node.labels, label) !== undefined)
+  constraints.every(({ topologyKey }) => own(node.labels, topologyKey) !== undefined)

@@ -20,7 +20,7 @@ export interface PodMatcher {
 /** A node predicate. `text` is its cache key: equal keys must match the same nodes. */
 export interface NodeMatcher {
   readonly text: string
-  readonly has: (nodeInfos: NodeInfo) => boolean
+  readonly has: (nodeInfo: NodeInfo) => boolean
 }
 
 export const EVERY_NODE: NodeMatcher = { text: '', has: () => true }

@@ -1,13 +1,6 @@
 /** Looks up the PersistentVolumeClaims of a Pod, and their volumes and StorageClasses. */
 import { type KubeObject, keyFor } from '../../api/object.ts'
-import type {
-  Pod as KnownPod,
-  PersistentVolume,
-  PersistentVolumeClaim,
-  Pod,
-  StorageClass,
-  Volume,
-} from '../../api/types.generated.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Volume } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import type { ClusterEvent } from '../cluster-event.ts'
@@ -43,7 +36,7 @@ export const volumeOf = (view: View, { spec }: PersistentVolumeClaim): Persisten
   view.get<PersistentVolume>(VOLUMES, spec?.volumeName ?? '')
 
 /** Whether the event concerns one of the Pod's claims. `named` excludes ephemeral volumes. */
-export function isEventForPodClaim({ of, after }: ClusterEvent, pod: KnownPod, named = false): boolean {
+export function isEventForPodClaim({ of, after }: ClusterEvent, pod: Pod, named = false): boolean {
   if (of !== 'PersistentVolumeClaim' || !after) return false
   const { metadata } = after as KubeObject
   if (metadata.namespace !== pod.metadata.namespace) return false

@@ -1,5 +1,5 @@
 /** The scheduler's filter results and scores for one Pod. */
-import type { Pod, Pod as SchedulerPod } from '../../../../engine/api/types.generated.ts'
+import type { Pod } from '../../../../engine/api/types.generated.ts'
 import { explainPodScheduling, type SchedulingExplanation } from '../../../../engine/cluster/scheduling-explanation.ts'
 import type { PictureData } from '../picture.ts'
 import { activePods, findPod, keyOf, labelOf } from '../pod-choice.ts'
@@ -27,7 +27,7 @@ export const pictureData: PictureData<SchedulerMatrix> = (world, _history, { sub
   const pods = activePods(world, system).toSorted(byInterest)
   const pod = findPod(pods, subject, namespace) ?? pods[0]
   if (!pod) return { data: undefined }
-  const explanation = explainPodScheduling(world, pod as SchedulerPod)
+  const explanation = explainPodScheduling(world, pod)
   const feasible = explanation?.nodes.filter(({ rejection }) => !rejection) ?? []
   const highest = Math.max(...feasible.map(({ total }) => total))
   return {
