@@ -1,7 +1,7 @@
 /** Rules of `kubefold check`. */
 import { expect, test } from 'vitest'
 import { check } from '../../engine/index.ts'
-import { object, pod } from './fixtures.ts'
+import { object, pod, workload } from './fixtures.ts'
 
 const lint = (name, objects) =>
   check(objects, { static: true, lints: { all: false, [name]: true } }).findings.map(({ message }) => message)
@@ -21,4 +21,34 @@ test.each([
   const spec = { podSelector: {}, policyTypes: ['Egress'], egress: [{ ports: [port] }] }
   const messages = lint('blocked-dns', [pod('p'), object('networking.k8s.io/v1', 'NetworkPolicy', 'egress', { spec })])
   expect(messages).toEqual(allowsDns ? [] : [expect.stringContaining('blocks egress to DNS')])
+})
+
+test('a value in the last-applied annotation of a Secret is masked too', () => {
+  const earlier = 'Kx93-earlier-Zq71-value'
+  const annotations = {
+    'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify({ stringData: { a: earlier } }),
+  }
+  const secret = object('v1', 'Secret', 's', { metadata: { annotations }, stringData: { a: 'current' } })
+  const { findings } = check([secret, pod('p', { restartPolicy: earlier })], { static: true, lints: { all: false } })
+  expect(findings).toHaveLength(1)
+  expect(JSON.stringify(findings)).not.toContain(earlier)
+})
+
+test('an object that moves from a chart to plain manifests is not handed over', () => {
+  const web = JSON.stringify(workload('Deployment', 'web'))
+  const other = (name) => JSON.stringify(object('v1', 'ConfigMap', name))
+  const chart = 'apiVersion: v2\nname: c\nversion: 1.0.0\n'
+  const files = {
+    'old/c/Chart.yaml': chart,
+    'old/c/templates/web.yaml': web,
+    'new/plain/web.yaml': web,
+    'new/plain/other.yaml': other('b'),
+    'old/plain/other.yaml': other('b'),
+  }
+  const { applications } = check({ files, paths: ['new'] }, { static: true, base: 'old', lints: { all: false } })
+  const actions = applications.map(({ name, change }) => [name, ...change.plan.objects.map(({ action }) => action)])
+  expect(actions).toEqual([
+    ['new/plain', 'create'],
+    ['new/c', 'leave'],
+  ])
 })

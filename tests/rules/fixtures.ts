@@ -1,14 +1,5 @@
 /** Builders for the tests of this folder, each of which states one rule and observes it through the public API. */
-import { type Cluster, type ClusterOptions, cluster, clusterFrom, type World } from '../../engine/index.ts'
-
-const worlds = new Map<string, World>()
-
-/** A new cluster. Each set of options is started only once. */
-export function clusterWith(options: ClusterOptions): Cluster {
-  const key = JSON.stringify(options)
-  if (!worlds.has(key)) worlds.set(key, cluster(options).world())
-  return clusterFrom(worlds.get(key)!)
-}
+import { type Cluster, cluster } from '../../engine/index.ts'
 
 export const PAUSE = 'registry.k8s.io/pause:3.10'
 
@@ -56,7 +47,7 @@ export const ZONE = 'topology.kubernetes.io/zone'
 
 /** A cluster with node-1 in zone a and node-2 in zone b. Each has 4 CPUs and 4 `example.com/gpu`. */
 export const twoZones = (): Cluster =>
-  clusterWith({ nodes: [{ count: 2, cpu: 4, memory: '4Gi', zones: ['a', 'b'], resources: { 'example.com/gpu': 4 } }] })
+  cluster({ nodes: [{ count: 2, cpu: 4, memory: '4Gi', zones: ['a', 'b'], resources: { 'example.com/gpu': 4 } }] })
 
 export const ON_NODE_1 = { nodeSelector: { 'kubernetes.io/hostname': 'node-1' } }
 

@@ -160,3 +160,25 @@ test('a node takes no more volumes than its CSINode allows, and a shared volume 
   expect(cluster.get('pod', 'second').spec.nodeName).toBe('node-1')
   expect(placeAfter(cluster, 'kubectl delete pod first second')).toBe('node-1')
 })
+
+test.each([
+  ['node-1', /exceed max volume count/],
+  ['node-2', /^node-1$/],
+])(
+  'a volume that no Pod uses counts against the limit of the node that it is attached to: %s',
+  (nodeName, expected) => {
+    const cluster = twoZones()
+    const spec = { attacher: DRIVER, nodeName, source: { persistentVolumeName: 'old' } }
+    cluster.apply(
+      [
+        storage('CSINode', 'node-1', {
+          spec: { drivers: [{ name: DRIVER, nodeID: 'node-1', allocatable: { count: 1 } }] },
+        }),
+        storage('VolumeAttachment', 'old', { metadata: { finalizers: ['example.com/detach'] }, spec }),
+        [volume('old', '1Gi'), volume('v', '1Gi'), claim('c', '1Gi', { volumeName: 'v' })],
+      ].flat(),
+    )
+    cluster.advance('20s')
+    expect(place(cluster, using('p', ['c'], ON_NODE_1))).toMatch(expected)
+  },
+)

@@ -1,18 +1,7 @@
 /** Rules of the scheduler's filters and scores, and of the changes after which it retries a Pod. */
 import { describe, expect, test } from 'vitest'
-import {
-  clusterWith,
-  inZone,
-  ON_NODE_1,
-  object,
-  output,
-  place,
-  placeAfter,
-  placementOf,
-  pod,
-  twoZones,
-  ZONE,
-} from './fixtures.ts'
+import { cluster as newCluster } from '../../engine/index.ts'
+import { inZone, ON_NODE_1, object, output, place, placeAfter, placementOf, pod, twoZones, ZONE } from './fixtures.ts'
 
 const WEB = { app: 'web' }
 const NODE = /^node-\d$/
@@ -180,7 +169,7 @@ describe('node affinity', () => {
     ['other', 'Exists', undefined, NO_MATCH],
     ['size', 'DoesNotExist', undefined, NO_MATCH],
   ])('against size=5 and real=1.5: %s %s %j', (key, operator, values, expected) => {
-    const cluster = clusterWith({ nodes: [{ labels: { size: '5', real: '1.5' } }] })
+    const cluster = newCluster({ nodes: [{ labels: { size: '5', real: '1.5' } }] })
     expect(place(cluster, withTerms({ matchExpressions: [{ key, operator, values }] }))).toMatch(expected)
   })
 
@@ -212,7 +201,7 @@ describe('taints, ports and resources', () => {
     [{ key: 'a', operator: 'Exists', effect: 'NoExecute' }, UNTOLERATED],
     [{ operator: 'Exists' }, NODE],
   ])('the taint a=b:NoSchedule and the toleration %j', (toleration, expected) => {
-    const cluster = clusterWith({ nodes: [{ taints: ['a=b:NoSchedule'] }] })
+    const cluster = newCluster({ nodes: [{ taints: ['a=b:NoSchedule'] }] })
     expect(place(cluster, pod('p', { tolerations: [toleration] }))).toMatch(expected)
   })
 
@@ -220,7 +209,7 @@ describe('taints, ports and resources', () => {
     'kubectl taint node node-1 a-',
     `kubectl patch pod p --type=json -p '[{"op":"add","path":"/spec/tolerations/-","value":{"operator":"Exists"}}]'`,
   ])('a Pod that a taint kept out is retried after `%s`', (line) => {
-    const cluster = clusterWith({ nodes: [{ taints: ['a=b:NoSchedule'] }] })
+    const cluster = newCluster({ nodes: [{ taints: ['a=b:NoSchedule'] }] })
     expect(place(cluster, pod('p'))).toMatch(UNTOLERATED)
     expect(placeAfter(cluster, line)).toBe('node-1')
   })
@@ -256,7 +245,7 @@ describe('taints, ports and resources', () => {
   })
 
   test.each(['ephemeral-storage', 'example.com/gpu'])('a request for %s may equal what is free', (name) => {
-    const start = () => clusterWith({ nodes: [{ resources: { 'example.com/gpu': 2 } }] })
+    const start = () => newCluster({ nodes: [{ resources: { 'example.com/gpu': 2 } }] })
     const all = start().get('node', 'node-1').status.allocatable[name]
     const asking = (podName, amount) => pod(podName, { container: { resources: { limits: { [name]: amount } } } })
     const cluster = start()
@@ -327,4 +316,33 @@ describe('preemption', () => {
     const objects = [priority(1), priority(5, { preemptionPolicy: 'Never' }), running('a', 'node-1', 1, 2), waiting]
     expect(place(twoZones(), ...objects)).toMatch('not eligible due to preemptionPolicy=Never')
   })
+})
+
+test('a Pod that no node had room for is retried when a node gets more of the resource', () => {
+  const cluster = newCluster({ nodes: 1 })
+  const container = { resources: { limits: { 'example.com/gpu': 1 } } }
+  expect(place(cluster, pod('p', { container }))).toMatch('Insufficient example.com/gpu')
+  const patch = JSON.stringify({ status: { capacity: { 'example.com/gpu': '1' } } })
+  output(cluster, `kubectl patch node node-1 --subresource=status -p '${patch}'`)
+  cluster.advance('20s')
+  expect(place(cluster)).toBe('node-1')
+})
+
+test('a new selector does not count Pods that were deleted', () => {
+  const cluster = twoZones()
+  cluster.apply([webOn('node-1'), webOn('node-2')])
+  const avoiding = (name, labelSelector) =>
+    pod(name, { affinity: { podAntiAffinity: required([{ topologyKey: ZONE, labelSelector }]) } })
+  place(cluster, avoiding('p', { matchLabels: { app: 'other' } }))
+  output(cluster, 'kubectl delete pod web-node-1 p')
+  expect(place(cluster, avoiding('p', { matchLabels: WEB }))).toBe('node-1')
+})
+
+test('of two waiting Pods of equal priority, the one whose last attempt was earlier goes first', () => {
+  const cluster = newCluster({ nodes: [{ resources: { 'example.com/gpu': 1 } }] })
+  const shape = (nodeSelector) => ({ container: { resources: { limits: { 'example.com/gpu': 1 } } }, nodeSelector })
+  place(cluster, pod('holder', shape()), pod('older', shape({ ready: 'true' })), pod('p', shape()))
+  // The label makes the scheduler try the older Pod again, which now fails for lack of a GPU.
+  placeAfter(cluster, 'kubectl label node node-1 ready=true')
+  expect(placeAfter(cluster, 'kubectl delete pod holder')).toBe('node-1')
 })

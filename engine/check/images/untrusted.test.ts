@@ -44,6 +44,15 @@ test.each([
 test.each([
   [shell('wget -q https://config.acme.example/app'), 'outside the manifests'],
   [{ image: 'bitnami/kubectl', args: ['get', 'certificates'] }, 'kubectl'],
+  [shell('echo host not found in upstream; exit 1'), 'upstream host outside the manifests'],
+  [
+    {
+      image: 'gcr.io/google-samples/hello-app:1.0',
+      envFrom: [{ configMapRef: { name: 'kube-root-ca.crt' } }],
+      readinessProbe: { httpGet: { port: 9000 } },
+    },
+    'its settings are not modelled',
+  ],
   [shell('adduser -D app'), '"adduser" is not modelled'],
   [{ image: 'redis:7', readinessProbe: { exec: { command: ['/health/ping.sh'] } } }, 'exec probe'],
 ])('%j fails only in the model', (container, reason) => {

@@ -78,3 +78,15 @@ describe('a wildcard hostname', () => {
     ])
   })
 })
+
+it('adding a request header appends to the one of that name, and leaves the others', () => {
+  const headers = [
+    ['X-A', '1'],
+    ['X-B', '2'],
+  ] as const
+  const filter = { type: 'RequestHeaderModifier', requestHeaderModifier: { add: [{ name: 'X-A', value: '3' }] } }
+  expect(applyRequestFilters({ ...request('/'), headers }, prefixMatch('/'), [filter]).headers).toEqual([
+    ['X-A', '1,3'],
+    ['X-B', '2'],
+  ])
+})
