@@ -19,7 +19,7 @@ export interface Followed {
   readonly targets: readonly Target[]
 }
 
-type Surroundings = Pick<Scope, 'context' | 'root' | 'discovered'>
+type BaseScope = Pick<Scope, 'context' | 'root' | 'discovered'>
 
 /** What an entry point has deployed so far. */
 function deployedObjects(): Pick<Scope, 'deployed'> & {
@@ -93,10 +93,10 @@ function reviewed(followed: Followed, scope: Scope): Followed {
     : followed
 }
 
-export function followEntryPoint(manifests: readonly Manifest[], surroundings: Surroundings): readonly Followed[] {
+export function followEntryPoint(manifests: readonly Manifest[], baseScope: BaseScope): readonly Followed[] {
   const { add, apis, deployed } = deployedObjects()
   const unread: Deployer[] = []
-  const scopeNow = (): Scope => ({ ...surroundings, deployed, unread, apiVersions: [...apis] })
+  const scopeNow = (): Scope => ({ ...baseScope, deployed, unread, apiVersions: [...apis] })
   const [pending, clusters, seen] = [[] as Deployer[], new Map<Deployer, string | undefined>(), new Set<string>()]
   const roots = new Set(manifests)
   const enqueue = (objects: readonly Manifest[], cluster: string | undefined): void => {
@@ -113,7 +113,7 @@ export function followEntryPoint(manifests: readonly Manifest[], surroundings: S
       pending.push(one)
     }
   }
-  add(surroundings.context.existing)
+  add(baseScope.context.existing)
   enqueue(manifests, undefined)
   const followed: Followed[] = []
   while (pending.length > 0) {

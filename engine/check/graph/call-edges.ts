@@ -15,10 +15,10 @@ const isBlocked = ({ call, outcome }: Attempt, certain: Inventories, possible: I
  */
 export const callEdgesOf = (
   workload: Workload,
-  surroundings: Inventories,
-  possible = surroundings,
+  inventories: Inventories,
+  possible = inventories,
 ): readonly NamedEdge[] =>
-  attemptsOf(workload, surroundings).flatMap((attempt): readonly NamedEdge[] => {
+  attemptsOf(workload, inventories).flatMap((attempt): readonly NamedEdge[] => {
     const [service, { setting }] = [serviceOf(attempt), attempt.call]
     if (!service) return []
     const path = setting.manifest === workload.manifest ? setting.path : workload.specPath
@@ -29,7 +29,7 @@ export const callEdgesOf = (
         purpose: 'call',
         path,
         target,
-        ...(isBlocked(attempt, surroundings, possible) && { isBlocked: true }),
+        ...(isBlocked(attempt, inventories, possible) && { isBlocked: true }),
       },
     ]
   })

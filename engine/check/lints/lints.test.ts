@@ -64,8 +64,8 @@ const fixed = (text: string): string => text.replace(/^( *)(?! ).*# fix: ?(.*)$/
 function findingsByMode({ name, lint }: NamedLint, text: string): readonly (readonly Finding[])[] {
   const lintInput = { ...staticInput(text), unrenderedIn: () => [] }
   expect(lintInput.findings?.filter(({ severity }) => severity === 'error')).toEqual([])
-  const scenes = [lint.onlyIn !== 'simulation' && lintInput, lint.onlyIn !== 'static' && simulated(lintInput)]
-  return scenes.flatMap((one) => (one ? [findLints(one, only(name))] : []))
+  const inputs = [lint.onlyIn !== 'simulation' && lintInput, lint.onlyIn !== 'static' && simulated(lintInput)]
+  return inputs.flatMap((one) => (one ? [findLints(one, only(name))] : []))
 }
 
 const exampleFindings = new Map<string, readonly (readonly Finding[])[]>()

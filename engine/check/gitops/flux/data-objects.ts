@@ -52,7 +52,7 @@ const writtenSecrets = ({ deployed }: Scope, { kind, namespace }: Reference): re
     .filter(Boolean)
 
 /** Evidence that a missing object is a mistake. Without any, it may be created outside the repository. */
-function suspicionOf(scope: Scope, reference: Reference): readonly [Severity, string] | undefined {
+function evidenceOfMistake(scope: Scope, reference: Reference): readonly [Severity, string] | undefined {
   const { from, kind, name, namespace } = reference
   const written = writtenSecrets(scope, reference)
   if (written.includes(name)) return undefined
@@ -84,7 +84,7 @@ export function findData(
   if (deployed) return deployed
   const written = isClusterKnown(scope, from) ? [] : findDiscovered(scope, reference)
   if (written.length === 1) return written[0]!
-  const [severity, fix] = (isOptional(reference) ? undefined : suspicionOf(scope, reference)) ?? []
+  const [severity, fix] = (isOptional(reference) ? undefined : evidenceOfMistake(scope, reference)) ?? []
   const message = `${pathText(path)}: ${subjectOf(reference)} is not deployed to this cluster`
   if (severity)
     diagnostics.findings.push(
