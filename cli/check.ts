@@ -1,4 +1,11 @@
-/** `kubefold check`: reads the flags, runs the checker, and prints its report. */
+/**
+ * The command `kubefold check`. It reads the flags, runs the checker on manifests, charts and kustomizations, and
+ * prints the report.
+ *
+ * A Check, with a capital, is a user's test: a document with `kind: Check`. The base is the earlier revision that
+ * `--base` compares with. The work can be divided among worker threads of one process (`--jobs`), or among shards,
+ * which are separate processes (`--shard`). `kubefold merge` combines the results of shards.
+ */
 import { DEFAULT_CONFIG } from '../engine/check/config/config.ts'
 import type { Report } from '../engine/check/report.ts'
 import { checkSources, loadEnvironment, type RunOptions } from '../engine/check/run.ts'
@@ -6,7 +13,7 @@ import type { FileTree } from '../engine/check/sources/file-tree.ts'
 import { setFlagsOf } from '../engine/check/sources/set-flags.ts'
 import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
 import { stepFiles } from '../engine/check/spec/input-source.ts'
-import { withTarget } from '../engine/check/versions/with-target.ts'
+import { withKubernetesVersion } from '../engine/check/versions/with-target.ts'
 import { filesAfterFetch, type Input, openInput, valuesOf } from './check/access.ts'
 import { controllersOf, requireNoControllers } from './check/controllers.ts'
 import { manifestFiles } from './check/each-files.ts'
@@ -24,7 +31,7 @@ import {
   timeoutOf,
 } from './check/flags.ts'
 import { ABOUT, DETAILS } from './check/help.ts'
-import { choiceOf, listOfLints } from './check/lints.ts'
+import { lintChoiceOf, listOfLints } from './check/lints.ts'
 import {
   annotations,
   type ExitOptions,
@@ -38,12 +45,12 @@ import {
   writeReports,
 } from './check/report/index.ts'
 import {
+  baseVerifiedAgainstShard,
+  baseWithDigestRecording,
+  filesVerifiedAgainstShard,
+  filesWithDigestRecording,
   mergingExecutor,
-  onlyInputs,
-  recordingBase,
-  recordingInputs,
   requireInputs,
-  sameBase,
   withoutShardFiles,
 } from './check/shards.ts'
 import { withTimeNotes } from './check/time-budget.ts'
@@ -52,13 +59,13 @@ import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from '
 import { NETWORK_FLAGS } from './fetch/flags.ts'
 import { type FoundShard, shardLine } from './merge/shard-file.ts'
 import { flagWords, JOB_FLAGS, jobsOf, ONE_JOB, type Shard, shardOf, timeOf } from './parallel/flags.ts'
-import { type HelperData, help, helperData } from './parallel/helper.ts'
 import { type PoolOptions, withPool } from './parallel/pool.ts'
 import { type RecordedBatches, shardExecutor } from './parallel/shard-executor.ts'
+import { runWorkerThread, type WorkerThreadData, workerThreadData } from './parallel/worker-thread.ts'
 import { startProgress } from './progress.ts'
 import { seedOf } from './world-flags.ts'
 
-/** `--each`: runs every Check against each of the other files, in place of its own manifests. */
+/** Implements `--each`. It runs every Check once for each file in `paths`, with that file's manifests in place of the Check's own. */
 async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<number> {
   const unsupported = [
     'base',
@@ -76,7 +83,11 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
   if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
   const { files, config } = await openInput(args, paths)
   const [runs, checks] = [runsOf(args), manifestFiles(files, args.positionals)]
-  const { environment } = loadEnvironment(files, withTarget(config, kubernetesVersionOf(args)), nodeCountOf(args))
+  const { environment } = loadEnvironment(
+    files,
+    withKubernetesVersion(config, kubernetesVersionOf(args)),
+    nodeCountOf(args),
+  )
   const controllers = await controllersOf(args)
   const options = {
     seed: seedOf(args),
@@ -91,8 +102,9 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
       ] as const,
   )
   process.stdout.write(tableText(rows))
-  const verdicts = rows.flatMap(([, results]) => results.map(({ is }) => is))
+  const verdicts = rows.flatMap(([, results]) => results.map(({ is: verdict }) => verdict))
   if (verdicts.length === 0) throw new UsageError(`--each: there is no Check in ${args.positionals.join(', ')}`)
+  // A Check is `held` if all of its expectations were met, and `broken` if one was violated.
   if (verdicts.includes('broken')) return EXIT.failed
   return verdicts.every((verdict) => verdict === 'held') ? EXIT.ok : EXIT.inconclusive
 }
@@ -100,6 +112,7 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
 /** The options of a run, and the files that it may read. */
 type Options = RunOptions & Input
 
+/** Converts the flags to the checker's options, and opens the input files and the Config (`kubefold.yaml`). */
 export async function optionsOf(args: ParsedArgs): Promise<Options> {
   const flags = {
     paths: args.positionals,
@@ -116,7 +129,7 @@ export async function optionsOf(args: ParsedArgs): Promise<Options> {
     nodeCount: nodeCountOf(args),
     runs: runsOf(args),
     stopAfter: stopAfterOf(args),
-    lints: choiceOf(args),
+    lints: lintChoiceOf(args),
     scenarios: scenariosOf(args),
     searchesValues: args.isSet('search-values'),
     otherFlags: repeatedFlagsOf(args),
@@ -129,7 +142,7 @@ export async function optionsOf(args: ParsedArgs): Promise<Options> {
     writesBaseline: args.text('write-baseline') !== undefined,
     page: args.text('page')!,
   }
-  const stdin = helperData()?.stdin ?? readStandardInput([...args.positionals, args.text('base') ?? ''])
+  const stdin = workerThreadData()?.stdin ?? readStandardInput([...args.positionals, args.text('base') ?? ''])
   const input = await openInput(args, [], stdin)
   const controllers = await controllersOf(args)
   return { ...flags, ...input, controllers, stdin }
@@ -142,6 +155,7 @@ async function optionsToCheck(args: ParsedArgs): Promise<Options> {
   return options
 }
 
+/** With `--fetch`, downloads the remote charts and repositories, and returns options whose files include them. */
 async function withFetched(args: ParsedArgs, options: Options): Promise<Options> {
   if (!args.isSet('fetch')) return options
   const { fetchSources, summaryOf } = await import('./fetch/run.ts')
@@ -163,6 +177,7 @@ function checkWithProgress(files: FileTree, options: RunOptions, poll?: () => vo
   }
 }
 
+/** Converts parsed arguments back to a command line, without the flags in `omitted`. */
 const argvOf = (args: ParsedArgs, omitted?: readonly string[]): readonly string[] => [
   ...flagWords(check, args, omitted),
   '--',
@@ -203,42 +218,44 @@ function requireShardable(args: ParsedArgs): void {
     throw new UsageError('a shard sees only a part of the findings. Use --write-baseline without --shard')
 }
 
-/** The arguments that determine the result, but not who computes it or how it is printed. */
-const searchArguments = (args: ParsedArgs): readonly string[] =>
+/** Returns the arguments that determine the result. It omits those that only divide the work, allow downloads or format the report. */
+const sharedShardArguments = (args: ParsedArgs): readonly string[] =>
   argvOf(args, [...OUTPUT_FLAGS, ...Object.keys({ ...NETWORK_FLAGS, ...JOB_FLAGS }), 'jobs', 'shard'])
 
+/** Implements `--emit-job`. It prints an Indexed Job whose Pods each run one shard of this command. */
 async function emitJob(args: ParsedArgs): Promise<number> {
   if (args.isSet('fetch'))
     throw new UsageError(
       'the Pods of --emit-job do not fetch. Run "kubefold fetch --cache DIR", copy DIR into the image, and replace --fetch with --cache DIR',
     )
-  // A wrong flag fails here, and not in every Pod.
+  // The flags are validated here, so that a wrong one does not fail in every Pod.
   requireShardable(args)
   timeOf(args)
   await optionsToCheck(args)
   const { indexedJob } = await import('./parallel/job.ts')
   const needs = ['the files to check, at the same paths as here']
-  process.stdout.write(indexedJob(args, { command: 'check', argv: searchArguments(args), needs }))
+  process.stdout.write(indexedJob(args, { command: 'check', argv: sharedShardArguments(args), needs }))
   return EXIT.ok
 }
 
+/** Runs one shard. It prints the shard's results and the digest of each file that it read, which `kubefold merge` verifies. */
 async function runShard(args: ParsedArgs, shard: Shard): Promise<number> {
   requireShardable(args)
   const [opened, inputs] = [await optionsToCheck(args), new Map<string, string>()]
-  const options = { ...opened, base: recordingBase(opened.base, inputs), isShard: true }
-  const files = recordingInputs(withoutShardFiles(options.files), inputs)
+  const options = { ...opened, base: baseWithDigestRecording(opened.base, inputs), isShard: true }
+  const files = filesWithDigestRecording(withoutShardFiles(options.files), inputs)
   if (options.config.file) files.read(options.config.file)
   const result: RecordedBatches = {}
   const report = withPool(poolOptions(args, options), (pool) =>
     checkWithProgress(files, { ...options, executor: shardExecutor(pool, shard, result) }, pool.poll),
   )
-  const searchArgv = searchArguments(args)
-  console.log(shardLine({ command: 'check', arguments: searchArgv, inputs: Object.fromEntries(inputs), shard, result }))
+  const argv = sharedShardArguments(args)
+  console.log(shardLine({ command: 'check', arguments: argv, inputs: Object.fromEntries(inputs), shard, result }))
   // Only all shards together can tell whether the result is inconclusive.
   return exitCodeOf(report, { allowInconclusive: true })
 }
 
-/** `output` has the output flags, and `args` all others. */
+/** Prints the report and returns the exit code. `output` has the flags that format the report, and `args` has all others. */
 async function print(checked: Report, options: Options, args: ParsedArgs, output: ParsedArgs): Promise<number> {
   const time = args.text('time')
   const report = time === undefined ? checked : withTimeNotes(checked, time, options.runs!)
@@ -258,7 +275,7 @@ async function print(checked: Report, options: Options, args: ParsedArgs, output
 const reportFilesOf = (args: ParsedArgs): readonly ReportFile[] =>
   reportFiles(args.list('report').join(',') || undefined)
 
-/** `kubefold merge` for shards of this command. */
+/** Implements `kubefold merge` for shards of this command. It reads the same files again, and uses the shards' results. */
 export async function mergeCheck(shards: readonly FoundShard[], output: ParsedArgs): Promise<number> {
   const buildsGraphs = needsGraphs(reportFilesOf(output))
   requireInputs(shards[0]!)
@@ -266,15 +283,16 @@ export async function mergeCheck(shards: readonly FoundShard[], output: ParsedAr
   requireNoControllers(args)
   const options = await optionsOf(args)
   const executor = mergingExecutor(shards as readonly FoundShard<RecordedBatches>[], timeOf(args) !== undefined)
-  const base = sameBase(options.base, shards[0]!)
-  const files = onlyInputs(withoutShardFiles(options.files), shards[0]!)
+  const base = baseVerifiedAgainstShard(options.base, shards[0]!)
+  const files = filesVerifiedAgainstShard(withoutShardFiles(options.files), shards[0]!)
   if (options.config.file) files.read(options.config.file)
   return print(checkWithProgress(files, { ...options, base, executor, buildsGraphs }), options, args, output)
 }
 
-async function runAsHelper(args: ParsedArgs, data: HelperData): Promise<number> {
+/** Runs the checker in a worker thread of `--jobs`, which sends its results to the main thread and prints nothing. */
+async function runAsWorkerThread(args: ParsedArgs, data: WorkerThreadData): Promise<number> {
   const shard = shardOf(args)
-  await help(data, async (executor) => {
+  await runWorkerThread(data, async (executor) => {
     const options = await optionsOf(args)
     return checkSources(shard ? withoutShardFiles(options.files) : options.files, {
       ...options,
@@ -291,11 +309,11 @@ async function run(args: ParsedArgs): Promise<number> {
   }
   if (args.isSet('emit-job') && !args.text('each')) return emitJob(args)
   if (args.text('image') !== undefined) throw new UsageError('--image is only used with --emit-job')
-  const [each, shard, data] = [args.text('each'), shardOf(args), helperData()]
+  const [each, shard, threadData] = [args.text('each'), shardOf(args), workerThreadData()]
   if (each) return runEach(args, each.split(','))
-  if (data) return runAsHelper(args, data)
+  if (threadData) return runAsWorkerThread(args, threadData)
   if (shard) return runShard(args, shard)
-  // A wrong extension fails before the check.
+  // This also validates the file extensions of `--report`, so that a wrong one fails before the checker runs.
   const buildsGraphs = needsGraphs(reportFilesOf(args))
   if (args.text('base') !== undefined && args.text('write-baseline') !== undefined)
     throw new UsageError(

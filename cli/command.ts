@@ -1,4 +1,7 @@
-/** The definition of a subcommand. Argument parsing, `--help`, usage errors and shell completion are all derived from its flag table. */
+/**
+ * Defines a subcommand of `kubefold`. Argument parsing, `--help`, usage errors and shell completion are all derived
+ * from its flag table.
+ */
 
 import { parseArgs } from 'node:util'
 import { own } from '../engine/std/own.ts'
@@ -63,7 +66,7 @@ export type Syntax = Pick<Subcommand, 'flags' | 'maxPositionals'>
 /** Exit codes. `kubefold check --help` documents them. */
 export const EXIT = { ok: 0, failed: 1, usage: 2, internal: 3, inconclusive: 4 } as const
 
-/** The command line, or a file that it names, is invalid. Printed without a stack trace; the exit code is 2. */
+/** The command line, or a file that it names, is invalid. The error is printed without a stack trace, and the exit code is 2. */
 export class UsageError extends Error {}
 
 /** The flags of a command, including `--help`. */
@@ -138,7 +141,7 @@ const optionOf = (name: string, flag: Flag) =>
 export function parseFlags(command: Syntax, argv: readonly string[]): ParsedArgs {
   const flags = flagsOf(command)
   const options = Object.fromEntries(Object.entries(flags).map(([name, flag]) => [name, optionOf(name, flag)]))
-  // Not strict: Node's own errors differ between versions and suggest nothing.
+  // Strict mode is off, because Node's own errors differ between versions and suggest no fix.
   const { values, positionals, tokens } = parseArgs({ args: [...argv], options, strict: false, tokens: true })
   for (const token of tokens) if (token.kind === 'option') validateFlag(token, argv[token.index]!, flags)
   if (!values.help) validatePositionals(command, positionals)

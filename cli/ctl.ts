@@ -1,4 +1,7 @@
-/** `kubefold ctl`: controls the clock, the faults and the state of a served cluster. */
+/**
+ * `kubefold ctl` controls the cluster of a running `kubefold serve`: it moves the clock, injects faults, and saves or
+ * restores the state.
+ */
 import { describeFault, FAULT_KINDS } from '../engine/search/faults/catalogue.ts'
 import { columns, EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { ControlError, type ControlRequest, callServer } from './ctl/client.ts'
@@ -114,7 +117,7 @@ async function run(args: ParsedArgs): Promise<number> {
   const connection = findConnection(args.text('kubeconfig'), args.text('context'))
   const call: Call = (request) => callServer(connection, request)
   try {
-    // A read comes first, so that no other server is sent a write or a snapshot.
+    // This read confirms that the server is kubefold, so that no other server is sent a write or a snapshot.
     await call({ method: 'GET', endpoint: 'status', timeout: PROBE_TIMEOUT })
     console.log(await action.run(call, ...args.positionals.slice(1)))
     return EXIT.ok

@@ -11,8 +11,8 @@ import { printExploration } from './explore/report.ts'
 import { searchRange } from './explore/search.ts'
 import { printShard, rangeOfShard } from './explore/shards.ts'
 import { flagWords, jobsOf, shardOf, timeOf } from './parallel/flags.ts'
-import { help, helperData } from './parallel/helper.ts'
 import { withPool } from './parallel/pool.ts'
+import { runWorkerThread, workerThreadData } from './parallel/worker-thread.ts'
 
 async function run(args: ParsedArgs): Promise<number> {
   if (args.text('image') !== undefined && !args.isSet('emit-job'))
@@ -27,9 +27,9 @@ async function run(args: ParsedArgs): Promise<number> {
   }
   const shard = shardOf(args)
   const range = shard ? rangeOfShard(rangeOf(args), shard) : rangeOf(args)
-  const data = helperData()
+  const data = workerThreadData()
   if (data) {
-    await help(data, async (executor) => searchRange(presetTarget(args), range, executor))
+    await runWorkerThread(data, async (executor) => searchRange(presetTarget(args), range, executor))
     return EXIT.ok
   }
   const options = { argv: ['explore', ...flagWords(explore, args)], jobs: jobsOf(args), time: timeOf(args) }

@@ -1,4 +1,8 @@
-/** Applies facts so that a bug in the engine is reported, with a link that replays it, and the world before it survives. */
+/**
+ * Keeps a session alive when the simulator has a bug. A world is the immutable state of a simulated cluster, and a fact
+ * is an event that leads to the next world. If applying a fact throws, the guard reports the error with a link that
+ * replays it, and keeps the world from before that fact.
+ */
 import { DEFAULT_PAGE, replayLink } from '../engine/check/spec/link.ts'
 import type { Fact } from '../engine/cluster/fact.ts'
 import type { UserAction } from '../engine/cluster/history.ts'
@@ -26,7 +30,7 @@ function worldBeforeError(start: World, until: Millis): World {
   return world
 }
 
-/** `preset` is the one that the world started from. Without it, the report has no link. */
+/** Creates a guard. `preset` names the initial cluster. Without it, the error report has no replay link. */
 export function newGuard(preset?: string): Guard {
   const actions: UserAction[] = []
   let hasFailed = false

@@ -1,4 +1,4 @@
-/** `kubefold help`: the list of commands, or the help of one. */
+/** `kubefold help` prints the list of commands, or the help of one command. */
 import { columns, EXIT, helpText, type Subcommand, UsageError } from './command.ts'
 import { unknownName } from './suggest.ts'
 

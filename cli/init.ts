@@ -21,7 +21,7 @@ function surveyFolder(folder: string, args: ParsedArgs): Survey {
   return { ...survey, applications: survey.applications.map((one) => ({ ...one, path: fromFolder(one.path) })) }
 }
 
-/** The file to write. A Config in a parent folder needs `--force` too, because the new file would hide it. */
+/** Returns the path of the file to write. A `kubefold.yaml` in a parent folder also needs `--force`, because the new file would hide it. */
 function targetIn(folder: string, isForced: boolean): string {
   const existing = findConfig([folder])
   const isHere = existing !== undefined && resolve(dirname(existing)) === resolve(folder)

@@ -1,6 +1,7 @@
 /**
- * Runs a world in real time: its clock follows the wall clock, multiplied by a speed. Reads and changes first bring the world up to
- * date, and listeners are notified after each change.
+ * Runs a world, which is the state of a simulated cluster, in real time: its clock follows the wall clock, multiplied
+ * by a speed. Reads and changes first process the simulation events (facts) that are due, and listeners are notified
+ * after each change.
  */
 
 import type { Fact } from '../engine/cluster/fact.ts'

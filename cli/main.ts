@@ -98,7 +98,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   process.exit(EXIT.ok)
 })
 
-// Helper threads of --jobs run this file too. The flags of V8 belong to the process.
+// The worker threads of --jobs run this file too. V8 flags apply to the whole process, so only the main thread sets them.
 if (isMainThread) tuneV8()
 try {
   process.exitCode = await main(process.argv.slice(2))

@@ -1,4 +1,7 @@
-/** `kubefold merge`: combines the results of `--shard` into the report and the exit code of the whole search. */
+/**
+ * `kubefold merge` combines the results of shards into one report and one exit code. A shard is a process that did one
+ * part of the work of `kubefold check` or `kubefold explore`, selected with `--shard`.
+ */
 import manifest from '../package.json' with { type: 'json' }
 import { readStandardInput } from './check/files.ts'
 import { type ParsedArgs, type Subcommand, UsageError } from './command.ts'

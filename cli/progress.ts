@@ -8,7 +8,7 @@ const LOG_INTERVAL_MS = 5000
 const CLEAR_LINE = '\r\u001b[K'
 
 export interface Progress {
-  /** Cheap to call often: `text` is only evaluated when an update is due. */
+  /** This is cheap to call often, because `text` is evaluated only when an update is due. */
   readonly update: (text: () => string) => void
   /** Clears the progress line from the terminal. */
   readonly end: () => void

@@ -3,7 +3,7 @@ import { similarName } from '../engine/check/manifests/similar-name.ts'
 
 const withoutDashes = (name: string): string => name.replace(/^-+/, '').toLowerCase()
 
-/** The name that `typed` is a misspelling or the beginning of. */
+/** Returns the name that `typed` misspells or abbreviates. */
 function closestName(typed: string, names: readonly string[]): string | undefined {
   const [word, candidates] = [withoutDashes(typed), names.map(withoutDashes)]
   const closest =
@@ -13,7 +13,7 @@ function closestName(typed: string, names: readonly string[]): string | undefine
   return closest === undefined ? undefined : names[candidates.indexOf(closest)]
 }
 
-/** `unknown preset "one-nod". Did you mean "one-node"?` If no name is close, lists them all. */
+/** Returns a message such as `unknown preset "one-nod". Did you mean "one-node"?` If no name is close, the message lists them all. */
 export function unknownName(noun: string, typed: string, names: readonly string[], { shouldList = true } = {}): string {
   const closest = closestName(typed, names)
   if (closest !== undefined) return `unknown ${noun} "${typed}". Did you mean "${closest}"?`

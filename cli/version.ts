@@ -1,4 +1,4 @@
-/** `kubefold version`. */
+/** `kubefold version` prints the versions of kubefold and of the simulated Kubernetes. */
 import { LATEST } from '../engine/images/registry/releases.ts'
 import manifest from '../package.json' with { type: 'json' }
 import { EXIT, type Subcommand } from './command.ts'

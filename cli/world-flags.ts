@@ -1,4 +1,7 @@
-/** The flags that select the initial world of a command: a preset and a seed. */
+/**
+ * Defines the flags that select a command's initial cluster: a preset, which is a named cluster layout, and the seed
+ * for random choices.
+ */
 import { DEFAULT_PRESET, PRESETS, presetWorld } from '../engine/cluster/presets/presets.ts'
 import type { World } from '../engine/cluster/world.ts'
 import '../engine/parts/index.ts'

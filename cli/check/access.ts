@@ -27,7 +27,7 @@ const FETCH_FAILURES = 'kubefold-fetch-failures'
 const mountCache = (files: FileTree, args: ParsedArgs): FileTree =>
   withCache(files, cacheFolder(args.text('cache')), getEnvironmentData(FETCH_FAILURES) as Failures | undefined)
 
-/** The files after a fetch. Helper threads that start later see the same failures. */
+/** The files after a fetch. Worker threads that start later see the same failures. */
 export function filesAfterFetch({ localFiles }: Input, args: ParsedArgs, failures: Failures): FileTree {
   setEnvironmentData(FETCH_FAILURES, failures)
   return mountCache(localFiles, args)

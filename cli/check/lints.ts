@@ -12,7 +12,7 @@ function parseSetting(setting: string): readonly [string, boolean] {
 }
 
 /** Parses `--lint all,latest-tag=off`. */
-export const choiceOf = (args: ParsedArgs): Choice =>
+export const lintChoiceOf = (args: ParsedArgs): Choice =>
   Object.fromEntries((args.text('lint') ?? '').split(',').filter(Boolean).map(parseSetting))
 
 export function listOfLints(): string {

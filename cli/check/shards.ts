@@ -64,7 +64,7 @@ const changedCache = (what: string): UsageError =>
   new UsageError(`${what} is not in the cache as it was for the shards. Merge with the cache that they had.`)
 
 /** Adds the digest of each file that is read to `inputs`, and where each remote source was found. */
-export const recordingInputs = (files: FileTree, inputs: Map<string, string>): FileTree => ({
+export const filesWithDigestRecording = (files: FileTree, inputs: Map<string, string>): FileTree => ({
   ...files,
   read(path) {
     const bytes = files.read(path)
@@ -78,7 +78,7 @@ export const recordingInputs = (files: FileTree, inputs: Map<string, string>): F
   },
 })
 
-/** Throws unless the files that the shards read are here, unchanged. `onlyInputs` compares remote ones. */
+/** Throws unless the files that the shards read are here, unchanged. `filesVerifiedAgainstShard` compares remote ones. */
 export function requireInputs({ inputs }: FoundShard): void {
   for (const [path, digest] of Object.entries(inputs)) {
     if (isRemotePath(path) || path.startsWith(BASE)) continue
@@ -88,7 +88,7 @@ export function requireInputs({ inputs }: FoundShard): void {
 }
 
 /** Refuses files that the shards did not read. */
-export const onlyInputs = (files: FileTree, { inputs }: FoundShard): FileTree => ({
+export const filesVerifiedAgainstShard = (files: FileTree, { inputs }: FoundShard): FileTree => ({
   ...files,
   read(path) {
     if (!Object.hasOwn(inputs, path)) throw changedInput(`the shards did not read ${path}`)
@@ -118,11 +118,11 @@ function watchedBase(base: Base, note: (input: string, digest: string) => void):
   return { ...base, files: { ...base.files, read } }
 }
 
-export const recordingBase = (base: Base | undefined, inputs: Map<string, string>): Base | undefined =>
+export const baseWithDigestRecording = (base: Base | undefined, inputs: Map<string, string>): Base | undefined =>
   base && watchedBase(base, (input, digest) => inputs.set(input, digest))
 
 /** Refuses a base that differs from the one that the shards read. */
-export const sameBase = (base: Base | undefined, { inputs }: FoundShard): Base | undefined =>
+export const baseVerifiedAgainstShard = (base: Base | undefined, { inputs }: FoundShard): Base | undefined =>
   base &&
   watchedBase(base, (input, digest) => {
     if (inputs[input] !== digest) throw changedInput(`the base ${base.info.name} has changed since the shards read it`)

@@ -8,9 +8,9 @@ import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
 import { fileDigest } from '../merge/inputs.ts'
 import { damaged, type FoundShard, shardLine } from '../merge/shard-file.ts'
 import { jobsOf, type Shard, shardOf, timeOf } from '../parallel/flags.ts'
-import { help, helperData } from '../parallel/helper.ts'
 import { withPool } from '../parallel/pool.ts'
 import { shardExecutor } from '../parallel/shard-executor.ts'
+import { runWorkerThread, workerThreadData } from '../parallel/worker-thread.ts'
 import { readTextFile } from '../text-file.ts'
 import { searchArguments } from './flags.ts'
 import { jobManifest } from './job.ts'
@@ -96,10 +96,10 @@ export async function exploreModule(file: string, args: ParsedArgs): Promise<num
     process.stdout.write(jobManifest(args))
     return EXIT.ok
   }
-  const [shard, data] = [shardOf(args), helperData()]
+  const [shard, data] = [shardOf(args), workerThreadData()]
   const load = async (): Promise<ExploreOptions> => ({ ...(await loadOptions(file)), ...overrides })
   if (data) {
-    await help(data, async (executor) => searchWith(file, await load(), executor, shard))
+    await runWorkerThread(data, async (executor) => searchWith(file, await load(), executor, shard))
     return EXIT.ok
   }
   const argv = ['explore', ...(shard ? [`--shard=${shard.index}/${shard.count}`] : []), ...searchArguments(args)]

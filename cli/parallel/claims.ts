@@ -1,6 +1,6 @@
 /** The counters in shared memory from which threads take the items of each batch, in ascending order. */
 
-/** Further batches are not shared: each thread sees them as closed to helpers. */
+/** Further batches are not shared: each thread sees them as closed to workers. */
 const MAX_BATCHES = 1 << 16
 
 /** More than any batch has items. */

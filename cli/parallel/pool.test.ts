@@ -1,4 +1,4 @@
-/** Helper threads change nothing in a report. Here the main thread can claim only one item of each batch, so helpers do the rest. */
+/** Worker threads change nothing in a report. Here the main thread can claim only one item of each batch, so workers do the rest. */
 import { expect, test, vi } from 'vitest'
 import { runCommand, withoutTimes } from '../../tests/run-command.ts'
 import { check } from '../check.ts'
@@ -15,7 +15,7 @@ vi.mock('./claims.ts', async (original) => {
   return { ...actual, claim }
 })
 
-async function withHelper<Result>(run: () => Promise<Result>): Promise<Result> {
+async function withWorker<Result>(run: () => Promise<Result>): Promise<Result> {
   main.isLimited = true
   try {
     return await run()
@@ -29,7 +29,7 @@ test('explore reports the same with two jobs as with one', { timeout: 100_000 },
     const result = await runCommand(explore, '--runs', '4', '--json', '--jobs', jobs)
     return { ...result, text: withoutTimes(result.text) }
   }
-  expect(await withHelper(() => json('2'))).toEqual(await json('1'))
+  expect(await withWorker(() => json('2'))).toEqual(await json('1'))
 })
 
 test('check reports the same counterexample with two jobs as with one', { timeout: 100_000 }, async () => {
@@ -37,7 +37,7 @@ test('check reports the same counterexample with two jobs as with one', { timeou
   const json = (jobs: string) => runCommand(check, ...files, '--runs=8', '--json', '--jobs', jobs)
   const alone = await json('1')
   expect(alone.code).toBe(1)
-  expect(await withHelper(() => json('2'))).toEqual(alone)
+  expect(await withWorker(() => json('2'))).toEqual(alone)
 })
 
 test('a time budget ends a search without gaps, and the searches share it', () => {

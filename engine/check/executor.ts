@@ -16,7 +16,7 @@ export interface Batch<Result> {
 }
 
 export interface Executor {
-  /** The results with their indexes, in ascending order. A shard, a helper thread or a time budget leaves some out. */
+  /** The results with their indexes, in ascending order. A shard, a worker thread or a time budget leaves some out. */
   readonly results: <Result>(batch: Batch<Result>) => Iterable<readonly [number, Result]>
   /** True if no result of the batch is needed any more, so it need not be prepared. */
   readonly isDone?: (id: number) => boolean

@@ -28,7 +28,7 @@ import type { CheckResult } from './spec/result.ts'
 import { runChecks } from './spec/run-checks.ts'
 import { sharingTime, targetsOf, withValuesSearches } from './values/search-charts.ts'
 import type { KubernetesVersion } from './versions/version.ts'
-import { withTarget } from './versions/with-target.ts'
+import { withKubernetesVersion } from './versions/with-target.ts'
 
 export { loadEnvironment } from './revision.ts'
 
@@ -136,7 +136,7 @@ function checkAgainst(base: Base, [before, after]: Revisions, options: MaskedOpt
 }
 
 export function checkSources(files: FileTree, given: RunOptions): Report {
-  const options = { ...given, config: withTarget(given.config, given.kubernetesVersion) }
+  const options = { ...given, config: withKubernetesVersion(given.config, given.kubernetesVersion) }
   const { config, seed, timeout, nodeCount, isStatic, base } = options
   const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
   const installed = base && 'dump' in base ? defaultsFrom(files, base.dump) : undefined

@@ -9,7 +9,7 @@ import { loadRevision, type Revision } from '../revision.ts'
 import type { RunOptions } from '../run.ts'
 import { shareCharts } from '../sources/chart-cache.ts'
 import type { CheckFlags } from '../spec/run-checks.ts'
-import { withTarget } from '../versions/with-target.ts'
+import { withKubernetesVersion } from '../versions/with-target.ts'
 import { type Base, type DumpBase, inBase } from './base.ts'
 import type { BaseFindings } from './known-findings.ts'
 import { checkChangedApplications } from './select/changed-applications.ts'
@@ -44,7 +44,7 @@ function revisionsWithDump(base: DumpBase, revision: Revision, name: string | un
 export function loadBase(base: Base, after: Revision, options: RunOptions): Revisions {
   if ('dump' in base) return revisionsWithDump(base, after, options.environmentName)
   const { paths, values } = base
-  const config = withTarget(base.config, options.kubernetesVersion)
+  const config = withKubernetesVersion(base.config, options.kubernetesVersion)
   const files = withRemoteSources(base.files, after.files)
   shareCharts(after.files, files)
   const before = loadRevision(files, { ...options, config, paths, values, skipsCiValues: true })

@@ -1,4 +1,10 @@
-/** An application is a set of manifests that are deployed together. Each is checked in a cluster of its own. */
+/**
+ * Defines an application: a set of manifests that are deployed together, and are checked in a simulated cluster of
+ * their own.
+ *
+ * Its source is a group of plain manifest files, a kustomization or a Helm chart. A finding is a problem to report, and
+ * an assumption is a guess that the checker made because the input does not say.
+ */
 import type { Delivery } from '../delivery/delivery.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Gap, Place } from '../manifests/finding.ts'
@@ -9,11 +15,11 @@ import type { RenderedRelease } from './helm-revision.ts'
 export type SourceType = 'manifests' | 'kustomize' | 'helm'
 
 export interface Application {
-  /** Unique in its environment; usually the path. */
+  /** The name is unique in the application's environment. It is usually the path. */
   readonly name: string
   readonly type: SourceType
   readonly path: string
-  /** Ready to apply. Holds no Check and no Config. */
+  /** The manifests are ready to apply. They exclude kubefold's own kinds, Check and Config. */
   readonly manifests: readonly Manifest[]
   /** Problems with reading, building or rendering it. */
   readonly findings: readonly Finding[]
@@ -24,15 +30,15 @@ export interface Application {
   readonly deployedBy?: Manifest | undefined
   /** How it is installed and upgraded. By default, with `kubectl apply`. */
   readonly delivery?: Delivery | undefined
-  /** For a chart that renders, or refuses its values. The manifests of its `renderer` are ready to apply, like those of the application. */
+  /** The Helm release, if the chart renders or rejects its values. The manifests of its `renderer` are also ready to apply. */
   readonly release?: RenderedRelease | undefined
   /** The file in the chart's `ci/` folder that has its values. */
   readonly ciValues?: string | undefined
-  /** A chart whose defaults led to it, although the real values of that chart are unknown. Its errors count as warnings. */
+  /** The chart whose default values generated this application, although its real values are unknown. Errors then count as warnings. */
   readonly defaultsOf?: string | undefined
   /** For a chart that was only discovered, the keys whose default value is blank, in lower case. */
   readonly blankValues?: readonly string[] | undefined
-  /** Those of its manifests that belong to another application, and that it needs. */
+  /** Manifests that this application needs, and that were copied from another application. */
   readonly borrowed?: readonly Manifest[]
   /** For the old revision from a dump, the titles of the objects that were copied from the new revision. */
   readonly guessed?: ReadonlySet<string>
@@ -45,7 +51,7 @@ export interface Skipped {
   readonly reason: string
 }
 
-/** The contents of one source. */
+/** The result of reading, building or rendering one source. */
 export type Loaded = Pick<Application, 'manifests' | 'findings' | 'assumptions'>
 
 /** Whether the finding of a source means that some of its objects may be missing. */
@@ -54,7 +60,7 @@ export const leavesInputUnread = ({ severity, isInconclusive, gap }: Finding): b
 
 export const failed = (findings: readonly Finding[]): Loaded => ({ manifests: [], findings, assumptions: [] })
 
-/** A source that may well be correct, but needs something that is not available offline. */
+/** Returns the finding for a source that may be correct, but needs something that is not available offline. */
 export const notChecked = (rule: string, place: Place, message: string, fix: string): Finding => ({
   severity: 'warning',
   isInconclusive: true,
@@ -64,7 +70,7 @@ export const notChecked = (rule: string, place: Place, message: string, fix: str
   fix,
 })
 
-/** Something that was left out. It changes the verdict only if nothing else was judged, or with `--require-coverage`. */
+/** Returns the note for input that was left out. It changes the verdict only if nothing else was checked, or with `--require-coverage`. */
 export const coverageGap = (rule: string, place: Place, message: string, gap: Gap): Finding => ({
   severity: 'note',
   rule,

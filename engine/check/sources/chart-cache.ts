@@ -19,13 +19,13 @@ export interface Absent {
 export interface ParsedChart {
   readonly texts: Readonly<Record<string, string>>
   readonly chart: Chart
-  /** By the files of the empty chart that stands in for each. */
+  /** The missing dependencies. Each key is the file list of the empty chart that replaces the dependency. */
   readonly absent: ReadonlyMap<Chart['raw'], Absent>
 }
 
 export interface ReadChart {
   readonly files: ChartFiles
-  /** Throws a template fault if the chart is invalid. */
+  /** Returns the parsed chart. It throws a `TemplateError` if the chart is invalid. */
   readonly parsed: () => ParsedChart
 }
 
@@ -58,7 +58,7 @@ function parse(files: ChartFiles, twin: ReadChart | undefined): ParsedChart {
 }
 
 interface Entry extends ReadChart {
-  /** Repeats the accesses that a caller may watch, and says whether they give the same answers. */
+  /** Whether the entry is still valid for `files`. It repeats the file accesses that a caller may record, and compares their results. */
   readonly isCurrent: (files: FileTree) => boolean
 }
 
@@ -79,7 +79,7 @@ function readEntry(tree: FileTree, path: string, twin: ReadChart | undefined): E
   const files = isArchive ? readArchive(tree, path) : readChart({ ...tree, locate, stat }, path)
   const heads = [...files.values()].filter(({ source }) => source?.endsWith('Chart.yaml'))
   const size = isArchive ? tree.stat(path)?.size : undefined
-  // A deployer may hide the default values.
+  // A Flux or Argo CD object may hide the chart's values.yaml.
   const defaultsIn = (now: FileTree): string => (isArchive ? '' : textOf(now, join(path, 'values.yaml')))
   const defaults = defaultsIn(tree)
   let parsed: ParsedChart | undefined
@@ -102,10 +102,13 @@ const charts = weakCache<FileTree['realPath'], Cache<string, Entry>>()
 
 const twins = weakCache<FileTree['realPath'], FileTree['realPath']>()
 
-/** A chart of `second` that `first` has read with the same contents is parsed only once, and so shares its renders. */
+/** Lets two file trees share charts. A chart with the same contents in both is parsed only once, so its renders are shared too. */
 export const shareCharts = (first: FileTree, second: FileTree): void => twins.set(second.realPath, first.realPath)
 
-/** Reads a folder or a .tgz archive. Every call reads Chart.yaml through `files`, which is how a deployer marks a chart as used. */
+/**
+ * Reads a chart from a folder or a .tgz archive. Every call reads Chart.yaml through `files`, because that read shows
+ * that a Flux or Argo CD object uses the chart.
+ */
 export function cachedChart(files: FileTree, path: string): ReadChart {
   const byPath = charts.get(files.realPath) ?? boundedCache<string, Entry>(MAX_CHARTS)
   charts.set(files.realPath, byPath)

@@ -1,4 +1,7 @@
-/** The defaults of a discovered chart may never be deployed. If they are incomplete, it is a gap and not an error. */
+/**
+ * Handles a chart that was found in a folder and rendered with only its default values. Nobody may deploy it that way,
+ * so a missing value is reported as a gap in coverage (input that was not checked), and not as an error.
+ */
 import { isMap, type JsonValue } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { causeOf, type Finding, type Gap, helmErrorOf, type Place } from '../manifests/finding.ts'
@@ -40,7 +43,7 @@ const IMAGE_PARTS: readonly (readonly [missing: RegExp, key: RegExp])[] = [
   [/:$|:(?:%!s\()?<n/, /(?:tag|version)$/i],
 ]
 
-/** If the defaults do set the part, a template has misspelt its key, which stays an error. */
+/** Reports an image that lacks a part. If the defaults do set that part, a template has misspelt its key, which stays an error. */
 function incompleteImage(chart: string, { manifests }: Loaded, leaves: readonly Leaf[]): Finding | undefined {
   const isUnset = (pattern: RegExp): boolean => {
     const candidates = leaves.filter(([key]) => pattern.test(key))
@@ -93,7 +96,7 @@ export function withDefaultsOnly(
 
 const EMPTY_FIELD = /(\w+)(?:\[\d+\])?: (?:Required value|Invalid value: "")/
 
-/** An object that is rejected because a field is empty, where the default of that name is blank, also only needs values. */
+/** Turns an error into a gap if the API server rejected an empty field, and the chart's default value of that name is blank. */
 export function excusingBlankValues({ path, blankValues }: Application, finding: Finding): Finding {
   const isRejection = blankValues && finding.rule === 'invalid-manifest' && finding.severity === 'error'
   const field = isRejection && EMPTY_FIELD.exec(finding.message)?.[1]?.toLowerCase().replace(/s$/, '')

@@ -1,4 +1,4 @@
-/** Which remote chart a dependency stands for. */
+/** Determines the repository and the version from which each dependency of a chart is downloaded. */
 import type { Dependency } from '../../helm/chart/chart.ts'
 import { parseConstraint, parseSemver, satisfies } from '../../helm/chart/semver.ts'
 import { isList, isMap, jsonAtPath } from '../../std/json-value.ts'

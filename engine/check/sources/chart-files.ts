@@ -51,7 +51,7 @@ const subchartNames = (chart: ChartFiles): readonly unknown[] =>
     /^charts\/[^/]+\/Chart\.yaml$/.test(path) ? [chartField(text, 'name')] : [],
   )
 
-/** The names and folders of the dependencies that are not vendored. It asks for all remote ones, so that they download together. */
+/** Returns the names and folders of the dependencies that are not vendored. It requests all remote ones, so that they download together. */
 function dependencyFolders(files: FileTree, folder: string, chart: ChartFiles): readonly (readonly [string, string])[] {
   const textIn = (name: string): string | undefined => chart.get(name)?.text
   const [vendored, sources] = [subchartNames(chart), dependencySources(textIn)]
@@ -63,7 +63,7 @@ function dependencyFolders(files: FileTree, folder: string, chart: ChartFiles): 
   })
 }
 
-/** Throws a template fault if an archive is damaged. `parents` holds the real paths of the folders that led here. */
+/** Reads a chart's files. It throws a `TemplateError` if an archive is damaged. `parents` holds the real paths of the parent charts. */
 export function readChart(
   tree: FileTree,
   folder: string,

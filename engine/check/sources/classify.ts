@@ -1,4 +1,4 @@
-/** Tells Kubernetes manifests from the other YAML and JSON in a repository. */
+/** Distinguishes Kubernetes manifests from the other YAML and JSON files in a repository. */
 
 import { allServed } from '../../api/schema-table.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
@@ -43,7 +43,7 @@ const isKubefold = ({ apiVersion }: JsonObject): boolean => String(apiVersion).s
 
 const isCheckDocument = (object: JsonObject): boolean => isKubefold(object) && object.kind === 'Check'
 
-/** Why a document with an apiVersion is not for the cluster, if it is not. */
+/** Returns the reason why a document with an apiVersion is not meant for a cluster, or undefined if it is. */
 function toolReason(object: JsonObject): string | undefined {
   const { apiVersion, kind } = object
   if (isKubefold(object)) return kind === 'Config' ? 'kubefold configuration' : undefined
@@ -69,7 +69,7 @@ function looksLikeManifest(object: JsonObject, isNamed: boolean): boolean {
 
 const TYPE_FIELD = /\b(apiVersion|kind|metadata)["']?\s*:/
 
-/** For text that does not parse: whether its top-level keys are those of a manifest. */
+/** Whether text that does not parse has the top-level keys of a manifest. */
 function resemblesManifest(text: string): boolean {
   const indent = /^\s*[{[]/.test(text) ? '(?:^[ \\t]*|[{,]\\s*)' : '^'
   const field = (key: string): string | undefined =>
@@ -135,7 +135,7 @@ function readWithPlaceholders(text: string, path: string): ReadFile {
   return { manifests: manifests.map((one) => withObject(one, unmaskPlaceholders(one.object))), findings }
 }
 
-/** Reads a file. One that the user named (`isNamed`) is never skipped because of a syntax error. */
+/** Reads a file. One that the user asked for by its path (`isNamed`) is never skipped because of a syntax error. */
 export function classifyFile(path: string, text: string, isNamed: boolean): SourceFile {
   if (!isNamed && !TYPE_FIELD.test(text)) return skippedFile(path, text.trim() === '' ? 'empty' : NOT_KUBERNETES)
   const read = readWithOrdinarySpaces(text, path, (content) => readWithPlaceholders(content, path))
@@ -159,7 +159,7 @@ export function classifyFile(path: string, text: string, isNamed: boolean): Sour
   return { path, text, manifests, findings, skipped, hasCheck }
 }
 
-/** The other documents of a file that holds a Check, for a file that is named as a source of manifests. */
+/** Removes the Checks from a file that is used as a source of manifests, and keeps its other documents. */
 export const withoutChecks = (file: SourceFile): SourceFile => ({
   ...file,
   manifests: file.manifests.filter(({ object }) => !isCheckDocument(object)),

@@ -1,4 +1,8 @@
-/** The options of a run, and what all steps of discovery share. */
+/**
+ * Defines the options and the shared state of discovery, which is the search for applications in the user's files.
+ *
+ * The Config is the file `kubefold.yaml`. A deployer is a Flux or Argo CD object that deploys an application.
+ */
 import type { Config, SourceConfig } from '../config/config.ts'
 import type { ReleaseOwner } from '../delivery/delivery.ts'
 import type { Manifest } from '../manifests/manifest.ts'

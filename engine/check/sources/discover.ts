@@ -1,4 +1,11 @@
-/** The entry points of this folder: find the applications in files and folders, or load paths as one set of manifests. */
+/**
+ * Finds the applications in files and folders, or loads paths as one set of manifests. These are the entry points of
+ * this folder.
+ *
+ * An application is a set of manifests that are deployed together, and a draft is one that is not yet ready to apply. A
+ * deployer is a Flux or Argo CD object that deploys an application. The Config is the file `kubefold.yaml`, and a Check
+ * is a user's test.
+ */
 
 import { DEFAULT_CONFIG, type SourceConfig } from '../config/config.ts'
 import { followDeployments } from '../gitops/deployments.ts'
@@ -42,16 +49,16 @@ const isPlain = (file: SourceFile): boolean => !file.hasCheck && file.manifests.
 
 const byName = (a: Draft, b: Draft): number => (a.name < b.name ? -1 : Number(a.name > b.name))
 
-/** The file whose use by a deployer shows that the chart or kustomization is deployed. */
+/** Returns the main file of a chart or kustomization. If a deployer reads that file, the source counts as deployed. */
 const headOf = (files: FileTree, { type, path }: Draft): string =>
   type === 'kustomize' ? kustomizationFile(files, path)! : isFolder(files, path) ? join(path, 'Chart.yaml') : path
 
-/** The manifests of a Check and of `cluster.existing` are used as they are written. */
+/** Replaces placeholders such as `__HOST__` with valid values. The manifests of a Check and of `cluster.existing` stay as written. */
 function withStandIns({ config, source, followsDeployers }: Context, { named, roots }: Found, draft: Draft): Draft {
-  const isNamed = (manifest: Manifest): boolean =>
+  const isExplicitInput = (manifest: Manifest): boolean =>
     source !== undefined ||
     (draft.type === 'manifests' ? named.includes(manifest.place.file) : roots.includes(draft.path))
-  return followsDeployers ? withoutPlaceholders(draft, { rules: config.images, isNamed }) : draft
+  return followsDeployers ? withoutPlaceholders(draft, { rules: config.images, isExplicitInput }) : draft
 }
 
 /** With `isOneSet`, all plain manifests form one application, however they are laid out. */

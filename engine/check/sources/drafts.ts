@@ -1,4 +1,7 @@
-/** Loads charts and kustomizations as drafts, and finishes drafts as applications. */
+/**
+ * Loads charts and kustomizations as drafts, and turns drafts into applications. A draft has the manifests as they were
+ * rendered or built, before `prepare` handles encrypted values, variables, hooks and the namespace.
+ */
 import { HELM_COMMAND, helmDelivery } from '../delivery/helm.ts'
 import { apiVersionsOf } from '../gitops/api-versions.ts'
 import { withAdjustment } from '../values/render/adjust.ts'

@@ -11,7 +11,7 @@ export interface FileInfo {
 }
 
 export interface FileTree {
-  /** Follows symbolic links. Undefined if the path does not exist. */
+  /** Follows symbolic links, and returns undefined if the path does not exist. */
   readonly stat: (path: string) => FileInfo | undefined
   /** The names in a folder, in any order. */
   readonly list: (path: string) => readonly string[]

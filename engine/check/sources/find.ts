@@ -15,7 +15,7 @@ export function owningChart(files: FileTree, path: string): string | undefined {
   return depth >= 0 && isChart(files, folder) ? folder : undefined
 }
 
-/** The kustomization that a named file stands for: its own file, or a patch beside it or one folder below it. */
+/** Returns the kustomization that a file belongs to, as its kustomization file or as a patch beside it or one folder below it. */
 function owningKustomization({ files, referencesOf }: Context, path: string): string | undefined {
   if (KUSTOMIZATION_FILES.includes(nameOf(path))) return parentOf(path)
   return [parentOf(path), parentOf(parentOf(path))].find((folder) =>

@@ -54,7 +54,7 @@ function conflictOf(one: Definitions, other: Definitions): string | undefined {
   return undefined
 }
 
-/** Takes each file that does not conflict with one taken before it. */
+/** Selects each file that does not conflict with a file selected before it. */
 function compatibleFiles(candidates: readonly SourceFile[]): readonly SourceFile[] {
   const taken = new Map<string, Manifest>()
   return candidates.filter((file) => {
@@ -117,7 +117,7 @@ function unitsOfFolder(folder: string, files: readonly SourceFile[], isNamed: bo
 
 const closeness = (one: Unit, other: Unit): number => sharedDepth(one.segments, other.segments)
 
-/** Siblings, a folder and its subfolder, or two paths of the same command line. */
+/** Whether two units are sibling folders, a folder and its subfolder, or two paths of the same command line. */
 const areNeighbors = (one: Unit, other: Unit): boolean =>
   (one.isNamed && other.isNamed) || Math.max(one.segments.length, other.segments.length) - closeness(one, other) <= 1
 
@@ -132,7 +132,7 @@ function findProviders(units: readonly Unit[]): ReadonlyMap<Unit, readonly Unit[
   const index = new Map([...groupBy(offers, ({ key }) => key)].map(([key, all]) => [key, all.map(({ unit }) => unit)]))
   const providersOf = (unit: Unit): readonly Unit[] => {
     const rivals = units.filter((other) => conflicts(unit, other))
-    // What lies closer to an alternative of this unit belongs to that alternative: prod never borrows from dev.
+    // A provider that is closer to an alternative of this unit belongs to that alternative, so prod never uses the files of dev.
     const isAvailable = (other: Unit): boolean =>
       !rivals.some((rival) => rival === other || closeness(rival, other) > closeness(unit, other))
     const nearest = (key: string, accepts: (other: Unit) => boolean): readonly Unit[] => {

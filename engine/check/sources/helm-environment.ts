@@ -1,4 +1,4 @@
-/** What the templates of a chart see of the cluster, the time and random values in one render. */
+/** Supplies what a chart's templates can observe in one render: the cluster, the time and random values. */
 import { allServed } from '../../api/schema-table.ts'
 import type { RenderEnvironment } from '../../helm/chart/render.ts'
 import { capabilitiesWith, DEFAULT_KUBE_VERSION } from '../../helm/render-release.ts'
@@ -9,7 +9,7 @@ import type { Config } from '../config/config.ts'
 import type { Rendering, Revision } from './helm-revision.ts'
 import { RENDER_TIME } from './offline-client.ts'
 
-/** Long enough for a date and a time of day to differ. */
+/** The time between two renders. It is long enough for both the date and the time of day to differ. */
 const RENDER_INTERVAL = hours(25) + seconds(61)
 
 const servedVersions = lazy((): readonly string[] => {

@@ -20,11 +20,11 @@ const DEPLOYER_FIX = 'Set or correct it in the values of the HelmRelease or Appl
 export interface Source {
   readonly path: string
   readonly files: ChartFiles
-  /** Chart.yaml, or the archive. */
+  /** The path of Chart.yaml, or of the chart's archive. */
   readonly head: string
   /** The values of the release, then those of the chart's own values.yaml if that can be edited. */
   readonly given: () => readonly GivenValue[]
-  /** The line of the deployer that names the chart. */
+  /** The line of the Flux or Argo CD object that names the chart. */
   readonly place?: Place | undefined
   /** The version of the cluster, if it is known. */
   readonly kubeVersion?: string | undefined
@@ -79,7 +79,7 @@ export function fileAt({ files }: Source, chart: Chart | undefined, reported: st
   return names.length === 0 ? files.get(inner) : [...files].find(([path, file]) => isOwners(path, file))?.[1]
 }
 
-/** A template in an archive has no line of its own on disk, so the dependency's entry stands for it. */
+/** A template in an archive has no line of its own on disk, so its findings are reported at the dependency's entry. */
 export function placeOfArchived({ files, head }: Source, reported: string): Place {
   const name = /^[^/]+\/charts\/([^/]+)/.exec(reported)?.[1] ?? ''
   const text = files.get('Chart.yaml')?.source ? files.get('Chart.yaml')!.text : ''

@@ -15,7 +15,7 @@ import { lazyManifest, placeInText, startOf, stepsOf } from './positions.ts'
 interface Template {
   readonly text: string
   readonly isEditable: boolean
-  /** The place of a line of the template, or what stands for it if the template is in an archive. */
+  /** Returns the place of a line of the template, or a substitute if the template is in an archive. */
   readonly placeOf: (find: (file: string) => Place) => Place
 }
 
@@ -43,7 +43,7 @@ const FLUX_FAILS = 'Flux fails to install the release, with "mapping key already
 
 const MAX_QUOTED = 40
 
-/** `---apiVersion: v1`. Helm splits there, and parsers of YAML do not. */
+/** Reports a line such as `---apiVersion: v1`. Helm splits documents there, and YAML parsers do not. */
 const gluedToNext = (template: Template, line: string): Finding => ({
   severity: template.isEditable ? 'warning' : 'note',
   rule: 'glued-separator',

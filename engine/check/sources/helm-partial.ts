@@ -1,4 +1,4 @@
-/** Renders what does not depend on the missing subcharts of a chart: on their named templates, or on their default values. */
+/** Renders a chart whose subcharts are missing. It keeps the objects that need neither their named templates nor their default values. */
 import type { Chart, Dependency } from '../../helm/chart/chart.ts'
 import { mergeMaps, valueAt } from '../../helm/chart/coalesce.ts'
 import { coalesceValues } from '../../helm/chart/dependencies.ts'
@@ -44,7 +44,7 @@ function suppliedPaths(chart: Chart, isAbsent: IsAbsent): readonly string[] {
   ]
 }
 
-/** Gives each such path a value, unless it has one. */
+/** Sets each path that a missing subchart may supply to a stand-in value, unless the path has a value. */
 function withUnknowns(enabled: Chart, values: ValueMap, isAbsent: IsAbsent): ValueMap {
   const known = coalesceValues(enabled, values)
   const isOpen = (path: string): boolean => {
@@ -99,8 +99,9 @@ export interface PartialRelease {
 }
 
 /**
- * Renders the chart twice, with and without stand-ins for the unknown values, and keeps the objects in which they leave no blank. A template that
- * fails for lack of a subchart is left out. Returns a fault that the subcharts would not have prevented.
+ * Renders the chart twice, with and without stand-ins for the unknown values, and keeps the objects in which they leave
+ * no blank. A template that fails for lack of a subchart is left out. An error that the subcharts would not have
+ * prevented is returned.
  */
 export function renderPartially({ chart, enabled, values, isAbsent, render }: PartialRelease): Loaded | TemplateError {
   const unknown = withUnknowns(enabled, values, isAbsent)

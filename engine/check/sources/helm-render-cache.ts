@@ -1,4 +1,7 @@
-/** Remembers the first render of each release, because the base of a change renders most of them again with the same chart and values. */
+/**
+ * Caches the first render of each Helm release. With `--base`, the earlier revision renders most releases with the same
+ * chart and values.
+ */
 import { equalJson } from '../../api/equal.ts'
 import type { Chart } from '../../helm/chart/chart.ts'
 import type { Rendered } from '../../helm/render-release.ts'
@@ -14,7 +17,7 @@ interface Entry {
   readonly rendering: Rendering
 }
 
-/** By chart, and then by the namespace and name of the release. */
+/** The cached renders are indexed by chart, and then by the namespace and name of the release. */
 const renders = weakCache<Chart, Map<string, readonly Entry[]>>()
 
 function repeatObservations(from: Rendering, to: Rendering): void {
@@ -67,7 +70,7 @@ interface Definitions {
   readonly read: ReadFile
 }
 
-/** By the files of a chart, and then by the text of one of them. */
+/** The cached CRDs are indexed by the files of a chart, and then by the text of one file. */
 const definitions = weakCache<object, Map<string, Definitions>>()
 
 /** The objects in a file of a `crds/` folder. */

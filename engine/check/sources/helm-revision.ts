@@ -1,4 +1,7 @@
-/** What differs between two renders of one chart with the same values, and which of it a render has observed. */
+/**
+ * Describes a rendered Helm release, and the inputs that can differ between two renders of one chart with the same
+ * values, such as the revision number and random values. A render records which of these inputs its templates used.
+ */
 import type { Chart } from '../../helm/chart/chart.ts'
 import type { RenderEnvironment, RenderInput } from '../../helm/chart/render.ts'
 import type { DocumentCache } from '../../helm/manifests.ts'
@@ -35,12 +38,12 @@ export interface Rendering {
   readonly observed: Observed
   readonly missedApiVersions: Set<string>
   readonly definitions: Set<string>
-  /** Set for a candidate of a values search. */
+  /** This is set when `--search-values` renders the chart with values that it generated. */
   readonly search?: {
     readonly environment: Pick<RenderEnvironment, 'onBranch' | 'outputs'>
     readonly documents: DocumentCache
   }
-  /** The message with which the chart refused its values. */
+  /** The message with which the chart rejected its values. */
   rejection?: string
 }
 

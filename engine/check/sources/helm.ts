@@ -50,15 +50,15 @@ import { decodeText } from './text.ts'
 import { givenValues, type ValuesLayer } from './value-positions.ts'
 
 export interface Release extends ClusterCapabilities {
-  /** Defaults to the name of the chart. */
+  /** The name of the release. It defaults to the name of the chart. */
   readonly name: string | undefined
   readonly namespace: string | undefined
   /** Values files, in the order in which they apply. */
   readonly values: readonly string[]
   readonly set: readonly SetFlag[]
-  /** Values that a deployer supplies. They apply after the files and before `set`. */
+  /** Values that a Flux or Argo CD object supplies. They apply after the files and before `set`. */
   readonly layers?: readonly ValuesLayer[] | undefined
-  /** The field of the deployer that names the chart. A finding that has no line in the repository is reported there. */
+  /** The field of the Flux or Argo CD object that names the chart. A finding that has no line in the repository is reported there. */
   readonly place?: Place | undefined
   readonly skipsCrds?: boolean | undefined
   readonly skipsSchemaValidation?: boolean | undefined
@@ -154,9 +154,9 @@ export type LoadedChart = Loaded & {
   readonly fileCount: number
   /** Custom APIs that the templates asked `.Capabilities` for and did not find. */
   readonly missedApiVersions?: readonly string[]
-  /** Absent if the chart could not be rendered. */
+  /** The release is absent if the chart could not be rendered. */
   readonly rendered?: RenderedRelease
-  /** Instead of `rendered`, for a chart that renders only with further values. A search may find them. */
+  /** This replaces `rendered` for a chart that renders only with further values. `--search-values` may find them. */
   readonly needsValues?: RenderedRelease
 }
 

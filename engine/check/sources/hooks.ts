@@ -1,4 +1,7 @@
-/** Helm and Argo CD hooks. An application holds only the hooks of a first installation; its delivery renders the others. */
+/**
+ * Recognises Helm and Argo CD hooks. An application holds only the hooks of a first installation. The others are
+ * rendered when an upgrade or another operation on the release is simulated.
+ */
 import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
 
 const INSTALL_EVENT = /^(pre-install|post-install|crd-install|presync|sync|postsync)$/

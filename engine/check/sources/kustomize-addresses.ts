@@ -44,7 +44,7 @@ const FILE = /\.(ya?ml|json)$|\/raw(\/|$)|\/releases\/(latest\/)?download\//
 const REPOSITORY =
   /^https?:\/\/((www\.)?(github\.com|gitlab\.com|bitbucket\.org)\/|.*(\/\/|\.git(\/|\?|$)|\/_git\/|[?&](ref|version)=))/
 
-/** What an entry may stand for, in the order in which to try. kustomize requests a URL as a file first, and then clones it. */
+/** Returns the addresses that an entry may mean, in the order to try. kustomize requests a URL as a file first, and then clones it. */
 export function addressesOf(entry: string, mayBeFolder: boolean): readonly Address[] {
   const file: readonly Address[] = /^https?:\/\//.test(entry)
     ? [{ source: { type: 'url', url: entry }, inner: '' }]

@@ -1,4 +1,4 @@
-/** What a kustomization refers to, found without building it: bases, components, resource files, patches and remote content. */
+/** Lists what a kustomization refers to, without building it: bases, components, resource files, patches and remote content. */
 
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
@@ -71,7 +71,7 @@ export const chartSourceOf = ({ name, repo, version }: JsonObject): ChartSource 
 
 type Target = Pick<Reference, 'path' | 'state' | 'source'>
 
-/** Tries the next reading of an address only if the server had no manifest for the first. */
+/** Resolves a remote entry. The next address is tried only if the server had no manifest at the first. */
 function remoteTarget(files: FileTree, path: string, [address, ...others]: readonly Address[]): Target {
   if (!address) return { path, state: 'missing' }
   const { source, inner } = address

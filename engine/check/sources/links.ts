@@ -1,4 +1,7 @@
-/** What an object provides to other objects and what it needs from them. Discovery joins folders along these links. */
+/**
+ * Lists what an object provides to other objects, such as its name and labels, and what it needs from them. Folders of
+ * manifests are joined into one application if one needs what another provides.
+ */
 
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'

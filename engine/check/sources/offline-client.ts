@@ -1,4 +1,4 @@
-/** The environment in which kustomize and Helm run for the checker: a file tree, no cluster and no network. */
+/** Creates the environment in which kustomize and Helm run for the checker. It has a file tree, but no cluster and no network. */
 import { helm } from '../../helm/helm.ts'
 import type { Client, FileContent } from '../../kubectl/client.ts'
 import { drawForSeed } from '../../std/draw.ts'

@@ -1,4 +1,7 @@
-/** The input of Helmfile, Jsonnet, Tanka and CUE. kubefold does not evaluate it, and reports the command whose output it can check. */
+/**
+ * Recognises the input of Helmfile, Jsonnet, Tanka and CUE. kubefold does not evaluate it, and reports the command
+ * whose output it can check.
+ */
 import { singleQuoted } from '../../shell/format.ts'
 import { groupBy } from '../../std/group-by.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -47,7 +50,7 @@ const COMMANDS: Readonly<Record<ToolInput['tool'], (path: string) => string>> = 
   CUE: (path) => `cue export ${word(cuePackage(parentOf(path)))} --out yaml`,
 }
 
-/** One gap for each tool, at the file that is nearest to the root. */
+/** Returns one "not checked" finding for each tool, at the file that is nearest to the root. */
 export function toolGaps(inputs: readonly ToolInput[]): readonly Finding[] {
   const depthOf = ({ path }: ToolInput): number => path.split('/').length
   return [...groupBy(inputs, ({ tool }) => tool).values()].map((same) => {

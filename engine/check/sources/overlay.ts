@@ -23,7 +23,7 @@ export interface Overlay {
    * `replicas` replaces the one with the same name; mappings are merged; scalars are replaced.
    */
   readonly fields: JsonObject
-  /** The deployer's line for a path in `fields`, such as `['patches', '0', 'patch']`. The empty path stands for the whole. */
+  /** Returns the line of the Flux or Argo CD object for a path in `fields`, such as `['patches', '0', 'patch']`. `[]` means the whole. */
   readonly placeOf: (path: readonly string[]) => Place
 }
 
@@ -44,7 +44,7 @@ const pathsIn = (value: JsonValue): readonly (readonly string[])[] =>
 const valueAt = (value: JsonValue | undefined, path: readonly string[]): JsonValue | undefined =>
   path.reduce((above, key) => jsonAtPath(above, isList(above) ? Number(key) : key), value)
 
-/** The place of a path of the merged kustomization: in the deployer, or else in the folder's own file. */
+/** Returns where a path of the merged kustomization was written: in the Flux or Argo CD object, or else in the folder's own file. */
 function originOf(overlay: Overlay, merged: JsonObject, written: Manifest | undefined, path: readonly string[]): Place {
   const [field = '', key, ...rest] = path
   const [all, added, old] = [own(merged, field), own(overlay.fields, field), jsonAtPath(written?.object, field)]

@@ -1,4 +1,7 @@
-/** Tells a strategic merge patch that no kustomization lists from a manifest that lacks a required field. */
+/**
+ * Decides whether an incomplete object is a strategic merge patch that no kustomization lists, or a manifest that lacks
+ * a required field.
+ */
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { SourceFile } from './classify.ts'

@@ -1,6 +1,9 @@
 /**
- * Values that a script or the reader replaces before deploying: images such as `controller:latest` and `ko://…`, and marks such as
- * `__HOST__`, `<your domain>` and `((NAME))`. Each gets a valid stand-in and is listed as an assumption.
+ * Replaces placeholders in manifests, so that the manifests can be applied to the simulated cluster.
+ *
+ * A placeholder is text that a script or a person replaces before deploying. It is either a token, such as `__HOST__`,
+ * `<your domain>` or `((NAME))`, or an image name, such as `controller:latest` or `ko://…`. A stand-in is the valid
+ * value that the checker uses instead. The report lists each replacement as an assumption.
  */
 import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { ruleFor } from '../../images/registry/image-rules.ts'
@@ -17,15 +20,15 @@ import { standInValue } from './stand-in-values.ts'
 import { hasString, mapStrings } from './strings.ts'
 import { typeAt } from './variables.ts'
 
-const MARK =
+const TOKEN =
   /__[A-Za-z][\w-]{0,60}__|<[A-Za-z][^<>\n]{0,80}>|\(\([\w.-]+\)\)|^\.\.\.[\w -]+\.\.\.$|@[A-Z][A-Z_]+@|%%?[A-Z][A-Z_]+%%?|#\{[\w.]+\}#?|\b(?:(?:YOUR|MY|REPLACE|INSERT)[_-][A-Z_-]+|CHANGE_?ME|REPLACEME|PLACEHOLDER)\b/g
 
-/** What Go templates print for a value that is not set. */
+/** Go templates print this for a value that is not set. It is a mistake and not a placeholder. */
 const UNSET = /<(?:nil|no value)>/
 
-const hasMark = (text: string): boolean => text.search(MARK) >= 0 && !UNSET.test(text)
+const hasToken = (text: string): boolean => text.search(TOKEN) >= 0 && !UNSET.test(text)
 
-/** A word in capitals that names a part of a reference. `NGINX` and `nginx:LATEST` are mistakes. */
+/** Matches a word in capitals that names a part of an image reference, as in `app:TAG`. `NGINX` and `nginx:LATEST` are mistakes instead. */
 const CAPITALS =
   /(?:^|[/:@-])(?:[A-Z]+(?:[_-][A-Z]+)+|IMAGE|IMG|TAG|VERSION|REGISTRY|REPO|REPOSITORY|PROJECT|USER(?:NAME)?|TODO|TBD)(?:$|[/:@-])/
 
@@ -36,11 +39,11 @@ const GENERIC_NAME =
 const isPlaceholderImage = (image: string): boolean =>
   image.startsWith('ko://') ||
   /\$\([A-Z_]+\)/.test(image) ||
-  hasMark(image) ||
+  hasToken(image) ||
   CAPITALS.test(image) ||
   GENERIC_NAME.test(image)
 
-/** An image that can be pulled, or that a rule describes, stays as it is. */
+/** Whether an image must be replaced. One that can be pulled, or that an image rule in `kubefold.yaml` describes, stays as it is. */
 function needsStandIn(image: string, rules: readonly ImageRule[]): boolean {
   if (!isPlaceholderImage(image)) return false
   const settings = { unknownImages: 'stand-in', rules } as const
@@ -52,55 +55,60 @@ function needsStandIn(image: string, rules: readonly ImageRule[]): boolean {
 const isImagePath = (path: readonly string[]): boolean =>
   path.at(-1) === 'image' && /^(containers|initContainers)$/.test(path.at(-3) ?? '')
 
-/** Fields whose syntax the API server validates. Anywhere else, a mark is valid text. */
+/** The API server validates the syntax of these fields. In any other field, a token is valid text. */
 const VALIDATED_FIELD =
   /^(name|namespace|hosts?|\w+Name|\w*[pP]ort|number|replicas|ip|\w+IPs?|cidr|storage|cpu|memory)$/
 
+/** Returns a valid value for a field whose text has a token, or undefined if the API server would accept the token. */
 function standInFor(manifest: Manifest, text: string, path: readonly string[]): JsonValue | undefined {
   const { object } = manifest
   const field = path.findLast((key) => !/^\d+$/.test(key)) ?? ''
   const type = typeAt(object, path)
   const isLabel = /^(labels|matchLabels|selector|nodeSelector)$/.test(path.at(-2) ?? '')
-  const isNamedField =
+  const isValidatedField =
     VALIDATED_FIELD.test(field) && !/^(data|stringData)$/.test(path[0]!) && !path.includes('annotations')
-  if (!type || !(type.scalar === 'bytes' || isLabel || isNamedField)) return undefined
-  const fill = (replacement: (name: string) => string): string => text.replace(MARK, replacement)
-  return standInValue({ object, path, field, type }, text.match(MARK)![0], fill)
+  if (!type || !(type.scalar === 'bytes' || isLabel || isValidatedField)) return undefined
+  const fill = (replacement: (name: string) => string): string => text.replace(TOKEN, replacement)
+  return standInValue({ object, path, field, type }, text.match(TOKEN)![0], fill)
 }
 
-const IMAGE = 'is a placeholder that must be replaced before deploying, and runs as a stand-in'
-const VALUE = 'is a placeholder that must be replaced before deploying, so a stand-in was used'
+const IMAGE_MESSAGE = 'is a placeholder that must be replaced before deploying, and runs as a stand-in'
+const VALUE_MESSAGE = 'is a placeholder that must be replaced before deploying, so a stand-in was used'
 
 export interface PlaceholderOptions {
   readonly rules: readonly ImageRule[]
-  /** In a manifest that the user named, only images are replaced. */
-  readonly isNamed: (manifest: Manifest) => boolean
+  /** Whether the user asked for the manifest by its path, as opposed to it being found in a folder. Only its images are then replaced. */
+  readonly isExplicitInput: (manifest: Manifest) => boolean
 }
 
-const isCandidate = (text: string): boolean => text.length <= 300 && isPlaceholderImage(text)
+const looksLikePlaceholder = (text: string): boolean => text.length <= 300 && isPlaceholderImage(text)
 
-/** A search of a chart's values asks this of the same objects for every candidate. */
+/**
+ * Whether an object has any text that may need replacing. The result is cached, because `--search-values` renders a
+ * chart with many sets of values, and most objects are the same each time.
+ */
 const mayHavePlaceholder = memoize((object: JsonObject): boolean => {
-  if (object.kind === 'CustomResourceDefinition' || !hasString(object, isCandidate)) return false
+  if (object.kind === 'CustomResourceDefinition' || !hasString(object, looksLikePlaceholder)) return false
   const blanked = (text: string, path: readonly string[]): string =>
-    isCandidate(text) && (isImagePath(path) || hasMark(text)) ? '' : text
+    looksLikePlaceholder(text) && (isImagePath(path) || hasToken(text)) ? '' : text
   return mapStrings(object, blanked) !== object
 }, 2000)
 
-export function withoutPlaceholders<T extends Loaded>(loaded: T, { rules, isNamed }: PlaceholderOptions): T {
+/** Returns `loaded`, the manifests of one folder, chart or kustomization, with stand-ins and with an assumption for each placeholder. */
+export function withoutPlaceholders<T extends Loaded>(loaded: T, { rules, isExplicitInput }: PlaceholderOptions): T {
   const assumptions = new Map<string, Assumption>()
   const manifests = loaded.manifests.map((manifest) => {
     const { object } = manifest
     if (!mayHavePlaceholder(object)) return manifest
     const replaced = mapStrings(object, (text, path) => {
-      if (!isCandidate(text)) return text
+      if (!looksLikePlaceholder(text)) return text
       const isImage = isImagePath(path) && builtInKindOf(manifest) !== undefined
-      const slot = { object, path, field: 'image', type: undefined }
+      const imageField = { object, path, field: 'image', type: undefined }
       const value = isImage
-        ? needsStandIn(text, rules) && standInValue(slot, text, (replacement) => replacement(text))
-        : hasMark(text) && !isNamed(manifest) && standInFor(manifest, text, path)
+        ? needsStandIn(text, rules) && standInValue(imageField, text, (replacement) => replacement(text))
+        : hasToken(text) && !isExplicitInput(manifest) && standInFor(manifest, text, path)
       if (value === false || value === undefined) return text
-      const [topic, message] = isImage ? (['images', IMAGE] as const) : (['input', VALUE] as const)
+      const [topic, message] = isImage ? (['images', IMAGE_MESSAGE] as const) : (['input', VALUE_MESSAGE] as const)
       if (!assumptions.has(text))
         assumptions.set(text, { topic, subject: text, message, place: manifest.placeOf(path) })
       return value

@@ -1,4 +1,7 @@
-/** Does to loaded manifests what happens between a repository and a cluster: decryption, substitution, hooks and the namespace. */
+/**
+ * Makes loaded manifests ready to apply, as a deployment tool would. It replaces encrypted values, substitutes
+ * variables, selects hooks and sets the namespace.
+ */
 import { kindOfObject } from '../../api/schema-table.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import type { Assumption } from '../manifests/assumption.ts'
@@ -12,9 +15,9 @@ import { isEncrypted, withoutEncryption } from './sops.ts'
 import { UNRESOLVED, type Variables, withVariables } from './variables.ts'
 
 export interface Preparation {
-  /** For objects that specify none. */
+  /** The namespace for objects that specify none. */
   readonly namespace: string | undefined
-  /** Undefined leaves placeholders as they are. */
+  /** The values for `${NAME}` placeholders. If this is undefined, the placeholders stay as they are. */
   readonly variables: Variables | undefined
   /** The hooks of every event are kept. By default, only those of an installation are. */
   readonly keepsAllHooks?: boolean

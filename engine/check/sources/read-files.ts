@@ -16,7 +16,7 @@ export const NOT_LISTED = 'not listed in any kustomization'
 
 const MEBIBYTE = 1024 * 1024
 
-/** A symbolic link that may not be followed. It leaves the result open only if its name is that of a manifest. */
+/** Reports a symbolic link that may not be followed. The result is inconclusive only if the link is named like a manifest. */
 function refusedLink(path: string, refusal: string): SourceFile {
   const skipped = skippedFile(path, `a symbolic link that ${refusal}`)
   if (!MANIFEST_NAME.test(path)) return skipped
@@ -40,7 +40,7 @@ export function readFile({ files, options, source }: Context, path: string, isNa
   return source && isNamed ? withoutChecks(file) : file
 }
 
-/** A Check among the tests of a repository is meant to run. */
+/** Reads a file in a folder of test data. Only a Check in such a folder is meant to run. */
 function readFixture(context: Context, path: string): SourceFile {
   const { files } = context
   const mayHaveCheck = (files.stat(path)?.size ?? 0) <= YAML_LIMIT && textOf(files, path).includes('kubefold/')

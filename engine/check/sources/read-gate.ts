@@ -1,4 +1,8 @@
-/** The gate through which the checker reads the disk. A checked repository is untrusted, so it cannot name a file outside itself. */
+/**
+ * Restricts which files the checker can read. A checked repository is untrusted, so it must not be able to name a file
+ * outside itself. The gate is a file tree in which all other paths appear not to exist. To "open" a folder is to allow
+ * reading below it.
+ */
 import type { Config } from '../config/config.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
 import { owningChart } from './find.ts'
@@ -6,7 +10,7 @@ import { clean, isWithin, join, nameOf, parentOf, segmentsOf } from './paths.ts'
 import { textOf } from './text.ts'
 import { isChart, kustomizationFile } from './walk.ts'
 
-/** What the user chose. Nothing here may come from the contents of a checked file. */
+/** The paths that the user chose. Nothing here may come from the contents of a checked file. */
 export interface Access {
   /** The files and folders to check. Each opens its git work tree. */
   readonly paths: readonly string[]
@@ -14,7 +18,7 @@ export interface Access {
   readonly named?: readonly string[] | undefined
   /** Unless it is also in `named`, it was discovered, and may be a link that the repository supplied. */
   readonly configFile?: string | undefined
-  /** `--allow-path` */
+  /** The paths given with `--allow-path`. */
   readonly allowed?: readonly string[] | undefined
 }
 

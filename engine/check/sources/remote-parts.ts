@@ -1,4 +1,7 @@
-/** What charts and kustomizations share in handling their remote parts: finding a copy, and keeping it within its folder. */
+/**
+ * Finds the downloaded copy of a remote part, such as a chart dependency or a kustomize base, and keeps its reads
+ * within its own folder.
+ */
 import type { Finding, Place } from '../manifests/finding.ts'
 import { locateRemote } from '../remote/locate.ts'
 import { isRemotePath, type RemoteSource } from '../remote/source.ts'
@@ -25,7 +28,7 @@ export function confinedTo(files: FileTree, folders: readonly string[]): FileTre
   }
 }
 
-/** Why a part has no local copy. Unlike a whole release, a part that was not fetched makes its source inconclusive. */
+/** Explains why a part has no local copy. Unlike a whole release, a part that was not fetched makes its source inconclusive. */
 export function missingPart(
   files: FileTree,
   source: RemoteSource,

@@ -34,7 +34,7 @@ function jsonTable(text: string): Table {
   }
 }
 
-/** Changes `table`, and returns it or its successor. An invalid argument is a fault. */
+/** Changes `table`, and returns it or its successor. It throws a `TemplateError` if the argument is invalid. */
 export function applySetFlag(table: Table, flag: SetFlag): Table {
   const { name, argument } = namedFlag(flag)
   if (name === 'set-json' && argument.trim().startsWith('{')) return mergeMaps(table, jsonTable(argument)) as Table

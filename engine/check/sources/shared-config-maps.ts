@@ -45,7 +45,7 @@ export function withSharedConfigMaps(applications: readonly Application[]): read
   const entries = applications.flatMap((owner) => owner.manifests.map((manifest) => ({ owner, manifest })))
   const index = groupBy(entries, ({ manifest }) => identityOf(manifest.object) ?? '')
   return applications.map((application) => {
-    // What Flux or Argo CD deploys uses the objects of its environment.
+    // An application that Flux or Argo CD deploys gets no copies, because it uses the objects of its environment.
     if (application.deployedBy || application.environment) return application
     const objects = application.manifests.map(({ object }) => object)
     const workloads = objects.filter(({ kind }) =>

@@ -1,4 +1,4 @@
-/** Objects encrypted with SOPS. The checker has no key, so it keeps the keys of the object and replaces the values. */
+/** Handles objects that are encrypted with SOPS. The checker cannot decrypt them, so it keeps their fields and replaces the values. */
 import { base64OfText } from '../../std/base64.ts'
 import { isMap, type JsonObject, type JsonValue, withoutKey } from '../../std/json-value.ts'
 import { mapStrings } from './strings.ts'

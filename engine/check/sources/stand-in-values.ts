@@ -1,15 +1,19 @@
-/** Chooses a valid value for a field whose placeholder has no value. */
+/**
+ * Chooses a stand-in: a value that the API server accepts, for a field that holds a placeholder, such as `${PORT}` or
+ * `__HOST__`, whose real value is unknown. The choice depends on the field's name and type.
+ */
 import type { FieldType } from '../../api/schema.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { draw } from '../../std/draw.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 
-export interface Slot {
+/** A field of an object that holds a placeholder. */
+export interface PlaceholderField {
   readonly object: JsonObject
   readonly path: readonly string[]
   /** The last key of the path that is not a list index. */
   readonly field: string
-  /** Undefined in a custom resource. */
+  /** The field's type in the API schema. It is undefined in a custom resource. */
   readonly type: Extract<FieldType, { scalar: unknown }> | undefined
 }
 
@@ -33,7 +37,7 @@ function literalAt(object: JsonObject, path: readonly string[]): JsonValue | und
   return String(value).includes('$') ? undefined : value
 }
 
-function integerFor({ object, path, field }: Slot, name: string): number {
+function integerFor({ object, path, field }: PlaceholderField, name: string): number {
   if (field === 'nodePort') return 30_000 + numberFor(name, 2000)
   if (isPort(field)) return 8000 + numberFor(name, 1000)
   if (field === 'maxReplicas')
@@ -44,7 +48,7 @@ function integerFor({ object, path, field }: Slot, name: string): number {
 }
 
 /** A request must not exceed its limit, so either takes the value of the other if that one is known. */
-function quantityFor({ object, path, field }: Slot): JsonValue {
+function quantityFor({ object, path, field }: PlaceholderField): JsonValue {
   const counterpart = path.map((key) => (key === 'limits' ? 'requests' : key === 'requests' ? 'limits' : key))
   if (path.includes('hard')) return field.includes('cpu') || !/memory|storage/.test(field) ? '1000' : '1Pi'
   return (
@@ -80,7 +84,7 @@ const FIXED_VALUES: ReadonlyMap<string, string> = new Map(
   }),
 )
 
-function stringFor({ object, path, field, type }: Slot, name: string, fill: Fill): string {
+function stringFor({ object, path, field, type }: PlaceholderField, name: string, fill: Fill): string {
   if (field === 'image') return imageFor(fill)
   if (path.join('.') === 'spec.type' && object.kind === 'Service') return 'LoadBalancer'
   if (/^(ip|loadBalancerIP|externalIPs|addresses|nameservers)$/.test(field))
@@ -91,16 +95,16 @@ function stringFor({ object, path, field, type }: Slot, name: string, fill: Fill
   return (isPath ? '/' : '') + fill(dnsLabel)
 }
 
-/** `name` is the first unresolved variable in the field. */
-export function standInValue(slot: Slot, name: string, fill: Fill): JsonValue {
-  const { field, type } = slot
+/** Returns the stand-in for a field. `name` is the first unresolved placeholder in the field. */
+export function standInValue(placeholderField: PlaceholderField, name: string, fill: Fill): JsonValue {
+  const { field, type } = placeholderField
   const isWhole = fill(() => '') === ''
   const isNumeric = type
     ? /^(int|double)/.test(type.scalar)
     : isWhole && (isPort(field) || /[rR]eplicas$|^instances$/.test(field))
-  if (isNumeric) return fill(() => '') === '%' ? '25%' : integerFor(slot, name)
+  if (isNumeric) return fill(() => '') === '%' ? '25%' : integerFor(placeholderField, name)
   if (type?.scalar === 'boolean') return false
   if (type?.scalar === 'bytes') return base64OfText(field.startsWith('.docker') ? '{"auths":{}}' : 'placeholder')
-  if (type ? type.scalar === 'quantity' : /^(cpu|memory|storage)$/.test(field)) return quantityFor(slot)
-  return stringFor(slot, name, fill)
+  if (type ? type.scalar === 'quantity' : /^(cpu|memory|storage)$/.test(field)) return quantityFor(placeholderField)
+  return stringFor(placeholderField, name, fill)
 }

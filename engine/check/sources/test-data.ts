@@ -5,11 +5,11 @@ import { join, nameOf, parentOf } from './paths.ts'
 const DATA_FOLDER =
   /^(?:(?:.+[-_.])?test[-_]?(?:data\d*|fixtures?|cases|files|assets|resources)(?:[-_.].+)?|_*(?:fixtures?|snapshots)_+|__tests__|goldens?)$/i
 
-/** Names that an environment or an application may have too. */
+/** These names may also be those of an environment or an application. */
 const TEST_FOLDER = /^(?:tests?|e2e|e2e[-_]tests?|(?:integration|unit)[-_]?tests?|spec)$/i
 const ENVIRONMENT = /^(?:dev|development|qa|uat|stage|staging|preprod|prod|production)$/i
 
-/** Programs, and the configuration of test runners. A shell script says nothing: environments have those too. */
+/** Matches programs, and the configuration of test runners. A shell script is no evidence, because environments have those too. */
 const TEST_CODE =
   /\.(?:go|py|rb|rs|java|kt|cs|[cm]?[jt]s|bats|rego)$|^(?:kuttl|chainsaw|kyverno)-test\.ya?ml$|-assert\.ya?ml$/
 

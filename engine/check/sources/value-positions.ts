@@ -1,6 +1,7 @@
 /**
- * Finds the value that a rendered field or an error of Helm is about. Templates move and rename values freely, so candidates are
- * matched by their content, and ranked by how much of their path the field's own path and names repeat.
+ * Finds the Helm value that a rendered field or a Helm error is about, so that a finding points at the line to edit.
+ * Templates move and rename values freely, so values are matched by their content, and ranked by the words that their
+ * path shares with the field's.
  */
 import { toJson, type ValueMap } from '../../lang/go-template/values.ts'
 import { memoizeByString } from '../../std/cache.ts'
@@ -63,7 +64,7 @@ const placeOfValue = (given: GivenValue | undefined): Place | undefined => given
 const startsWith = (path: readonly string[], prefix: readonly string[]): boolean =>
   prefix.every((key, index) => key === path[index])
 
-/** The first of those with the highest positive score. */
+/** Returns the first value with the highest positive score. */
 function best(values: readonly GivenValue[], score: (given: GivenValue) => number): GivenValue | undefined {
   let [found, highest] = [undefined as GivenValue | undefined, 0]
   for (const given of values) {
@@ -142,7 +143,7 @@ function collectionMatch(given: GivenValue, { value, key, item, isItem }: Field)
   return given.path.at(-1) === key && !COMMON.includes(key) ? 2 : 0
 }
 
-/** Between 0 and 1: more for each word of the path that the context has, and a little less for each that it lacks. */
+/** Returns a score from 0 to 1. It rises for each word of the path that the context has, and falls a little for each that it lacks. */
 function closeness({ words }: GivenValue, context: ReadonlySet<string>): number {
   const shared = new Set(words.filter((word) => context.has(word) && !COMMON.includes(word))).size
   return (shared + 1 / (2 + words.filter((word) => !context.has(word)).length)) / 100
@@ -210,7 +211,7 @@ export function placeInGivenItem(values: readonly GivenValue[], { object, steps 
 
 const WORKLOAD = /^(Deployment|StatefulSet|DaemonSet|Job|CronJob)$/
 
-/** For a field whose template cannot be edited: the value behind it, behind its nearest ancestor, or else about its object. */
+/** For a field whose template cannot be edited, finds the value that set it or its nearest ancestor, or else a value about its object. */
 export function placeOfNearestSource(values: readonly GivenValue[], field: RenderedField): Place | undefined {
   const { object, steps } = field
   for (let length = steps.length; length > 0; length--) {

@@ -1,6 +1,8 @@
 /**
- * Placeholders that envsubst or Flux fills in before manifests are applied: `${NAME}`, `${NAME:=default}` and `$NAME`. Scripts and
- * configuration data use the same syntax for their own variables, so there only the variables that the user defined are replaced.
+ * Substitutes the placeholders that envsubst or Flux fills in before manifests are applied: `${NAME}`,
+ * `${NAME:=default}` and `$NAME`. Scripts and configuration data use the same syntax for their own variables, so there
+ * only the variables that the user defined are replaced. A variable without a value gets a stand-in, which is a value
+ * that is valid for its field.
  */
 
 import type { FieldType } from '../../api/schema.ts'
@@ -8,7 +10,7 @@ import { kindOfObject, typeOf } from '../../api/schema-table.ts'
 import { memoize } from '../../std/cache.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
-import { type Slot, standInValue } from './stand-in-values.ts'
+import { type PlaceholderField, standInValue } from './stand-in-values.ts'
 import { hasString, mapStrings } from './strings.ts'
 
 export type Variables = Readonly<Record<string, string>>
@@ -20,7 +22,7 @@ export const UNRESOLVED = 'has no value, so a stand-in was used; set it under "v
 
 const PLACEHOLDER = /(?<!\$)\$(?:\{([A-Za-z_]\w*)(?:(:?[=-])([^{}]*)|[:/%#^,][^{}]*)?\}|([A-Z_][A-Z0-9_]+)\b)/g
 
-export function typeAt(object: JsonObject, path: readonly string[]): Slot['type'] {
+export function typeAt(object: JsonObject, path: readonly string[]): PlaceholderField['type'] {
   const served = kindOfObject(String(object.apiVersion), String(object.kind))
   if (!served) return path[0] === 'metadata' ? { scalar: 'string' } : undefined
   let type: FieldType | undefined = { type: served.type }
@@ -32,28 +34,33 @@ export function typeAt(object: JsonObject, path: readonly string[]): Slot['type'
 }
 
 /** Fields that hold a script or a file, in which `${NAME:-default}` is not meant for the deployment tool. */
-function isScript({ path, field, type }: Slot, text: string): boolean {
+function isScript({ path, field, type }: PlaceholderField, text: string): boolean {
   if (type?.scalar === 'bytes') return false
   if (/^(command|args|script)$/.test(field) || /^(data|stringData)$/.test(path[0]!) || text.includes('\n')) return true
   return type === undefined && /\s/.test(text.replace(PLACEHOLDER, ''))
 }
 
 /** Fields in which any text is valid, so that an unresolved placeholder can stay. */
-const acceptsAnyText = ({ path, field }: Slot): boolean =>
+const acceptsAnyText = ({ path, field }: PlaceholderField): boolean =>
   path.includes('annotations') ||
   (field === 'value' && path.some((key) => /^(env|httpHeaders|params|parameters)$/.test(key))) ||
   /^(expression|messageExpression|message|description)$/.test(field) ||
   path[0] === 'parameters'
 
 /** Substitution happens in the text of a file, so the result is a number or a boolean where the field wants one. */
-function typed(text: string, slot: Slot): JsonValue {
-  const scalar = slot.type?.scalar ?? (acceptsAnyText(slot) ? 'string' : 'any')
+function typed(text: string, placeholderField: PlaceholderField): JsonValue {
+  const scalar = placeholderField.type?.scalar ?? (acceptsAnyText(placeholderField) ? 'string' : 'any')
   if (/^(int|double|any)/.test(scalar) && /^-?(0|[1-9]\d{0,14})$/.test(text)) return Number(text)
   return /^(boolean|any)$/.test(scalar) && /^(true|false)$/.test(text) ? text === 'true' : text
 }
 
-function substitute(text: string, slot: Slot, variables: Variables, onUnresolved: OnUnresolved): JsonValue {
-  const isVerbatim = isScript(slot, text)
+function substitute(
+  text: string,
+  placeholderField: PlaceholderField,
+  variables: Variables,
+  onUnresolved: OnUnresolved,
+): JsonValue {
+  const isVerbatim = isScript(placeholderField, text)
   const resolved = text.replace(PLACEHOLDER, (all, braced, operator, fallback, bare) => {
     const name: string = braced ?? bare
     const value = Object.hasOwn(variables, name) && !(isVerbatim && bare) ? variables[name] : undefined
@@ -61,15 +68,15 @@ function substitute(text: string, slot: Slot, variables: Variables, onUnresolved
     return operator && (!isVerbatim || value !== undefined) ? fallback.replace(/^"(.*)"$/, '$1') : all
   })
   const names = [...resolved.matchAll(PLACEHOLDER)].map((match) => match[1] ?? match[4]!)
-  if (isVerbatim || (names.length > 0 && acceptsAnyText(slot))) return resolved
-  if (names.length === 0) return resolved === text ? text : typed(resolved, slot)
-  for (const name of names) onUnresolved(name, slot.path)
-  return standInValue(slot, names[0]!, (replacement) =>
+  if (isVerbatim || (names.length > 0 && acceptsAnyText(placeholderField))) return resolved
+  if (names.length === 0) return resolved === text ? text : typed(resolved, placeholderField)
+  for (const name of names) onUnresolved(name, placeholderField.path)
+  return standInValue(placeholderField, names[0]!, (replacement) =>
     resolved.replace(PLACEHOLDER, (...match) => replacement(match[1] ?? match[4])),
   )
 }
 
-export const slotAt = (object: JsonObject, path: readonly string[]): Slot => ({
+export const placeholderFieldAt = (object: JsonObject, path: readonly string[]): PlaceholderField => ({
   object,
   path,
   field: path.findLast((key) => !/^\d+$/.test(key)) ?? '',
@@ -87,7 +94,7 @@ export function withVariables(object: JsonObject, variables: Variables, onUnreso
   if (isSubstitutionDisabled(object) || object.kind === 'CustomResourceDefinition' || !hasDollar(object)) return object
   return mapStrings(object, (text, path) => {
     if (!text.includes('$') || path.length < 2) return text
-    return substitute(text, slotAt(object, path), variables, onUnresolved)
+    return substitute(text, placeholderFieldAt(object, path), variables, onUnresolved)
   }) as JsonObject
 }
 

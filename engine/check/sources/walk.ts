@@ -12,7 +12,7 @@ export interface FoundFile {
   readonly path: string
   /** The chart whose folder holds the file, if one does. */
   readonly chart?: string | undefined
-  /** It lies in a folder of test data, below the folder that was named. */
+  /** The file is in a folder of test data, below the folder that the user named. */
   readonly isFixture?: boolean | undefined
 }
 

@@ -146,7 +146,7 @@ function problemOf({ keys, refused, rendered }: SearchProgress): string | undefi
 
 type FollowUp = Pick<Searched, 'bugs'> & Pick<ValuesSearch, 'simulated' | 'unexamined'>
 
-/** A helper thread gets no results, so it has nothing to follow up. */
+/** A worker thread gets no results, so it has nothing to follow up. */
 function followUp(
   progress: SearchProgress,
   required: Parts,

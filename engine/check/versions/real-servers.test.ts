@@ -10,7 +10,7 @@ import { DEFAULT_CONFIG } from '../config/config.ts'
 import { enumOf, fieldsOf, stateIn } from './table.ts'
 import recording from './testdata/real-servers.json' with { type: 'json' }
 import { parseKubernetesVersion } from './version.ts'
-import { withTarget } from './with-target.ts'
+import { withKubernetesVersion } from './with-target.ts'
 
 /** The table describes objects. These types are options of requests and parts of responses. */
 const NOT_IN_OBJECTS = /^(meta\.v1\.(DeleteOptions|ListMeta)|pkg\.version\.Info)\./
@@ -21,7 +21,7 @@ describe.each(recording.servers.map((server, index) => [server, index] as const)
   const presence = (history = '') => (stateIn(history, version.minor) === '-' ? '-' : '+')
 
   test('serves the same kinds', () => {
-    const kinds = withTarget(DEFAULT_CONFIG, version).target.builtInApis.filter((one) => /\/[A-Z]/.test(one))
+    const kinds = withKubernetesVersion(DEFAULT_CONFIG, version).target.builtInApis.filter((one) => /\/[A-Z]/.test(one))
     const real = observed(recording.kinds).flatMap(([kind, state]) => (state === '+' ? [kind] : []))
     expect(kinds.toSorted()).toEqual(real)
   })

@@ -1,6 +1,6 @@
 /**
  * What the checker asks about the version of the user's cluster. The answers come from a table that the course must not download, so
- * `withTarget` adds them to the Config.
+ * `withKubernetesVersion` adds them to the Config.
  */
 import type { Planning } from '../cluster/planning.ts'
 import type { Finding } from '../manifests/finding.ts'

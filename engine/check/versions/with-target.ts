@@ -60,7 +60,7 @@ const NO_VERSION: Target = {
 }
 
 /** @param given `--kubernetes-version`, which overrides `cluster.version`. */
-export function withTarget(config: Config, given: KubernetesVersion | undefined): Config {
+export function withKubernetesVersion(config: Config, given: KubernetesVersion | undefined): Config {
   const version = given ?? config.version
   return version ? { ...config, version, target: targetOf(version.minor) } : { ...config, target: NO_VERSION }
 }

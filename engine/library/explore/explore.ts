@@ -182,7 +182,7 @@ function search(scenario: Scenario, { executor, countsBaseline }: Sharing): Find
     outcomes.push(outcome)
     report(outcome, index, singlePlans[index]!)
   }
-  // A shard or a helper thread first does the runs with one fault that it has left to others.
+  // A shard or a worker thread first does the runs with one fault that it has left to others.
   const harmless = randomRuns > 0 ? singles.filter((_fault, index) => !single(index).hasFailed) : []
   const randomPlan = (index: number): ExplorePlan =>
     planOf(steps, harmless.length > 0 ? randomFaults(harmless, seed, index) : [], randomClusterFaults(options, index))

@@ -15,7 +15,7 @@ import { MIN_SHARES, PERIOD_MICROSECONDS, resourcesOf, sharesOf } from '../kubel
 import { podRequests } from '../kubelet/cm/pod-resources.ts'
 import { recordsIn } from '../kubelet/compact-pod.ts'
 import type { Machine } from '../machine-state.ts'
-import { isFiniteNode, SYSTEM_MILLI_CPU } from './node-usage.ts'
+import { hasLimitedCapacity, SYSTEM_MILLI_CPU } from './node-usage.ts'
 import { cpuDemand, cpuLimitOf, type RunningContainer, runningContainers, steadyDemand, sumOf } from './usage.ts'
 
 interface Cgroup {
@@ -70,7 +70,7 @@ const cpuForPods = ({ capacity }: Machine): number => Math.max(1, capacity.milli
 
 /** The millicores of each container by ID, or undefined if the machine has enough for all. */
 function contendedShares(machine: Machine, demandOf: (running: RunningContainer) => number) {
-  const root = isFiniteNode(machine) ? cgroupTree(machine, demandOf) : undefined
+  const root = hasLimitedCapacity(machine) ? cgroupTree(machine, demandOf) : undefined
   return root && root.demand > cpuForPods(machine) ? distributeCpu(root, cpuForPods(machine), new Map()) : undefined
 }
 

@@ -17,7 +17,7 @@ import type { Machine } from '../machine-state.ts'
 import { podMemory, sumOf } from './usage.ts'
 
 /** The checker guesses the size of an inferred node, so such a node never runs out of anything. */
-export const isFiniteNode = ({ isStandIn, hasKnownSize }: Machine): boolean => !isStandIn || hasKnownSize === true
+export const hasLimitedCapacity = ({ isStandIn, hasKnownSize }: Machine): boolean => !isStandIn || hasKnownSize === true
 
 /** The CPU usage of the operating system, the kubelet and the container runtime. */
 export const SYSTEM_MILLI_CPU = 42

@@ -13,7 +13,7 @@ import type { Manifest } from '../../manifests/manifest.ts'
 import { similarName } from '../../manifests/similar-name.ts'
 import { withObject } from '../../sources/positions.ts'
 import { standInValue } from '../../sources/stand-in-values.ts'
-import { isSubstitutionDisabled, slotAt, UNRESOLVED } from '../../sources/variables.ts'
+import { isSubstitutionDisabled, placeholderFieldAt, UNRESOLVED } from '../../sources/variables.ts'
 import type { Deployer, Scope } from '../tool.ts'
 import { type Data, type Diagnostics, dataOf, findData } from './data-objects.ts'
 import { envsubst, SUBSTITUTION } from './envsubst.ts'
@@ -109,7 +109,9 @@ function standInFor(state: Substitution, path: readonly string[], text: string, 
   // The next Kustomization must know that these have no value.
   const isPassedOn = isKustomization(state.manifest) && /^(path|postBuild|components)$/.test(path[1] ?? '')
   state.hasStandIns = true
-  return isPassedOn ? fill((one) => `\${${one}}`) : standInValue(slotAt(state.manifest.object, path), name, fill)
+  return isPassedOn
+    ? fill((one) => `\${${one}}`)
+    : standInValue(placeholderFieldAt(state.manifest.object, path), name, fill)
 }
 
 const isUnquoted = (text: string): boolean => !text.includes('\n') && !/^["'|>]/.test(formatYaml(text))
@@ -117,7 +119,7 @@ const isUnquoted = (text: string): boolean => !text.includes('\n') && !/^["'|>]/
 /** kustomize writes a placeholder without its quotes, so quoting it in the file does not keep the result a string. */
 function typedResult(state: Substitution, path: readonly string[], value: JsonValue): JsonValue {
   const isRetyped = typeof value === 'number' || typeof value === 'boolean'
-  if (!isRetyped || slotAt(state.manifest.object, path).type?.scalar !== 'string') return value
+  if (!isRetyped || placeholderFieldAt(state.manifest.object, path).type?.scalar !== 'string') return value
   const message = `must be a string, but becomes a ${typeof value}, because Flux drops the quotes before it substitutes`
   const fix = `Add the variable quote: '"' to spec.postBuild.substitute, and write \${quote} before and after the value.`
   report(state, path, 'error', message, fix)

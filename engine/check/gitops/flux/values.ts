@@ -21,7 +21,7 @@ import { startOf } from '../../sources/positions.ts'
 import { isEncrypted, withoutEncryption } from '../../sources/sops.ts'
 import { standInValue } from '../../sources/stand-in-values.ts'
 import { textOf } from '../../sources/text.ts'
-import { slotAt } from '../../sources/variables.ts'
+import { placeholderFieldAt } from '../../sources/variables.ts'
 import { valuesSetBy } from '../set-values.ts'
 import type { Scope } from '../tool.ts'
 import { type Diagnostics, dataOf, findData, isOptional } from './data-objects.ts'
@@ -123,7 +123,8 @@ function pathLayer(
   const { reference, holder, key } = entry
   const { from, path } = reference
   const text =
-    entry.text ?? String(standInValue(slotAt({}, ['values', ...target.split('.')]), key, (name) => name(key)))
+    entry.text ??
+    String(standInValue(placeholderFieldAt({}, ['values', ...target.split('.')]), key, (name) => name(key)))
   const isQuoted = /^(["'])[\s\S]*\1$/.test(text)
   const setIn = (table: Table): void => {
     if (valueAt(from, ...path, 'literal') === true) parseLiteralInto(table, `${target}=${text}`)

@@ -17,7 +17,7 @@ import { type Millis, seconds } from '../../../std/time.ts'
 import type { Machine } from '../../machine-state.ts'
 import { type NodeContext, recordEvent, scheduleAt } from '../../node-context.ts'
 import { nodeReference, updateNodeStatus } from '../../node-registration.ts'
-import { freeDisk, isFiniteNode } from '../../runtime/node-usage.ts'
+import { freeDisk, hasLimitedCapacity } from '../../runtime/node-usage.ts'
 import { recordsIn } from '../compact-pod.ts'
 import { type Failure, isFinished } from '../pod-record.ts'
 import { evictablePods, evictOnePod, resourceOf } from './evict-pod.ts'
@@ -92,7 +92,7 @@ const isHalfFull = (observations: Observations): boolean =>
 /** Runs after a fact that may have changed the machine's usage. */
 export function checkUsage(ctx: NodeContext): void {
   runOomKiller(ctx)
-  if (!isFiniteNode(ctx.machine)) return
+  if (!hasLimitedCapacity(ctx.machine)) return
   const { kubelet } = ctx.machine
   const state = stateOf(ctx)
   const observations = observe(ctx.machine)

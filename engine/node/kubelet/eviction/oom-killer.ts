@@ -10,7 +10,7 @@ import { amountOf } from '../../../api/quantity-units.ts'
 import { baseName } from '../../../images/file-tree.ts'
 import { type NodeContext, recordEvent, recordOf, storeRecord } from '../../node-context.ts'
 import { nodeReference } from '../../node-registration.ts'
-import { isFiniteNode, podsMemory, systemMemory } from '../../runtime/node-usage.ts'
+import { hasLimitedCapacity, podsMemory, systemMemory } from '../../runtime/node-usage.ts'
 import {
   containerMemory,
   memoryLimitOf,
@@ -73,5 +73,5 @@ function enforceCapacity(ctx: NodeContext): void {
 
 export function runOomKiller(ctx: NodeContext): void {
   enforceLimits(ctx)
-  if (isFiniteNode(ctx.machine)) enforceCapacity(ctx)
+  if (hasLimitedCapacity(ctx.machine)) enforceCapacity(ctx)
 }

@@ -10,6 +10,12 @@ import type { Failure } from '../pod-record.ts'
 
 const SECCOMP_ROOT = '/var/lib/kubelet/seccomp'
 
+/**
+ * Returns the error for a profile that is not on the node.
+ *
+ * A machine with `isStandIn` represents a node of the user's real cluster, for example in `kubefold check`. The files
+ * on that node are unknown, so every profile is assumed to be installed there.
+ */
 export function missingProfileFailure({ machine }: NodeContext, name: string): Failure | undefined {
   const path = `${SECCOMP_ROOT}/${name}`
   if (machine.isStandIn || fileOn(machine, path)) return undefined

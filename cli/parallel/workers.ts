@@ -1,26 +1,26 @@
-/** The helper threads as the main thread sees them. The engine is synchronous, so their messages are read without the event loop. */
+/** The worker threads as the main thread sees them. The engine is synchronous, so their messages are read without the event loop. */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
 import type { Millis } from '../../engine/std/time.ts'
-import type { HelperData, HelperMessage } from './helper.ts'
+import type { WorkerMessage, WorkerThreadData } from './worker-thread.ts'
 
 /** In the bundle, every chunk is beside the entry point. */
 const ENTRY = new URL(import.meta.url.endsWith('.ts') ? '../main.ts' : './main.js', import.meta.url)
 
-export interface Helpers {
+export interface Workers {
   readonly start: (count: number) => void
   readonly count: () => number
   /** The results of a batch that have arrived, by index. The caller may change the map. */
   readonly received: (id: number) => Map<number, unknown>
-  /** Waits for a message. Returns false if none came in time, or if a helper has failed. */
+  /** Waits for a message. Returns false if none came in time, or if a worker has failed. */
   readonly wait: (timeout: Millis) => boolean
   /** Ends the threads. Returns the error of the first that failed. */
   readonly stop: () => string | undefined
 }
 
-export function newHelpers(
+export function newWorkers(
   argv: readonly string[],
-  data: Pick<HelperData, 'claims' | 'stdin' | 'wholeChecksFrom'>,
-): Helpers {
+  data: Pick<WorkerThreadData, 'claims' | 'stdin' | 'wholeChecksFrom'>,
+): Workers {
   const threads: { readonly worker: Worker; readonly port: MessagePort }[] = []
   const sent = new Int32Array(new SharedArrayBuffer(4))
   const results = new Map<number, Map<number, unknown>>()
@@ -31,14 +31,14 @@ export function newHelpers(
     seen = Atomics.load(sent, 0)
     for (const { port } of threads)
       for (let next = receiveMessageOnPort(port); next; next = receiveMessageOnPort(port)) {
-        const message = next.message as HelperMessage
+        const message = next.message as WorkerMessage
         if ('error' in message) error ??= message.error
         else resultsOf(message.id).set(message.index, message.result)
       }
   }
   const startOne = (): void => {
     const { port1, port2 } = new MessageChannel()
-    const workerData: HelperData = { ...data, isKubefoldHelper: true, sent, port: port2 }
+    const workerData: WorkerThreadData = { ...data, isKubefoldWorker: true, sent, port: port2 }
     const worker = new Worker(ENTRY, { argv: [...argv], workerData, transferList: [port2], stdout: true, stderr: true })
     worker.on('error', ({ message }: Error) => console.error(failureWarning(message)))
     threads.push({ worker, port: port1 })

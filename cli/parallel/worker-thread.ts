@@ -1,13 +1,13 @@
 /**
- * A helper thread. It runs the same command as the main thread, so it arrives at the same batches. There it computes the items that it
+ * A worker thread. It runs the same command as the main thread, so it arrives at the same batches. There it computes the items that it
  * can claim and sends the results. Whatever it prints is dropped.
  */
 import { isMainThread, type MessagePort, workerData } from 'node:worker_threads'
 import type { Batch, Executor } from '../../engine/check/executor.ts'
 import { type Claims, claim, close, isClosed } from './claims.ts'
 
-export interface HelperData {
-  readonly isKubefoldHelper: true
+export interface WorkerThreadData {
+  readonly isKubefoldWorker: true
   readonly claims: Claims
   /** Incremented after each message, so that the main thread can wait for one. */
   readonly sent: Int32Array
@@ -16,21 +16,23 @@ export interface HelperData {
   readonly wholeChecksFrom: number
 }
 
-export type HelperMessage =
+export type WorkerMessage =
   | { readonly id: number; readonly index: number; readonly result: unknown }
   | { readonly error: string }
 
-/** Undefined unless this thread is a helper. */
-export const helperData = (): HelperData | undefined =>
-  !isMainThread && (workerData as Partial<HelperData> | null)?.isKubefoldHelper ? (workerData as HelperData) : undefined
+/** Undefined unless this thread is a worker. */
+export const workerThreadData = (): WorkerThreadData | undefined =>
+  !isMainThread && (workerData as Partial<WorkerThreadData> | null)?.isKubefoldWorker
+    ? (workerData as WorkerThreadData)
+    : undefined
 
-function send({ port, sent }: HelperData, message: HelperMessage): void {
+function send({ port, sent }: WorkerThreadData, message: WorkerMessage): void {
   port.postMessage(message)
   Atomics.add(sent, 0, 1)
   Atomics.notify(sent, 0)
 }
 
-function computeClaimed<Result>(data: HelperData, { id, count, compute, isLast }: Batch<Result>): void {
+function computeClaimed<Result>(data: WorkerThreadData, { id, count, compute, isLast }: Batch<Result>): void {
   while (!isClosed(data.claims, id)) {
     const index = claim(data.claims, id)
     if (index >= count) return
@@ -40,8 +42,11 @@ function computeClaimed<Result>(data: HelperData, { id, count, compute, isLast }
   }
 }
 
-/** Runs a command with the executor of a helper, and tells the main thread if it fails. */
-export async function help(data: HelperData, run: (executor: Executor) => Promise<unknown>): Promise<void> {
+/** Runs a command with the executor of a worker, and tells the main thread if it fails. */
+export async function runWorkerThread(
+  data: WorkerThreadData,
+  run: (executor: Executor) => Promise<unknown>,
+): Promise<void> {
   try {
     await run({
       wholeChecksFrom: data.wholeChecksFrom,
