@@ -4,7 +4,7 @@
  */
 
 import { type Executor, IN_ORDER } from '../../check/executor.ts'
-import { explorePointsOf, FAULT_KINDS, type FaultKind, isFaultKind } from '../../search/faults/catalogue.ts'
+import { explorePointsOf, isFaultKind } from '../../search/faults/catalogue.ts'
 import { descriptionOfProperty, indexProperties } from '../../search/property.ts'
 import { simplify } from '../../search/shrink.ts'
 import { draw, pick } from '../../std/draw.ts'
@@ -13,7 +13,7 @@ import { cluster } from '../cluster.ts'
 import { sourcesOf } from '../controller/define.ts'
 import { resolveResource } from '../resources.ts'
 import { clusterFaultPoints, randomClusterFaults } from './cluster-faults.ts'
-import { FAULT_TYPES, faultPoints, sample } from './fault-points.ts'
+import { ALL_FAULT_TYPES, FAULT_TYPES, faultPoints, sample } from './fault-points.ts'
 import { MAX_FAILURES, type RankedFailure, type SearchPart } from './merge.ts'
 import { requireExploreOptions, stepsOf, validPlan } from './options.ts'
 import { reportText, timelineOf } from './report.ts'
@@ -127,7 +127,7 @@ interface Findings {
   readonly failures: readonly RankedFailure[]
   /** One more than the number of the last random run that was done. */
   readonly randomRuns?: number
-  readonly points: readonly (ControllerFault | { readonly type: FaultKind })[]
+  readonly points: readonly { readonly type: string }[]
   readonly isExhaustive: boolean
 }
 
@@ -169,12 +169,11 @@ function search(scenario: Scenario, { executor, countsBaseline }: Sharing): Find
   const pointTypes = faultTypes.flatMap((name) => (isFaultKind(name) ? explorePointsOf(name) : name))
   const controllerPoints = faultPoints(baseline, options.controllers).filter(({ type }) => pointTypes.includes(type))
   const clusterPoints = clusterFaultPoints(options, (step) => baseline.checkpoints.get(step)!.world)
-  const points = [...controllerPoints, ...clusterPoints.map(({ fault }) => ({ type: fault }))]
-  const singles = sample(controllerPoints, maxRuns)
-  const singlePlans = [
-    ...singles.map((fault) => planOf(steps, [fault])),
-    ...clusterPoints.slice(0, maxRuns - singles.length).map((fault) => planOf(steps, [], [fault])),
+  const points = [
+    ...controllerPoints.map((fault) => ({ type: fault.type, plan: planOf(steps, [fault]) })),
+    ...clusterPoints.map((fault) => ({ type: fault.fault, plan: planOf(steps, [], [fault]) })),
   ]
+  const singlePlans = sample(points, maxRuns).map(({ plan }) => plan)
   const outcomesByIndex: Outcome[] = []
   const single = (index: number): Outcome => (outcomesByIndex[index] ??= outcomeOf(execute(singlePlans[index]!)))
   for (const [index, outcome] of executor.results({ id: 0, count: singlePlans.length, compute: single })) {
@@ -183,7 +182,9 @@ function search(scenario: Scenario, { executor, countsBaseline }: Sharing): Find
     report(outcome, index, singlePlans[index]!)
   }
   // A shard or a worker thread first does the runs with one fault that it has left to others.
-  const harmless = randomRuns > 0 ? singles.filter((_fault, index) => !single(index).hasFailed) : []
+  const harmless = singlePlans.flatMap(({ faults }, index) =>
+    faults.filter(() => randomRuns > 0 && !single(index).hasFailed),
+  )
   const randomPlan = (index: number): ExplorePlan =>
     planOf(steps, harmless.length > 0 ? randomFaults(harmless, seed, index) : [], randomClusterFaults(options, index))
   const compute = (index: number): Outcome => outcomeOf(execute(randomPlan(index)))
@@ -208,7 +209,7 @@ function replay(scenario: Scenario, plan: ExplorePlan): Findings {
 }
 
 function reportOf({ outcomes, failures, points, isExhaustive }: Findings, options: ExploreOptions): ExploreReport {
-  const faults = [...FAULT_TYPES, ...FAULT_KINDS].map((type) => {
+  const faults = ALL_FAULT_TYPES.map((type) => {
     const fired = outcomes.filter((outcome) => outcome.fired.includes(type))
     const failed = fired.filter(({ hasFailed }) => hasFailed).length
     return { type, points: points.filter((point) => point.type === type).length, fired: fired.length, failed }

@@ -1,4 +1,5 @@
 /** Enumerates the faults that a fault-free run allows: one for each write and each watch event, not for each instant. */
+import { FAULT_KINDS } from '../../search/faults/catalogue.ts'
 import { evenlySpaced } from '../../search/plan.ts'
 import { watchedResources } from '../controller/cache.ts'
 import type { ControllerDefinition } from '../controller/types.ts'
@@ -48,10 +49,16 @@ export const faultPoints = (
   controllers: readonly ControllerDefinition[],
 ): readonly ControllerFault[] => controllers.flatMap((definition) => pointsOf(baseline, definition))
 
+/** The types of fault point, and the faults of the catalogue. */
+export const ALL_FAULT_TYPES = [...FAULT_TYPES, ...FAULT_KINDS] as const
+
 /** At most `limit` points, simplest type first. Each type gets an equal share, which is spread evenly over its points. */
-export function sample(points: readonly ControllerFault[], limit: number): readonly ControllerFault[] {
-  const groups = FAULT_TYPES.map((type) => points.filter((point) => point.type === type))
-  const shares = new Map<readonly ControllerFault[], number>()
+export function sample<Point extends { readonly type: string }>(
+  points: readonly Point[],
+  limit: number,
+): readonly Point[] {
+  const groups = ALL_FAULT_TYPES.map((type) => points.filter((point) => point.type === type))
+  const shares = new Map<readonly Point[], number>()
   let left = limit
   for (const group of groups.toSorted((a, b) => a.length - b.length)) {
     const share = Math.min(group.length, Math.ceil(left / (groups.length - shares.size)))

@@ -1,5 +1,4 @@
 /** Validates the options of `explore`, and a plan to replay. */
-import { FAULT_KINDS } from '../../search/faults/catalogue.ts'
 import {
   ARRAY,
   DURATION,
@@ -21,7 +20,7 @@ import {
 import { defineController, FUNCTION } from '../controller/define.ts'
 import { FAULT_FIELDS as CLUSTER_FAULT_FIELDS } from '../properties/inject.ts'
 import { requireProperties } from '../properties/verify.ts'
-import { FAULT_TYPES } from './fault-points.ts'
+import { ALL_FAULT_TYPES, FAULT_TYPES } from './fault-points.ts'
 import type { ControllerFault, ExploreOptions, ExplorePlan } from './types.ts'
 
 const OPTIONS: Readonly<Record<keyof ExploreOptions, Fields[string]>> = {
@@ -44,8 +43,7 @@ export function requireExploreOptions(options: ExploreOptions): void {
   for (const controller of options.controllers) defineController(controller)
   for (const [name, step] of Object.entries(options.steps)) requireType(`explore: the step "${name}"`, step, FUNCTION)
   requireProperties('explore', options.invariants ?? [])
-  for (const name of options.faultTypes ?? [])
-    requireKnown('explore', 'fault type', name, [...FAULT_KINDS, ...FAULT_TYPES])
+  for (const name of options.faultTypes ?? []) requireKnown('explore', 'fault type', name, ALL_FAULT_TYPES)
   if (options.faults && options.randomRuns === undefined && options.replay === undefined)
     fail('explore: the option "faults" applies to random runs. Set "randomRuns".')
   if (options.cluster && 'controllers' in options.cluster)
