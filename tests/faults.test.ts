@@ -109,25 +109,45 @@ describe.each(Object.entries(FRONT_ENDS))('%s', (_name, inject) => {
   })
 })
 
-test('a Check injects every fault, or says that its cluster has no target for it', () => {
-  const steps = FAULT_KINDS.map((fault) => ({ fault, target: TARGETS[targetTypeOf(fault)][1] }))
-  const isPossible = ({ fault }: { fault: FaultKind }) => TARGETS[targetTypeOf(fault)][0] === plain
-  const reportOf = (listed: readonly object[]) => {
-    const spec = {
-      lints: { all: 'off' },
-      nodes: [{ count: 2 }],
-      steps: listed,
-      expect: [{ never: 'namespaces.size() > 4' }],
-    }
-    const file = JSON.stringify({ apiVersion: 'kubefold/v1', kind: 'Check', metadata: { name: 'a' }, spec })
-    return JSON.stringify(check(`${file}\n---\n${WEB}`))
+function checkReport(clusterFields: object, steps: readonly object[]) {
+  const spec = {
+    lints: { all: 'off' },
+    ...clusterFields,
+    steps,
+    expect: [{ never: 'namespaces.exists(n, n.metadata.name == "end")' }],
   }
-  const last = (step: { fault: FaultKind }) => Number(step.fault === 'PodDeletion')
-  const possible = steps.filter(isPossible).sort((one, other) => last(one) - last(other))
-  const report = reportOf([...possible, { run: 'kubectl create namespace end' }])
-  for (const { fault, target } of possible) expect(report).toContain(`${fault} on ${target}`)
-  for (const step of steps.filter((one) => !isPossible(one)))
-    expect(reportOf([step])).toContain(`${step.fault} cannot be injected: there is no ${targetTypeOf(step.fault)}`)
+  const file = JSON.stringify({ apiVersion: 'kubefold/v1', kind: 'Check', metadata: { name: 'a' }, spec })
+  return JSON.stringify(check(`${file}\n---\n${'nodes' in clusterFields ? WEB : ''}`))
+}
+
+test.each([
+  [{ nodes: [{ count: 2 }] }, plain],
+  [{ cluster: 'cloud' }, inCloud],
+  [{ cluster: 'control-plane' }, withControlPlane],
+])('a Check with %j injects every fault that needs such a cluster', (clusterFields, base) => {
+  const steps = FAULT_KINDS.filter((fault) => TARGETS[targetTypeOf(fault)][0] === base)
+    .sort((one, other) => Number(one === 'PodDeletion') - Number(other === 'PodDeletion'))
+    .map((fault) => ({ fault, target: TARGETS[targetTypeOf(fault)][1] }))
+  const report = checkReport(clusterFields, [...steps, { after: '2m', run: 'kubectl create namespace end' }])
+  for (const { fault, target } of steps) expect(report).toContain(`${fault} on ${target}`)
+})
+
+test.each([
+  ['CloudApiOutage', 'cloud'],
+  ['LeaderCrash', 'etcd'],
+  ['RequestLoss', 'kube-proxies'],
+] as const)('a Check says that %s has no target "%s"', (fault, target) =>
+  expect(checkReport({ nodes: [{ count: 2 }] }, [{ fault, target }])).toContain(
+    `${fault} cannot be injected: there is no ${targetTypeOf(fault)}`,
+  ),
+)
+
+test('explore shares maxRuns among all the faults that it is given', () => {
+  const idle = defineController({ name: 'idle', for: 'secrets', reconcile: () => {} })
+  const create = ({ apply }: Cluster) => apply('{apiVersion: v1, kind: Secret, metadata: {name: a}}')
+  const faultTypes = ['NodeCrash', 'KubeletCrash'] as const
+  const report = explore({ controllers: [idle], cluster: { nodes: 2 }, steps: { create }, faultTypes, maxRuns: 2 })
+  expect(report.faults).toMatchObject(faultTypes.map((type) => ({ type, points: 2, fired: 1 })))
 })
 
 test('explore injects every fault', () => {

@@ -26,12 +26,14 @@ function findNodePair(world: World, target: string): string | undefined {
   return isPair ? nodes.join(' ') : undefined
 }
 
+/** A shared informer has a watch, but makes no writes of its own. */
+const SHARED_INFORMER_FAULTS: readonly FaultKind[] = ['ControllerCrash', 'WatchDelay', 'WatchDrop']
+
 /** The name that the fault's facts need, or undefined if there is no such target. */
 export function findTarget(world: World, { fault, target }: Pick<Fault, 'fault' | 'target'>): string | undefined {
   const type = targetTypeOf(fault)
   if (type === 'Pod') return findPod(world, fault, target)
   if (type === 'pair of nodes') return findNodePair(world, target)
-  const isSharedInformer =
-    type === 'controller' && fault !== 'StaleControllerRestart' && hasSorted(world.sharedInformers, target)
+  const isSharedInformer = SHARED_INFORMER_FAULTS.includes(fault) && hasSorted(world.sharedInformers, target)
   return isSharedInformer || targetsOf(world, fault).includes(target) ? target : undefined
 }
