@@ -1,17 +1,10 @@
-/** The methods of a cluster that inject faults. Each is a shorthand for a fault of the catalogue. */
+/** The methods of a cluster that inject faults. Most are shorthands for a fault of the catalogue. */
 import { keyFor } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'
 import { act } from '../cluster/run.ts'
 import { linkName, type World } from '../cluster/world.ts'
 import { getObject } from '../etcd/store.ts'
-import {
-  type FaultKind,
-  injectionFacts,
-  recoveryFacts,
-  scheduleRecovery,
-  targetsOf,
-  targetTypeOf,
-} from '../search/faults/catalogue.ts'
+import { type FaultKind, injectionFacts, recoveryFacts, targetsOf, targetTypeOf } from '../search/faults/catalogue.ts'
 import { containerKillFacts } from '../search/faults/pod-faults.ts'
 import { formatDuration } from '../std/duration.ts'
 import { hasSorted, sortedKeys } from '../std/sorted.ts'
@@ -104,8 +97,7 @@ function crashContainer(world: World, key: string, only?: string): World {
 /** Injects a fault, and schedules its end. */
 function inject(call: string, world: World, kind: FaultKind, target: string, duration: Duration): World {
   requireKnown(call, targetTypeOf(kind), target, targetsOf(world, kind))
-  const fault = { fault: kind, target, duration: millisOf(`${call}: the duration`, duration) }
-  return scheduleRecovery(injectionFacts(world, fault).reduce(act, world), fault)
+  return injectFault(world, { fault: kind, target, duration: millisOf(`${call}: the duration`, duration) })
 }
 
 export function faultsOf(state: State): Faults {

@@ -168,9 +168,9 @@ function propertiesFor(properties: readonly Property[], resource: ResourceName):
 export function indexProperties(properties: readonly Property[]): PropertyIndex {
   const cache = new Map<ResourceName, ResourceProperties>()
   const forResource = (resource: ResourceName): ResourceProperties => {
-    const forResource = cache.get(resource) ?? propertiesFor(properties, resource)
-    cache.set(resource, forResource)
-    return forResource
+    const relevant = cache.get(resource) ?? propertiesFor(properties, resource)
+    cache.set(resource, relevant)
+    return relevant
   }
   return {
     forResource,

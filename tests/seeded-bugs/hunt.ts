@@ -1,7 +1,8 @@
 /** Looks for one seeded bug with the search that `kubefold explore` does. Import it after `seedBugs`. */
 import '../../engine/parts/index.ts'
+import type { Plan } from '../../engine/check/properties/random-plans.ts'
 import { generate } from '../../engine/check/properties/random-plans.ts'
-import { type Plan, runPlan, type SearchTask, searcherFor } from '../../engine/check/properties/search.ts'
+import { runPlan, type SearchTask, searcherFor } from '../../engine/check/properties/search.ts'
 import { presetTask } from '../../engine/check/properties/workloads/preset-task.ts'
 import { workloadsOf } from '../../engine/check/properties/workloads/worlds.ts'
 import { indexProperties } from '../../engine/search/property.ts'

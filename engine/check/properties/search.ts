@@ -8,15 +8,12 @@
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import { timedFrom } from '../../search/plan.ts'
-import type { Property, PropertyIndex, PropertyViolation } from '../../search/property.ts'
-import { indexProperties } from '../../search/property.ts'
+import { indexProperties, type Property, type PropertyIndex, type PropertyViolation } from '../../search/property.ts'
 import { type PropertyRun, recover, startRun } from '../../search/property-run.ts'
 import { followPlan, perform } from '../../search/runner.ts'
 import { simplify } from '../../search/shrink.ts'
 import { FAULT_EFFECTS } from './fired-faults.ts'
 import { actionsOfRun, generate, type Plan, type PlanSpace, planOf, shrinkPlan } from './random-plans.ts'
-
-export type { Plan, PlannedAction } from './random-plans.ts'
 
 export interface SearchTask extends PlanSpace {
   /** Builds the initial world for a seed. */

@@ -8,6 +8,7 @@ import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { type Fault, type FaultKind, injectionFacts, recoveryFacts, targetsOf } from '../../search/faults/catalogue.ts'
+import { findTarget } from '../../search/faults/find-target.ts'
 import { deadlineOf } from '../../search/monitor.ts'
 import { byTime, type Timed } from '../../search/plan.ts'
 import { advance, followPlan, type Observer, perform, type Run } from '../../search/runner.ts'
@@ -39,7 +40,7 @@ import {
   trackOverload,
 } from './overload.ts'
 import type { Problem } from './problem.ts'
-import { findTarget, missingTarget } from './targets.ts'
+import { missingTarget } from './targets.ts'
 
 /** A cluster in which the manifests are ready. */
 export interface InitialState extends Snapshot {
@@ -69,10 +70,8 @@ export interface StepProblem extends Problem {
   readonly kind: 'failed' | 'no target' | 'no match' | 'unmodelled' | 'unfinished' | 'blocked'
 }
 
-type Scheduled = { readonly at: Millis } & (
-  | { readonly step: SearchedStep }
-  | { readonly repair: Fault; readonly name: string | undefined }
-)
+type Scheduled = Timed &
+  ({ readonly step: SearchedStep } | { readonly repair: Fault; readonly name: string | undefined })
 
 interface Command {
   readonly line: string

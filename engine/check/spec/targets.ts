@@ -4,8 +4,6 @@ import { type Fault, targetsOf, targetTypeOf } from '../../search/faults/catalog
 import { didYouMean } from '../schema/did-you-mean.ts'
 import type { Problem } from './problem.ts'
 
-export { findTarget } from '../../search/faults/find-target.ts'
-
 const MAX_LISTED = 6
 
 export function missingTarget(world: World, { fault, target }: Fault): Problem {

@@ -1,8 +1,9 @@
-/** The catalogue of faults. Checks, scenarios, exercises, the library and `kubefold ctl` inject faults only through it. */
+/** The catalogue of faults. Checks, scenarios, exercises, the library and `kubefold ctl` take their named faults from it. */
 import type { Pod } from '../../api/types.generated.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import { scheduleFact, type World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
+import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { FAULT_DEFINITIONS } from './definitions.ts'
 import type { Fault, FaultKind, TargetType } from './fault.ts'
@@ -32,16 +33,13 @@ export const hasDuration = (kind: FaultKind): boolean => !FAULT_DEFINITIONS[kind
 /** The types of fault point at which `explore` tries this fault on a controller under test. */
 export const explorePointsOf = (kind: FaultKind): readonly string[] => FAULT_DEFINITIONS[kind].explorePoints ?? []
 
-const isLive = ({ metadata, status }: Pod): boolean =>
-  metadata.deletionTimestamp === undefined && status?.phase !== 'Succeeded' && status?.phase !== 'Failed'
-
 const TARGETS: Readonly<Record<TargetType, (world: World) => readonly string[]>> = {
   node: ({ machines }) => sortedKeys(machines),
   'pair of nodes': ({ machines }) =>
     sortedKeys(machines).flatMap((one, index, all) => all.slice(index + 1).map((other) => `${one} ${other}`)),
   Pod: ({ server }) =>
     (listObjects(server.store, 'pods') as readonly Pod[])
-      .filter((pod) => pod.metadata.namespace !== 'kube-system' && isLive(pod))
+      .filter((pod) => pod.metadata.namespace !== 'kube-system' && isPodActive(pod))
       .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
   controller: ({ controllers }) => [...sortedKeys(controllers), 'kube-scheduler'],
   'control plane component': ({ controlPlane }) =>

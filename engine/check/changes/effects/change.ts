@@ -3,6 +3,7 @@ import { type KubeObject, keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
+import type { TimelineEntry } from '../../../search/timeline.ts'
 import type { Millis } from '../../../std/time.ts'
 import { builtInKindOf, nameOf, namespaceOf, objectIdOf, titleOf } from '../../manifests/identity.ts'
 import { type Inventory, inventoryOf } from '../../manifests/inventory.ts'
@@ -70,11 +71,6 @@ export function changeOf(transition: Transition): Change {
   }
 }
 
-export interface TimelineEntry {
-  readonly at: Millis
-  readonly text: string
-}
-
 export function removalEntry({ delivery }: Change, manifest: Manifest, { at, isRecreated }: Removal): TimelineEntry {
   return { at, text: `${delivery.tool} deletes ${titleOf(manifest)}${isRecreated ? ' and creates it again' : ''}` }
 }
@@ -86,9 +82,9 @@ export function writeEntry({ before, delivered }: Change, manifest: Manifest, te
   return { at: entry?.at ?? before.world.now, text }
 }
 
-/** The moments in order of time, and then the outcome, when the cluster is steady again. */
-export function timeline(change: Change, moments: readonly TimelineEntry[], outcome: string): readonly string[] {
+/** The entries in order of time, and then the outcome, when the cluster is steady again. */
+export function timeline(change: Change, entries: readonly TimelineEntry[], outcome: string): readonly string[] {
   const { before, delivery, duration = 0 } = change
-  const end = { at: Math.max(before.world.now + duration, ...moments.map(({ at }) => at)), text: outcome }
-  return timelineOf({ startedAt: before.world.now }, `${delivery.action} starts`, [...moments, end])
+  const end = { at: Math.max(before.world.now + duration, ...entries.map(({ at }) => at)), text: outcome }
+  return timelineOf({ startedAt: before.world.now }, `${delivery.action} starts`, [...entries, end])
 }

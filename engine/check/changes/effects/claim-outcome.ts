@@ -3,9 +3,10 @@ import { keyFor } from '../../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../api/types.generated.ts'
 import { storeOf } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
+import type { TimelineEntry } from '../../../search/timeline.ts'
 import { joinNames, quote } from '../../lints/wording.ts'
 import type { Entry, Inventory, Workload } from '../../manifests/inventory.ts'
-import { type Change, removalEntry, type TimelineEntry } from './change.ts'
+import { type Change, removalEntry } from './change.ts'
 import { statefulSpecOf, templateNamesOf } from './mounts.ts'
 
 export type ClaimSpec = NonNullable<PersistentVolumeClaim['spec']>
@@ -57,8 +58,8 @@ function reclaimPolicy(change: Change, claim: Pick<Entry, 'namespace' | 'name'>,
 
 export const KEPT: ClaimOutcome = { isLost: false, text: 'The old data stays in the cluster, unused' }
 
-/** The fate of a claim that is deleted at `deletion`. */
-export function deletedFate(
+/** What happens to a claim that is deleted at `deletion`. */
+export function outcomeOfDeletion(
   change: Change,
   claim: Pick<Entry, 'namespace' | 'name'>,
   spec: ClaimSpec | undefined,
@@ -79,15 +80,15 @@ function namespaceDeletion(change: Change, namespace: string): TimelineEntry | u
   return removal && removalEntry(change, declared.manifest, removal)
 }
 
-/** The fate of a claim that is an object of its own. */
+/** What happens to a claim that is an object of its own. */
 export function outcomeOfClaim(change: Change, namespace: string, name: string): ClaimOutcome {
   const claim = change.old.find<PersistentVolumeClaim>('PersistentVolumeClaim', namespace, name)
   const removal = claim && change.removalOf(claim.manifest)
   const deletion = removal ? removalEntry(change, claim.manifest, removal) : namespaceDeletion(change, namespace)
-  return deletion ? deletedFate(change, { namespace, name }, claim?.object.spec, deletion) : KEPT
+  return deletion ? outcomeOfDeletion(change, { namespace, name }, claim?.object.spec, deletion) : KEPT
 }
 
-/** The fate of the claims that a StatefulSet has made from a template. */
+/** What happens to the claims that a StatefulSet has made from a template. */
 export function outcomeOfTemplate(change: Change, workload: Workload, template: string): ClaimOutcome {
   const { manifest, namespace, name } = workload
   const removal = change.removalOf(manifest)
@@ -97,5 +98,5 @@ export function outcomeOfTemplate(change: Change, workload: Workload, template: 
     ? { ...owned, text: `${owned.text}; its claims follow, because whenDeleted is Delete` }
     : namespaceDeletion(change, namespace)
   const first = { namespace, name: `${template}-${name}-0` }
-  return deletion ? deletedFate(change, first, templateSpecOf(workload, template), deletion) : KEPT
+  return deletion ? outcomeOfDeletion(change, first, templateSpecOf(workload, template), deletion) : KEPT
 }

@@ -8,8 +8,8 @@ import { type Change, removalEntry, timeline, writeEntry } from './change.ts'
 import {
   boundVolumeName,
   claimsText,
-  deletedFate,
   outcomeOfClaim,
+  outcomeOfDeletion,
   outcomeOfTemplate,
   templateSpecOf,
 } from './claim-outcome.ts'
@@ -85,8 +85,8 @@ function statefulSetFindings(change: Change, workload: Workload, isReported: IsR
   )
   if (!removal || templates.length === 0) return []
   const claims = templates.flatMap((template) => claimsFromTemplate(workload, template))
-  const fates = templates.map((template) => outcomeOfTemplate(change, workload, template))
-  const claimOutcome = fates.find(({ isLost }) => isLost) ?? fates[0]!
+  const outcomes = templates.map((template) => outcomeOfTemplate(change, workload, template))
+  const claimOutcome = outcomes.find(({ isLost }) => isLost) ?? outcomes[0]!
   const users = [...change.next.workloads, ...change.others.workloads]
   const isStillUsed = users.some((one) => claims.some((claim) => mountsClaim(one, namespace, claim)))
   if (isStillUsed && !claimOutcome.deletion) return []
@@ -129,7 +129,7 @@ function scaleDownFindings(change: Change, from: Workload): readonly Finding[] {
     to.manifest,
     `${titleOf(to.manifest)} goes from ${from.replicas} to ${to.replicas} replicas`,
   )
-  const claimOutcome = deletedFate(
+  const claimOutcome = outcomeOfDeletion(
     change,
     { namespace: to.namespace, name: claims[0]! },
     templateSpecOf(from, templates[0]!),
