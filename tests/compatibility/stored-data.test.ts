@@ -49,6 +49,12 @@ test.each(['3-three-nodes', '3-control-plane', '4-control-plane'])(
   },
 )
 
+test('a world of format 5, saved during a rollout and an installation, goes on as it did in its own release', () => {
+  const { advance, run } = clusterFrom(loadWorld(gunzipSync(fixture('world-5-busy.json.gz')).toString()) as World)
+  advance(minutes(3))
+  for (const [line, output] of entriesOf('world-5-busy-output.json')) expect(run(line).out, line).toBe(output)
+})
+
 test.each(entriesOf('share-links-1.json'))('a %s link of version 1 replays', async (_preset, link) => {
   const shared = readShared((await sessionInUrl(String(link)))!) as Shared
   const { world } = openShared(shared, presetWorld(shared.preset, shared.seed)!, isValidFact) as History
