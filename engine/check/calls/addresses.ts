@@ -1,19 +1,26 @@
-/** Recognises the addresses that a program connects to: URLs, DSNs, lists of `host:port`, and pairs such as DB_HOST and DB_PORT. */
+/**
+ * Recognises network addresses in a container's configuration, so that `kubefold check` can test whether they are
+ * reachable. It handles URLs, DSNs, lists of `host:port`, and pairs such as DB_HOST and DB_PORT. A field is one key
+ * with its value.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import type { Field } from './fields.ts'
 
 export interface Address {
   readonly host: string
   readonly port?: number | undefined
-  /** Undefined unless a scheme tells. */
+  /** The protocol is known only if the address has a URL scheme. */
   readonly protocol?: 'TCP' | 'UDP' | undefined
-  /** The scheme whose default the port is. */
+  /** The URL scheme that supplied the port, if the address has no explicit port. */
   readonly defaultOf?: string | undefined
-  /** It only has the form of an address: neither a scheme nor its key says that it is one. */
+  /** The value looks like an address, but neither a scheme nor its key confirms that it is one. */
   readonly isGuess?: boolean
 }
 
-/** With their default ports. In other schemes, such as s3, the authority is not a host. */
+/**
+ * The URL schemes that name a host, with their default ports. In other schemes, such as s3, the authority is not a
+ * host.
+ */
 const SCHEMES: ReadonlyMap<string, number | undefined> = new Map([
   ...Object.entries({ http: 80, ws: 80, https: 443, wss: 443, ftp: 21, ssh: 22, sftp: 22, ldap: 389, ldaps: 636 }),
   ...Object.entries({ postgres: 5432, postgresql: 5432, mysql: 3306, mysql2: 3306, mariadb: 3306, mongodb: 27017 }),
@@ -35,6 +42,7 @@ const HOST_KEY = /(?:host|[_.-]host_?name|server|addr|address|endpoint|broker|se
 const LABEL = '[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?'
 const HOST_AND_PORT = new RegExp(`^((?=[a-z])${LABEL}(?:\\.${LABEL}){0,8}\\.?)(?::(\\d{1,5}|\\$\\w*))?$`)
 
+/** Whether the host is an in-cluster DNS name with `.svc` or `.cluster.local`. */
 export const isQualified = (host: string): boolean => /\.(?:svc(?:\.|$)|cluster\.local\.?$)/.test(host)
 
 /** The port is 0 if it is a variable. */
@@ -90,7 +98,9 @@ function addressesOf({ key, value, isAssigned }: Field): readonly Address[] {
   })
 }
 
-/** Under these keys, a single word is more often the program's own name or a product, unless the key says what is called. */
+/**
+ * Under these keys, a single word is usually the program's own name or a product, unless the key also matches `CALLEE`.
+ */
 const AMBIGUOUS_KEY = /(?:server|seed|host_?name)s?$/i
 const CALLEE = /db|database|sql|postgres|pg|redis|valkey|cache|mongo|cassandra|kafka|mq|elastic|smtp|mail|ldap/i
 
@@ -102,19 +112,20 @@ const normalised = (key: string): string => key.toLowerCase().replace(/[_.-]/g, 
 /** In a file, the same key occurs in many sections. */
 const MAX_LINES_APART = 3
 
-export interface Found<Source extends Field> extends Address {
+export interface FoundAddress<Source extends Field> extends Address {
   readonly field: Source
   /** The field that has the port, if that is another one. */
   readonly portField?: Source
 }
 
-/** The fields are those of one file, one command line or one environment. */
-export function addressesIn<Source extends Field>(fields: readonly Source[]): readonly Found<Source>[] {
+/** Returns the addresses among the fields of one file, one command line or one environment. */
+export function addressesIn<Source extends Field>(fields: readonly Source[]): readonly FoundAddress<Source>[] {
   const byKey = groupBy(fields, ({ key }) => normalised(key))
   const sibling = ({ line }: Field, ...keys: readonly string[]): Source | undefined =>
     keys
       .flatMap((key) => byKey.get(key) ?? [])
       .filter((one) => Math.abs(one.line - line) <= MAX_LINES_APART)
+      // The nearest field wins. The offset of 0.1 breaks a tie in favour of the following line.
       .sort((one, other) => Math.abs(one.line - line - 0.1) - Math.abs(other.line - line - 0.1))[0]
   return fields.flatMap((field) => {
     const addresses = isNotTarget(field.key) ? [] : addressesOf(field)
@@ -131,9 +142,9 @@ export function addressesIn<Source extends Field>(fields: readonly Source[]): re
     // A list of single words without a port is more often one of names to match than one of servers.
     if (!portField && /^[a-z0-9-]+(?:,[a-z0-9-]+)+$/.test(field.value)) return []
     const called = addresses.filter((address) => portField || !isOnlyName(address, field))
-    return called.map((address): Found<Source> => {
-      const isOpen = address.port === undefined || (address.defaultOf !== undefined && stem !== '')
-      if (!isOpen || !portField) return { ...address, port: address.port || undefined, field }
+    return called.map((address): FoundAddress<Source> => {
+      const lacksExplicitPort = address.port === undefined || (address.defaultOf !== undefined && stem !== '')
+      if (!lacksExplicitPort || !portField) return { ...address, port: address.port || undefined, field }
       const port = /^\d{1,5},?$/.test(portField.value) ? Number.parseInt(portField.value, 10) : undefined
       return { ...address, port: port || undefined, defaultOf: undefined, field, portField }
     })

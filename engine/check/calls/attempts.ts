@@ -1,4 +1,8 @@
-/** The calls of an application's workloads, each with its outcome. Lints, the graph and the plan of a change all start here. */
+/**
+ * Pairs each call of a workload with its predicted outcome, for the lints, the dependency graph and the change plan of
+ * `kubefold check`. A call is a connection that a workload is expected to open, because its configuration names the
+ * address.
+ */
 import type { Service } from '../../api/types.generated.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import { type Call, callsOf } from './calls.ts'
@@ -18,10 +22,10 @@ export const serviceOf = ({ outcome }: Attempt): Entry<Service> | undefined =>
   outcome.type === 'unknown' ? outcome.alias : outcome.service
 
 /**
- * Workloads that share a ConfigMap get all of its addresses, and each uses only some. So a blocked address counts only if none of them
- * reaches it.
+ * Whether another workload that loads the same ConfigMap can reach this address. Such workloads get all of its
+ * addresses, but each uses only some, so a blocked address is reported only if none of them reaches it.
  */
-export function isForAnother({ call }: Attempt, attempts: readonly Attempt[]): boolean {
+export function isUsedByOtherWorkload({ call }: Attempt, attempts: readonly Attempt[]): boolean {
   const { setting, host, port } = call
   const isSame = (other: Call): boolean =>
     other.setting.manifest === setting.manifest && other.host === host && other.port === port

@@ -1,17 +1,24 @@
-/** Finds the NetworkPolicy that keeps a running container from the address that its command waits for. */
+/**
+ * Helps `kubefold check` explain a container that never becomes ready, by finding the NetworkPolicy that blocks an
+ * address in its command. A call is a connection that a workload is expected to open, because its configuration names
+ * the address.
+ */
 import type { PlacedContainer, Workload } from '../manifests/inventory.ts'
 import { type Call, callsOfContainer } from './calls.ts'
 import { blockedLookup, type CallProblem, describeFailure } from './describe.ts'
 import type { Inventories } from './inventories.ts'
 import { dnsDenialOf, outcomeOf } from './outcome.ts'
 
-/** Containers often share their variables, so one counts only if the command uses it. */
+/** Whether the command uses the address. Containers often share variables that they do not all use. */
 function isInCommand({ setting }: Call, { container: { command = [], args = [] } }: PlacedContainer): boolean {
   const words: readonly string[] = [...command, ...args].join(' ').match(/\w+/g) ?? []
   return ['command', 'args'].includes(String(setting.path.at(-2))) || words.includes(setting.key)
 }
 
-/** @param possible Also what may share the cluster. Its policies excuse a failure, and prove none. */
+/**
+ * `certain` indexes the manifests that are known to be in the cluster, and `possible` adds those that may be. A call is
+ * reported only if it is blocked in both cases.
+ */
 export function blockedCallOf(
   workload: Workload,
   placed: PlacedContainer,

@@ -1,4 +1,8 @@
-/** Infers the connections that a workload opens from the addresses in its configuration. */
+/**
+ * Infers the calls of a workload for the connectivity checks of `kubefold check`. A call is a connection that a
+ * workload is expected to open, because its configuration names the address. A setting is one environment variable,
+ * argument or mounted configuration file.
+ */
 import { containersOf, type PlacedContainer, type Workload } from '../manifests/inventory.ts'
 import { type Address, addressesIn, isNotTarget, isQualified } from './addresses.ts'
 import { type Field, fieldsIn } from './fields.ts'
@@ -46,7 +50,7 @@ const isTarget = ({ key }: Setting): boolean => !isNotTarget(key) && !/^HOST(?:N
 
 function containerCalls(from: Workload, { variables, commandLine, files }: Settings): readonly Call[] {
   const defined = files.flatMap(({ text }) => definedNames(text))
-  // A file holds defaults and examples too.
+  // A file also holds defaults and examples, so an unqualified host in it is only a guess.
   const inFiles = files
     .flatMap((file) => callsIn(from, [file]))
     .filter(({ host, port, defaultOf }) => !defined.includes(host) || (port !== undefined && !defaultOf))

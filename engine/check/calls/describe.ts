@@ -1,4 +1,8 @@
-/** Says why a call fails and how to fix it. A host or a port that comes from a Secret is never shown. */
+/**
+ * Writes the message and the fix that `kubefold check` prints for a call that fails. A call is a connection that a
+ * workload is expected to open, because its configuration names the address. A host or a port that comes from a Secret
+ * is never shown.
+ */
 import type { Service } from '../../api/types.generated.ts'
 import { joinNames, unique } from '../lints/wording.ts'
 import type { Place } from '../manifests/finding.ts'
@@ -94,13 +98,15 @@ function unknownPod(call: Call, service: Entry<Service>, hostname: string, inven
   return problemAt(call, cause, fix)
 }
 
-const denier = ({ policies }: Denial): string =>
+const policiesAllowText = ({ policies }: Denial): string =>
   `${joinNames(unique(policies.map(policyTitle)))} ${policies.length > 1 ? 'allow' : 'allows'}`
 
 function blocked(call: Call, outcome: Blocked): CallProblem {
   const { backend, ports, denials } = outcome
   const causes = denials.map((one) =>
-    one.type === 'Egress' ? `${denier(one)} no egress to it` : `${denier(one)} no ingress from this workload`,
+    one.type === 'Egress'
+      ? `${policiesAllowText(one)} no egress to it`
+      : `${policiesAllowText(one)} no ingress from this workload`,
   )
   const target = `${titleOf(backend.manifest)} on ${joinNames(ports.map(({ port, protocol }) => `${port}/${protocol}`))}`
   const details = [`The connection goes to ${target}. Policies see the port of the Pod, not that of the Service.`]
@@ -108,7 +114,7 @@ function blocked(call: Call, outcome: Blocked): CallProblem {
 }
 
 export const blockedLookup = (call: Call, denial: Denial): CallProblem =>
-  problemAt(call, `but ${denier(denial)} no egress to DNS (port 53)`, dnsFix(call.from, denial))
+  problemAt(call, `but ${policiesAllowText(denial)} no egress to DNS (port 53)`, dnsFix(call.from, denial))
 
 export function describeFailure(call: Call, failure: Failure, inventories: Inventories): CallProblem {
   switch (failure.type) {

@@ -1,4 +1,7 @@
-/** Whether a NetworkPolicy allows DNS lookups, without depending on how a particular cluster runs its DNS. */
+/**
+ * Tells `kubefold check` whether a NetworkPolicy allows DNS lookups, without depending on how a particular cluster runs
+ * its DNS.
+ */
 import { matchesSelector } from '../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../api/types.generated.ts'
 

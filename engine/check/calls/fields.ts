@@ -1,4 +1,7 @@
-/** Splits a value, a script or a configuration file into keys and values, without knowing its format. */
+/**
+ * Splits a value, a script or a configuration file into keys and values, without knowing its format. `kubefold check`
+ * then looks for network addresses among these pairs, which are called fields.
+ */
 
 export interface Field {
   /** The variable, flag or key that the value follows. */

@@ -1,4 +1,7 @@
-/** The objects among which a call is tried: those of the application, and those that share its cluster. */
+/**
+ * Looks up objects for the connectivity checks of `kubefold check`. An inventory is an index of a set of manifests. The
+ * lookups span several inventories: that of the application, and those of the applications that share its cluster.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { LabelSelector } from '../../api/selector.ts'
 import type { Entry, Inventory, Workload } from '../manifests/inventory.ts'
@@ -15,7 +18,7 @@ export function findIn<T = KubeObject>(
   return inventories.map(({ find }) => find<T>(kind, namespace, name)).find(Boolean)
 }
 
-/** The inventory of an environment includes the application's own objects. */
+/** Removes repeated entries, because the inventory of an environment includes the application's own objects. */
 const distinct = <T extends Pick<Entry, 'manifest'>>(entries: readonly T[]): readonly T[] => [
   ...new Map(entries.map((entry) => [entry.manifest, entry])).values(),
 ]

@@ -1,4 +1,8 @@
-/** Tries a call: resolves its host, finds the port of the Service, and asks the NetworkPolicies. */
+/**
+ * Predicts for `kubefold check` whether a call succeeds: resolves its host, finds the port of the Service, and
+ * evaluates the NetworkPolicies. A call is a connection that a workload is expected to open, because its configuration
+ * names the address. An inventory is an index of a set of manifests.
+ */
 import type { Service, ServicePort } from '../../api/types.generated.ts'
 import { kindOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
@@ -50,7 +54,10 @@ function portProblem(
   return isTranslated ? { type: 'untranslated-port', service, targetPort: target.port } : undefined
 }
 
-/** A workload's own Service in its configuration is mostly the address that it announces. The names of its Pods are its peers. */
+/**
+ * Whether the caller really connects to this backend. A workload that names its own Service is usually advertising that
+ * address, unless the name resolves directly to its peer Pods.
+ */
 const isCallee = ({ from }: Call, { isDirect }: Resolved, backend: Workload): boolean =>
   backend.manifest === from.manifest ? isDirect && from.maxReplicas > 1 : !/Job$/.test(kindOf(backend.manifest))
 
@@ -91,7 +98,7 @@ export function outcomeOf(call: Call, inventories: Inventories): Outcome {
   )
 }
 
-/** The policies that keep a workload from asking the cluster DNS. */
+/** Returns the NetworkPolicies that block the workload's DNS lookups, if any. */
 export function dnsDenialOf(workload: Workload, inventories: Inventories): Denial | undefined {
   const policies = isolatingPolicies(workload, 'Egress', inventories)
   if (policies.length === 0 || policies.some(allowsDns) || workload.spec.dnsPolicy === 'None') return undefined

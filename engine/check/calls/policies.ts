@@ -1,4 +1,7 @@
-/** Finds the NetworkPolicies that drop a connection between two workloads. The policy engine of the nodes decides. */
+/**
+ * Finds the NetworkPolicies that drop a connection between two workloads, for `kubefold check`. It uses the same policy
+ * evaluation as the simulated nodes. An inventory is an index of a set of manifests.
+ */
 import type { LabelSelector } from '../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPeer, Pod, PolicyType } from '../../api/types.generated.ts'
 import { allowingRuleIndex, type PodWithPolicies, selectsPod } from '../../node/network/network-policy.ts'
@@ -93,7 +96,10 @@ function withLenientPeers(policy: NetworkPolicy, knowsNamespace: boolean): Netwo
   return { ...policy, spec: { ...policy.spec, ingress, egress } }
 }
 
-/** What a node's address matches depends on the network plugin, so a connection with an end in its network is never denied. */
+/**
+ * Returns the egress and ingress denials of a connection. A connection with a hostNetwork Pod at either end is never
+ * denied, because the result depends on the network plugin.
+ */
 export function denialsOf(
   from: Workload,
   to: Workload,

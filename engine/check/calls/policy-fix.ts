@@ -1,4 +1,7 @@
-/** Writes the NetworkPolicy rule that allows a connection, as one line of YAML. */
+/**
+ * Writes the fix that `kubefold check` suggests for a blocked connection: a NetworkPolicy rule that allows it, as one
+ * line of YAML. A denial lists the policies that isolate one end of the connection.
+ */
 import type { Labels } from '../../api/selector.ts'
 import type { NetworkPolicy } from '../../api/types.generated.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
@@ -15,7 +18,7 @@ function flowYaml(value: JsonValue): string {
     .join(', ')}}`
 }
 
-/** A workload's own selector has the labels that last from one version to the next. */
+/** Prefers the workload's own selector to its Pod labels, because the selector stays the same between versions. */
 function selectorOf({ object, labels }: Workload): JsonObject {
   const selector = jsonAtPath(object, 'spec', 'selector', 'matchLabels')
   return { matchLabels: isMap(selector) ? (selector as Labels) : labels }

@@ -1,6 +1,7 @@
 /**
- * Resolves a host name for the Pods of a workload. The kubelet's resolv.conf and the stub resolver choose the names to try, and the
- * manifests stand for the records of the cluster DNS.
+ * Predicts for `kubefold check` how a host name resolves in the Pods of a workload. The kubelet's resolv.conf gives the
+ * names to try, and the Services in the manifests stand for the records of the cluster DNS. An inventory is an index of
+ * a set of manifests.
  */
 import type { Pod, Service, StatefulSet } from '../../api/types.generated.ts'
 import { candidates, parseResolvConf } from '../../images/dns/resolver.ts'

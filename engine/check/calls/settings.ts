@@ -1,4 +1,7 @@
-/** The texts that configure a container: its variables, its command line and the ConfigMaps that it mounts. */
+/**
+ * Collects the settings of a container, in which `kubefold check` looks for network addresses. A setting is one
+ * environment variable, one command-line argument or one file of a mounted ConfigMap.
+ */
 import type { ConfigMap, Container, EnvVar, KeyToPath, Secret } from '../../api/types.generated.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import { memoize } from '../../std/cache.ts'
@@ -9,7 +12,7 @@ import type { Manifest } from '../manifests/manifest.ts'
 import { findIn, type Inventories } from './inventories.ts'
 
 export interface Setting {
-  /** `variable DB_URL of container "web"` */
+  /** Names the setting in a message, as in `variable DB_URL of container "web"`. */
   readonly subject: string
   /** The name of the variable or of the flag. */
   readonly key: string
@@ -45,7 +48,8 @@ type Variables = ReadonlyMap<string, Value>
 /** How much references may add to one text. They can double it with every variable. */
 const MAX_EXPANSION = 4000
 
-function written(text: string, variables: Variables, manifest: Manifest, path: FieldPath): Value {
+/** Expands the `$(VAR)` references in a text, as the kubelet does. */
+function expandReferences(text: string, variables: Variables, manifest: Manifest, path: FieldPath): Value {
   const expanded = (form: 'text' | 'publicText'): string => {
     let room = MAX_EXPANSION
     return text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name: string | undefined) => {
@@ -77,7 +81,7 @@ function variablesOf(
     const unknown = valueFrom?.fieldRef?.fieldPath === 'metadata.namespace' ? namespace : '$(unknown)'
     const text = valueFrom ? unknown : (variable.value ?? '')
     const value = referencedValue(variable, lookUp)
-    variables.set(name, value ?? written(text, variables, manifest, [...path, 'env', index, 'value']))
+    variables.set(name, value ?? expandReferences(text, variables, manifest, [...path, 'env', index, 'value']))
   }
   return variables
 }
@@ -88,7 +92,9 @@ function argumentsOf(
   variables: Variables,
 ): readonly Setting[] {
   const words = (['command', 'args'] as const).flatMap((list) =>
-    (container[list] ?? []).map((text, index) => written(text ?? '', variables, manifest, [...path, list, index])),
+    (container[list] ?? []).map((text, index) =>
+      expandReferences(text ?? '', variables, manifest, [...path, list, index]),
+    ),
   )
   return words.map((value, index) => {
     const flag = /^(--?[\w.-]+)=/.exec(value.publicText) ?? /^(--?[\w.-]{2,})$/.exec(words[index - 1]?.publicText ?? '')

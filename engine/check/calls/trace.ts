@@ -1,4 +1,7 @@
-/** Sends a call from running Pods through the simulated CoreDNS, kube-proxy and NetworkPolicies. */
+/**
+ * Lets `kubefold check` confirm that an address is reachable, by connecting to it from a running Pod of the simulated
+ * cluster (`world`), through its CoreDNS, kube-proxy and NetworkPolicies.
+ */
 import { keyOf } from '../../api/object.ts'
 import type { NetworkPolicy, Pod } from '../../api/types.generated.ts'
 import { policySelectedIps } from '../../cluster/network-policies.ts'

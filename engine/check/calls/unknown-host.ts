@@ -1,4 +1,8 @@
-/** Works out which Service a host name that does not resolve was meant to be, if it was meant to be one at all. */
+/**
+ * Suggests which Service was meant when `kubefold check` finds a host name that does not resolve. A call is a
+ * connection that a workload is expected to open, because its configuration names the address. An inventory is an index
+ * of a set of manifests.
+ */
 import type { Service } from '../../api/types.generated.ts'
 import { own } from '../../std/own.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
@@ -53,7 +57,7 @@ export function serviceNameOf(host: string, from: Workload, inventories: Invento
 export interface HostDiagnosis {
   /** A sentence that names what was probably meant. */
   readonly fix: string | undefined
-  /** It is a mistake even if an operator may create more Services. */
+  /** The host is a mistake even if an operator may create more Services at run time. */
   readonly isStrong: boolean
 }
 
@@ -70,7 +74,7 @@ export interface HostLookup {
 export const hostFor = ({ name, namespace, hostname }: ServiceName, from: Workload): string =>
   [hostname, name, namespace !== from.namespace && namespace].filter(Boolean).join('.')
 
-function meant(
+function didYouMean(
   { call, requested }: HostLookup,
   service: ServiceName | undefined,
   isStrong: boolean,
@@ -90,7 +94,7 @@ function statefulPod(lookup: HostLookup): HostDiagnosis | undefined {
   const set = selectedIn(inventories, namespace, {}).find((one) => ordinalIn(one, hostname) !== undefined)
   const name = set && statefulSpecOf(set).serviceName
   if (!name) return undefined
-  if (findIn(inventories, 'Service', namespace, name)) return meant(lookup, { name, namespace, hostname }, true)
+  if (findIn(inventories, 'Service', namespace, name)) return didYouMean(lookup, { name, namespace, hostname }, true)
   return {
     fix: `Add the headless Service "${name}", which StatefulSet "${set.name}" names in spec.serviceName.`,
     isStrong: true,
@@ -104,7 +108,7 @@ function inOtherNamespace(lookup: HostLookup, services: readonly Entry<Service>[
     !hasRealNamespaces &&
     !hasNamespace(inventories, requested.namespace) &&
     !isMisspelling(namespace, requested.namespace)
-  return meant(
+  return didYouMean(
     lookup,
     services.find((one) => one.name === requested.name && !mayBeInstalledThere(one)),
     true,
@@ -119,7 +123,7 @@ function namedAfterWorkload(lookup: HostLookup, services: readonly Entry<Service
     backendsOf(one, inventories).some(({ manifest }) => manifest === workload.manifest),
   )
   const fix = `Add a Service "${requested.name}" that selects the Pods of ${workload.object.kind} "${workload.name}".`
-  return meant(lookup, selecting, true) ?? { fix, isStrong: false }
+  return didYouMean(lookup, selecting, true) ?? { fix, isStrong: false }
 }
 
 const ROLE = /-(?:service|svc|server|master|primary|headless|hl)$/
@@ -127,7 +131,10 @@ const ROLE = /-(?:service|svc|server|master|primary|headless|hl)$/
 /** Ports that say nothing about what a Service is. */
 const COMMON_PORTS = [80, 443]
 
-/** Another name for the same thing: with or without the name of a release, or any name if the port tells. */
+/**
+ * Finds a Service that is probably the same one under another name: it differs by a release prefix, or it is the only
+ * unused Service with the port.
+ */
 function renamed(lookup: HostLookup, services: readonly Entry<Service>[]): HostDiagnosis | undefined {
   const { call, requested, inventories, isUsed } = lookup
   const hasPort = ({ object }: Entry<Service>): boolean =>
@@ -145,8 +152,12 @@ function renamed(lookup: HostLookup, services: readonly Entry<Service>[]): HostD
       .replace(ROLE, '')
       .split('-')
       .some((word) => stem.split('-').includes(word))
-  const isTelling = !call.isGuess && unused.length === 1 && !COMMON_PORTS.includes(call.port!)
-  return meant(lookup, others.find(hasPrefix) ?? unused.find(sharesWord) ?? (isTelling ? unused[0] : undefined), false)
+  const isIdentifiedByPort = !call.isGuess && unused.length === 1 && !COMMON_PORTS.includes(call.port!)
+  return didYouMean(
+    lookup,
+    others.find(hasPrefix) ?? unused.find(sharesWord) ?? (isIdentifiedByPort ? unused[0] : undefined),
+    false,
+  )
 }
 
 /** A name that starts with that of the Helm release belongs to the release. */
@@ -157,14 +168,16 @@ function ofSameRelease({ call: { from, isGuess }, requested }: HostLookup): Host
   return isOwn ? { fix: undefined, isStrong: false } : undefined
 }
 
-/** Undefined if nothing in the manifests suggests that they are meant to provide the host. */
+/**
+ * Returns the likeliest explanation, or undefined if nothing suggests that the manifests are meant to provide the host.
+ */
 export function diagnoseHost(lookup: HostLookup): HostDiagnosis | undefined {
   const { requested, inventories } = lookup
   const services = allIn<Service>(inventories, 'Service')
   const near = services.filter(({ namespace }) => namespace === requested.namespace)
   return (
     statefulPod(lookup) ??
-    meant(
+    didYouMean(
       lookup,
       near.find(({ name }) => name === requested.name) ?? near.find(({ name }) => isMisspelling(name, requested.name)),
       true,

@@ -2,7 +2,7 @@
 import type { NetworkPolicy, Pod } from '../../api/types.generated.ts'
 import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
-import { type Attempt, attemptsOf, isForAnother, serviceOf } from '../calls/attempts.ts'
+import { type Attempt, attemptsOf, isUsedByOtherWorkload, serviceOf } from '../calls/attempts.ts'
 import { blockedLookup, describeFailure, unknownHost } from '../calls/describe.ts'
 import { findIn } from '../calls/inventories.ts'
 import { dnsDenialOf, outcomeOf } from '../calls/outcome.ts'
@@ -121,7 +121,9 @@ function blockedConnections(pod: Pod, context: Context): Result {
     if (outcome.type !== 'blocked' || !outcome.denials.every(({ policies }) => knowsPolicies(lintInput, policies)))
       return []
     const isExcused =
-      outcomeOf(call, possible).type !== 'blocked' || isForAnother(attempt, all) || succeedsAnyway(context, attempt)
+      outcomeOf(call, possible).type !== 'blocked' ||
+      isUsedByOtherWorkload(attempt, all) ||
+      succeedsAnyway(context, attempt)
     return isExcused ? [] : [describeFailure(call, outcome, certain)]
   })
   return [...blocked, ...blockedLookups(lintInput, attempts)]

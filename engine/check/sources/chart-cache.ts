@@ -20,7 +20,7 @@ export interface ParsedChart {
   readonly texts: Readonly<Record<string, string>>
   readonly chart: Chart
   /** The missing dependencies. Each key is the file list of the empty chart that replaces the dependency. */
-  readonly absent: ReadonlyMap<Chart['raw'], Absent>
+  readonly unfetched: ReadonlyMap<Chart['raw'], Absent>
 }
 
 export interface ReadChart {
@@ -44,17 +44,17 @@ function withPlaceholders(chart: Chart, absent: Map<Chart['raw'], Absent>): Char
   const dependencies = chart.metadata.dependencies?.map((one) =>
     missing.includes(one) ? { ...one, version: '*' } : one,
   )
-  const parts = [...chart.parts.map((part) => withPlaceholders(part, absent)), ...empty]
-  return { ...chart, metadata: { ...chart.metadata, ...(dependencies && { dependencies }) }, parts }
+  const subcharts = [...chart.subcharts.map((part) => withPlaceholders(part, absent)), ...empty]
+  return { ...chart, metadata: { ...chart.metadata, ...(dependencies && { dependencies }) }, subcharts }
 }
 
 const textsOf = (files: ChartFiles): ParsedChart['texts'] =>
   Object.fromEntries([...files].map(([name, { text }]) => [name, text]))
 
 function parse(files: ChartFiles, twin: ReadChart | undefined): ParsedChart {
-  const [texts, absent] = [textsOf(files), new Map<Chart['raw'], Absent>()]
+  const [texts, unfetched] = [textsOf(files), new Map<Chart['raw'], Absent>()]
   if (twin && equalJson(texts, textsOf(twin.files))) return twin.parsed()
-  return { texts, chart: withPlaceholders(chartOf(texts), absent), absent }
+  return { texts, chart: withPlaceholders(chartOf(texts), unfetched), unfetched }
 }
 
 interface Entry extends ReadChart {

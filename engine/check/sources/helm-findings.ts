@@ -23,7 +23,7 @@ export interface Source {
   /** The path of Chart.yaml, or of the chart's archive. */
   readonly head: string
   /** The values of the release, then those of the chart's own values.yaml if that can be edited. */
-  readonly given: () => readonly GivenValue[]
+  readonly locatedValues: () => readonly GivenValue[]
   /** The line of the Flux or Argo CD object that names the chart. */
   readonly place?: Place | undefined
   /** The version of the cluster, if it is known. */
@@ -70,7 +70,7 @@ export function fileAt({ files }: Source, chart: Chart | undefined, reported: st
   const [names, inner] = [subchartsIn(reported), REPORTED.exec(reported)?.[2] ?? '']
   const owner = names.reduce((above, name) => {
     const real = above?.metadata.dependencies?.find(({ alias }) => alias === name)?.name ?? name
-    return above?.parts.find(({ metadata }) => metadata.name === real)
+    return above?.subcharts.find(({ metadata }) => metadata.name === real)
   }, chart)
   const isOwners = (path: string, { text }: ChartFile): boolean =>
     path.endsWith(`/${inner}`) &&
@@ -86,8 +86,8 @@ export function placeOfArchived({ files, head }: Source, reported: string): Plac
   return placeOfTexts(head, text, ['dependencies:', name])
 }
 
-function keysOfSubchart({ parts, metadata }: Chart, name: string): readonly string[] | undefined {
-  for (const part of parts) {
+function keysOfSubchart({ subcharts, metadata }: Chart, name: string): readonly string[] | undefined {
+  for (const part of subcharts) {
     const aliases = (metadata.dependencies ?? []).filter((one) => one.name === part.metadata.name)
     const keys = [...aliases.flatMap(({ alias }) => alias ?? []), part.metadata.name]
     const inner = keys.includes(name) ? [] : keysOfSubchart(part, name)
@@ -97,13 +97,13 @@ function keysOfSubchart({ parts, metadata }: Chart, name: string): readonly stri
 }
 
 /** The most specific value that the first chart's schema errors name. */
-function placeOfViolation({ given }: Source, chart: Chart, fault: string): Place | undefined {
+function placeOfViolation({ locatedValues }: Source, chart: Chart, fault: string): Place | undefined {
   const [, name = '', errors = ''] = /\n(.*):\n((?: *- at .*\n?)*)/.exec(fault) ?? []
   const prefix = name === chart.metadata.name ? [] : (keysOfSubchart(chart, name) ?? [])
   const paths = [...errors.matchAll(/- at '(.*?)': (?:additional properties '(.*?)')?/g)].map(
     ([, pointer, unknown]) => [...prefix, ...pointer!.split('/').slice(1), ...(unknown === undefined ? [] : [unknown])],
   )
-  return placeOfNearest(given(), paths.toSorted((a, b) => b.length - a.length)[0] ?? [])
+  return placeOfNearest(locatedValues(), paths.toSorted((a, b) => b.length - a.length)[0] ?? [])
 }
 
 /** The value that a failing template was looking at, or that its message names. */
@@ -118,7 +118,7 @@ function placeOfValueIn(
   const isEditable = fileAt(source, chart, reported)?.source !== undefined
   if (message === undefined && isEditable) return undefined
   // The chart's own defaults are not at fault if a template demands more.
-  const values = source.given().filter(({ layer }) => !isEditable || layer.values !== chart.values)
+  const values = source.locatedValues().filter(({ layer }) => !isEditable || layer.values !== chart.values)
   const named = valuesNamedIn(`${fault}\n${line}`).map((path) => [...subchartsIn(reported), ...path])
   const nearest = named.map((path) => placeOfNearest(values, path)).find(Boolean)
   return nearest ?? placeOfMentioned(values, message ?? '') ?? source.place

@@ -31,7 +31,7 @@ const importedPrefixes = (dependency: Dependency | undefined): readonly string[]
 
 /** The paths that templates read, and for which a missing subchart may have a default. */
 function suppliedPaths(chart: Chart, isAbsent: IsAbsent): readonly string[] {
-  const prefixes = chart.parts
+  const prefixes = chart.subcharts
     .filter(isAbsent)
     .flatMap(({ metadata: { name } }) => [
       `${name}.`,
@@ -40,7 +40,7 @@ function suppliedPaths(chart: Chart, isAbsent: IsAbsent): readonly string[] {
   const read = prefixes.length > 0 ? Object.values(chart.templates).flatMap(valuesReadBy) : []
   return [
     ...read.filter((path) => path !== '' && prefixes.some((prefix) => path.startsWith(prefix))),
-    ...chart.parts.flatMap((part) => suppliedPaths(part, isAbsent).map((path) => `${part.metadata.name}.${path}`)),
+    ...chart.subcharts.flatMap((part) => suppliedPaths(part, isAbsent).map((path) => `${part.metadata.name}.${path}`)),
   ]
 }
 
@@ -64,10 +64,10 @@ function withoutTemplate(chart: Chart, reported: string): Chart {
   const [, subchart, rest = ''] = /^[^/]+\/(?:charts\/([^/]+)\/)?(.*)$/.exec(reported) ?? []
   if (subchart === undefined) return { ...chart, templates: { ...chart.templates, [rest]: '' } }
   const name = chart.metadata.dependencies?.find(({ alias }) => alias === subchart)?.name ?? subchart
-  const parts = chart.parts.map((part) =>
+  const subcharts = chart.subcharts.map((part) =>
     part.metadata.name === name ? withoutTemplate(part, `${name}/${rest}`) : part,
   )
-  return { ...chart, parts }
+  return { ...chart, subcharts }
 }
 
 /** Whether an unknown value left a blank. One that only decides a condition or has a `default` leaves a complete object. */

@@ -56,7 +56,7 @@ function placeOfQuantity(values: readonly GivenValue[], field: RenderedField): P
 
 function placeOfField(source: Source, chart: Chart, reported: string, field: RenderedField): Place {
   const file = fileAt(source, chart, reported)
-  const values = visibleTo(source.given(), subchartsIn(reported))
+  const values = visibleTo(source.locatedValues(), subchartsIn(reported))
   const ofRelease = values.filter(({ layer }) => layer.values !== chart.values)
   const given = placeOfQuantity(ofRelease, field) ?? (field.word ? undefined : placeInGivenItem(ofRelease, field))
   if (given) return given

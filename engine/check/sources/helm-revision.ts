@@ -56,7 +56,7 @@ export interface RenderedRelease {
   /** The folder or archive of the chart. */
   readonly path: string
   /** The files and flags that `values` come from. */
-  readonly given: Release
+  readonly helmOptions: Release
   readonly chartName: string
   readonly chart: Chart
   /** The values that the user supplies. */
@@ -79,7 +79,7 @@ export const ownVersionsOf = (chart: Chart, isOwn: (chart: Chart) => boolean): r
   isOwn(chart)
     ? [
         ...[chart.metadata.version, chart.metadata.appVersion].flatMap((version) => (version ? String(version) : [])),
-        ...chart.parts.flatMap((part) => ownVersionsOf(part, isOwn)),
+        ...chart.subcharts.flatMap((part) => ownVersionsOf(part, isOwn)),
       ]
     : []
 
@@ -90,7 +90,7 @@ const raised = (version: string): string =>
 export function withNextVersion(chart: Chart, isOwn: (chart: Chart) => boolean): Chart {
   if (!isOwn(chart)) return chart
   const { version, appVersion, dependencies } = chart.metadata
-  const own = chart.parts.filter(isOwn).map(({ metadata }) => metadata.name)
+  const own = chart.subcharts.filter(isOwn).map(({ metadata }) => metadata.name)
   const metadata = {
     ...chart.metadata,
     version: raised(version),
@@ -99,5 +99,5 @@ export function withNextVersion(chart: Chart, isOwn: (chart: Chart) => boolean):
       dependencies: dependencies.map((one) => (own.includes(one.name) ? { ...one, version: '>=0.0.0-0' } : one)),
     }),
   }
-  return { ...chart, metadata, parts: chart.parts.map((part) => withNextVersion(part, isOwn)) }
+  return { ...chart, metadata, subcharts: chart.subcharts.map((part) => withNextVersion(part, isOwn)) }
 }

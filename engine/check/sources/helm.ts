@@ -23,7 +23,7 @@ import { chartReads } from '../values/unused/chart-reads.ts'
 import { forgottenValues } from '../values/unused/forgotten-values.ts'
 import { strandedObjects } from '../values/unused/namespace-override.ts'
 import { mayRead } from '../values/unused/read-tree.ts'
-import { checkValues, type GivenLayer, type ValuesReport } from '../values/unused/unread-values.ts'
+import { checkValues, type UserValuesLayer, type ValuesReport } from '../values/unused/unread-values.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
 import { type Absent, cachedChart, type ParsedChart } from './chart-cache.ts'
 import { type FileTree, isFolder, requireAllowed } from './file-tree.ts'
@@ -96,7 +96,7 @@ function mergedValues(files: FileTree, layers: readonly ValuesLayer[], set: read
   return table
 }
 
-const allCharts = (chart: Chart): readonly Chart[] => [chart, ...chart.parts.flatMap(allCharts)]
+const allCharts = (chart: Chart): readonly Chart[] => [chart, ...chart.subcharts.flatMap(allCharts)]
 
 function definitionManifests(source: Source, chart: Chart, reported: string, text: string): Loaded {
   const file = fileAt(source, chart, reported)?.source
@@ -179,7 +179,7 @@ const hasValuesIn = ({ values, set, layers }: Release): boolean =>
 function renderWithDependencies(
   files: FileTree,
   source: Source,
-  { chart, absent }: ParsedChart,
+  { chart, unfetched }: ParsedChart,
   values: ValueMap,
   [release, rendering]: readonly [Release, Rendering],
 ): Loaded {
@@ -189,10 +189,10 @@ function renderWithDependencies(
     )
   const findingsFor = (parts: Iterable<Absent>): readonly Finding[] =>
     [...new Set(parts)].flatMap((one) => missingDependency(files, source, one))
-  const enabled = absent.size > 0 ? processDependencies(chart, values) : chart
-  const missing = findingsFor(allCharts(enabled).flatMap(({ raw }) => absent.get(raw) ?? []))
+  const enabled = unfetched.size > 0 ? processDependencies(chart, values) : chart
+  const missing = findingsFor(allCharts(enabled).flatMap(({ raw }) => unfetched.get(raw) ?? []))
   if (missing.some(({ severity }) => severity === 'error')) return failed(missing)
-  const isAbsent = ({ raw }: Chart): boolean => absent.has(raw)
+  const isAbsent = ({ raw }: Chart): boolean => unfetched.has(raw)
   const result =
     missing.length > 0
       ? renderPartially({ chart, enabled, values, isAbsent, render: renderWith })
@@ -202,9 +202,9 @@ function renderWithDependencies(
   // A disabled dependency still provides named templates and default values, so its absence may be the cause.
   // A search has already rendered the chart without the disabled ones.
   const mayExplain =
-    (rendering.search ? missing.length : absent.size) > 0 && /no template|nil pointer/.test(result.message)
+    (rendering.search ? missing.length : unfetched.size) > 0 && /no template|nil pointer/.test(result.message)
   const fault = (): Finding => faultFinding(source, chart, hasValuesIn(release), result.message)
-  return failed(mayExplain ? findingsFor(absent.values()) : [...missing, fault()])
+  return failed(mayExplain ? findingsFor(unfetched.values()) : [...missing, fault()])
 }
 
 function renderFirst(
@@ -243,7 +243,7 @@ function renderFirst(
     isNamed: release.name !== undefined,
     namespace: release.namespace ?? 'default',
     path: source.path,
-    given: release,
+    helmOptions: release,
     chartName: chart.metadata.name,
     chart,
     values,
@@ -259,8 +259,8 @@ function renderFirst(
 }
 
 /** The values.yaml of a chart is the values file of its subcharts. */
-const valuesForSubcharts = ({ parts }: Chart, layer: ValuesLayer): readonly GivenLayer[] =>
-  parts.some((part) => !isLibrary(part) && Object.keys(part.templates).length > 0) &&
+const valuesForSubcharts = ({ subcharts }: Chart, layer: ValuesLayer): readonly UserValuesLayer[] =>
+  subcharts.some((part) => !isLibrary(part) && Object.keys(part.templates).length > 0) &&
   !isRemotePath(layer.placeOf([]).file)
     ? [{ ...layer, origin: 'defaults' }]
     : []
@@ -287,7 +287,7 @@ function readAndRender(files: FileTree, path: string, head: string, release: Rel
     path,
     files: new Map(),
     head,
-    given: () => [],
+    locatedValues: () => [],
     place: release.place,
     kubeVersion: release.kubeVersion,
   }
@@ -302,9 +302,12 @@ function readAndRender(files: FileTree, path: string, head: string, release: Rel
     const own = file?.source ? [fileLayer(file.source, file.text, defaults)] : []
     const reads = lazy(() => chartReads(read.parsed(), [toJson(values)]).root)
     const isRead = (at: readonly string[]): boolean => mayRead(reads(), at)
-    source = { ...source, given: lazy(() => givenValues([...own, ...layers], mergeMaps(defaults, values), isRead)) }
+    source = {
+      ...source,
+      locatedValues: lazy(() => givenValues([...own, ...layers], mergeMaps(defaults, values), isRead)),
+    }
     const rendered = renderFirst(files, source, read.parsed(), values, release)
-    const flags: GivenLayer = {
+    const flags: UserValuesLayer = {
       values: mergedValues(files, [], release.set),
       placeOf: () => startOf(head),
       origin: 'flag',

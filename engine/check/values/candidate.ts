@@ -1,12 +1,17 @@
-/** A candidate of `--search-values`: the few settings by which one render of a chart differs from the user's own. */
+/**
+ * Defines the candidates of `kubefold check --search-values`, which renders a Helm chart with many different values to
+ * find bugs in it. A candidate is a set of changes to the user's Helm values, like a few `--set` flags. Each changed
+ * value is a setting.
+ */
 import type { JsonValue } from '../../std/json-value.ts'
 
 /** The keys from the top of a chart's values down to one value. */
 export type ValuePath = readonly string[]
 
 /**
- * Where a value comes from, which decides who is to blame if it fails. `switch`: a boolean that is turned over. `chart`: the chart
- * names it, in a comparison, its schema or a commented example. `generated`: kubefold made it up to fit the type that is expected.
+ * The source of a value decides whether a failure is the chart's fault. `switch` is a boolean that was flipped. `chart`
+ * is a value that the chart names in a comparison, its schema or a commented example. `generated` is a value that
+ * kubefold invented to fit the expected type.
  */
 export type ValueOrigin = 'switch' | 'chart' | 'generated'
 
@@ -19,7 +24,7 @@ export interface Setting {
 }
 
 export interface Candidate {
-  /** They apply after the user's values. */
+  /** The settings are applied on top of the user's values. */
   readonly settings: readonly Setting[]
   /** Replaces the name of the release. */
   readonly releaseName?: string
@@ -27,5 +32,5 @@ export interface Candidate {
   readonly apiVersions?: readonly string[]
 }
 
-/** The user's own values. */
+/** The candidate that leaves the user's values as they are. */
 export const UNCHANGED: Candidate = { settings: [] }

@@ -1,4 +1,8 @@
-/** The commands that show a finding of a values search, for Helm and for `kubefold check`. */
+/**
+ * Builds the `helm template` and `kubefold check` commands that reproduce a finding of `--search-values`. A candidate
+ * is a set of changes to the user's Helm values, like a few `--set` flags. A deployer is the Flux HelmRelease or Argo
+ * CD Application that installs the chart.
+ */
 import { shellWord } from '../../std/shell-word.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
@@ -56,29 +60,31 @@ const changeWords = ({ settings, apiVersions }: Candidate): Words => [
 ]
 
 /** A cluster may have hundreds of custom APIs. Only those that a template names can matter. */
-function namedApiVersions({ chart, given }: RenderedRelease): Words {
-  const textsOf = (one: typeof chart): Words => [...Object.values(one.templates), ...one.parts.flatMap(textsOf)]
+function namedApiVersions({ chart, helmOptions }: RenderedRelease): Words {
+  const textsOf = (one: typeof chart): Words => [...Object.values(one.templates), ...one.subcharts.flatMap(textsOf)]
   const text = textsOf(chart).join('\n')
-  return [...new Set(given.apiVersions)].filter((api) => text.includes(`"${api}"`))
+  return [...new Set(helmOptions.apiVersions)].filter((api) => text.includes(`"${api}"`))
 }
 
 function helmWords({ application, release, secrets }: CommandContext, candidate: Candidate): Words {
-  const { name, namespace, given, values } = release
+  const { name, namespace, helmOptions, values } = release
   return [
     ...['helm', 'template', releaseWord(candidate.releaseName ?? name), chartWord(release)],
     ...flag('namespace', namespace === 'default' ? [] : [namespace]),
-    ...flag('kube-version', [given.kubeVersion]),
-    ...(given.skipsSchemaValidation ? ['--skip-schema-validation'] : []),
+    ...flag('kube-version', [helmOptions.kubeVersion]),
+    ...(helmOptions.skipsSchemaValidation ? ['--skip-schema-validation'] : []),
     ...flag('api-versions', namedApiVersions(release)),
-    ...flag('values', application.deployedBy ? [DEPLOYER_VALUES] : given.values),
-    ...setWords(remainingFlags(given.set, values, candidate.settings, secrets)),
+    ...flag('values', application.deployedBy ? [DEPLOYER_VALUES] : helmOptions.values),
+    ...setWords(remainingFlags(helmOptions.set, values, candidate.settings, secrets)),
     ...changeWords(candidate),
   ]
 }
 
-/** The Config applies again, so only the flags are repeated. */
+/**
+ * Builds the `kubefold check` command. It repeats only the flags, because the configuration file is read again anyway.
+ */
 function kubefoldWords({ application, release, options, secrets }: CommandContext, candidate: Candidate): Words {
-  const own = application.deployedBy
+  const userOptions = application.deployedBy
     ? {
         release: releaseWord(release.name),
         namespace: release.namespace,
@@ -89,11 +95,11 @@ function kubefoldWords({ application, release, options, secrets }: CommandContex
     : options
   return [
     ...['kubefold', 'check', chartWord(release), ...(options.otherFlags ?? [])],
-    ...flag('release', [candidate.releaseName ?? own.release]),
-    ...flag('namespace', [own.namespace]),
-    ...flag('api-versions', own.apiVersions),
-    ...flag('values', own.values),
-    ...setWords(remainingFlags(own.set ?? [], release.values, candidate.settings, secrets)),
+    ...flag('release', [candidate.releaseName ?? userOptions.release]),
+    ...flag('namespace', [userOptions.namespace]),
+    ...flag('api-versions', userOptions.apiVersions),
+    ...flag('values', userOptions.values),
+    ...setWords(remainingFlags(userOptions.set ?? [], release.values, candidate.settings, secrets)),
     ...changeWords(candidate),
   ]
 }

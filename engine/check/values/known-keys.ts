@@ -1,4 +1,8 @@
-/** The keys that a chart knows at each level of its values: from its defaults, its schema and the paths that its templates read. */
+/**
+ * Lists the keys that a Helm chart knows in each map of its values, so that `kubefold check` can detect misspelt keys
+ * and generate valid values. The keys come from values.yaml, values.schema.json and the paths that the templates read.
+ * A level is one map or list in the values.
+ */
 import type { Chart } from '../../helm/chart/chart.ts'
 import { toJson } from '../../lang/go-template/values.ts'
 import { memoize } from '../../std/cache.ts'
@@ -29,8 +33,8 @@ function schemasOf(node: JsonValue | undefined, root: JsonValue, seen = new Set<
   if (!isMap(node) || seen.has(node)) return []
   seen.add(node)
   const pointer = String(node.$ref).startsWith('#') ? String(node.$ref).split('/').slice(1) : undefined
-  const parts = [node.allOf, node.anyOf, node.oneOf, node.then, node.else, pointer && jsonAtPath(root, ...pointer)]
-  return [{ node, root }, ...parts.flat().flatMap((part) => schemasOf(part, root, seen))]
+  const included = [node.allOf, node.anyOf, node.oneOf, node.then, node.else, pointer && jsonAtPath(root, ...pointer)]
+  return [{ node, root }, ...included.flat().flatMap((schema) => schemasOf(schema, root, seen))]
 }
 
 function readsOf(text: string): readonly (readonly string[])[] {
@@ -52,17 +56,17 @@ export const topLevel: (chart: Chart) => Level = memoize((chart: Chart): Level =
   const reads = new Map(Object.values(chart.templates).flatMap((text) => readsOf(text).map((one) => [one.join(), one])))
   return joined([
     { defaults: [toJson(chart.values)], schemas: schemasOf(root, root), reads: [...reads.values()], charts: [chart] },
-    ...chart.parts.filter(({ metadata }) => metadata.type === 'library').map(topLevel),
+    ...chart.subcharts.filter(({ metadata }) => metadata.type === 'library').map(topLevel),
   ])
 })
 
 /** The subcharts of a level, with the key of their values. */
 const subchartsAt = ({ charts }: Level): readonly (readonly [string, Chart])[] =>
-  charts.flatMap(({ parts, metadata }) =>
-    parts.flatMap((part) => {
-      const { name } = part.metadata
+  charts.flatMap(({ subcharts, metadata }) =>
+    subcharts.flatMap((subchart) => {
+      const { name } = subchart.metadata
       const keys = (metadata.dependencies ?? []).filter((one) => one.name === name).map(({ alias }) => alias || name)
-      return (keys.length > 0 ? keys : [name]).map((key) => [key, part] as const)
+      return (keys.length > 0 ? keys : [name]).map((key) => [key, subchart] as const)
     }),
   )
 
@@ -89,7 +93,7 @@ export function levelBelow(level: Level, key: string | number): Level {
   const isItem = typeof key === 'number'
   const described = (node: JsonObject): readonly (JsonValue | undefined)[] =>
     isItem ? [node.items] : [jsonAtPath(node, 'properties', key) ?? schemasOfAnyKey(node)].flat()
-  const own: Level = {
+  const inThisChart: Level = {
     defaults: level.defaults.flatMap<JsonValue | undefined>((one) =>
       isItem ? (isList(one) ? one : []) : [jsonAtPath(one, key)],
     ),
@@ -97,8 +101,8 @@ export function levelBelow(level: Level, key: string | number): Level {
     reads: level.reads.filter((path) => path[0] === key).map((path) => path.slice(1)),
     charts: [],
   }
-  const inSubcharts = subchartsAt(level).flatMap(([name, part]) =>
-    key === 'global' ? [levelBelow(topLevel(part), key)] : name === key ? [topLevel(part)] : [],
+  const inSubcharts = subchartsAt(level).flatMap(([name, subchart]) =>
+    key === 'global' ? [levelBelow(topLevel(subchart), key)] : name === key ? [topLevel(subchart)] : [],
   )
-  return joined([own, ...inSubcharts])
+  return joined([inThisChart, ...inSubcharts])
 }

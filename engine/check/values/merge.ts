@@ -1,4 +1,7 @@
-/** Merges the bugs of a chart that have one cause. */
+/**
+ * Merges the bugs that `kubefold check --search-values` found in a chart if they have the same cause. Each bug carries
+ * the changes (Helm values, release name or API versions) that reproduce it.
+ */
 import { ruleNameOf } from '../accept/rules.ts'
 import { stableMessage, withoutValues } from '../accept/stable-text.ts'
 import { type Finding, placeText } from '../manifests/finding.ts'
@@ -13,9 +16,12 @@ const invalidValueOf = ({ message, diagnosis }: Finding): string | undefined =>
   diagnosis?.type === 'missing-release-object' ? diagnosis.object : /Invalid value: "[^"]+"/.exec(message)?.[0]
 
 /** The length of the release name that the bug needs, or 0. */
-const nameLengthOf = ({ parts }: Bug): number => candidateOf(parts).releaseName?.length ?? 0
+const nameLengthOf = ({ changes }: Bug): number => candidateOf(changes).releaseName?.length ?? 0
 
-/** A long release name is one cause, whatever it breaks. Another invalid name is so in its object, and in each reference to it. */
+/**
+ * Whether two bugs have one cause. All bugs that need a long release name do, and so do an invalid name and the
+ * references to it.
+ */
 function explains(first: Bug, other: Bug): boolean {
   if (nameLengthOf(first) > 0 && nameLengthOf(other) > 0) return true
   const [one, another] = [first.failure.finding, other.failure.finding]
@@ -23,20 +29,24 @@ function explains(first: Bug, other: Bug): boolean {
   const value = invalidValueOf(one)
   const hasSameValue = value !== undefined && value === invalidValueOf(another)
   const isOtherObject = placeText(one.place) === placeText(another.place) && one.object !== another.object
-  return ((hasSameValue || isOtherObject) && includes(other.parts, first.parts)) || lineOf(one) === lineOf(another)
+  const followsFromSameChanges = (hasSameValue || isOtherObject) && includes(other.changes, first.changes)
+  return followsFromSameChanges || lineOf(one) === lineOf(another)
 }
 
 function withOthers([first, ...others]: readonly Bug[]): Bug {
-  const { parts, failure } = first!
+  const { changes, failure } = first!
   const subjectOf = ({ object = 'a template', place }: Finding): string => `${object} (${place.file}:${place.line})`
   const subjects = new Set(others.map((one) => subjectOf(one.failure.finding)))
   subjects.delete(subjectOf(failure.finding))
   if (subjects.size === 0) return first!
   const because = [...(failure.finding.because ?? []), `The same cause affects ${[...subjects].join(', ')}.`]
-  return { parts, failure: { ...failure, finding: { ...failure.finding, because } } }
+  return { changes, failure: { ...failure, finding: { ...failure.finding, because } } }
 }
 
-/** The error with the fewest settings stands for its cause. The order of the lines breaks ties, because that of the search may vary. */
+/**
+ * Represents each cause by its error with the fewest changes. The position in the source breaks ties, because the order
+ * of the search may vary.
+ */
 export function mergedBugs(bugs: readonly Bug[]): readonly Bug[] {
   const byLine = (one: Bug, other: Bug): number => {
     const [a, b] = [one.failure.finding.place, other.failure.finding.place]
@@ -45,7 +55,7 @@ export function mergedBugs(bugs: readonly Bug[]): readonly Bug[] {
   const isWarning = ({ failure }: Bug): number => Number(failure.finding.severity !== 'error')
   const byWeight = (one: Bug, other: Bug): number =>
     isWarning(one) - isWarning(other) ||
-    one.parts.length - other.parts.length ||
+    one.changes.length - other.changes.length ||
     nameLengthOf(one) - nameLengthOf(other)
   const groups: Bug[][] = []
   for (const bug of bugs.toSorted((one, other) => byWeight(one, other) || byLine(one, other))) {

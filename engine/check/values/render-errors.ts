@@ -1,55 +1,66 @@
-/** Gets past a refusal or a template error, which leaves nothing to judge: by dropping the part that causes it, or by adding a required value. */
+/**
+ * Helps `kubefold check --search-values` continue when a chart does not render, by finding the change that causes the
+ * error or the values that the chart requires. A change is one Helm value, release name or extra API version, and a
+ * candidate is a list of changes to try together. A rejection is a deliberate error from `required`, `fail` or the
+ * schema.
+ */
 import { fewest, least } from '../../search/shrink.ts'
-import { isSetting, type Part, type Parts, partKey, partsKey, type Trials } from './trials.ts'
+import { type Change, type Changes, changeKey, changesKey, isSetting, type Trials } from './trials.ts'
 
-/** The position of the part with which the obstacle of `[...required, ...parts]` appears. */
-export function culpritOf({ renderErrorOf }: Trials, required: Parts, parts: Parts, renderError: string): number {
-  return least(0, parts.length, (length) => renderErrorOf([...required, ...parts.slice(0, length)]) === renderError) - 1
+/** Returns the index of the first change with which `renderError` appears, by binary search. */
+export function culpritOf({ renderErrorOf }: Trials, required: Changes, changes: Changes, renderError: string): number {
+  return (
+    least(0, changes.length, (length) => renderErrorOf([...required, ...changes.slice(0, length)]) === renderError) - 1
+  )
 }
 
 const MAX_REQUIRED_VALUES = 20
 const MAX_RENDERS = 400
 
-/** How well a refusal names the part: `auth.password is required`, or `at '/auth': missing property 'password'`. */
-function relevance(part: Part, rejection: string): number {
-  if (!isSetting(part)) return 0
-  const keys = part.path.map((key) => key.toLowerCase())
+/** How well a refusal names the change: `auth.password is required`, or `at '/auth': missing property 'password'`. */
+function relevance(change: Change, rejection: string): number {
+  if (!isSetting(change)) return 0
+  const keys = change.path.map((key) => key.toLowerCase())
   const named = keys.filter((key) => rejection.includes(key)).length
   const score = rejection.includes(keys.join('.'))
     ? 4
     : rejection.includes(keys.at(-1) ?? '')
       ? 1 + named / keys.length
       : 0
-  return part.origin === 'switch' ? score / 2 : score + 0.5
+  return change.origin === 'switch' ? score / 2 : score + 0.5
 }
 
-function byRelevance(parts: Parts, rejection: string): Parts {
+function byRelevance(changes: Changes, rejection: string): Changes {
   const text = rejection.toLowerCase()
-  const scores = new Map(parts.map((part) => [part, relevance(part, text)]))
-  return parts.toSorted((one, other) => scores.get(other)! - scores.get(one)!)
+  const scores = new Map(changes.map((change) => [change, relevance(change, text)]))
+  return changes.toSorted((one, other) => scores.get(other)! - scores.get(one)!)
 }
 
 /**
- * The fewest parts of the candidates with which a chart renders that refuses the user's own values. A part that leads to another
- * refusal is kept at first, because a chart reports only one missing value at a time. Undefined if there are none.
+ * Returns the fewest changes that make a chart render if it rejects the user's values, or undefined if none do. A
+ * change that leads to a different rejection is kept at first, because a chart reports only one missing value at a
+ * time.
  */
-export function requiredParts({ renderErrorOf, trialOf }: Trials, candidates: readonly Parts[]): Parts | undefined {
-  const offered = [...new Map(candidates.flat().map((part) => [partKey(part), part])).values()]
+export function requiredChanges(
+  { renderErrorOf, trialOf }: Trials,
+  candidates: readonly Changes[],
+): Changes | undefined {
+  const offered = [...new Map(candidates.flat().map((change) => [changeKey(change), change])).values()]
   const [rejections, tried] = [new Set<string>(), new Set<string>()]
-  const extended = (parts: Parts): Parts | undefined => {
-    const renderError = renderErrorOf(parts)
-    if (renderError === '') return parts
-    if (rejections.has(renderError) || parts.length >= MAX_REQUIRED_VALUES) return undefined
+  const extended = (changes: Changes): Changes | undefined => {
+    const renderError = renderErrorOf(changes)
+    if (renderError === '') return changes
+    if (rejections.has(renderError) || changes.length >= MAX_REQUIRED_VALUES) return undefined
     rejections.add(renderError)
-    if (trialOf(parts).rejection === undefined) return undefined
-    for (const part of byRelevance(offered, renderError)) {
-      if (parts.includes(part)) continue
-      if (tried.add(partsKey([...parts, part])).size > MAX_RENDERS) return undefined
-      const found = extended([...parts, part])
+    if (trialOf(changes).rejection === undefined) return undefined
+    for (const change of byRelevance(offered, renderError)) {
+      if (changes.includes(change)) continue
+      if (tried.add(changesKey([...changes, change])).size > MAX_RENDERS) return undefined
+      const found = extended([...changes, change])
       if (found) return found
     }
     return undefined
   }
-  const found = extended([]) ?? candidates.slice(0, MAX_RENDERS).find((parts) => renderErrorOf(parts) === '')
+  const found = extended([]) ?? candidates.slice(0, MAX_RENDERS).find((changes) => renderErrorOf(changes) === '')
   return found && fewest(found, (fewer) => renderErrorOf(fewer) === '')
 }

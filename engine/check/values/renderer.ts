@@ -1,4 +1,7 @@
-/** Renders one chart many times, with candidates that differ from the user's values in a few settings. */
+/**
+ * Declares the interface through which `kubefold check --search-values` renders one Helm chart many times. A candidate
+ * is a set of changes to the user's Helm values, like a few `--set` flags.
+ */
 import type { Chart } from '../../helm/chart/chart.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import type { Place } from '../manifests/finding.ts'
@@ -7,10 +10,10 @@ import type { Candidate, ValuePath } from './candidate.ts'
 
 /** One way through an `if`, `with` or `range` of a template. */
 export interface Branch {
-  /** The same in every thread and shard. */
+  /** The id is the same in every worker thread and every `--shard` job. */
   readonly id: number
   readonly place: Place
-  /** The way that skips the body. */
+  /** Whether this is the branch that skips the body. */
   readonly isElse: boolean
 }
 

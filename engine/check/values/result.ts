@@ -1,4 +1,8 @@
-/** What `--search-values` reports: how far each chart was searched, and the values with which a finding occurs. */
+/**
+ * Declares what `kubefold check --search-values` reports: how much of each Helm chart it covered, and the values with
+ * which a finding occurs. A candidate is a set of changes to the user's Helm values, like a few `--set` flags.
+ * Systematic candidates are derived from the templates, and random ones follow them.
+ */
 import type { Place } from '../manifests/finding.ts'
 import type { Setting } from './candidate.ts'
 
@@ -24,9 +28,13 @@ export interface ValuesSearch {
   readonly systematic: number
   /** The distinct candidates among the runs. */
   readonly candidates: number
+  /** The number of candidates that the chart rejected with `required`, `fail` or its schema. */
   readonly refused: number
   readonly simulated: number
-  /** The failures that were seen, but not shrunk and judged, because the limit for that work was reached. */
+  /**
+   * The number of failures that were seen but not minimised and classified, because the limit for that work was
+   * reached.
+   */
   readonly unexamined: number
   readonly branches: number
   readonly branchesReached: number

@@ -1,4 +1,8 @@
-/** `--search-values`: searches each chart of the input, and adds the bugs to the report as findings. */
+/**
+ * The entry point of `kubefold check --search-values`, which renders each Helm chart of the input with many different
+ * values and adds the bugs that it finds to the report. A change is one Helm value, release name or extra API version,
+ * and a candidate is a list of changes to try together.
+ */
 import { equalJson } from '../../api/equal.ts'
 import { lazy } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
@@ -21,10 +25,10 @@ import type { RenderedRelease } from '../sources/helm-revision.ts'
 import { join } from '../sources/paths.ts'
 import { startOf } from '../sources/positions.ts'
 import { withCommands } from './commands.ts'
-import { evaluatorOf } from './judge/evaluator.ts'
+import { evaluatorOf } from './evaluate/evaluator.ts'
 import { mergedBugs } from './merge.ts'
 import type { ValuesSearch } from './result.ts'
-import { notSearched, type Searched, searchChart } from './search.ts'
+import { type ChartSearchResult, notSearched, searchChart } from './search.ts'
 import type { Bug } from './triage.ts'
 import { candidateOf, type Trials, trialsOf } from './trials.ts'
 
@@ -48,10 +52,10 @@ function chartsOf(revision: Revision, options: ApplicationOptions): readonly Tar
 function isUnchanged({ application: { release }, before }: Target): boolean {
   const old = before?.application.release
   if (!old || !release) return before !== undefined && old === release
-  const inputsOf = ({ name, namespace, given, inputs }: RenderedRelease): readonly unknown[] => [
+  const inputsOf = ({ name, namespace, helmOptions, inputs }: RenderedRelease): readonly unknown[] => [
     name,
     namespace,
-    given.kubeVersion ?? null,
+    helmOptions.kubeVersion ?? null,
     inputs,
   ]
   return equalJson(inputsOf(old), inputsOf(release))
@@ -78,7 +82,7 @@ export function targetsOf(
     .filter((chart) => (only === undefined || chart.application.environment === only) && !isUnchanged(chart))
 }
 
-/** Leaves the charts their part of a time budget. */
+/** Reserves a share of the time budget for each chart that is still to be searched. */
 export const sharingTime = (executor: Executor, targets: readonly Target[]): Executor => ({
   ...executor,
   results: (batch) =>
@@ -105,24 +109,24 @@ function isPlainFinding({ application, options }: Target, loaded: Loaded, findin
 type Acceptance = Pick<AcceptedFinding, 'acceptedBy' | 'reason'> | undefined
 
 /**
- * The Secrets and the annotations that only the candidate renders count too. Only bugs that are accepted in the same way are merged,
- * so that an accepted one does not hide a new one.
+ * Turns bugs into findings, and marks those that an annotation or the `--base` revision accepts. Only bugs that are
+ * accepted in the same way are merged, so that an accepted bug does not hide a new one.
  */
 function findingsOf(target: Target, bugs: readonly Bug[], options: RunOptions): readonly Finding[] {
   const { application, before } = target
   if (bugs.length === 0) return []
   const old = before?.application.release && trialsFor(before, options.isStatic)
   const renderer = application.release!.renderer()
-  const acceptanceOf = ({ parts, failure: { finding } }: Bug): Acceptance => {
-    const [annotation] = annotationFinder(renderer.render(candidateOf(parts)).manifests, [])(finding)
+  const acceptanceOf = ({ changes, failure: { finding } }: Bug): Acceptance => {
+    const [annotation] = annotationFinder(renderer.render(candidateOf(changes)).manifests, [])(finding)
     if (annotation) return { acceptedBy: 'annotation', reason: annotation.reason }
-    const inBase = old?.trialOf(parts).failures.map((one) => one.finding) ?? []
+    const inBase = old?.trialOf(changes).failures.map((one) => one.finding) ?? []
     return knownAmong([finding], inBase).length > 0 ? { acceptedBy: 'base' } : undefined
   }
   const groups = groupBy(bugs, (bug) => acceptanceOf(bug)?.acceptedBy ?? '')
   return [...groups.values()].flatMap(mergedBugs).map((bug): Finding | AcceptedFinding => {
-    const { parts, failure } = bug
-    const candidate = candidateOf(parts)
+    const { changes, failure } = bug
+    const candidate = candidateOf(changes)
     const rendered = renderer.render(candidate)
     const secrets = secretsOf(rendered.manifests, target.options().secrets)
     const context = {
@@ -136,28 +140,31 @@ function findingsOf(target: Target, bugs: readonly Bug[], options: RunOptions): 
   })
 }
 
-type Part = Pick<Report, 'findings' | 'accepted'>
+type ReportSection = Pick<Report, 'findings' | 'accepted'>
 
 const isAccepted = (finding: Finding): finding is AcceptedFinding => 'acceptedBy' in finding
 
-function withFindings<One extends Part>(part: One, found: readonly Finding[]): One {
-  const accepted = [...(part.accepted ?? []), ...found.filter(isAccepted)]
-  const findings = [...part.findings, ...found.filter((one) => !isAccepted(one))]
-  return { ...part, findings, ...(accepted.length > 0 && { accepted }) }
+function withFindings<One extends ReportSection>(section: One, found: readonly Finding[]): One {
+  const accepted = [...(section.accepted ?? []), ...found.filter(isAccepted)]
+  const findings = [...section.findings, ...found.filter((one) => !isAccepted(one))]
+  return { ...section, findings, ...(accepted.length > 0 && { accepted }) }
 }
 
-/** Reports leave out an unchanged application, and a chart that renders nothing has none. Their findings belong to the whole run. */
+/**
+ * Adds the result of one search to the report. If the report has no entry for the application, because it is unchanged
+ * or renders nothing, the findings go to the top level.
+ */
 function withSearch(
   report: Report,
   application: Application,
-  { summary }: Searched,
+  { summary }: ChartSearchResult,
   found: readonly Finding[],
 ): Report {
   const { name, environment, path, deployedBy } = application
   const place = deployedBy?.place ?? startOf(path.endsWith('.tgz') ? path : join(path, 'Chart.yaml'))
-  const isOwn = (one: ApplicationResult): boolean =>
+  const isThisApplication = (one: ApplicationResult): boolean =>
     one.name === name && one.environment === environment && one.change?.status !== 'unchanged'
-  const index = report.applications.findIndex(isOwn)
+  const index = report.applications.findIndex(isThisApplication)
   const search: ValuesSearch = { name, ...(environment !== undefined && { environment }), place, ...summary }
   const searches = [...(report.searches ?? []), search]
   if (index < 0) return { ...withFindings(report, found), searches }

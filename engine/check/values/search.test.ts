@@ -94,8 +94,8 @@ test('the objects that one line makes invalid are one finding', () => {
 })
 
 test('one line that breaks the same rule in several objects is one finding, although the messages differ', () => {
-  const bugOf = (object, message, parts) => ({
-    parts,
+  const bugOf = (object, message, changes) => ({
+    changes,
     failure: {
       finding: { rule: 'duplicate-object', place: { file: 'values.yaml', line: 6, column: 1 }, object, message },
     },

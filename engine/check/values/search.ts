@@ -1,13 +1,15 @@
 /**
- * Searches the values of one chart. The candidates are one batch of the `Executor`, in which each is rendered and validated. Simulating
- * and shrinking follow on one thread and with caches of their own, so nothing depends on which candidates that thread has computed.
+ * Runs `kubefold check --search-values` for one Helm chart. A change is one Helm value, release name or extra API
+ * version, and a candidate is a list of changes to try together. The `Executor` renders and validates the candidates,
+ * possibly in parallel; simulation and minimisation then run on one thread with fresh caches, so that the result does
+ * not depend on how the work was divided.
  */
 import type { Batch, Executor } from '../executor.ts'
-import { culpritOf, requiredParts } from './render-errors.ts'
+import { culpritOf, requiredChanges } from './render-errors.ts'
 import type { ValuesSearch } from './result.ts'
 import { candidatesOf } from './space/candidates.ts'
 import { type Bug, bugsAmong, type Occurrence } from './triage.ts'
-import { idOf, type Parts, partsKey, partsOf, type Trial, type Trials } from './trials.ts'
+import { type Changes, changesKey, changesOf, idOf, type Trial, type Trials } from './trials.ts'
 
 export interface SearchOptions extends Pick<Batch<unknown>, 'id' | 'timeShares'> {
   readonly executor: Executor
@@ -20,7 +22,7 @@ export interface SearchOptions extends Pick<Batch<unknown>, 'id' | 'timeShares'>
   readonly onProgress: (text: string) => void
 }
 
-export interface Searched {
+export interface ChartSearchResult {
   readonly summary: Omit<ValuesSearch, 'name' | 'environment' | 'place'>
   readonly bugs: readonly Bug[]
 }
@@ -39,34 +41,36 @@ const defaultRunsOf = ({ renderer }: Trials): number =>
 /** Limits the trials that shrinking may take in all. */
 const EFFORT_PER_RUN = 6
 
-/** How many parts of a candidate may be dropped to get it rendered. */
+/** How many changes of a candidate may be dropped to get it rendered. */
 const MAX_CULPRITS = 6
 
 interface Attempt extends Pick<Trial, 'workloads'> {
-  /** The positions of the parts that were left out. */
+  /** The positions of the changes that were left out. */
   readonly dropped: readonly number[]
+  /** The digests that identify the failures of this attempt. */
   readonly ids: readonly number[]
 }
 
-/** What a thread or a shard says about a candidate. */
+/** The result for one candidate, as a worker thread or a `--shard` job returns it. */
 interface Outcome {
   readonly isRefused: boolean
-  /** It gave manifests, if only after its culprits were dropped. */
+  /** The candidate produced manifests, possibly after the changes that broke rendering were dropped. */
   readonly isRendered: boolean
   readonly branches: readonly number[]
-  /** Those that had failures or new workloads. */
+  /** The attempts that had failures or new workloads. */
   readonly attempts: readonly Attempt[]
 }
 
-const without = (parts: Parts, dropped: readonly number[]): Parts => parts.filter((_, at) => !dropped.includes(at))
+const without = (changes: Changes, dropped: readonly number[]): Changes =>
+  changes.filter((_, at) => !dropped.includes(at))
 
-function outcomeOf(trials: Trials, required: Parts, parts: Parts): Outcome {
-  const attempts = [{ dropped: [] as readonly number[], ...trials.trialOf([...required, ...parts]) }]
+function outcomeOf(trials: Trials, required: Changes, changes: Changes): Outcome {
+  const attempts = [{ dropped: [] as readonly number[], ...trials.trialOf([...required, ...changes]) }]
   for (let last = attempts[0]!; last.renderError && last.dropped.length < MAX_CULPRITS; last = attempts.at(-1)!) {
-    const rest = without(parts, last.dropped)
+    const rest = without(changes, last.dropped)
     if (rest.length <= 2) break
-    const dropped = [...last.dropped, parts.indexOf(rest[culpritOf(trials, required, rest, last.renderError)]!)]
-    attempts.push({ dropped, ...trials.trialOf([...required, ...without(parts, dropped)]) })
+    const dropped = [...last.dropped, changes.indexOf(rest[culpritOf(trials, required, rest, last.renderError)]!)]
+    attempts.push({ dropped, ...trials.trialOf([...required, ...without(changes, dropped)]) })
   }
   return {
     isRefused: attempts[0]!.rejection !== undefined,
@@ -78,7 +82,7 @@ function outcomeOf(trials: Trials, required: Parts, parts: Parts): Outcome {
   }
 }
 
-export const notSearched = (problem: string): Searched => ({
+export const notSearched = (problem: string): ChartSearchResult => ({
   summary: {
     runs: 0,
     systematic: 0,
@@ -102,37 +106,38 @@ interface SearchProgress {
   readonly reached: Set<number>
   readonly occurrences: Occurrence[]
   /** For each new workload, the smallest valid candidate that has it. */
-  readonly workloads: Map<number, Parts>
+  readonly workloads: Map<number, Changes>
 }
 
 function recordAttempt(
   { occurrences, workloads }: SearchProgress,
-  parts: Parts,
+  changes: Changes,
   attempt: Omit<Attempt, 'dropped'>,
 ): void {
-  if (attempt.ids.length > 0) occurrences.push({ parts, ids: attempt.ids })
+  if (attempt.ids.length > 0) occurrences.push({ changes, ids: attempt.ids })
   else
     for (const workload of attempt.workloads)
-      if (parts.length < (workloads.get(workload)?.length ?? Number.POSITIVE_INFINITY)) workloads.set(workload, parts)
+      if (changes.length < (workloads.get(workload)?.length ?? Number.POSITIVE_INFINITY))
+        workloads.set(workload, changes)
 }
 
-function count(progress: SearchProgress, required: Parts, parts: Parts, outcome: Outcome): void {
-  const key = partsKey(parts)
-  if (parts.length === 0 || progress.keys.has(key)) return
+function count(progress: SearchProgress, required: Changes, changes: Changes, outcome: Outcome): void {
+  const key = changesKey(changes)
+  if (changes.length === 0 || progress.keys.has(key)) return
   progress.keys.add(key)
   progress.refused += Number(outcome.isRefused)
   progress.rendered += Number(outcome.isRendered)
   for (const id of outcome.branches) progress.reached.add(id)
   for (const attempt of outcome.attempts)
-    recordAttempt(progress, [...required, ...without(parts, attempt.dropped)], attempt)
+    recordAttempt(progress, [...required, ...without(changes, attempt.dropped)], attempt)
 }
 
 /** The first candidate is the required values alone. */
-function startTally({ trialOf, ownBranches }: Trials, required: Parts): SearchProgress {
+function initialProgress({ trialOf, baselineBranches }: Trials, required: Changes): SearchProgress {
   const { branches, failures, workloads } = trialOf(required)
   const progress: SearchProgress = {
     ...{ runs: 0, refused: 0, rendered: 0, keys: new Set(), occurrences: [], workloads: new Map() },
-    reached: new Set([...ownBranches, ...branches]),
+    reached: new Set([...baselineBranches, ...branches]),
   }
   recordAttempt(progress, required, { ids: failures.map(idOf), workloads })
   return progress
@@ -144,12 +149,14 @@ function problemOf({ keys, refused, rendered }: SearchProgress): string | undefi
   return refused === keys.size ? 'the chart refused every candidate' : 'no candidate rendered an object'
 }
 
-type FollowUp = Pick<Searched, 'bugs'> & Pick<ValuesSearch, 'simulated' | 'unexamined'>
+type FollowUp = Pick<ChartSearchResult, 'bugs'> & Pick<ValuesSearch, 'simulated' | 'unexamined'>
 
-/** A worker thread gets no results, so it has nothing to follow up. */
+/**
+ * Simulates the new workloads and minimises the failures. A worker thread receives no results, so it does nothing here.
+ */
 function followUp(
   progress: SearchProgress,
-  required: Parts,
+  required: Changes,
   { isStatic, onProgress, trialsOf }: SearchOptions,
 ): FollowUp {
   const toSimulate = isStatic ? [] : [...new Set(progress.workloads.values())]
@@ -158,9 +165,9 @@ function followUp(
   const trials = trialsOf(isStatic)
   const simulated = toSimulate
     .toSorted((one, other) => one.length - other.length)
-    .map((parts, index): Occurrence => {
+    .map((changes, index): Occurrence => {
       onProgress(`simulating candidate ${index + 1} of ${toSimulate.length}`)
-      return { parts, ids: trials.trialOf(parts).failures.map(idOf) }
+      return { changes, ids: trials.trialOf(changes).failures.map(idOf) }
     })
   const onShrink = (number: number): void => onProgress(`shrinking failure ${number}`)
   const maxEffort = EFFORT_PER_RUN * Math.max(progress.runs, defaultRunsOf(trials))
@@ -168,25 +175,25 @@ function followUp(
   return { ...triaged, simulated: trials.simulations() }
 }
 
-export function searchChart(options: SearchOptions): Searched {
+export function searchChart(options: SearchOptions): ChartSearchResult {
   const trials = options.trialsOf(true)
   const { executor, id, timeShares, seed, stopAfter = Number.POSITIVE_INFINITY, onProgress } = options
-  const own = trials.trialOf([])
-  if (own.renderError && own.rejection === undefined)
+  const baseline = trials.trialOf([])
+  if (baseline.renderError && baseline.rejection === undefined)
     return notSearched('the chart does not render with its own values')
   const { systematic, random } = candidatesOf(trials.renderer, seed)
-  const required = own.renderError ? requiredParts(trials, systematic.map(partsOf)) : []
+  const required = baseline.renderError ? requiredChanges(trials, systematic.map(changesOf)) : []
   if (!required) return notSearched('the chart refuses its own values, and no generated values satisfy it')
   const runs = Math.min(options.runs ?? Math.min(systematic.length + RANDOM_RUNS, defaultRunsOf(trials)), stopAfter)
-  const partsAt = (index: number): Parts => partsOf(systematic[index] ?? random(index - systematic.length))
+  const changesAt = (index: number): Changes => changesOf(systematic[index] ?? random(index - systematic.length))
   const compute = (index: number): Outcome => {
     onProgress(`candidate ${index + 1}${options.runs === undefined ? ` of ${runs}` : ''}`)
-    return outcomeOf(trials, required, partsAt(index))
+    return outcomeOf(trials, required, changesAt(index))
   }
-  const progress = startTally(trials, required)
+  const progress = initialProgress(trials, required)
   for (const [index, outcome] of executor.results({ id, count: runs, compute, ...(timeShares && { timeShares }) })) {
     progress.runs = index + 1
-    count(progress, required, partsAt(index), outcome)
+    count(progress, required, changesAt(index), outcome)
   }
   const { bugs, simulated, unexamined } = followUp(progress, required, options)
   const { branches } = trials.renderer

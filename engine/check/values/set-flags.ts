@@ -1,4 +1,7 @@
-/** Writes values as the `--set`, `--set-string` and `--set-json` flags that Helm reads back as the same values. */
+/**
+ * Writes Helm values as `--set`, `--set-string` and `--set-json` flags, for the commands that reproduce a finding of
+ * `kubefold check --search-values`. A setting is one value that the search changed.
+ */
 import { isTable, valueOfKey } from '../../helm/chart/coalesce.ts'
 import { typedValue } from '../../helm/chart/strvals.ts'
 import { toJson, type Value, type ValueMap } from '../../lang/go-template/values.ts'

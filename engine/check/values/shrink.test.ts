@@ -17,9 +17,9 @@ test('fewest keeps exactly the items that are needed', () => {
 })
 
 test('simplest drops the items and keys that do not matter, and cuts a release name', () => {
-  const parts = [{ path: ['env'], value: [{ a: 1 }, { b: [1, 2], c: 3 }] }, { releaseName: 'abc-def-ghi' }]
+  const changes = [{ path: ['env'], value: [{ a: 1 }, { b: [1, 2], c: 3 }] }, { releaseName: 'abc-def-ghi' }]
   const holds = ([{ value }, { releaseName }]) => JSON.stringify(value).includes('2') && releaseName.length >= 4
-  expect(simplest(parts, holds)).toEqual([{ path: ['env'], value: [{ b: [2] }] }, { releaseName: 'abcx' }])
+  expect(simplest(changes, holds)).toEqual([{ path: ['env'], value: [{ b: [2] }] }, { releaseName: 'abcx' }])
 })
 
 /** As Helm applies them. */

@@ -1,7 +1,11 @@
-/** Shrinks a failing candidate: fewer settings, then smaller lists and maps, and the shortest release name that still fails. */
+/**
+ * Simplifies the changes that reproduce a failure of `kubefold check --search-values`: lists and maps get fewer items,
+ * and the release name gets as short as possible. A change is one Helm value, release name or extra API version.
+ * `fails` tests whether the failure still occurs.
+ */
 import { type Fails, fewest, least, shrinkEach } from '../../search/shrink.ts'
 import { isList, isMap, type JsonValue } from '../../std/json-value.ts'
-import { isSetting, type Part, type Parts } from './trials.ts'
+import { type Change, type Changes, isSetting } from './trials.ts'
 
 type Entry = readonly [string, JsonValue]
 
@@ -27,11 +31,12 @@ function simplestValue(value: JsonValue, fails: Fails<JsonValue>): JsonValue {
   return Object.fromEntries(simplestItems<Entry>(Object.entries(value), failsWith, simplestEntry))
 }
 
-function simplestPart(part: Part, fails: Fails<Part>): Part {
-  if (isSetting(part)) return { ...part, value: simplestValue(part.value, (value) => fails({ ...part, value })) }
-  if (!('releaseName' in part)) return part
-  const cut = (length: number): Part => ({ releaseName: part.releaseName.slice(0, length).replace(/[-.]$/, 'x') })
-  return cut(least(0, part.releaseName.length, (length) => fails(cut(length))))
+function simplestChange(change: Change, fails: Fails<Change>): Change {
+  if (isSetting(change))
+    return { ...change, value: simplestValue(change.value, (value) => fails({ ...change, value })) }
+  if (!('releaseName' in change)) return change
+  const cut = (length: number): Change => ({ releaseName: change.releaseName.slice(0, length).replace(/[-.]$/, 'x') })
+  return cut(least(0, change.releaseName.length, (length) => fails(cut(length))))
 }
 
-export const simplest = (parts: Parts, fails: Fails<Parts>): Parts => shrinkEach(parts, fails, simplestPart)
+export const simplest = (changes: Changes, fails: Fails<Changes>): Changes => shrinkEach(changes, fails, simplestChange)

@@ -1,22 +1,27 @@
-/** Turns the failing candidates of a chart into its bugs: shrinks each distinct failure, and looks for others that it has hidden. */
+/**
+ * Turns the failing candidates of `kubefold check --search-values` into bugs of the chart. A change is one Helm value,
+ * release name or extra API version, and a candidate is a list of changes to try together. Each distinct failure is
+ * reduced to the fewest changes that cause it, and the candidate is then retried without them to reveal failures that
+ * were hidden.
+ */
 
 import { fewest, withBudget } from '../../search/shrink.ts'
-import type { Failure } from './judge/evaluator.ts'
+import type { Failure } from './evaluate/evaluator.ts'
 import { simplest } from './shrink.ts'
-import { candidateOf, idOf, includes, isSetting, type Parts, partKey, partsKey, type Trials } from './trials.ts'
+import { type Changes, candidateOf, changeKey, changesKey, idOf, includes, isSetting, type Trials } from './trials.ts'
 
 /** A candidate, with the ids of its failures. */
 export interface Occurrence {
-  readonly parts: Parts
+  readonly changes: Changes
   readonly ids: readonly number[]
 }
 
 export interface Bug {
-  readonly parts: Parts
+  readonly changes: Changes
   readonly failure: Failure
 }
 
-/** The fewest parts that show a failure. */
+/** The fewest changes that show a failure. */
 interface Cause extends Bug {
   readonly id: number
   readonly isChartBug: boolean
@@ -27,79 +32,82 @@ const MAX_CAUSES_PER_FAILURE = 3
 const MAX_TRIALS_PER_SHRINK = 150
 const MAX_RETRIES = 100
 
-const failureIn = ({ trialOf }: Trials, parts: Parts, id: number): Failure | undefined =>
-  trialOf(parts).failures.find((failure) => idOf(failure) === id)
+const failureIn = ({ trialOf }: Trials, changes: Changes, id: number): Failure | undefined =>
+  trialOf(changes).failures.find((failure) => idOf(failure) === id)
 
 const lettersOf = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '')
 
-/** The parts of the components that the failure names: `server.*` for `templates/argocd-server/service.yaml`. */
-function namedParts(parts: Parts, { finding }: Failure): Parts {
+/** The changes of the components that the failure names: `server.*` for `templates/argocd-server/service.yaml`. */
+function namedChanges(changes: Changes, { finding }: Failure): Changes {
   const names = lettersOf(`global ${finding.place.file.split('/templates/').at(-1)} ${finding.object}`)
-  return parts.filter((part) => !isSetting(part) || names.includes(lettersOf(part.path[0] ?? '')))
+  return changes.filter((change) => !isSetting(change) || names.includes(lettersOf(change.path[0] ?? '')))
 }
 
 /** The settings of one component are removed together, so they are made neighbours. Their own order stays. */
-function fewestParts(parts: Parts, fails: (parts: Parts) => boolean): Parts {
-  const paths = parts.map((part) => (isSetting(part) ? part.path.join('\0') : ''))
-  const partsAt = (positions: readonly number[]): Parts => parts.filter((_, at) => positions.includes(at))
-  const byPath = [...parts.keys()].sort((a, b) => Number(paths[a]! > paths[b]!) - Number(paths[a]! < paths[b]!))
-  return partsAt(fewest(byPath, (positions) => fails(partsAt(positions))))
+function fewestChanges(changes: Changes, fails: (changes: Changes) => boolean): Changes {
+  const paths = changes.map((change) => (isSetting(change) ? change.path.join('\0') : ''))
+  const changesAt = (positions: readonly number[]): Changes => changes.filter((_, at) => positions.includes(at))
+  const byPath = [...changes.keys()].sort((a, b) => Number(paths[a]! > paths[b]!) - Number(paths[a]! < paths[b]!))
+  return changesAt(fewest(byPath, (positions) => fails(changesAt(positions))))
 }
 
-/** The likely causes are tried first: a known cause, the parts that all candidates with this failure share, and those that it names. */
+/** The likely causes are tried first: a known cause, the changes that all candidates with this failure share, and those that it names. */
 function causeOf(
   trials: Trials,
-  parts: Parts,
+  changes: Changes,
   id: number,
   known: readonly Cause[],
   all: readonly Occurrence[],
 ): Cause | undefined {
-  const fails = (some: Parts): boolean => failureIn(trials, some, id) !== undefined
-  const others = all.filter(({ ids }) => ids.includes(id)).map((one) => new Set(one.parts.map(partKey)))
-  const shared = parts.filter((part) => others.every((keys) => keys.has(partKey(part))))
-  const guesses = [...known.map((cause) => cause.parts).filter((some) => includes(parts, some)), shared, parts]
+  const fails = (some: Changes): boolean => failureIn(trials, some, id) !== undefined
+  const others = all.filter(({ ids }) => ids.includes(id)).map((one) => new Set(one.changes.map(changeKey)))
+  const shared = changes.filter((change) => others.every((keys) => keys.has(changeKey(change))))
+  const guesses = [...known.map((cause) => cause.changes).filter((some) => includes(changes, some)), shared, changes]
   const start = guesses.find(fails)
   if (!start) return undefined
-  const named = namedParts(start, failureIn(trials, start, id)!)
-  const kept = fewestParts(fails(named) ? named : start, withBudget(fails, MAX_TRIALS_PER_SHRINK))
+  const named = namedChanges(start, failureIn(trials, start, id)!)
+  const kept = fewestChanges(fails(named) ? named : start, withBudget(fails, MAX_TRIALS_PER_SHRINK))
   const failure = failureIn(trials, kept, id)!
-  return { id, parts: kept, failure, isChartBug: trials.evaluator.isChartBug(candidateOf(kept), failure) }
+  return { id, changes: kept, failure, isChartBug: trials.evaluator.isChartBug(candidateOf(kept), failure) }
 }
 
-/** A simpler value must not bring a failure of its own. */
+/** Simplifies the values of a cause, as far as that introduces no other failure. */
 function simplified(trials: Trials, cause: Cause): Bug {
-  const idsOf = (parts: Parts): readonly number[] => trials.trialOf(parts).failures.map(idOf)
-  const allowed = new Set(idsOf(cause.parts))
-  const failsAlike = (parts: Parts): boolean =>
-    idsOf(parts).includes(cause.id) && idsOf(parts).every((id) => allowed.has(id))
-  const parts = simplest(cause.parts, withBudget(failsAlike, MAX_TRIALS_PER_SHRINK))
-  if (partsKey(parts) === partsKey(cause.parts)) return cause
-  const failure = failureIn(trials, parts, cause.id)!
-  return trials.evaluator.isChartBug(candidateOf(parts), failure) ? { parts, failure } : cause
+  const idsOf = (changes: Changes): readonly number[] => trials.trialOf(changes).failures.map(idOf)
+  const allowed = new Set(idsOf(cause.changes))
+  const failsAlike = (changes: Changes): boolean =>
+    idsOf(changes).includes(cause.id) && idsOf(changes).every((id) => allowed.has(id))
+  const changes = simplest(cause.changes, withBudget(failsAlike, MAX_TRIALS_PER_SHRINK))
+  if (changesKey(changes) === changesKey(cause.changes)) return cause
+  const failure = failureIn(trials, changes, cause.id)!
+  return trials.evaluator.isChartBug(candidateOf(changes), failure) ? { changes, failure } : cause
 }
 
 /** An error hides others: the API server does not validate an object that it cannot decode, and a rejected workload has no Pods. */
-function withoutCulprits(parts: Parts, causes: readonly Cause[], required: Parts): Parts {
+function withoutCulprits(changes: Changes, causes: readonly Cause[], required: Changes): Changes {
   const culprits = causes
-    .filter((cause) => cause.failure.finding.severity === 'error' && includes(parts, cause.parts))
-    .flatMap((cause) => cause.parts.findLast((part) => !includes(required, [part])) ?? [])
-  return parts.filter((part) => !includes(culprits, [part]))
+    .filter((cause) => cause.failure.finding.severity === 'error' && includes(changes, cause.changes))
+    .flatMap((cause) => cause.changes.findLast((change) => !includes(required, [change])) ?? [])
+  return changes.filter((change) => !includes(culprits, [change]))
 }
 
-const weightOf = ({ parts }: Occurrence): number =>
-  parts.length + parts.filter((part) => isSetting(part) && part.origin === 'generated').length
+const weightOf = ({ changes }: Occurrence): number =>
+  changes.length + changes.filter((change) => isSetting(change) && change.origin === 'generated').length
 
 export interface Triaged {
   readonly bugs: readonly Bug[]
-  /** The failures for which no effort was left. Without their causes, nobody can tell whether the chart is to blame. */
+  /**
+   * The number of failures that were not minimised, because the budget ran out. It is unknown whether they are bugs of
+   * the chart.
+   */
   readonly unexamined: number
 }
 
-/** @param required Every candidate starts with these parts. */
+/** @param required Every candidate starts with these changes. */
 export function bugsAmong(
   trials: Trials,
   occurrences: readonly Occurrence[],
-  required: Parts,
+  required: Changes,
   maxEffort: number,
   onProgress: (bugs: number) => void,
 ): Triaged {
@@ -107,22 +115,22 @@ export function bugsAmong(
   const causes: Cause[] = []
   const retried = new Set<string>()
   const isSpent = (): boolean => trials.effort() >= maxEffort
-  for (const { parts, ids } of queue) {
+  for (const { changes, ids } of queue) {
     for (const id of ids) {
       const same = causes.filter((cause) => cause.id === id)
-      const isExplained = same.some((cause) => cause.isChartBug || includes(parts, cause.parts))
+      const isExplained = same.some((cause) => cause.isChartBug || includes(changes, cause.changes))
       if (isExplained || same.length >= MAX_CAUSES_PER_FAILURE || isSpent()) continue
       onProgress(causes.length + 1)
-      const cause = causeOf(trials, parts, id, causes, queue)
+      const cause = causeOf(trials, changes, id, causes, queue)
       if (cause) causes.push(cause)
     }
     if (isSpent()) break
-    const own = causes.filter(({ id }) => ids.includes(id))
-    const rest = withoutCulprits(parts, own, required)
-    const isWorthTrying = rest.length < parts.length && rest.length > required.length + 1
-    if (!isWorthTrying || retried.size >= MAX_RETRIES || retried.has(partsKey(rest))) continue
-    retried.add(partsKey(rest))
-    queue.push({ parts: rest, ids: trials.trialOf(rest).failures.map(idOf) })
+    const relevantCauses = causes.filter(({ id }) => ids.includes(id))
+    const rest = withoutCulprits(changes, relevantCauses, required)
+    const isWorthTrying = rest.length < changes.length && rest.length > required.length + 1
+    if (!isWorthTrying || retried.size >= MAX_RETRIES || retried.has(changesKey(rest))) continue
+    retried.add(changesKey(rest))
+    queue.push({ changes: rest, ids: trials.trialOf(rest).failures.map(idOf) })
   }
   const open = queue.flatMap(({ ids }) => ids).filter((id) => !causes.some((cause) => cause.id === id))
   return {

@@ -1,37 +1,43 @@
-/** Renders and judges the candidates of one chart, each only once. Here a candidate is a list of parts, any of which can be left out. */
+/**
+ * Runs and caches the trials of `kubefold check --search-values`. A change is one Helm value, release name or extra API
+ * version, and a candidate is a list of changes to try together. A trial renders and evaluates one candidate, and
+ * compares it with the baseline, which is the chart with the user's unchanged values.
+ */
 import { memoizeByString } from '../../std/cache.ts'
 import { draw } from '../../std/draw.ts'
 import { stringifyJson } from '../../std/int64.ts'
 import type { Candidate, Setting } from './candidate.ts'
-import type { Evaluator, Failure } from './judge/evaluator.ts'
-import { shapesIn } from './judge/workloads.ts'
+import type { Evaluator, Failure } from './evaluate/evaluator.ts'
+import { workloadSignatures } from './evaluate/workloads.ts'
 import type { ChartRenderer, RenderedCandidate } from './renderer.ts'
 
-export type Part = Setting | { readonly releaseName: string } | { readonly apiVersion: string }
+export type Change = Setting | { readonly releaseName: string } | { readonly apiVersion: string }
 
-export type Parts = readonly Part[]
+export type Changes = readonly Change[]
 
-export const isSetting = (part: Part): part is Setting => 'path' in part
+export const isSetting = (change: Change): change is Setting => 'path' in change
 
-export const partsOf = ({ settings, releaseName, apiVersions = [] }: Candidate): Parts => [
+export const changesOf = ({ settings, releaseName, apiVersions = [] }: Candidate): Changes => [
   ...apiVersions.map((apiVersion) => ({ apiVersion })),
   ...settings,
   ...(releaseName === undefined ? [] : [{ releaseName }]),
 ]
 
-export function candidateOf(parts: Parts): Candidate {
-  const apiVersions = parts.flatMap((part) => ('apiVersion' in part ? part.apiVersion : []))
-  const named = parts.findLast((part) => 'releaseName' in part)
-  return { settings: parts.filter(isSetting), ...named, ...(apiVersions.length > 0 && { apiVersions }) }
+export function candidateOf(changes: Changes): Candidate {
+  const apiVersions = changes.flatMap((change) => ('apiVersion' in change ? change.apiVersion : []))
+  const named = changes.findLast((change) => 'releaseName' in change)
+  return { settings: changes.filter(isSetting), ...named, ...(apiVersions.length > 0 && { apiVersions }) }
 }
 
-export const partKey = (part: Part): string => stringifyJson(isSetting(part) ? [part.path, part.value] : part)
+export const changeKey = (change: Change): string =>
+  stringifyJson(isSetting(change) ? [change.path, change.value] : change)
 
-export const partsKey = (parts: Parts): string => parts.map(partKey).join('\n')
+export const changesKey = (changes: Changes): string => changes.map(changeKey).join('\n')
 
-export function includes(whole: Parts, some: Parts): boolean {
-  const keys = new Set(whole.map(partKey))
-  return some.every((part) => keys.has(partKey(part)))
+/** Whether `whole` contains every change of `some`. */
+export function includes(whole: Changes, some: Changes): boolean {
+  const keys = new Set(whole.map(changeKey))
+  return some.every((change) => keys.has(changeKey(change)))
 }
 
 const digestOf = (text: string): number => draw(1, text) * 2 ** 52 + Math.floor(draw(2, text) * 2 ** 20)
@@ -40,15 +46,16 @@ const digestOf = (text: string): number => draw(1, text) * 2 ** 52 + Math.floor(
 export const idOf = ({ key }: Failure): number => digestOf(key)
 
 export interface Trial {
-  /** Those that the user's own values do not have. */
+  /** The failures that the baseline does not have. */
   readonly failures: readonly Failure[]
+  /** The message with which the chart rejected the values, by `required`, `fail` or its schema. */
   readonly rejection: string | undefined
-  /** The refusal or the error that left it without manifests. Empty if there is none. */
+  /** The rejection or the error that prevented rendering. It is empty if there is none. */
   readonly renderError: string
   readonly hasObjects: boolean
   /** A digest for each kind of workload that the user's own values do not produce. */
   readonly workloads: readonly number[]
-  /** Those that the user's own values do not take. */
+  /** The ids of the template branches that the baseline does not take. */
   readonly branches: readonly number[]
 }
 
@@ -56,54 +63,62 @@ export interface Trials {
   readonly renderer: ChartRenderer
   readonly evaluator: Evaluator
   /** The branches that the user's own values take. */
-  readonly ownBranches: ReadonlySet<number>
-  readonly trialOf: (parts: Parts) => Trial
-  /** Like the `obstacle` of a trial, but only renders. */
-  readonly renderErrorOf: (parts: Parts) => string
+  readonly baselineBranches: ReadonlySet<number>
+  readonly trialOf: (changes: Changes) => Trial
+  /** Returns the `renderError` of a candidate without validating its objects. */
+  readonly renderErrorOf: (changes: Changes) => string
   /** For how many trials so far a cluster was simulated. */
   readonly simulations: () => number
-  /** The work of the trials so far. One with few parts counts as about 1. */
+  /** The work of the trials so far. One with few changes counts as about 1. */
   readonly effort: () => number
 }
 
-const obstacleIn = ({ rejection, manifests, findings }: RenderedCandidate): string =>
+const renderErrorIn = ({ rejection, manifests, findings }: RenderedCandidate): string =>
   rejection ?? ((manifests.length === 0 && findings.find(({ severity }) => severity !== 'note')?.message) || '')
 
-function memoizeByParts<Answer extends object | string>(compute: (parts: Parts) => Answer): (parts: Parts) => Answer {
-  let current: Parts = []
+function memoizeByChanges<Answer extends object | string>(
+  compute: (changes: Changes) => Answer,
+): (changes: Changes) => Answer {
+  let current: Changes = []
   const byKey = memoizeByString(() => compute(current))
-  return (parts) => {
-    current = parts
-    return byKey(partsKey(parts))
+  return (changes) => {
+    current = changes
+    return byKey(changesKey(changes))
   }
 }
 
 /** Many settings change many objects, which must all be rendered and validated again. */
-const PARTS_PER_EFFORT = 64
+const CHANGES_PER_EFFORT = 64
 
 export function trialsOf(renderer: ChartRenderer, evaluator: Evaluator): Trials {
-  const own = evaluator.failuresOf(candidateOf([]))
-  const [ownKeys, ownBranches] = [new Set(own.failures.map(({ key }) => key)), own.rendered.branches]
-  const ownShapes = new Set(shapesIn(own.rendered.manifests))
+  const baseline = evaluator.failuresOf(candidateOf([]))
+  const [baselineKeys, baselineBranches] = [
+    new Set(baseline.failures.map(({ key }) => key)),
+    baseline.rendered.branches,
+  ]
+  const baselineWorkloads = new Set(workloadSignatures(baseline.rendered.manifests))
   let [simulations, effort] = [0, 0]
-  const trialOf = memoizeByParts((parts): Trial => {
-    const { failures, rendered, isSimulated } = parts.length === 0 ? own : evaluator.failuresOf(candidateOf(parts))
+  const trialOf = memoizeByChanges((changes): Trial => {
+    const { failures, rendered, isSimulated } =
+      changes.length === 0 ? baseline : evaluator.failuresOf(candidateOf(changes))
     simulations += Number(isSimulated)
-    effort += 1 + parts.length / PARTS_PER_EFFORT
+    effort += 1 + changes.length / CHANGES_PER_EFFORT
     return {
-      failures: failures.filter(({ key }) => !ownKeys.has(key)),
+      failures: failures.filter(({ key }) => !baselineKeys.has(key)),
       rejection: rendered.rejection,
-      renderError: obstacleIn(rendered),
+      renderError: renderErrorIn(rendered),
       hasObjects: rendered.manifests.length > 0,
-      workloads: [...new Set(shapesIn(rendered.manifests))].filter((shape) => !ownShapes.has(shape)).map(digestOf),
-      branches: [...rendered.branches].filter((id) => !ownBranches.has(id)).sort((one, other) => one - other),
+      workloads: [...new Set(workloadSignatures(rendered.manifests))]
+        .filter((shape) => !baselineWorkloads.has(shape))
+        .map(digestOf),
+      branches: [...rendered.branches].filter((id) => !baselineBranches.has(id)).sort((one, other) => one - other),
     }
   })
-  const renderErrorOf = memoizeByParts((parts) => obstacleIn(renderer.render(candidateOf(parts))))
+  const renderErrorOf = memoizeByChanges((changes) => renderErrorIn(renderer.render(candidateOf(changes))))
   return {
     renderer,
     evaluator,
-    ownBranches,
+    baselineBranches,
     trialOf,
     renderErrorOf,
     simulations: () => simulations,

@@ -1,4 +1,9 @@
-/** Finds the fields and values of an object that one Kubernetes version treats differently from others. */
+/**
+ * Finds the fields and values of an object that the target version treats differently from other versions, for
+ * `kubefold check --kubernetes-version`. The target version is the Kubernetes version of the user's cluster, which may
+ * differ from the one that kubefold simulates. A history gives the availability of a field or value in each minor
+ * version.
+ */
 import { lazy } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
@@ -16,7 +21,7 @@ export type Difference = { readonly path: FieldPath } & (
       readonly history: History
       readonly gate?: string | undefined
       /** Describes the value. Absent if the difference is the field itself. */
-      readonly what?: string
+      readonly valueDescription?: string
       readonly simulatedAs?: JsonValue | undefined
     }
   /** A mistake in something that the simulated API server will not see. */
@@ -41,7 +46,7 @@ const rulesByField = lazy(() =>
   ),
 )
 
-/** Charts often write these out. Dropping them changes nothing. */
+/** Charts often set these fields to their defaults, so it changes nothing if a version drops them. */
 const DEFAULTS: Readonly<Record<string, JsonValue>> = {
   hostUsers: true,
   maxUnavailable: 1,
@@ -58,15 +63,15 @@ const hasEffect = (name: string, value: JsonValue): boolean =>
 function checkEnum({ minor, found, validates }: Walk, id: string, value: JsonValue, path: FieldPath): void {
   const values = enumOf(id)
   if (!values || typeof value !== 'string' || value === '') return
-  const [history, what] = [own(values, value), `the value ${JSON.stringify(value)}`]
+  const [history, valueDescription] = [own(values, value), `the value ${JSON.stringify(value)}`]
   if (history === undefined) {
     const fix = `Use one of ${Object.keys(values)
       .filter((one) => isAvailableIn(values[one]!, minor))
       .join(', ')}.`
-    if (validates) found.push({ effect: 'invalid', path, message: `${what} is not supported`, fix })
-  } else if (!isAvailableIn(history, minor)) found.push({ effect: 'refused', path, history, what })
+    if (validates) found.push({ effect: 'invalid', path, message: `${valueDescription} is not supported`, fix })
+  } else if (!isAvailableIn(history, minor)) found.push({ effect: 'refused', path, history, valueDescription })
   else if (!validates && !isAvailableIn(history, SIMULATED_MINOR))
-    found.push({ effect: 'unsimulated', path, history, what })
+    found.push({ effect: 'unsimulated', path, history, valueDescription })
 }
 
 function checkValue(walk: Walk, id: string, value: JsonValue, parent: JsonObject, at: FieldPath): void {
@@ -78,13 +83,13 @@ function checkValue(walk: Walk, id: string, value: JsonValue, parent: JsonObject
     checkEnum(walk, id, value, at)
     return
   }
-  const { gate, what, simulatedAs } = rule
+  const { gate, valueDescription, simulatedAs } = rule
   const [history, path] = [gateHistory(gate), rule.at ? [...at, rule.at] : at]
   const isDropped = rule.isDropped && stateIn(history, minor) === 'g'
   if (!isAvailableIn(history, minor))
-    found.push({ effect: isDropped ? 'dropped' : 'refused', path, history, gate, what })
+    found.push({ effect: isDropped ? 'dropped' : 'refused', path, history, gate, valueDescription })
   else if (!validates && !isAvailableIn(history, SIMULATED_MINOR))
-    found.push({ effect: 'unsimulated', path, history, what, simulatedAs })
+    found.push({ effect: 'unsimulated', path, history, valueDescription, simulatedAs })
 }
 
 /** Records how the version treats a field that it has, and returns how to walk its value. */

@@ -1,11 +1,15 @@
-/** Adapts the findings of the simulated API server to the user's version, or says which other version would accept the manifest. */
+/**
+ * Adapts the findings of the simulated API server to the Kubernetes version that the user gave to `kubefold check`. If
+ * the user gave none, it adds a hint about which version would accept a rejected manifest. A history gives the
+ * availability of an API in each minor version, where `g` means off by default.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { type Finding, placeText } from '../manifests/finding.ts'
 import { builtInKindOf, pathText, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import { kindHistoryOf } from './compatibility.ts'
 import { differencesOf } from './differences.ts'
 import { DEPRECATED, rangeText } from './findings.ts'
-import { kindHistoryOf } from './judge.ts'
 import { type History, isAvailableIn, minorsWith, stateIn } from './table.ts'
 import { minorText, SIMULATED_MINOR } from './version.ts'
 
@@ -24,7 +28,7 @@ export function explainForVersion(findings: readonly Finding[], minor: number): 
   const warned = new Set(findings.filter(isWarning).map(({ place }) => placeText(place)))
   return findings.flatMap((one) => {
     if (one.rule === DEPRECATED && one.severity === 'note' && warned.has(placeText(one.place))) return []
-    // The verdict of the version replaces the doubt about a gate.
+    // The check against the user's version reports feature gates precisely, so this general warning is dropped.
     if (one.diagnosis?.type === 'needs-feature-gate') return []
     if (one.rule === 'unknown-kind')
       return { ...one, message: one.message.replace(/^Kubernetes v1\.\d+/, `Kubernetes ${minorText(minor)}`) }
@@ -55,7 +59,7 @@ function hintFor({ rule, message }: Finding, manifest: Manifest): string | undef
       : effect === 'refused' && message.startsWith(pathText(path.slice(0, -1))),
   )
   if (!named || !('history' in named) || isAvailableIn(named.history, SIMULATED_MINOR)) return undefined
-  return hint(named.history, named.what ? 'value' : 'field')
+  return hint(named.history, named.valueDescription ? 'value' : 'field')
 }
 
 const REFUSALS: readonly (string | undefined)[] = ['unknown-kind', 'unknown-field', 'invalid-manifest']

@@ -1,4 +1,8 @@
-/** The findings about a kind, a field or a value that depends on the Kubernetes version. */
+/**
+ * Writes the messages and fixes that `kubefold check` prints for a kind, a field or a value that depends on the
+ * Kubernetes version. A history has one character for each minor version: `-` absent, `g` off by default, `+`
+ * available, `d` deprecated.
+ */
 import type { Finding } from '../manifests/finding.ts'
 import { type FieldPath, findingAt, pathText } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -9,7 +13,10 @@ import { minorText, NEWEST_MINOR, OLDEST_MINOR } from './version.ts'
 const NOT_IN_VERSION = 'not-in-version'
 export const DEPRECATED = 'deprecated-api'
 
-/** `from v1.33 on`, `up to v1.31`: the last unbroken range. Undefined if no version has any of the states. */
+/**
+ * Describes the last unbroken range of versions that have one of the states, as in `from v1.33 on`. It returns
+ * undefined if there is none.
+ */
 export function rangeText(history: History, states = '+d'): string | undefined {
   const minors = minorsWith(history, states)
   const [first, last] = [minors.findLast((one) => !minors.includes(one - 1)), minors.at(-1)!]
@@ -88,7 +95,11 @@ export interface ApplyContext {
   readonly worksIn: (minor: number, path: FieldPath) => boolean
 }
 
-function fieldFix({ history, gate, what, path }: Versioned, minor: number, { worksIn }: ApplyContext): string {
+function fieldFix(
+  { history, gate, valueDescription, path }: Versioned,
+  minor: number,
+  { worksIn }: ApplyContext,
+): string {
   const later = minorsWith(history, '+d').filter((one) => one > minor)
   const next = later.find((one) => worksIn(one, path))
   if (next !== later[0])
@@ -98,7 +109,7 @@ function fieldFix({ history, gate, what, path }: Versioned, minor: number, { wor
   const upgrade = next === undefined ? '' : `, or upgrade the cluster to ${minorText(next)}`
   const enabled =
     stateIn(history, minor) === 'g' ? ` If your cluster enables ${gate}, ignore this rule for the object.` : ''
-  return `${what ? 'Change the value' : 'Remove the field'}${upgrade}.${enabled}`
+  return `${valueDescription ? 'Change the value' : 'Remove the field'}${upgrade}.${enabled}`
 }
 
 function versionedFinding(
@@ -123,12 +134,12 @@ function versionedFinding(
         `does not have this field${isLenient ? ', and drops it' : ''}`,
       )
     case 'refused':
-      return report('error', NOT_IN_VERSION, `does not accept ${one.what}`)
+      return report('error', NOT_IN_VERSION, `does not accept ${one.valueDescription}`)
     case 'dropped':
       return report(
         'warning',
         'feature-gate',
-        `silently drops this ${one.what ? 'value' : 'field'}, because the feature gate ${one.gate} is off`,
+        `silently drops this ${one.valueDescription ? 'value' : 'field'}, because the feature gate ${one.gate} is off`,
       )
     case 'deprecated':
       return findingAt(manifest, one.path, 'note', {

@@ -1,6 +1,6 @@
 /**
- * How the API differs between Kubernetes versions. `scripts/generate/kubernetes-versions.ts` writes the table, and an entry is parsed when
- * it is first needed.
+ * Reads the table from which `kubefold check` knows how the API differs between Kubernetes versions.
+ * `scripts/generate/kubernetes-versions.ts` writes the table, and an entry is parsed when it is first needed.
  *
  * A history has one `State` for each minor version, from the oldest on. A kind is `HISTORY TYPE DEPRECATED REMOVED`. A type has a token
  * for each field, `name:TYPE:HISTORY:GATE`, where `name!` is required and an omitted history means always. TYPE is a scalar, the name of

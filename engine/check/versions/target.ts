@@ -1,6 +1,7 @@
 /**
- * What the checker asks about the version of the user's cluster. The answers come from a table that the course must not download, so
- * `withKubernetesVersion` adds them to the Config.
+ * Declares how `kubefold check` takes the target version into account. The target version is the Kubernetes version of
+ * the user's cluster, which may differ from the one that kubefold simulates. The implementation needs a large table
+ * that the browser course must not download, so `withKubernetesVersion` adds it to the configuration.
  */
 import type { Planning } from '../cluster/planning.ts'
 import type { Finding } from '../manifests/finding.ts'

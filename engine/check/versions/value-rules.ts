@@ -1,5 +1,6 @@
 /**
- * Values that only some Kubernetes versions accept in a field that all of them have. After a change here, generate the table again.
+ * Lists the values that only some Kubernetes versions accept in a field that all of them have, for `kubefold check
+ * --kubernetes-version`. After a change here, generate the version table again.
  *
  * Upstream: the validation options in pkg/api/pod/util.go and pkg/registry.
  * Left out: CEL libraries, the profiles of Pod Security admission, and validation that became stricter.
@@ -14,7 +15,7 @@ export interface ValueRule {
   /** The value is accepted where this feature gate is on. */
   readonly gate: string
   /** Completes "Kubernetes v1.30 does not accept …". */
-  readonly what: string
+  readonly valueDescription: string
   readonly matches: (value: JsonValue, parent: JsonObject, path: FieldPath) => boolean
   /** The field within the value that is reported. */
   readonly at?: string
@@ -43,25 +44,26 @@ export const VALUE_RULES: readonly ValueRule[] = [
   {
     fields: ['core.v1.EnvVar.name', 'core.v1.EnvFromSource.prefix'],
     gate: 'RelaxedEnvironmentVariableValidation',
-    what: 'a variable name that starts with a digit or has characters other than letters, digits, "_", "-" and "."',
+    valueDescription:
+      'a variable name that starts with a digit or has characters other than letters, digits, "_", "-" and "."',
     matches: (value) => isPrintableName(value) && !isStrictName(value),
   },
   {
     fields: ['core.v1.PodDNSConfig.searches'],
     gate: 'RelaxedDNSSearchValidation',
-    what: 'a search domain that is "." or has an underscore',
+    valueDescription: 'a search domain that is "." or has an underscore',
     matches: matching(/^\.$|_/),
   },
   {
     fields: ['core.v1.SleepAction.seconds'],
     gate: 'PodLifecycleSleepActionAllowZero',
-    what: 'a sleep of 0 seconds',
+    valueDescription: 'a sleep of 0 seconds',
     matches: oneOf(0),
   },
   {
     fields: ['core.v1.Container.restartPolicy'],
     gate: 'ContainerRestartRules',
-    what: 'a restartPolicy for one container, other than Always for an init container',
+    valueDescription: 'a restartPolicy for one container, other than Always for an init container',
     matches: (value, _, path) =>
       oneOf('Never', 'OnFailure')(value) || (value === 'Always' && path.at(-3) === 'containers'),
     isDropped: true,
@@ -69,63 +71,63 @@ export const VALUE_RULES: readonly ValueRule[] = [
   {
     fields: ['core.v1.ContainerRestartRule.action'],
     gate: 'RestartAllContainersOnContainerExits',
-    what: 'the action RestartAllContainers',
+    valueDescription: 'the action RestartAllContainers',
     matches: oneOf('RestartAllContainers'),
   },
   {
     fields: ['core.v1.SecurityContext.procMount'],
     gate: 'ProcMountType',
-    what: 'the value Unmasked',
+    valueDescription: 'the value Unmasked',
     matches: oneOf('Unmasked'),
     isDropped: true,
   },
   {
     fields: ['core.v1.PodSecurityContext.seLinuxChangePolicy'],
     gate: 'SELinuxMount',
-    what: 'the value MountOption',
+    valueDescription: 'the value MountOption',
     matches: oneOf('MountOption'),
   },
   {
     fields: ['core.v1.SeccompProfile.type'],
     gate: 'SecurityProfileOCI',
-    what: 'the type OCI',
+    valueDescription: 'the type OCI',
     matches: oneOf('OCI'),
   },
   {
     fields: ['core.v1.Toleration.operator'],
     gate: 'TaintTolerationComparisonOperators',
-    what: 'the operators Lt and Gt',
+    valueDescription: 'the operators Lt and Gt',
     matches: oneOf('Lt', 'Gt'),
   },
   {
     fields: ['core.v1.Service.metadata'],
     gate: 'RelaxedServiceNameValidation',
-    what: 'a Service name that starts with a digit',
+    valueDescription: 'a Service name that starts with a digit',
     matches: (value) => isMap(value) && startsWithDigit(value.name),
     at: 'name',
   },
   {
     fields: ['networking.v1.IngressServiceBackend.name'],
     gate: 'RelaxedServiceNameValidation',
-    what: 'a Service name that starts with a digit',
+    valueDescription: 'a Service name that starts with a digit',
     matches: startsWithDigit,
   },
   {
     fields: ['core.v1.ServiceSpec.trafficDistribution'],
     gate: 'PreferSameTrafficDistribution',
-    what: 'PreferSameZone and PreferSameNode, only PreferClose',
+    valueDescription: 'PreferSameZone and PreferSameNode, only PreferClose',
     matches: oneOf('PreferSameZone', 'PreferSameNode'),
   },
   {
     fields: ['apps.v1.StatefulSetUpdateStrategy.type'],
     gate: 'StatefulSetRecreateStrategy',
-    what: 'the strategy Recreate for a StatefulSet',
+    valueDescription: 'the strategy Recreate for a StatefulSet',
     matches: oneOf('Recreate'),
   },
   {
     fields: ['autoscaling.v2.HorizontalPodAutoscalerSpec.minReplicas'],
     gate: 'HPAScaleToZero',
-    what: 'scaling to 0 replicas',
+    valueDescription: 'scaling to 0 replicas',
     // Without such a metric, every version rejects the value.
     matches: (value, { metrics }) =>
       value === 0 &&

@@ -1,4 +1,7 @@
-/** The Kubernetes version of the user's cluster, as `--kubernetes-version` and `cluster.version` give it. */
+/**
+ * Parses the Kubernetes version that the user gives to `kubefold check` with `--kubernetes-version` or
+ * `cluster.version`, and defines the range of supported versions.
+ */
 import { KUBERNETES_MINOR } from '../../std/kubernetes-version.ts'
 
 export interface KubernetesVersion {

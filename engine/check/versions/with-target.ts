@@ -1,10 +1,15 @@
-/** Gives a Config its `Target`. Only the command and the library import this file, so the course does not download the table. */
+/**
+ * Makes `kubefold check` validate manifests against the target version, and plans substitutes that the simulated API
+ * server accepts. The target version is the Kubernetes version of the user's cluster, which may differ from the one
+ * that kubefold simulates. Only the command and the library import this file, so that the browser course does not
+ * download the version table.
+ */
 import type { Planning } from '../cluster/planning.ts'
 import type { Config } from '../config/config.ts'
 import type { Finding } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import { compatibilityOf } from './compatibility.ts'
 import { explainForVersion, withVersionHints } from './explain.ts'
-import { verdictOn } from './judge.ts'
 import { allKinds, isAvailableIn } from './table.ts'
 import type { Target } from './target.ts'
 import { type KubernetesVersion, minorText, SIMULATED_MINOR } from './version.ts'
@@ -12,7 +17,7 @@ import { type KubernetesVersion, minorText, SIMULATED_MINOR } from './version.ts
 const isError = ({ severity }: Finding): boolean => severity === 'error'
 
 function planInput(planning: Planning, manifest: Manifest, minor: number): void {
-  const { findings, assumptions, simulated } = verdictOn(manifest, minor, planning.ignoresUnknownFields === true)
+  const { findings, assumptions, simulated } = compatibilityOf(manifest, minor, planning.ignoresUnknownFields === true)
   const rejections = findings.filter(isError)
   planning.findings.push(...findings.filter((one) => !isError(one)))
   if (rejections.length === 0) planning.assumptions.push(...assumptions)
@@ -22,17 +27,23 @@ function planInput(planning: Planning, manifest: Manifest, minor: number): void 
   else if (simulated !== manifest.object) planning.substitutes.set(manifest, { object, validated: object })
 }
 
-/** The cluster has the object, so it is only reduced to what the simulation can take. */
+/**
+ * Handles an object that already exists in the cluster. It is not validated, only reduced to what the simulation
+ * accepts.
+ */
 function planExisting({ substitutes }: Planning, manifest: Manifest, minor: number): void {
-  const { simulated: object = manifest.object } = verdictOn(manifest, minor, true)
+  const { simulated: object = manifest.object } = compatibilityOf(manifest, minor, true)
   if (object !== manifest.object) substitutes.set(manifest, { object, validated: object })
 }
 
 const IN_STEP = `A step of the Check may apply it. Steps run against Kubernetes ${minorText(SIMULATED_MINOR)}.`
 
-/** A step may be meant to fail, or may never apply the manifest. */
+/**
+ * Handles a manifest that a step of a Check (a test scenario) may apply later. Errors become warnings, because the step
+ * may be meant to fail or may never run.
+ */
 function planLater(planning: Planning, manifest: Manifest, minor: number): void {
-  const { findings, assumptions } = verdictOn(manifest, minor, false)
+  const { findings, assumptions } = compatibilityOf(manifest, minor, false)
   planning.findings.push(
     ...findings.map((one): Finding => ({ ...one, ...(isError(one) && { severity: 'warning' }), because: [IN_STEP] })),
   )
@@ -59,8 +70,8 @@ const NO_VERSION: Target = {
   explain: (findings, { input }) => withVersionHints(findings, input.manifests),
 }
 
-/** @param given `--kubernetes-version`, which overrides `cluster.version`. */
-export function withKubernetesVersion(config: Config, given: KubernetesVersion | undefined): Config {
-  const version = given ?? config.version
+/** @param fromFlag `--kubernetes-version`, which overrides `cluster.version`. */
+export function withKubernetesVersion(config: Config, fromFlag: KubernetesVersion | undefined): Config {
+  const version = fromFlag ?? config.version
   return version ? { ...config, version, target: targetOf(version.minor) } : { ...config, target: NO_VERSION }
 }

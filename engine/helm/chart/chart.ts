@@ -58,7 +58,7 @@ export interface Chart {
   readonly templates: Files
   /** The remaining files, which templates read through `.Files`. */
   readonly files: Files
-  readonly parts: readonly Chart[]
+  readonly subcharts: readonly Chart[]
   /** `.Chart.Dependencies`, once conditions and aliases have been applied. */
   readonly enabledDependencies?: readonly Dependency[]
 }
@@ -204,7 +204,7 @@ function loadChartAt(files: Files, budget: LoadBudget, depth: number): Chart {
     ...(schema !== undefined && { schema }),
     templates: filesMatching((path) => path.startsWith('templates/')),
     files: filesMatching((path) => !RESERVED_PATHS.test(path)),
-    parts: loadSubcharts(raw, metadata.name, budget, depth),
+    subcharts: loadSubcharts(raw, metadata.name, budget, depth),
   }
 }
 
@@ -215,7 +215,7 @@ export function crdFilesOf(chart: Chart, path = chart.metadata.name): readonly (
     .map(([name, text]) => [`${path}/${name}`, text] as const)
   return [
     ...own,
-    ...chart.parts.flatMap((subchart) => crdFilesOf(subchart, `${path}/charts/${subchart.metadata.name}`)),
+    ...chart.subcharts.flatMap((subchart) => crdFilesOf(subchart, `${path}/charts/${subchart.metadata.name}`)),
   ]
 }
 

@@ -37,9 +37,9 @@ function coalesceGlobals(to: Table, from: Table, size: Budget): void {
 
 function coalesce(chart: Chart, over: Table, options: CoalesceOptions, size: Budget = newBudget(CHART_VALUES)): Table {
   spendOnValues(size, chart.values)
-  const names = chart.parts.map((subchart) => subchart.metadata.name)
+  const names = chart.subcharts.map((subchart) => subchart.metadata.name)
   coalesceDefaults(over, chart.values, names, options)
-  for (const subchart of chart.parts) {
+  for (const subchart of chart.subcharts) {
     const { name } = subchart.metadata
     const inner = valueOfKey(over, name) ?? {}
     if (!isTable(inner)) continue
@@ -88,8 +88,8 @@ function spendOnSubchart(budget: DependencyBudget, { templates, files }: Chart):
     spend(budget.text, path.length + (/^(templates|crds)\//.test(path) ? text.length : 0))
 }
 
-function spendOnAllSubcharts(budget: DependencyBudget, { parts }: Chart): void {
-  for (const subchart of parts) {
+function spendOnAllSubcharts(budget: DependencyBudget, { subcharts }: Chart): void {
+  for (const subchart of subcharts) {
     spendOnSubchart(budget, subchart)
     spendOnAllSubcharts(budget, subchart)
   }
@@ -110,25 +110,25 @@ function processChart(chart: Chart, overrides: ValueMap, path: string, budget: D
     spendOnAllSubcharts(budget, chart)
     return chart
   }
-  const undeclared = chart.parts.filter(
+  const undeclared = chart.subcharts.filter(
     (subchart) => !dependencies.some((dependency) => matchesDependency(subchart, dependency)),
   )
   const declared = dependencies.flatMap((dependency) => {
-    const subchart = chart.parts.find((item) => matchesDependency(item, dependency))
+    const subchart = chart.subcharts.find((item) => matchesDependency(item, dependency))
     return subchart ? [{ part: withAlias(subchart, dependency), dependency }] : []
   })
-  const all = { ...chart, parts: [...undeclared, ...declared.map(({ part: subchart }) => subchart)] }
+  const all = { ...chart, subcharts: [...undeclared, ...declared.map(({ part: subchart }) => subchart)] }
   const values = coalesceValues(all, overrides)
   spendOnValues(budget.copies, values)
   // Helm disables by name, so a condition also applies to a subchart whose version does not match.
   const disabled = dependencies.filter((item) => !isEnabled(item, values, path)).map(({ alias, name }) => alias || name)
-  const parts = all.parts
+  const subcharts = all.subcharts
     .filter((subchart) => !disabled.includes(subchart.metadata.name))
     .map((subchart) => processChart(subchart, values, `${path}${subchart.metadata.name}.`, budget))
   const enabled = dependencies
     .map((item) => ({ ...item, name: item.alias || item.name, enabled: true }))
     .filter(({ name }) => !disabled.includes(name))
-  return { ...processImportValues({ ...all, parts }, budget.copies), enabledDependencies: enabled }
+  return { ...processImportValues({ ...all, subcharts }, budget.copies), enabledDependencies: enabled }
 }
 
 const nested = (path: string, value: Value): Value =>
@@ -158,7 +158,7 @@ function processImportValues(chart: Chart, copies: Budget): Chart {
 }
 
 /** The dependencies that Chart.yaml declares and `charts/` lacks. */
-export const missingDependencies = ({ metadata, parts }: Chart): readonly string[] =>
+export const missingDependencies = ({ metadata, subcharts }: Chart): readonly string[] =>
   (metadata.dependencies ?? [])
     .map(({ name }) => name)
-    .filter((name) => !parts.some((subchart) => subchart.metadata.name === name))
+    .filter((name) => !subcharts.some((subchart) => subchart.metadata.name === name))

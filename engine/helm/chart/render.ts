@@ -230,7 +230,7 @@ function collectTemplates(
     Files: filesValue(chart.files),
     Values: asChartValues(isMap(values) ? values : {}),
   }
-  const subcharts = chart.parts.map((subchart) => {
+  const subcharts = chart.subcharts.map((subchart) => {
     const { name } = subchart.metadata
     return [name, collectTemplates(subchart, valueOfKey(values, name), `${path}/charts/${name}`, shared, into)]
   })

@@ -246,7 +246,7 @@ export function validateAgainstSchema(chart: Chart, values: ValueMap): string {
   const errors = validate(values, chart)
   const own =
     errors.length > 0 ? `${chart.metadata.name}:\n${errors.map((problem) => formatError(problem)).join('')}` : ''
-  const subchartErrors = chart.parts.map((subchart) => {
+  const subchartErrors = chart.subcharts.map((subchart) => {
     const inner = valueOfKey(values, subchart.metadata.name)
     return isMap(inner) ? validateAgainstSchema(subchart, inner) : ''
   })

@@ -36,8 +36,13 @@ function folderOfArgument(ctx: HelmContext, context = ''): string {
 const packagesIn = (ctx: HelmContext, folder: string): readonly string[] =>
   (ctx.session.client.files.list(`${folder}/charts`) ?? []).filter((name) => name.endsWith('.tgz'))
 
-function dependencyStatus(ctx: HelmContext, folder: string, { parts }: Chart, { name, version }: Dependency): string {
-  const part = parts.find(({ metadata }) => metadata.name === name)
+function dependencyStatus(
+  ctx: HelmContext,
+  folder: string,
+  { subcharts }: Chart,
+  { name, version }: Dependency,
+): string {
+  const part = subcharts.find(({ metadata }) => metadata.name === name)
   if (!part) return 'missing'
   const constraint = parseConstraint(version || '*')
   if (!constraint) return 'invalid version'

@@ -1,5 +1,5 @@
 /** The calls that work before a change and fail after it, although the workload is still configured with the same address. */
-import { type Attempt, attemptsOf, isForAnother, serviceOf } from '../../calls/attempts.ts'
+import { type Attempt, attemptsOf, isUsedByOtherWorkload, serviceOf } from '../../calls/attempts.ts'
 import { blockedLookup, type CallProblem, describeFailure, unknownHost } from '../../calls/describe.ts'
 import type { Inventories } from '../../calls/inventories.ts'
 import { dnsDenialOf } from '../../calls/outcome.ts'
@@ -56,7 +56,9 @@ function closedCall(attempt: Attempt, earlier: Attempt, { inventories, attempts 
   if (outcome.type === 'blocked') {
     const ports = outcome.ports.map(({ port, protocol }) => `${port}/${protocol}`)
     const end = { to: titleOf(outcome.backend.manifest), ports, cause: policyTitle(outcome.denials[0]!.policies[0]!) }
-    return isForAnother(attempt, attempts) ? [] : [closed(attempt, describeFailure(call, outcome, inventories), end)]
+    return isUsedByOtherWorkload(attempt, attempts)
+      ? []
+      : [closed(attempt, describeFailure(call, outcome, inventories), end)]
   }
   const service = serviceOf(earlier)!
   const to = titleOf(service.manifest)

@@ -1,4 +1,7 @@
-/** Applies to each candidate what the loader of an application does to a rendered chart, such as setting the namespace. */
+/**
+ * Makes `kubefold check --search-values` post-process each render of a chart as it did the first one, for example by
+ * setting the namespace as Flux or Argo CD would. `Loaded` holds the manifests and findings of one render.
+ */
 import { boundedCache } from '../../../std/cache.ts'
 import { type JsonObject, jsonEquals } from '../../../std/json-value.ts'
 import type { Loaded } from '../../sources/application.ts'

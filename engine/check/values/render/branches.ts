@@ -1,4 +1,7 @@
-/** Numbers the branches of a chart's templates. */
+/**
+ * Numbers the branches of a chart's templates, so that `kubefold check --search-values` can report which ones it
+ * reached. A control is an `if`, `with` or `range` action, and has two branches: its body and its `else` part.
+ */
 import { type Chart, isLibrary } from '../../../helm/chart/chart.ts'
 import { isTemplateError, recovering } from '../../../lang/go-template/errors.ts'
 import { type Control, type Definition, type Node, parseDefinitions } from '../../../lang/go-template/parser.ts'
@@ -15,12 +18,15 @@ export interface BranchTable {
 
 type Template = readonly [reported: string, text: string]
 
-/** A chart uses only a part of a library chart, so the branches of libraries say nothing about a search. */
+/**
+ * Lists the templates of a chart and its subcharts. Library charts are left out, because a chart uses only a part of
+ * them.
+ */
 const templatesOf = (chart: Chart, path: string): readonly Template[] => [
   ...Object.keys(isLibrary(chart) ? {} : chart.templates)
     .sort()
     .map((name): Template => [`${path}/${name}`, chart.templates[name]!]),
-  ...chart.parts.flatMap((part) => templatesOf(part, `${path}/charts/${part.metadata.name}`)),
+  ...chart.subcharts.flatMap((subchart) => templatesOf(subchart, `${path}/charts/${subchart.metadata.name}`)),
 ]
 
 const controlsIn = (nodes: readonly Node[]): readonly Control[] =>
@@ -47,7 +53,7 @@ const lazyBranch = (id: number, place: () => Place): Branch => ({
   },
 })
 
-/** Each control has two branches: its body, and then its `else` part. Templates with the same text, as under two aliases, share theirs. */
+/** Each control has two branches: its body, and then its `else` subchart. Templates with the same text, as under two aliases, share theirs. */
 export function branchTableOf(source: Source, chart: Chart): BranchTable {
   const branches: Branch[] = []
   const idsByText = new Map<string, Map<number, number>>()

@@ -1,4 +1,8 @@
-/** Renders the candidates of a values search, each as `helm install` would with the candidate's `--set` flags. */
+/**
+ * Renders a Helm chart once for each candidate of `kubefold check --search-values`, as `helm install` would, and
+ * records which template branches ran. A candidate is a set of changes to the user's Helm values, like a few `--set`
+ * flags. Each changed value is a setting.
+ */
 import type { Chart } from '../../../helm/chart/chart.ts'
 import { isTable, valueOfKey } from '../../../helm/chart/coalesce.ts'
 import { coalesceValues, processDependencies } from '../../../helm/chart/dependencies.ts'
@@ -19,12 +23,14 @@ import type { Candidate, Setting, ValuePath } from '../candidate.ts'
 import type { ChartRenderer, RenderedCandidate } from '../renderer.ts'
 import { type BranchTable, branchTableOf } from './branches.ts'
 
-/** The inputs in which one render differs from the first render of a release. */
+/** The inputs in which the render of a candidate differs from the render with the user's values. */
 export interface Variation {
+  /** The chart's files and the positions of the user's values, which give each finding its file and line. */
   readonly source: Source
   readonly values: ValueMap
-  /** In addition to those of the release. */
+  /** The APIs that `.Capabilities` lists in addition to those of the release. */
   readonly apiVersions: readonly string[]
+  /** The state of this render: the release name, the caches, and any rejection by `required`, `fail` or the schema. */
   readonly rendering: Rendering
 }
 
@@ -33,6 +39,7 @@ export interface LoadedRelease {
   readonly source: Source
   /** The values that the user supplies. */
   readonly values: ValueMap
+  /** Renders the chart, and returns its manifests and findings. */
   readonly render: (variation: Variation) => Loaded
 }
 
@@ -52,28 +59,33 @@ export const valuesWith = (values: ValueMap, settings: readonly Setting[]): Valu
 export const overlaps = (one: ValuePath, other: ValuePath): boolean =>
   one.every((key, index) => index >= other.length || key === other[index])
 
-/** A value that a setting replaces is no longer the line to edit. */
+/**
+ * Forgets the positions of the user's values that the settings override, so that no finding points to a line that had
+ * no effect.
+ */
 const sourceWith = (source: Source, settings: readonly Setting[]): Source => ({
   ...source,
-  given: lazy(() => source.given().filter((given) => !settings.some(({ path }) => overlaps(path, given.path)))),
+  locatedValues: lazy(() =>
+    source.locatedValues().filter((value) => !settings.some(({ path }) => overlaps(path, value.path))),
+  ),
 })
 
 /** A candidate can enable any subchart, so the defaults of disabled ones are included. */
 function withAllSubcharts(chart: Chart): Chart {
   const dependencies = chart.metadata.dependencies?.map(({ condition: _condition, tags: _tags, ...rest }) => rest)
   const metadata = { ...chart.metadata, ...(dependencies && { dependencies }) }
-  return { ...chart, metadata, parts: chart.parts.map(withAllSubcharts) }
+  return { ...chart, metadata, subcharts: chart.subcharts.map(withAllSubcharts) }
 }
 
-/** What the renders of one renderer share. */
-interface Series extends BranchTable {
+/** The branch numbers, and the caches of template output and parsed YAML, which all renders of one chart share. */
+interface SharedRenderState extends BranchTable {
   readonly outputs: OutputCache
   readonly documents: DocumentCache
 }
 
-function renderCandidate(release: LoadedRelease, series: Series, candidate: Candidate): RenderedCandidate {
+function renderCandidate(release: LoadedRelease, shared: SharedRenderState, candidate: Candidate): RenderedCandidate {
   const { settings, releaseName, apiVersions = [] } = candidate
-  const { idOf, outputs, documents } = series
+  const { idOf, outputs, documents } = shared
   const branches = new Set<number>()
   const onBranch: BranchObserver = (definition, control, runsBody) => {
     const id = idOf(definition, control, runsBody)
@@ -92,15 +104,19 @@ function renderCandidate(release: LoadedRelease, series: Series, candidate: Cand
 
 export function chartRenderer(release: LoadedRelease): ChartRenderer {
   const { chart, source, values } = release
-  const series: Series = { ...branchTableOf(source, chart), outputs: newOutputCache(), documents: newDocumentCache() }
+  const shared: SharedRenderState = {
+    ...branchTableOf(source, chart),
+    outputs: newOutputCache(),
+    documents: newDocumentCache(),
+  }
   const valuesOf = (one: Chart): ValueMap => coalesceValues(processDependencies(one, values), values)
   // All subcharts together may exceed a limit that the enabled ones do not.
   const allValues = catchTemplateOrLimitError(() => valuesOf(withAllSubcharts(chart)))
   return {
     chart,
     values: isTemplateError(allValues) ? valuesOf(chart) : allValues,
-    branches: series.branches,
-    placeOfValue: (path) => placeOfNearest(release.source.given(), path),
-    render: (candidate) => renderCandidate(release, series, candidate),
+    branches: shared.branches,
+    placeOfValue: (path) => placeOfNearest(release.source.locatedValues(), path),
+    render: (candidate) => renderCandidate(release, shared, candidate),
   }
 }

@@ -1,11 +1,13 @@
 /**
- * Collects settings that make conditions of templates true. It is greedy: a value that a condition relies on is fixed, also at its
- * default, and a later goal that needs another value is refused.
+ * A small greedy constraint solver with which `kubefold check --search-values` picks Helm values that make template
+ * conditions true. A goal is a template branch to reach or a value to try, and its guards are the `if`, `with` and
+ * `range` conditions around it. An assignment pins each value that a goal relies on, even at its default, and refuses a
+ * later goal that needs a different value.
  */
 import { isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import type { Setting, ValuePath } from '../candidate.ts'
 import { ANY, type Condition } from '../uses/use.ts'
-import { choicesOf, needsOf } from './choices.ts'
+import { choicesOf, prerequisitesOf } from './choices.ts'
 import { isSection, isSet, itemsOf, type ValueNode } from './tree.ts'
 
 /** A place in the templates to reach, perhaps with a setting to try there. */
@@ -19,20 +21,20 @@ export interface Assignment {
   readonly root: ValueNode
   /** Settings that must not be chosen. */
   readonly excluded: ReadonlySet<Setting>
-  /** Undefined keeps the default. */
-  readonly fixed: Map<ValueNode, Setting | undefined>
-  /** The keys of `fixed` in order, to undo a failed attempt. */
-  readonly trail: ValueNode[]
+  /** The setting of each pinned value. Undefined pins the value at its default. */
+  readonly pinned: Map<ValueNode, Setting | undefined>
+  /** The keys of `pinned` in order of insertion, with which a failed attempt is undone. */
+  readonly undoLog: ValueNode[]
 }
 
 export const newAssignment = (root: ValueNode, excluded: ReadonlySet<Setting> = new Set()): Assignment => ({
   root,
   excluded,
-  fixed: new Map(),
-  trail: [],
+  pinned: new Map(),
+  undoLog: [],
 })
 
-export const settingsOf = ({ fixed }: Assignment): readonly Setting[] => [...fixed.values()].filter((one) => !!one)
+export const settingsOf = ({ pinned }: Assignment): readonly Setting[] => [...pinned.values()].filter((one) => !!one)
 
 type Test = Extract<Condition, { readonly path: ValuePath }>
 
@@ -45,54 +47,57 @@ export function nodesAt(node: ValueNode, path: ValuePath): readonly ValueNode[] 
 }
 
 /** Whether a test has the wanted outcome, for at least one item if it is in a loop. */
-function gives(test: Test, desired: boolean, value: JsonValue | undefined, depth: number): boolean {
+function evaluatesTo(test: Test, desired: boolean, value: JsonValue | undefined, depth: number): boolean {
   const key = test.path[depth]
   if (key === undefined) return (test.type === 'truthy' ? isSet(value) : value === test.value) === desired
-  if (key === ANY) return itemsOf(value).some((item) => gives(test, desired, item, depth + 1))
-  return gives(test, desired, isMap(value) ? jsonAtPath(value, key) : undefined, depth + 1)
+  if (key === ANY) return itemsOf(value).some((item) => evaluatesTo(test, desired, item, depth + 1))
+  return evaluatesTo(test, desired, isMap(value) ? jsonAtPath(value, key) : undefined, depth + 1)
 }
 
-function assignedValue({ fixed }: Assignment, node: ValueNode): JsonValue | undefined {
-  const setting = fixed.get(node)
+function assignedValue({ pinned }: Assignment, node: ValueNode): JsonValue | undefined {
+  const setting = pinned.get(node)
   return setting ? setting.value : node.current
 }
 
-/** Whether a condition can have the wanted outcome as things are. What the analysis cannot tell can have both. */
-export function mayBe(assignment: Assignment, condition: Condition, desired = true): boolean {
+/**
+ * Whether a condition can evaluate to `desired` with the current values. An unknown condition can evaluate to either
+ * result.
+ */
+export function canEvaluateTo(assignment: Assignment, condition: Condition, desired = true): boolean {
   if (condition.type === 'unknown' || condition.type === 'capability') return true
-  if (condition.type === 'not') return mayBe(assignment, condition.of, !desired)
+  if (condition.type === 'not') return canEvaluateTo(assignment, condition.of, !desired)
   if ('of' in condition) {
-    const test = (one: Condition) => mayBe(assignment, one, desired)
+    const test = (one: Condition) => canEvaluateTo(assignment, one, desired)
     return (condition.type === 'and') === desired ? condition.of.every(test) : condition.of.some(test)
   }
   const nodes = nodesAt(assignment.root, condition.path)
   if (nodes.length === 0) return !desired
-  return nodes.some((node) => gives(condition, desired, assignedValue(assignment, node), node.path.length))
+  return nodes.some((node) => evaluatesTo(condition, desired, assignedValue(assignment, node), node.path.length))
 }
 
 /** Runs `change`, and undoes it if it fails. */
-function attempt({ fixed, trail }: Assignment, change: () => boolean): boolean {
-  const { length } = trail
+function attempt({ pinned, undoLog }: Assignment, change: () => boolean): boolean {
+  const { length } = undoLog
   if (change()) return true
-  for (const node of trail.splice(length)) fixed.delete(node)
+  for (const node of undoLog.splice(length)) pinned.delete(node)
   return false
 }
 
-/** What a setting needs comes before it, so that every beginning of the settings is valid. */
-function moveToEnd({ fixed }: Assignment, node: ValueNode): void {
-  const setting = fixed.get(node)
-  fixed.delete(node)
-  fixed.set(node, setting)
+/** Orders a setting after its prerequisites, so that every prefix of the settings is valid. */
+function moveToEnd({ pinned }: Assignment, node: ValueNode): void {
+  const setting = pinned.get(node)
+  pinned.delete(node)
+  pinned.set(node, setting)
 }
 
-function fix(assignment: Assignment, node: ValueNode, setting: Setting | undefined): boolean {
-  const { fixed, trail, excluded } = assignment
-  if (fixed.has(node)) return fixed.get(node) === setting
+function pinValue(assignment: Assignment, node: ValueNode, setting: Setting | undefined): boolean {
+  const { pinned, undoLog, excluded } = assignment
+  if (pinned.has(node)) return pinned.get(node) === setting
   if (setting && excluded.has(setting)) return false
   return attempt(assignment, () => {
-    const needs = setting ? needsOf(node, setting.value) : []
-    fixed.set(node, setting)
-    trail.push(node)
+    const needs = setting ? prerequisitesOf(node, setting.value) : []
+    pinned.set(node, setting)
+    undoLog.push(node)
     if (!needs.every((need) => satisfy(assignment, need, true))) return false
     moveToEnd(assignment, node)
     return true
@@ -103,9 +108,10 @@ function satisfyTest(assignment: Assignment, test: Test, desired: boolean): bool
   const nodes = nodesAt(assignment.root, test.path)
   if (nodes.length === 0) return !desired
   return nodes.some((node) => {
-    const works = (value: JsonValue | undefined) => gives(test, desired, value, node.path.length)
-    if (works(assignedValue(assignment, node))) return assignment.fixed.has(node) || fix(assignment, node, undefined)
-    return choicesOf(node).some((setting) => works(setting.value) && fix(assignment, node, setting))
+    const works = (value: JsonValue | undefined) => evaluatesTo(test, desired, value, node.path.length)
+    if (works(assignedValue(assignment, node)))
+      return assignment.pinned.has(node) || pinValue(assignment, node, undefined)
+    return choicesOf(node).some((setting) => works(setting.value) && pinValue(assignment, node, setting))
   })
 }
 
@@ -116,15 +122,15 @@ function satisfy(assignment: Assignment, condition: Condition, desired: boolean)
   const achieve = (one: Condition) => satisfy(assignment, one, desired)
   if ((condition.type === 'and') === desired) return attempt(assignment, () => condition.of.every(achieve))
   const known = condition.of.filter((one) => one.type !== 'unknown')
-  const holding = known.find((one) => mayBe(assignment, one, desired))
+  const holding = known.find((one) => canEvaluateTo(assignment, one, desired))
   return (holding !== undefined && achieve(holding)) || known.some(achieve) || known.length < condition.of.length
 }
 
 /** Adds what a goal needs, or changes nothing and returns false. */
-export function pursue(assignment: Assignment, { guards, node, setting }: Goal): boolean {
+export function tryAddGoal(assignment: Assignment, { guards, node, setting }: Goal): boolean {
   return attempt(assignment, () => {
-    const isNew = node !== undefined && !assignment.fixed.has(node)
-    if (node && !fix(assignment, node, setting)) return false
+    const isNew = node !== undefined && !assignment.pinned.has(node)
+    if (node && !pinValue(assignment, node, setting)) return false
     if (!guards.every((guard) => satisfy(assignment, guard, true))) return false
     if (isNew) moveToEnd(assignment, node)
     return true

@@ -1,12 +1,16 @@
-/** The candidates of `--search-values` for one chart, in the order in which they promise most. */
+/**
+ * Lists the candidates that `kubefold check --search-values` tries for one chart, the most promising first. A candidate
+ * is a set of changes to the user's Helm values, like a few `--set` flags. A goal is a template branch to reach or a
+ * value to try, and a pack is one candidate that meets many goals.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import type { Candidate, Setting } from '../candidate.ts'
-import { suspectCandidates } from '../judge/ignored-values.ts'
+import { suspectCandidates } from '../evaluate/ignored-values.ts'
 import type { ChartRenderer } from '../renderer.ts'
 import { analyzeChart } from '../uses/uses.ts'
 import { choicesOf } from './choices.ts'
 import { goalsOf, type TemplateGoal } from './goals.ts'
-import { candidateOf, pack, type Space, together } from './packing.ts'
+import { candidateOf, pack, type SearchSpace, settingsForGoals } from './packing.ts'
 import { probe } from './probing.ts'
 import { randomCandidates } from './random.ts'
 import { isSet, nameOf, settableBelow, treeOf, type ValueNode } from './tree.ts'
@@ -27,19 +31,26 @@ const EARLY_RANDOM = 40
 const MIN_MASKED_GOALS = 10
 const MAX_PAIRS = 1000
 
+/** Whether the goal fills in a value that is empty by default. */
 const isFill = ({ setting, node }: TemplateGoal): boolean => setting?.origin !== 'switch' && !isSet(node?.current)
 const isSwitchOn = ({ setting }: TemplateGoal): boolean => setting?.value === true
 
-/** Deep goals come first, so that a goal which turns a component off does not take the room of all that are inside it. */
-function chartPacks(space: Space): readonly Settings[] {
+/**
+ * Packs the most deeply nested goals first, so that a goal which disables a component does not exclude all goals inside
+ * it.
+ */
+function chartPacks(space: SearchSpace): readonly Settings[] {
   const goals = [...space.settings, ...space.branches].sort((a, b) => b.guards.length - a.guards.length)
   return pack(space, goals, MAX_CHART_PACKS, space.settings.filter(isFill))
 }
 
-/** A masking setting may only conflict with another one. What it guards is packed apart from the rest of the chart. */
-function maskedPacks(space: Space): readonly Settings[] {
+/**
+ * A masking setting stops the chart from rendering in a large candidate, perhaps only because it conflicts with another
+ * setting. The goals that need it therefore get separate packs.
+ */
+function maskedPacks(space: SearchSpace): readonly Settings[] {
   const { root, masking } = space
-  const needed = (goal: TemplateGoal) => together(root, [goal]).filter((one) => masking.has(one))
+  const needed = (goal: TemplateGoal) => settingsForGoals(root, [goal]).filter((one) => masking.has(one))
   const groups = groupBy([...space.settings, ...space.branches], (goal) =>
     needed(goal)
       .map(({ path }) => path.join('.'))
@@ -67,7 +78,7 @@ const byTemplate = (goals: readonly TemplateGoal[]): readonly (readonly Template
 const oncePerSetting = (goals: readonly TemplateGoal[]): readonly TemplateGoal[] =>
   goals.filter(({ setting }, index) => setting !== goals[index - 1]?.setting)
 
-/** Neighbours in one template first. */
+/** Returns pairs of goals, starting with those that are closest in the list. */
 function pairsOf(goals: readonly TemplateGoal[]): readonly (readonly TemplateGoal[])[] {
   const pairs: TemplateGoal[][] = []
   for (let distance = 1; distance < goals.length && pairs.length < MAX_PAIRS; distance++)
@@ -81,8 +92,8 @@ const overridesOf = (root: ValueNode): Settings =>
     .filter((node) => /^(name|fullname|namespace)Override$/.test(nameOf(node)) && !isSet(node.current))
     .flatMap((node) => choicesOf(node).slice(0, 1))
 
-/** Other names and another namespace, with the defaults and with every component. */
-function renamed(space: Space, overrides: Settings, large: readonly Settings[]): readonly Candidate[] {
+/** Returns candidates with another name or namespace, both for the defaults and for the large candidates. */
+function renamed(space: SearchSpace, overrides: Settings, large: readonly Settings[]): readonly Candidate[] {
   const outermost = overrides.filter(({ path }) => path.length === 1 || path[0] === 'global')
   return [[], ...large].flatMap((settings) => [
     ...outermost.map((override) => candidateOf(space, [...settings, override])),
@@ -104,10 +115,10 @@ export function candidatesOf(renderer: ChartRenderer, seed: number): Candidates 
   const { uses, branches } = analyzeChart(renderer.chart)
   const root = treeOf(renderer.chart, renderer.values, uses)
   const overrides = overridesOf(root)
-  const start: Space = { ...goalsOf(root, branches), root, masking: new Set(overrides), apiVersions: [] }
-  const switchedOn = (space: Space) => pack(space, space.settings.filter(isSwitchOn), 2)
+  const start: SearchSpace = { ...goalsOf(root, branches), root, masking: new Set(overrides), apiVersions: [] }
+  const switchedOn = (space: SearchSpace) => pack(space, space.settings.filter(isSwitchOn), 2)
   const { space, failing } = probe(renderer, start, (one) => [...switchedOn(one), ...chartPacks(one)])
-  const alone = (goals: readonly TemplateGoal[]) => together(root, goals)
+  const alone = (goals: readonly TemplateGoal[]) => settingsForGoals(root, goals)
   const singles = oncePerSetting(space.settings)
   const switches = singles.filter((goal) => !isFill(goal))
   const random = randomCandidates(space, seed)

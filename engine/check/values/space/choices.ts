@@ -1,4 +1,8 @@
-/** The settings that are worth trying for one value, and what each needs beside it to be valid. */
+/**
+ * Chooses the settings that `kubefold check --search-values` tries for one Helm value, and the other values that each
+ * setting requires. A setting is a path with a new value. A `ValueNode` holds what is known about a value: its default,
+ * comments, schema and uses in templates.
+ */
 import { isList, isMap, type JsonValue, jsonEquals } from '../../../std/json-value.ts'
 import { own } from '../../../std/own.ts'
 import { parseYaml } from '../../../std/yaml.ts'
@@ -6,19 +10,19 @@ import type { Setting, ValueOrigin } from '../candidate.ts'
 import { ANY, type Condition } from '../uses/use.ts'
 import { offeredWords } from './comments.ts'
 import {
-  agrees,
-  assembled,
+  buildFromUses,
   comparedWith,
   fieldOf,
   fitsSchema,
-  formsOf,
   isMetadata,
   isScalar,
   isSwitchName,
+  isValidFor,
   itemPerField,
+  plausibleValues,
   withOneBudget,
 } from './fill.ts'
-import { shapesFor } from './shapes.ts'
+import { samplesFor } from './shapes.ts'
 import { textVariantsOf } from './texts.ts'
 import {
   isOptional,
@@ -33,7 +37,7 @@ import {
 } from './tree.ts'
 
 const MAX_WORDS = 8
-/** Words that are valid only with further fields, after the name of their field. */
+/** These pairs of a field and an enum value are valid only together with further fields. */
 const NEEDS_MORE = ['type ExternalName', 'dnsPolicy None']
 const SERVICE_TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer']
 
@@ -44,8 +48,11 @@ function isReadAsOtherType(word: JsonValue): boolean {
   return word !== '' && parsed.ok && parsed.value !== word
 }
 
-/** Other words of an enumeration. Most words of an API field need further fields, so only some of those are tried. */
-function wordsOf(node: ValueNode): readonly Setting[] {
+/**
+ * Returns the other values of an enumeration. Most enum values of an API field need further fields, so only some of
+ * those are tried.
+ */
+function enumSettings(node: ValueNode): readonly Setting[] {
   const { current, schemas, description } = node
   const compared = comparedWith(node).map((one) => (typeof one === 'number' ? one + 1 : one))
   const offered = typeof current === 'string' ? offeredWords(description, current) : []
@@ -85,11 +92,11 @@ const isMounts = (node: ValueNode): boolean => /volumeMounts$/i.test(nameOf(node
 
 const hasGaps = (value: JsonValue): boolean => value === null || itemsOf(value).some(hasGaps)
 
-function fillsOf(node: ValueNode): readonly Setting[] {
+function fillInSettings(node: ValueNode): readonly Setting[] {
   const volumes = isMounts(node) ? volumesOf(node) : undefined
   if (isMounts(node) && (!volumes || isSet(volumes.current))) return []
   const { id } = volumes ?? node
-  const [best, ...alternatives] = formsOf(node, id, 'full')
+  const [best, ...alternatives] = plausibleValues(node, id, 'full')
   const isExample = node.examples.includes(best!)
   const first: readonly Setting[] =
     best === undefined || hasGaps(best)
@@ -104,20 +111,20 @@ function fillsOf(node: ValueNode): readonly Setting[] {
   const isShapeEnough = isMetadata(node) || /volume/i.test(nameOf(node))
   const examples = isShapeEnough
     ? []
-    : node.examples.map(withOneBudget).filter((one) => !hasGaps(one) && agrees(node, one))
+    : node.examples.map(withOneBudget).filter((one) => !hasGaps(one) && isValidFor(node, one))
   const isCopied = [node, node.children.get(ANY)].some((one) => one?.uses.some(({ usage }) => usage.type === 'whole'))
-  const partial = isCopied ? [] : [assembled(node, id, 'minimal'), ...(volumes ? [] : [itemPerField(node, id)])]
+  const partial = isCopied ? [] : [buildFromUses(node, id, 'minimal'), ...(volumes ? [] : [itemPerField(node, id)])]
   return [
     ...examples.slice(0, 1).map((one) => settingOf(node, one, 'chart')),
     ...first,
-    ...partial.filter((one) => isSet(one) && agrees(node, one!)).map((one) => settingOf(node, one!, 'generated')),
+    ...partial.filter((one) => isSet(one) && isValidFor(node, one!)).map((one) => settingOf(node, one!, 'generated')),
     ...texts,
   ]
 }
 
 const EXCLUSIVE: Readonly<Record<string, string>> = { minAvailable: 'maxUnavailable', maxUnavailable: 'minAvailable' }
 
-const rivalOf = (node: ValueNode): ValueNode | undefined => sibling(node, own(EXCLUSIVE, nameOf(node)) ?? '')
+const exclusiveSiblingOf = (node: ValueNode): ValueNode | undefined => sibling(node, own(EXCLUSIVE, nameOf(node)) ?? '')
 
 /** Removes a default, if the templates test for it wherever they use it. */
 function removalOf(node: ValueNode): readonly Setting[] {
@@ -149,16 +156,17 @@ function allChoicesOf(node: ValueNode): readonly Setting[] {
   if (typeof current === 'boolean') return isRead || isSwitchName(node) ? [settingOf(node, !current, 'switch')] : []
   if (isSection(node)) return removalOf(node)
   if (!isRead) return []
-  if (isList(current) && isSet(current)) return [...(node.children.size > 0 ? fillsOf(node) : []), ...removalOf(node)]
-  const words = isScalar(current) || current === null ? wordsOf(node) : []
+  if (isList(current) && isSet(current))
+    return [...(node.children.size > 0 ? fillInSettings(node) : []), ...removalOf(node)]
+  const words = isScalar(current) || current === null ? enumSettings(node) : []
   if (!isSet(current)) {
-    const fills = current === 0 && words.length > 0 ? [] : fillsOf(node)
+    const fills = current === 0 && words.length > 0 ? [] : fillInSettings(node)
     const isTernary = fills[0]?.value === true && node.uses.some(isOutput)
     const isKnown = ({ value }: Setting) => words.some((word) => word.value === value)
     return [...fills.filter((one) => !isKnown(one)), ...words, ...(isTernary ? [settingOf(node, false, 'switch')] : [])]
   }
   const isReplicas = typeof current === 'number' && /^(replicas|replicaCount|shards)$/.test(nameOf(node))
-  const numbers = isReplicas ? [current + 2] : isIndependentPort(node) ? [shapesFor('port', node.id)[0]!] : []
+  const numbers = isReplicas ? [current + 2] : isIndependentPort(node) ? [samplesFor('port', node.id)[0]!] : []
   return [...words, ...numbers.map((one) => settingOf(node, one, 'generated')), ...removalOf(node)]
 }
 
@@ -174,11 +182,11 @@ const NEEDS_LOAD_BALANCER =
   /^(loadBalancer[A-Z]|externalTrafficPolicy|allocateLoadBalancerNodePorts|healthCheckNodePort)|nodePort/i
 
 /** What Kubernetes requires of other values once this one is set. */
-export function needsOf(node: ValueNode, value: JsonValue): readonly Condition[] {
+export function prerequisitesOf(node: ValueNode, value: JsonValue): readonly Condition[] {
   if (!isSet(value)) return []
   const volumes = isMounts(node) ? volumesOf(node) : undefined
   if (volumes) return [{ type: 'truthy', path: volumes.path }]
-  const rival = rivalOf(node)
+  const rival = exclusiveSiblingOf(node)
   if (rival) return [{ type: 'not', of: { type: 'truthy', path: rival.path } }]
   const type = sibling(node, 'type') ?? (node.parent && sibling(node.parent, 'type'))
   const isExposing = [nameOf(node), fieldOf(node).name].some((name) => NEEDS_LOAD_BALANCER.test(name))

@@ -1,4 +1,7 @@
-/** What the comments of a values.yaml say about each value: its description, and the examples that are commented out. */
+/**
+ * Extracts the description and the commented-out examples of each value from the comments of a values.yaml. `kubefold
+ * check --search-values` uses them to try realistic values.
+ */
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { parseYaml } from '../../../std/yaml.ts'
 import type { ValuePath } from '../candidate.ts'
@@ -34,7 +37,7 @@ function commentsFrom(lines: readonly string[], start: number, step: 1 | -1): re
   return step === 1 ? found : found.reverse()
 }
 
-/** Prose that happens to be YAML, and examples with gaps for the reader to fill in. */
+/** Rejects prose that happens to parse as YAML, and examples with placeholders for the reader to fill in. */
 function isUsable(value: JsonValue): boolean {
   if (typeof value === 'string') return !/<[\w -]+>|\.\.\.|^\$\w|xxx/i.test(value)
   if (isList(value)) return value.every((item) => item !== null && isUsable(item))
@@ -65,11 +68,8 @@ function exampleBelow(lines: readonly string[], key: Key): ReturnType<typeof lon
   const isItem = /^ *# *- /.test(first)
   const isInside = indentOf(first) > key.column || textColumnOf(first) > key.column + 2
   const isRepeated = COMMENTED_KEY.exec(first)?.[3] === key.path.at(-1)
-  if (
-    isRepeated ||
-    !(isInside || (start === 0 && (isItem || isComment(lines[key.line + 1]) !== isKeyAfter(lines, key))))
-  )
-    return undefined
+  const directlyFollowsKey = start === 0 && (isItem || isComment(lines[key.line + 1]) !== isKeyAfter(lines, key))
+  if (isRepeated || !(isInside || directlyFollowsKey)) return undefined
   const found = longestExample(block.slice(start).map((line) => line.replace('#', ' ')))
   const fits = found && (key.rest.startsWith('[') ? isItem : key.rest.startsWith('{') ? !isItem : true)
   return fits ? { value: found.value, length: start + found.length } : undefined

@@ -1,4 +1,8 @@
-/** The type that a value must have, by the chart's schema or by the field of a manifest to which a template writes it. */
+/**
+ * Works out the type that a Helm value must have, so that `kubefold check --search-values` generates valid values. The
+ * type comes from the chart's JSON Schema, or from the manifest field to which a template writes the value (its
+ * target).
+ */
 import type { FieldType, Scalar } from '../../../api/schema.ts'
 import { allServed, typeOf } from '../../../api/schema-table.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
@@ -6,18 +10,18 @@ import { own } from '../../../std/own.ts'
 import { bundledKinds } from '../../custom-resources/bundled.ts'
 import { ANY, type Target } from '../uses/use.ts'
 
-export interface Expected {
-  /** The names of JSON Schema. Empty if every type is allowed. */
+export interface ExpectedType {
+  /** The allowed JSON Schema type names. The list is empty if every type is allowed. */
   readonly types: readonly string[]
   readonly allowed: readonly JsonValue[]
   /** The fields of a struct. A map has none. */
   readonly fields: readonly string[]
   readonly required: readonly string[]
-  /** `ANY` gives the items of a list or of a map. */
-  readonly below: (key: string) => Expected | undefined
+  /** Returns the type of a field. The key `ANY` gives the type of the items of a list or a map. */
+  readonly below: (key: string) => ExpectedType | undefined
 }
 
-const ANYTHING: Expected = { types: [], allowed: [], fields: [], required: [], below: () => undefined }
+const ANYTHING: ExpectedType = { types: [], allowed: [], fields: [], required: [], below: () => undefined }
 
 const SCALAR_TYPES: Partial<Record<Scalar, readonly string[]>> = {
   boolean: ['boolean'],
@@ -29,7 +33,7 @@ const SCALAR_TYPES: Partial<Record<Scalar, readonly string[]>> = {
   any: [],
 }
 
-function ofApiType(type: FieldType): Expected {
+function ofApiType(type: FieldType): ExpectedType {
   if ('scalar' in type) return { ...ANYTHING, types: SCALAR_TYPES[type.scalar] ?? ['string'], allowed: type.enum ?? [] }
   if ('list' in type) return { ...ANYTHING, types: ['array'], below: () => ofApiType(type.list) }
   if ('map' in type) return { ...ANYTHING, types: ['object'], below: () => ofApiType(type.map) }
@@ -48,7 +52,7 @@ function ofApiType(type: FieldType): Expected {
 const listAt = (schema: JsonValue, key: string): readonly JsonValue[] => [jsonAtPath(schema, key) ?? []].flat()
 
 /** References and alternatives are not followed. A chart's schema allows fields that it does not list, unless it says otherwise. */
-export function ofSchema(schema: JsonObject, isClosed = schema.additionalProperties === false): Expected {
+export function ofSchema(schema: JsonObject, isClosed = schema.additionalProperties === false): ExpectedType {
   const below = (key: string) => {
     const found = jsonAtPath(schema, 'properties', key) ?? schema.items ?? schema.additionalProperties
     return isMap(found) ? ofSchema(found, isClosed || undefined) : undefined
@@ -63,16 +67,16 @@ export function ofSchema(schema: JsonObject, isClosed = schema.additionalPropert
 }
 
 /** The types that a document can have. Without a literal kind it is usually one of two workloads. */
-function typesOfKind(kind = 'StatefulSet'): readonly Expected[] {
+function typesOfKind(kind = 'StatefulSet'): readonly ExpectedType[] {
   const served = allServed().filter((one) => one.kind === kind)
   if (served.length > 0) return served.map(({ type }) => ofApiType({ type }))
   const bundled = bundledKinds().filter((one) => one.kind === kind)
   return bundled.map(({ schema }) => ofSchema(schema() as JsonObject, true))
 }
 
-export function expectedAt({ kind, keys }: Target): Expected | undefined {
+export function expectedAt({ kind, keys }: Target): ExpectedType | undefined {
   const roots = typesOfKind(keys[0] === 'metadata' ? 'Pod' : kind)
-  const found = roots.map((root) => keys.reduce<Expected | undefined>((at, key) => at?.below(key), root))
+  const found = roots.map((root) => keys.reduce<ExpectedType | undefined>((at, key) => at?.below(key), root))
   return keys.length > 0 ? found.find(Boolean) : undefined
 }
 
@@ -81,7 +85,7 @@ function typeNamesOf(value: JsonValue): readonly string[] {
   return [value === null ? 'null' : isList(value) ? 'array' : typeof value]
 }
 
-export function fits(expected: Expected | undefined, value: JsonValue): boolean {
+export function fits(expected: ExpectedType | undefined, value: JsonValue): boolean {
   if (!expected) return true
   const { types, allowed, fields, required, below } = expected
   if (types.length > 0 && !typeNamesOf(value).some((name) => types.includes(name))) return false

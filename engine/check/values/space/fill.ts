@@ -1,9 +1,13 @@
-/** Makes up values for what a chart leaves empty. A value must agree with the chart's schema, its templates and the target field. */
+/**
+ * Generates values for the keys that a Helm chart leaves empty, for `kubefold check --search-values`. A generated value
+ * must fit the chart's schema, the way in which the templates use it, and the manifest field to which it is written. A
+ * `ValueNode` holds what is known about one key, and `id` makes generated names unique.
+ */
 import { memoize } from '../../../std/cache.ts'
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals, withoutKey } from '../../../std/json-value.ts'
 import { ANY } from '../uses/use.ts'
-import { type Expected, expectedAt, fits, ofSchema } from './expected.ts'
-import { fieldShapesFor, shapesFor } from './shapes.ts'
+import { type ExpectedType, expectedAt, fits, ofSchema } from './expected.ts'
+import { fieldSamplesFor, samplesFor } from './shapes.ts'
 import { isOptional, isOutput, isSet, itemsOf, nameOf, type ValueNode } from './tree.ts'
 
 /** `full` has every field that a template reads, and `minimal` only those that it cannot do without. */
@@ -27,17 +31,17 @@ export const passesThrough = ({ uses }: ValueNode, pattern: RegExp): boolean =>
 
 interface Field {
   readonly name: string
-  readonly expected?: Expected
+  readonly expected?: ExpectedType
 }
 
 const WELL_KNOWN =
   /(volumes|volumeMounts|env|envVars|envFrom|tolerations|containers|labels|annotations|nodeSelector|affinity)$/i
 
 /** A template with the wrong indentation writes to the wrong field. A value that suits that field would hide the bug. */
-function isMisplaced(node: ValueNode, expected: Expected): boolean {
+function isMisplaced(node: ValueNode, expected: ExpectedType): boolean {
   if (!isCollection(expected) || !node.uses.some(({ usage }) => usage.type === 'whole')) return false
   if (isList(node.current) && expected.fields.length > 0) return true
-  const shapes = WELL_KNOWN.test(nameOf(node)) ? shapesFor(nameOf(node), node.id) : []
+  const shapes = WELL_KNOWN.test(nameOf(node)) ? samplesFor(nameOf(node), node.id) : []
   const usual = shapes.filter((form) => fitsDefault(node, form))
   return usual.length > 0 && !usual.some((form) => fits(expected, form))
 }
@@ -53,10 +57,10 @@ export const fieldOf: (node: ValueNode) => Field = memoize((node: ValueNode): Fi
   return expected ? { name: node.path.at(-1)!, expected } : { name: targets[0]?.keys.at(-1) ?? '' }
 })
 
-const copiedInto = (node: ValueNode | undefined): Expected | undefined =>
+const copiedInto = (node: ValueNode | undefined): ExpectedType | undefined =>
   node?.uses.some(({ usage }) => usage.type === 'whole') ? fieldOf(node).expected : undefined
 
-const isCollection = (expected: Expected | undefined): boolean =>
+const isCollection = (expected: ExpectedType | undefined): boolean =>
   expected?.types.some((type) => type === 'array' || type === 'object') ?? false
 
 /** A string target may hold more than the value, as in `--port={{ .port }}`, or be a file that contains it. */
@@ -87,10 +91,10 @@ function fitsUses(node: ValueNode, value: JsonValue): boolean {
   if (has('printed') && !has('whole') && !has('ranged') && node.children.size === 0)
     return isList(value) && passesThrough(node, TAKES_LIST)
   return [...node.children].every(([key, child]) => {
-    if (key === ANY) return itemsOf(value).every((item) => agrees(child, item))
+    if (key === ANY) return itemsOf(value).every((item) => isValidFor(child, item))
     if (isList(value)) return /^\d+$/.test(key)
     const field = jsonAtPath(value, key) ?? undefined
-    return field === undefined ? isOptional(child) : agrees(child, field)
+    return field === undefined ? isOptional(child) : isValidFor(child, field)
   })
 }
 
@@ -106,7 +110,7 @@ function fitsDefault(node: ValueNode, value: JsonValue): boolean {
   return isList(current) ? isList(value) : isMap(current) ? isMap(value) : isScalar(value) && typeof value !== 'boolean'
 }
 
-export const agrees = (node: ValueNode, value: JsonValue): boolean =>
+export const isValidFor = (node: ValueNode, value: JsonValue): boolean =>
   value !== null &&
   fitsDefault(node, value) &&
   fitsSchema(node, value) &&
@@ -120,10 +124,10 @@ const MAX_PATH = 16
 const MAX_ITEMS = 12
 
 /** A small value of an API type: its required fields, or else one well-known field. */
-function ofType(expected: Expected | undefined, name: string, id: number, depth = 0): JsonValue | undefined {
+function ofType(expected: ExpectedType | undefined, name: string, id: number, depth = 0): JsonValue | undefined {
   if (!expected || depth > MAX_DEPTH) return undefined
   const { types, allowed, fields, required, below } = expected
-  const shape = fieldShapesFor(name, id).find((form) => fits(expected, form))
+  const shape = fieldSamplesFor(name, id).find((form) => fits(expected, form))
   if (shape !== undefined || allowed.length > 0) return shape ?? allowed.find(isSet)
   if (types.includes('boolean')) return true
   if (types.includes('integer') || types.includes('number')) return 1
@@ -134,7 +138,7 @@ function ofType(expected: Expected | undefined, name: string, id: number, depth 
       .filter((one) => one !== undefined)
     return items.length === 0 ? undefined : types.includes('array') ? items : keyed(id, items)
   }
-  const isWellKnown = (field: string) => shapesFor(field, id).some((form) => fits(below(field), form))
+  const isWellKnown = (field: string) => samplesFor(field, id).some((form) => fits(below(field), form))
   const chosen = required.length > 0 ? required : fields.filter(isWellKnown).slice(0, 1)
   const entries = chosen.map((field) => [field, ofType(below(field), field, id, depth + 1)] as const)
   const isComplete = entries.length > 0 && entries.every(([, value]) => value !== undefined)
@@ -157,21 +161,24 @@ const withItemName = (item: JsonValue, id: number, index: number): JsonValue =>
 export const withOneBudget = (value: JsonValue): JsonValue =>
   isMap(value) && value.minAvailable !== undefined ? withoutKey(value, 'maxUnavailable') : value
 
-/** A loop over a missing list renders, but leaves the key before it empty. */
+/**
+ * Whether a minimal value may omit this key. A loop over a missing list renders, but leaves the YAML key before it
+ * empty.
+ */
 function isDispensable(node: ValueNode): boolean {
   const kinds = node.uses.map(({ usage }) => usage.type)
   return isOptional(node) && (kinds.includes('tested') || !kinds.includes('ranged'))
 }
 
 /** A value that is put together from what templates read below it. */
-export function assembled(node: ValueNode, id: number, detail: Detail): JsonValue | undefined {
+export function buildFromUses(node: ValueNode, id: number, detail: Detail): JsonValue | undefined {
   const item = node.children.get(ANY)
   if (node.path.filter((key) => key === ANY).length > MAX_LOOPS || node.path.length > MAX_PATH) return undefined
   if (item) {
     const isKeyed = node.uses.some(({ usage }) => usage.type === 'ranged' && usage.hasKey)
     const model = [node.current, ...node.examples].find((one) => isList(one) || isMap(one))
     const items = itemIds(id).map((one, index) => {
-      const forms = formsOf(item, one, detail)
+      const forms = plausibleValues(item, one, detail)
       const value = (item.examples.includes(forms[0]!) ? forms[index] : undefined) ?? forms[0]
       return value === undefined ? value : withItemName(value, id, index)
     })
@@ -182,7 +189,7 @@ export function assembled(node: ValueNode, id: number, detail: Detail): JsonValu
   if (node.children.size === 0) return undefined
   const wanted = [...node.children].filter(([, child]) => detail === 'full' || !isDispensable(child))
   const entries = wanted.map(
-    ([key, child]) => [key, formsOf(child, node.path.includes(ANY) ? id : child.id, detail)[0]] as const,
+    ([key, child]) => [key, plausibleValues(child, node.path.includes(ANY) ? id : child.id, detail)[0]] as const,
   )
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as JsonValue
 }
@@ -193,8 +200,8 @@ export function itemPerField(node: ValueNode, id: number): JsonValue | undefined
   const optional = [...(item?.children ?? [])].filter(([key, child]) => key !== ANY && isDispensable(child))
   if (!item || optional.length < 2 || optional.length > MAX_ITEMS) return undefined
   return optional.map(([key, child], index) => {
-    const own = 20_000 + ((id * MAX_ITEMS + index) % 4000)
-    const [base, field] = [assembled(item, own, 'minimal'), formsOf(child, own, 'full')[0]]
+    const itemId = 20_000 + ((id * MAX_ITEMS + index) % 4000)
+    const [base, field] = [buildFromUses(item, itemId, 'minimal'), plausibleValues(child, itemId, 'full')[0]]
     return withItemName({ ...(isMap(base) ? base : {}), ...(field !== undefined && { [key]: field }) }, id, index)
   })
 }
@@ -211,7 +218,10 @@ const isOnlyTested = ({ uses }: ValueNode): boolean =>
 const isSwitch = (node: ValueNode): boolean =>
   isSwitchName(node) || (isOnlyTested(node) && node.current === undefined && node.examples.length === 0)
 
-/** For a value about which little is known. A failure that one of these avoids is not the chart's. */
+/**
+ * Returns fallback values for a key about which little is known. A failure that one of them avoids is not a bug of the
+ * chart.
+ */
 function guesses(node: ValueNode, id: number): readonly JsonValue[] {
   const { expected } = fieldOf(node)
   if (node.uses.length === 0 || /version|^kind$/i.test(nameOf(node)) || /^(apiVersion|kind)$/.test(fieldOf(node).name))
@@ -227,18 +237,20 @@ function guesses(node: ValueNode, id: number): readonly JsonValue[] {
 }
 
 /** Plausible values, the best first. */
-export function formsOf(node: ValueNode, id: number, detail: Detail): readonly JsonValue[] {
+export function plausibleValues(node: ValueNode, id: number, detail: Detail): readonly JsonValue[] {
   const { name, expected } = fieldOf(node)
-  const own = nameOf(node)
+  const valueName = nameOf(node)
   const isItem = node.path.at(-1) === ANY
   const byName = isItem
-    ? shapesFor(own, id).flatMap((form) => itemsOf(form).slice(id % 2, 1 + (id % 2)))
-    : shapesFor(own, id)
-  const shapes = isCollection(expected) ? [...fieldShapesFor(name, id), ...byName] : [...byName, ...shapesFor(name, id)]
+    ? samplesFor(valueName, id).flatMap((form) => itemsOf(form).slice(id % 2, 1 + (id % 2)))
+    : samplesFor(valueName, id)
+  const shapes = isCollection(expected)
+    ? [...fieldSamplesFor(name, id), ...byName]
+    : [...byName, ...samplesFor(name, id)]
   // Fields that are added to a whole spec could repeat those of the template.
   const isMerged = name === 'spec' || (name === ANY && !isItem && isCollection(expected))
   const typed = isMerged ? [] : [ofType(expected, name, id)].filter((one) => one !== undefined)
-  const built = [assembled(node, id, detail)].filter((one) => one !== undefined)
+  const built = [buildFromUses(node, id, detail)].filter((one) => one !== undefined)
   const isCopied = node.uses.some(({ usage }) => usage.type === 'whole')
   const enums = node.schemas.flatMap((schema) => itemsOf(schema.enum)).filter(isSet)
   const tiers = [
@@ -252,7 +264,7 @@ export function formsOf(node: ValueNode, id: number, detail: Detail): readonly J
     guesses(node, id),
   ]
   for (const tier of tiers) {
-    const forms = tier.map(withOneBudget).filter((form) => agrees(node, form))
+    const forms = tier.map(withOneBudget).filter((form) => isValidFor(node, form))
     if (forms.length > 0) return forms
   }
   return []

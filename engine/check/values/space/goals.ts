@@ -1,7 +1,11 @@
-/** What a search wants to see at least once: each branch of the templates, and each setting at each place where it is used. */
+/**
+ * Lists the goals of `kubefold check --search-values` for a chart: each template branch, and each new value at each
+ * place where it is used. A goal's guards are the `if`, `with` and `range` conditions around that place. The search
+ * then builds sets of values that meet the goals.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import type { BranchEntry, Condition, ValueUse } from '../uses/use.ts'
-import { type Goal, mayBe, newAssignment } from './assignment.ts'
+import { canEvaluateTo, type Goal, newAssignment } from './assignment.ts'
 import { choicesOf } from './choices.ts'
 import { isSet, nameOf, settableBelow, toleratesMissing, usesBelow, type ValueNode } from './tree.ts'
 
@@ -14,7 +18,7 @@ export interface Goals {
   readonly branches: readonly TemplateGoal[]
   readonly settings: readonly TemplateGoal[]
   /** Values that a user has to give once the guards hold. */
-  readonly obligations: readonly Goal[]
+  readonly requiredValues: readonly Goal[]
 }
 
 /** A value such as `commonLabels` is used in every template, whose branches are goals anyway. */
@@ -40,20 +44,23 @@ const distinct = <Item>(items: readonly Item[], keyOf: (item: Item) => string): 
 
 const ESSENTIAL = /^(hosts?|hostnames?|paths|parentRefs|minAvailable|values)$/
 
-/** A route without hosts, or a field that is written empty, fails through the user's omission. */
-function isObligatory(node: ValueNode, use: ValueUse): boolean {
+/**
+ * Whether a user has to set this value. A route without hosts, or a field that is written empty, is the user's mistake
+ * and not the chart's.
+ */
+function isRequiredByUse(node: ValueNode, use: ValueUse): boolean {
   if (use.usage.type === 'required') return true
   const isWritten = use.usage.type === 'printed' && use.target !== undefined && use.path.length === node.path.length
   return ESSENTIAL.test(nameOf(node)) || (isWritten && node.current !== undefined && !toleratesMissing(use, node.path))
 }
 
-function obligationsOf(node: ValueNode, root: ValueNode): readonly Goal[] {
+function requiredValueGoals(node: ValueNode, root: ValueNode): readonly Goal[] {
   if (isSet(node.current) || node.current === false || node.current === 0) return []
   const setting = choicesOf(node).find(({ value }) => isSet(value))
   const defaults = newAssignment(root)
   const isNew = ({ guards, usage }: ValueUse) =>
-    usage.type === 'required' || !guards.every((one) => mayBe(defaults, one))
-  const uses = setting ? usesBelow(node).filter((use) => isObligatory(node, use) && isNew(use)) : []
+    usage.type === 'required' || !guards.every((one) => canEvaluateTo(defaults, one))
+  const uses = setting ? usesBelow(node).filter((use) => isRequiredByUse(node, use) && isNew(use)) : []
   return uses.map(({ guards }) => ({ guards, node, setting: setting! }))
 }
 
@@ -66,8 +73,8 @@ export function goalsOf(root: ValueNode, entries: readonly BranchEntry[]): Goals
     ({ guards }) => keyOf(guards),
   )
   const settings = nodes.flatMap((node) => {
-    const own = node.uses.length > 0 ? node.uses : usesBelow(node)
-    const places = choicesOf(node).length > 0 ? distinct(own, ({ guards }) => keyOf(guards)).slice(0, MAX_PLACES) : []
+    const uses = node.uses.length > 0 ? node.uses : usesBelow(node)
+    const places = choicesOf(node).length > 0 ? distinct(uses, ({ guards }) => keyOf(guards)).slice(0, MAX_PLACES) : []
     return choicesOf(node).flatMap((setting) =>
       (places.length > 0 ? places : [{ guards: [], rendered: '' }]).map(({ guards, rendered }) => ({
         guards,
@@ -78,8 +85,8 @@ export function goalsOf(root: ValueNode, entries: readonly BranchEntry[]): Goals
     )
   })
   return {
-    branches: branches.filter(({ guards }) => !guards.every((guard) => mayBe(defaults, guard))),
+    branches: branches.filter(({ guards }) => !guards.every((guard) => canEvaluateTo(defaults, guard))),
     settings,
-    obligations: nodes.flatMap((node) => obligationsOf(node, root)),
+    requiredValues: nodes.flatMap((node) => requiredValueGoals(node, root)),
   }
 }

@@ -1,10 +1,22 @@
-/** Turns goals into candidates. Many goals share one candidate, because a failure is shrunk afterwards. */
+/**
+ * Combines goals into candidates for `kubefold check --search-values`. A candidate is a set of changes to the user's
+ * Helm values, like a few `--set` flags. A goal is a template branch to reach or a value to try, and its guards are the
+ * `if`, `with` and `range` conditions around it.
+ */
 import type { Candidate, Setting } from '../candidate.ts'
-import { type Assignment, type Goal, mayBe, newAssignment, nodesAt, pursue, settingsOf } from './assignment.ts'
+import {
+  type Assignment,
+  canEvaluateTo,
+  type Goal,
+  newAssignment,
+  nodesAt,
+  settingsOf,
+  tryAddGoal,
+} from './assignment.ts'
 import type { Goals } from './goals.ts'
 import type { ValueNode } from './tree.ts'
 
-export interface Space extends Goals {
+export interface SearchSpace extends Goals {
   readonly root: ValueNode
   /** Settings that stay out of large candidates, because they would hide the rest. */
   readonly masking: ReadonlySet<Setting>
@@ -12,39 +24,46 @@ export interface Space extends Goals {
   readonly apiVersions: readonly string[]
 }
 
-/** Adds the values that the settings oblige a user to give. */
-export function candidateOf({ root, obligations, apiVersions }: Space, settings: readonly Setting[]): Candidate {
+/** Builds a candidate from the settings, and adds the values that they make mandatory. */
+export function candidateOf(
+  { root, requiredValues, apiVersions }: SearchSpace,
+  settings: readonly Setting[],
+): Candidate {
   const assignment = newAssignment(root)
-  for (const setting of settings) assignment.fixed.set(nodesAt(root, setting.path)[0]!, setting)
-  for (const goal of obligations)
-    if (!assignment.fixed.has(goal.node!) && goal.guards.every((guard) => mayBe(assignment, guard)))
-      pursue(assignment, { ...goal, guards: [] })
+  for (const setting of settings) assignment.pinned.set(nodesAt(root, setting.path)[0]!, setting)
+  for (const goal of requiredValues)
+    if (!assignment.pinned.has(goal.node!) && goal.guards.every((guard) => canEvaluateTo(assignment, guard)))
+      tryAddGoal(assignment, { ...goal, guards: [] })
   return { settings: settingsOf(assignment), ...(apiVersions.length > 0 && { apiVersions }) }
 }
 
 /** The settings for as many of the goals as go together. Earlier goals win. */
-export function together(root: ValueNode, goals: readonly Goal[], excluded?: ReadonlySet<Setting>): readonly Setting[] {
+export function settingsForGoals(
+  root: ValueNode,
+  goals: readonly Goal[],
+  excluded?: ReadonlySet<Setting>,
+): readonly Setting[] {
   const assignment = newAssignment(root, excluded)
-  for (const goal of goals) pursue(assignment, goal)
+  for (const goal of goals) tryAddGoal(assignment, goal)
   return settingsOf(assignment)
 }
 
 /**
- * Spreads the goals over at most `count` lists of settings, each goal into the first that has room. Then each list gets all of
- * `extras` that fit, so that they also meet the branches that only a later list reaches.
+ * Spreads the goals over at most `count` lists of settings, each goal into the first list with which it does not
+ * conflict. A failure is minimised afterwards, so large lists do no harm. Each list then gets all of `extras` that fit.
  */
 export function pack(
-  { root, masking }: Space,
+  { root, masking }: SearchSpace,
   goals: readonly Goal[],
   count: number,
   extras: readonly Goal[] = [],
 ): readonly (readonly Setting[])[] {
   const packs: Assignment[] = []
   for (const goal of goals) {
-    if (packs.some((one) => pursue(one, goal)) || packs.length === count) continue
+    if (packs.some((one) => tryAddGoal(one, goal)) || packs.length === count) continue
     const fresh = newAssignment(root, masking)
-    if (pursue(fresh, goal)) packs.push(fresh)
+    if (tryAddGoal(fresh, goal)) packs.push(fresh)
   }
-  for (const one of packs) for (const goal of extras) pursue(one, goal)
+  for (const one of packs) for (const goal of extras) tryAddGoal(one, goal)
   return packs.map(settingsOf)
 }

@@ -1,10 +1,11 @@
 /**
- * Renders the largest candidates before the search, to learn what the static analysis cannot see: the settings with which the chart
- * renders nothing, and the custom APIs that it asks for.
+ * Renders the largest candidates before `kubefold check --search-values` starts, to learn what static analysis cannot
+ * see: the custom APIs that the chart asks for, and the masking settings, which stop it from rendering at all. A
+ * candidate is a set of changes to the user's Helm values, like a few `--set` flags.
  */
 import type { Setting } from '../candidate.ts'
 import type { ChartRenderer } from '../renderer.ts'
-import { candidateOf, type Space } from './packing.ts'
+import { candidateOf, type SearchSpace } from './packing.ts'
 
 const MAX_RENDERS = 120
 const REFUSED = 'refused: '
@@ -12,7 +13,7 @@ const REFUSED = 'refused: '
 const PLATFORM_API = /openshift\.io|gke\.io|cloud\.google\.com/
 
 export interface Probed {
-  readonly space: Space
+  readonly space: SearchSpace
   /** For each masking setting that made a template fail, the settings with which it did. */
   readonly failing: readonly (readonly Setting[])[]
 }
@@ -26,12 +27,12 @@ function firstBad(good: number, length: number, isBad: (length: number) => boole
 
 export function probe(
   renderer: ChartRenderer,
-  start: Space,
-  packsOf: (space: Space) => readonly (readonly Setting[])[],
+  start: SearchSpace,
+  packsOf: (space: SearchSpace) => readonly (readonly Setting[])[],
 ): Probed {
   const masking = new Set(start.masking)
   const apiVersions: string[] = []
-  const space: Space = { ...start, masking, apiVersions }
+  const space: SearchSpace = { ...start, masking, apiVersions }
   const failing: (readonly Setting[])[] = []
   let renders = 0
   /** Why nothing is rendered, or undefined. */

@@ -1,11 +1,12 @@
 /**
- * Valid values for the names that most charts and Kubernetes itself share. A list or a map has two entries, because one entry hides a
- * missing separator. Names and ports contain a number that is unique to the value, so that several values can be set together.
+ * Sample values for key names that most Helm charts and Kubernetes share, such as `tolerations`, which `kubefold check
+ * --search-values` uses to fill empty values. A list or a map has two entries, because one entry would hide a missing
+ * separator. Names and ports contain `id`, which is unique to the key, so that several samples can be set together.
  */
 import type { JsonValue } from '../../../std/json-value.ts'
 
 /** The forms that charts use for a name, the commonest first. */
-type Shape = readonly [name: RegExp, forms: (id: number) => readonly JsonValue[]]
+type Sample = readonly [name: RegExp, forms: (id: number) => readonly JsonValue[]]
 
 const two = <Item>(id: number, make: (name: string, port: number) => Item): readonly Item[] =>
   ['a', 'b'].map((letter, index) => make(`extra-${id}${letter}`, 20_000 + ((2 * id + index) % 9000)))
@@ -26,7 +27,7 @@ const backend = (name: string) => ({ service: { name, port: { number: 80 } } })
 const ingressPath = (name: string) => ({ path: `/${name}`, pathType: 'Prefix', backend: backend(name) })
 const container = (name: string) => ({ name, image: 'busybox:1.37', command: ['sleep', '86400'] })
 
-const POD_SHAPES: readonly Shape[] = [
+const POD_SAMPLES: readonly Sample[] = [
   [
     /^(env|envs|envVars|environment)$/,
     (id) => [two(id, (name) => ({ name: variable(name), value: name })), pairs(id, variable)],
@@ -86,7 +87,7 @@ const POD_SHAPES: readonly Shape[] = [
   [/^sha$/, () => ['ab'.repeat(32), `sha256:${'ab'.repeat(32)}`]],
 ]
 
-const NETWORK_SHAPES: readonly Shape[] = [
+const NETWORK_SAMPLES: readonly Sample[] = [
   [
     /^ports$/,
     (id) => [two(id, (name, port) => ({ name, port })), two(id, (name, containerPort) => ({ name, containerPort }))],
@@ -122,7 +123,7 @@ const NETWORK_SHAPES: readonly Shape[] = [
   [/^scheme$/, () => ['http', 'HTTP']],
 ]
 
-const OTHER_SHAPES: readonly Shape[] = [
+const OTHER_SAMPLES: readonly Sample[] = [
   [/^(labels|annotations)$/, (id) => [labels(id)]],
   [/^(namespace|object|pod|label)Selector$/, (id) => [selector(id), labels(id)]],
   [
@@ -155,7 +156,7 @@ const OTHER_SHAPES: readonly Shape[] = [
 ]
 
 /** These names mean too many things to be trusted, unless the type of the target field is known. */
-const FIELD_SHAPES: readonly Shape[] = [
+const FIELD_SAMPLES: readonly Sample[] = [
   [
     /^rules$/,
     (id) => [
@@ -179,7 +180,7 @@ const FIELD_SHAPES: readonly Shape[] = [
   [/^selector$/, (id) => [selector(id)]],
 ]
 
-const SHAPES = [...POD_SHAPES, ...NETWORK_SHAPES, ...OTHER_SHAPES]
+const SAMPLES = [...POD_SAMPLES, ...NETWORK_SAMPLES, ...OTHER_SAMPLES]
 
 /** `extraVolumeMounts`, `volumeMounts` and `mounts`. */
 function endingsOf(name: string): readonly string[] {
@@ -188,15 +189,15 @@ function endingsOf(name: string): readonly string[] {
 }
 
 /** The forms for a field of the API. The caller picks those that fit its type. */
-export const fieldShapesFor = (name: string, id: number): readonly JsonValue[] => [
-  ...(FIELD_SHAPES.find(([pattern]) => pattern.test(name))?.[1](id) ?? []),
-  ...shapesFor(name, id),
+export const fieldSamplesFor = (name: string, id: number): readonly JsonValue[] => [
+  ...(FIELD_SAMPLES.find(([pattern]) => pattern.test(name))?.[1](id) ?? []),
+  ...samplesFor(name, id),
 ]
 
 /** The forms for the longest known ending of a name, or none. */
-export function shapesFor(name: string, id: number): readonly JsonValue[] {
+export function samplesFor(name: string, id: number): readonly JsonValue[] {
   for (const ending of endingsOf(name)) {
-    const shape = SHAPES.find(([pattern]) => pattern.test(ending))
+    const shape = SAMPLES.find(([pattern]) => pattern.test(ending))
     if (shape) return shape[1](id)
   }
   return []

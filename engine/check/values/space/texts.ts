@@ -1,4 +1,8 @@
-/** Strings that are valid in a label, an annotation or an environment variable, but that a template must handle with care. */
+/**
+ * Generates tricky strings for `kubefold check --search-values`. They are valid in a label, an annotation or an
+ * environment variable, but break a template that omits `quote` or passes the wrong context to `tpl`. A `ValueNode`
+ * describes one key of the chart's values.
+ */
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import { isMetadata, passesThrough } from './fill.ts'
 import { nameOf, type ValueNode } from './tree.ts'

@@ -1,4 +1,7 @@
-/** Everything that is known about each value of a chart: its default, its comments, its schema and its uses in templates. */
+/**
+ * Builds the tree from which `kubefold check --search-values` generates Helm values. It has one node for each key of
+ * the chart's values, with its default, its comments, its schema and its uses (the places where templates read it).
+ */
 import type { Chart } from '../../../helm/chart/chart.ts'
 import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
@@ -12,13 +15,14 @@ export interface ValueNode {
   readonly id: number
   readonly path: ValuePath
   readonly parent: ValueNode | undefined
+  /** The chart's default, or the user's value if there is one. */
   readonly current: JsonValue | undefined
   readonly description: string
   readonly examples: readonly JsonValue[]
   readonly schemas: readonly JsonObject[]
   readonly uses: ValueUse[]
   readonly children: Map<string, ValueNode>
-  /** Computed once, because settings are compared by identity. */
+  /** The settings to try for this key. They are computed once, because settings are compared by identity. */
   choices?: readonly Setting[]
 }
 
@@ -45,9 +49,9 @@ export const usesBelow = (node: ValueNode): readonly ValueUse[] => [
 
 export const isOutput = ({ usage }: ValueUse): boolean => usage.type === 'printed' || usage.type === 'whole'
 
-function asksFor(condition: Condition, path: ValuePath): boolean {
-  if (condition.type === 'and' || condition.type === 'or') return condition.of.some((one) => asksFor(one, path))
-  if (condition.type === 'not') return condition.of.type === 'not' && asksFor(condition.of.of, path)
+function testsPath(condition: Condition, path: ValuePath): boolean {
+  if (condition.type === 'and' || condition.type === 'or') return condition.of.some((one) => testsPath(one, path))
+  if (condition.type === 'not') return condition.of.type === 'not' && testsPath(condition.of.of, path)
   if (condition.type !== 'truthy' && condition.type !== 'equal') return false
   return path.every((key, index) => key === condition.path[index] || condition.path[index] === ANY)
 }
@@ -60,16 +64,16 @@ export const toleratesMissing = ({ usage, guards, functions, path: read }: Value
     usage.type !== 'whole' &&
     usage.type !== 'compared') ||
   functions.some((name) => name === 'default' || name === 'coalesce') ||
-  guards.some((guard) => asksFor(guard, path))
+  guards.some((guard) => testsPath(guard, path))
 
 export const isOptional = (node: ValueNode): boolean => usesBelow(node).every((use) => toleratesMissing(use, node.path))
 
 /** The chart and its subcharts, each with the path of its values. */
 export function chartsOf(chart: Chart, path: ValuePath = []): readonly (readonly [Chart, ValuePath])[] {
-  const below = chart.parts.flatMap((part) => {
-    const entries = (chart.metadata.dependencies ?? []).filter(({ name }) => name === part.metadata.name)
-    const keys = entries.length > 0 ? entries.map(({ alias, name }) => alias || name) : [part.metadata.name]
-    return keys.flatMap((key) => chartsOf(part, [...path, key]))
+  const below = chart.subcharts.flatMap((subchart) => {
+    const entries = (chart.metadata.dependencies ?? []).filter(({ name }) => name === subchart.metadata.name)
+    const keys = entries.length > 0 ? entries.map(({ alias, name }) => alias || name) : [subchart.metadata.name]
+    return keys.flatMap((key) => chartsOf(subchart, [...path, key]))
   })
   return [[chart, path], ...below]
 }

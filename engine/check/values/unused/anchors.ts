@@ -1,4 +1,7 @@
-/** A key may exist only to define a YAML anchor, and an alias may bring keys that another place needs. */
+/**
+ * Keeps `kubefold check` from reporting a key of a values file as unused if it takes part in YAML anchors. A key may
+ * exist only to define an anchor, and an alias may copy in keys that only another place needs.
+ */
 import type { Place } from '../../manifests/finding.ts'
 
 const indentOf = (line: string): number => line.search(/[^\s-]|$/)
@@ -15,11 +18,11 @@ export function sharedKeyFinder(text: string): (place: Place, key: string) => bo
   if (used.size === 0) return () => false
   const lines = text.split('\n')
   return ({ line }, key) => {
-    const own = lines[line - 1] ?? ''
-    if (!own.includes(key)) return true
-    const end = lines.findIndex((one, at) => at >= line && isContent(one) && indentOf(one) <= indentOf(own))
+    const keyLine = lines[line - 1] ?? ''
+    if (!keyLine.includes(key)) return true
+    const end = lines.findIndex((one, at) => at >= line && isContent(one) && indentOf(one) <= indentOf(keyLine))
     const related = lines.slice(line - 1, end < 0 ? undefined : end)
-    let indent = indentOf(own)
+    let indent = indentOf(keyLine)
     for (const above of lines.slice(0, line - 1).reverse())
       if (isContent(above) && indentOf(above) < indent) {
         related.push(above)

@@ -1,30 +1,34 @@
-/** A value that the user sets and that some template reads, but not the rendered template that should. */
+/**
+ * Lets `kubefold check` report a Helm value that the user sets and that some template reads, but not the rendered
+ * template that should. A suspect is a value for which static analysis suggests this. A layer is one values file or
+ * `--set` flag.
+ */
 
 import { toJson } from '../../../lang/go-template/values.ts'
 import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import type { RenderedRelease } from '../../sources/helm-revision.ts'
 import type { ValuesLayer } from '../../sources/value-positions.ts'
-import { ignoredValues, varied } from '../judge/ignored-values.ts'
-import { outputsOf } from '../judge/outputs.ts'
-import { isBlank } from '../judge/settings.ts'
-import { suspectsOf } from '../judge/suspects.ts'
+import { ignoredValues, varied } from '../evaluate/ignored-values.ts'
+import { outputsOf } from '../evaluate/outputs.ts'
+import { isBlank } from '../evaluate/settings.ts'
+import { suspectsOf } from '../evaluate/suspects.ts'
 
 /** Each suspect is confirmed by a render in which the value is different and the output is not. */
 export function forgottenValues(release: RenderedRelease, layers: readonly ValuesLayer[]): readonly Finding[] {
   const { chart, values, namespace } = release
   if (Object.keys(values).length === 0) return []
-  const [given, defaults] = [toJson(values), toJson(chart.values)]
+  const [userValues, defaults] = [toJson(values), toJson(chart.values)]
   const isChosen = (path: readonly string[], value: JsonValue | undefined): boolean =>
     value !== undefined && !isBlank(value) && !jsonEquals(value, jsonAtPath(defaults, ...path) ?? null)
   const suspects = suspectsOf(chart).filter(
-    ({ path, template }) => template && isChosen(path, jsonAtPath(given, ...path)),
+    ({ path, template }) => template && isChosen(path, jsonAtPath(userValues, ...path)),
   )
   if (suspects.length === 0) return []
   const renderer = release.renderer()
   const render = outputsOf(renderer, namespace)
   return [...new Map(suspects.map(({ path }) => [path.join('\n'), path])).values()].flatMap((path) => {
-    const setting = { path, value: varied(jsonAtPath(given, ...path)), origin: 'generated' } as const
+    const setting = { path, value: varied(jsonAtPath(userValues, ...path)), origin: 'generated' } as const
     const layer = layers.findLast((one) => jsonAtPath(one.values, ...path) !== undefined)
     const findings = ignoredValues({ settings: [setting] }, renderer, render)
     return findings.map((finding) => ({ ...finding, place: layer?.placeOf(path) ?? finding.place }))

@@ -1,4 +1,7 @@
-/** A `namespaceOverride` that the user sets, and that only some of the templates read. */
+/**
+ * Lets `kubefold check` report the objects of a Helm release that stay in the release namespace although the user sets
+ * `namespaceOverride`.
+ */
 import { valueAt } from '../../../helm/chart/coalesce.ts'
 import { isMap, jsonAtPath } from '../../../std/json-value.ts'
 import type { Finding } from '../../manifests/finding.ts'
@@ -6,7 +9,7 @@ import { builtInKindOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { RenderedRelease } from '../../sources/helm-revision.ts'
 import { withObject } from '../../sources/positions.ts'
-import { strandedFindings } from '../judge/namespaces.ts'
+import { strandedFindings } from '../evaluate/namespaces.ts'
 
 const KEYS = ['namespaceOverride', 'forceNamespace', 'global.namespaceOverride']
 

@@ -1,4 +1,8 @@
-/** Finds misspelt keys by their spelling alone, for a chart in which any value may be read. */
+/**
+ * Finds misspelt keys in the user's Helm values by their spelling alone. `kubefold check` falls back on this if it
+ * cannot tell which values a chart reads. A level holds what the chart's defaults, schema and templates say about one
+ * map of the values.
+ */
 import type { Chart } from '../../../helm/chart/chart.ts'
 import { editDistance } from '../../../kubectl/suggest.ts'
 import { lazy, memoize } from '../../../std/cache.ts'
@@ -17,7 +21,7 @@ const actionsIn = (text: string): readonly string[] => text.match(/\{\{[^{}]*\}\
 const wordsOfChart: (chart: Chart) => ReadonlySet<string> = memoize((chart: Chart): ReadonlySet<string> => {
   const embedded = [chart.raw['values.yaml'] ?? '', ...Object.values(chart.files)].flatMap(actionsIn)
   const texts = [...Object.values(chart.templates), ...embedded, JSON.stringify(chart.metadata.dependencies ?? [])]
-  return new Set([...texts.flatMap(wordsIn), ...chart.parts.flatMap((part) => [...wordsOfChart(part)])])
+  return new Set([...texts.flatMap(wordsIn), ...chart.subcharts.flatMap((subchart) => [...wordsOfChart(subchart)])])
 })
 
 /** Maps whose keys are data, whatever the defaults contain. */
@@ -39,7 +43,7 @@ export interface Misspelling {
 function misspellingsAt(level: Level, values: JsonObject, path: FieldPath): readonly Misspelling[] {
   if (hasChosenKeys(level)) return []
   const known = new Set(keysAt(level))
-  // A key that stands beside the real one is meant for something else.
+  // If the user also sets the correctly spelt key, the similar key is meant for something else.
   const unset = [...known].filter((key) => !Object.hasOwn(values, key))
   return Object.keys(values).flatMap((key) => {
     const meant = known.has(key) || values[key] === null ? undefined : unset.find((one) => isNearMiss(key, one))
@@ -48,7 +52,7 @@ function misspellingsAt(level: Level, values: JsonObject, path: FieldPath): read
 }
 
 function misspellingsIn(parsed: ParsedChart, level: Level, value: JsonValue, path: FieldPath): readonly Misspelling[] {
-  const isUnknown = level.charts.length > 0 && parsed.absent.has(level.charts[0]!.raw)
+  const isUnknown = level.charts.length > 0 && parsed.unfetched.has(level.charts[0]!.raw)
   const isEmpty = level.schemas.length + level.reads.length === 0 && !level.defaults.some(Boolean)
   if (isUnknown || isEmpty) return []
   const below = (item: JsonValue | undefined, key: string | number): readonly Misspelling[] =>

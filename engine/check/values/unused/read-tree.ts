@@ -1,4 +1,7 @@
-/** The paths that a chart reads, as a tree that the keys of given values are looked up in. */
+/**
+ * Stores the paths of the values that a Helm chart reads as a tree, in which `kubefold check` looks up the user's keys
+ * to find unused ones. A use is one place where a template reads a value, and the key `ANY` matches every key or index.
+ */
 import type { ValuePath } from '../candidate.ts'
 import { ANY, type ValueUse } from '../uses/use.ts'
 
@@ -59,7 +62,10 @@ export function readTreeOf(
 export const below = (nodes: readonly ReadNode[], key: string | number): readonly ReadNode[] =>
   nodes.flatMap(({ children }) => [...new Set([String(key), ANY])].flatMap((name) => children.get(name) ?? []))
 
-/** A map that is only tested is affected by each of its keys. */
+/**
+ * Whether every key below these nodes counts as read. That includes a map that is only tested, because any key makes it
+ * non-empty.
+ */
 export const readsAllBelow = (nodes: readonly ReadNode[]): boolean =>
   nodes.some(({ isWhole }) => isWhole) || nodes.every(({ children }) => children.size === 0)
 

@@ -1,6 +1,8 @@
 /**
- * One values file or flag may serve several charts, so a key of it is reported only if none of them reads it. A block of values that Flux or
- * Argo CD gives to several charts is meant for whichever needs it, which may be one that has not been fetched or a later one.
+ * Removes the unused-value warnings of `kubefold check` for keys that several Helm charts share. A key in a shared
+ * values file or flag is reported only if none of the charts reads it. A block that a deployer (a Flux HelmRelease or
+ * an Argo CD Application) gives to several different charts is not reported, because it may be meant for a chart that
+ * has not been fetched.
  */
 import type { Place } from '../../manifests/finding.ts'
 import { findingKey } from '../../results/findings.ts'
@@ -10,20 +12,23 @@ import type { UnreadValue, ValuesReport } from './unread-values.ts'
 /** The report of an application that has several charts. */
 export const joinedReports = (reports: readonly ValuesReport[]): ValuesReport => ({
   unread: reports.flatMap(({ unread }) => unread),
-  gets: (value) => reports.some(({ gets }) => gets(value)),
-  needs: (value) => reports.some(({ needs }) => needs(value)),
+  receives: (value) => reports.some(({ receives }) => receives(value)),
+  mayRead: (value) => reports.some(({ mayRead }) => mayRead(value)),
 })
 
-/** @param emptyCharts They render nothing, but may read a key. */
 const isInTemplate = ({ file }: Place): boolean => /(^|\/)templates\//.test(file)
 
-/** In a deployer that a chart has rendered, a key has no reliable line. If the template itself writes the key, its value may vary too. */
+/**
+ * If a chart has rendered the deployer, a key has no reliable line, so its origin is ignored. If the template itself
+ * writes the key, its value may vary and is ignored too.
+ */
 const asRendered = ({ path, value, finding }: UnreadValue): UnreadValue => ({
   path,
   value: isInTemplate(finding.place) ? undefined : value,
   finding,
 })
 
+/** `emptyCharts` are the charts that render no objects. They may still read a key. */
 export function withoutSharedValues(
   applications: readonly Application[],
   emptyCharts: readonly Application[],
@@ -35,7 +40,7 @@ export function withoutSharedValues(
       const value = deployedBy && isInTemplate(deployedBy.place) ? asRendered(unread) : unread
       const mayBeCommon = deployedBy !== undefined && value.finding.rule !== 'misspelt-value'
       return releases.some(({ chartName, valuesReport }) =>
-        mayBeCommon && chartName !== release?.chartName ? valuesReport?.gets(value) : valuesReport?.needs(value),
+        mayBeCommon && chartName !== release?.chartName ? valuesReport?.receives(value) : valuesReport?.mayRead(value),
       )
     }
     const keys = new Set(release?.valuesReport?.unread.filter(isShared).map(({ finding }) => findingKey(finding)))

@@ -1,4 +1,7 @@
-/** Finds the key that was probably meant instead of one that a chart does not read. */
+/**
+ * Writes the "Did you mean" fix that `kubefold check` prints for a Helm value that the chart does not read. `root` is
+ * the tree of the paths that the chart does read.
+ */
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { type FieldPath, pathText } from '../../manifests/identity.ts'
@@ -27,7 +30,10 @@ function isSubsequence(short: ValuePath, long: ValuePath): boolean {
 
 const MAX_ALTERNATIVES = 3
 
-/** The paths with the same last key that have the fewest keys more or less, or else the same keys in another order. */
+/**
+ * Returns the paths that the chart reads which end in the same key, but are nested more or less deeply or in another
+ * order. The closest ones win.
+ */
 function atOtherDepth(root: ReadNode, path: ValuePath): readonly string[] {
   const same = (byLastKey(root).get(path.at(-1)!) ?? []).filter((one) => !one.includes(ANY))
   // A key such as `enabled` says nothing without the key above it.

@@ -1,4 +1,8 @@
-/** Finds the keys in given values that no template of the chart reads, whatever the other values are. */
+/**
+ * Lets `kubefold check` warn about keys in the user's Helm values that no template of the chart reads, whatever the
+ * other values are. A layer is one source of values, such as a file or a `--set` flag. A level holds what the chart's
+ * defaults and schema say about one map of the values.
+ */
 import { equalJson } from '../../../api/equal.ts'
 import { toJson } from '../../../lang/go-template/values.ts'
 import { memoizeByString } from '../../../std/cache.ts'
@@ -18,11 +22,11 @@ import { below, type ReadNode, readsAllBelow } from './read-tree.ts'
 import { type Suggestion, suggestionFor } from './suggest.ts'
 
 /** Values that the user gives. `flag` is `--set`, and `defaults` is what a chart's values.yaml gives to its subcharts. */
-export type GivenLayer = ValuesLayer & { readonly origin?: 'flag' | 'defaults' }
+export type UserValuesLayer = ValuesLayer & { readonly origin?: 'flag' | 'defaults' }
 
 export interface UnreadValue {
   readonly path: FieldPath
-  /** Undefined if any value counts. */
+  /** The value that the user set. If it is undefined, a comparison with other releases accepts any value. */
   readonly value: JsonValue | undefined
   /** The same for all releases that get the key from one line or flag. Absent if any origin with an equal value counts. */
   readonly origin?: string
@@ -32,9 +36,9 @@ export interface UnreadValue {
 export interface ValuesReport {
   readonly unread: readonly UnreadValue[]
   /** Whether this release gets the key from the same origin, and may read it. */
-  readonly needs: (value: UnreadValue) => boolean
+  readonly mayRead: (value: UnreadValue) => boolean
   /** Whether this release gets the key from the same origin. */
-  readonly gets: (value: UnreadValue) => boolean
+  readonly receives: (value: UnreadValue) => boolean
 }
 
 interface Unread {
@@ -77,13 +81,18 @@ function unreadIn(
     const found = below(key === 'global' && reads.topLevelKeys.has(path) ? [reads.root] : nodes, key)
     if (found.length > 0) return unreadIn(reads, found, inner, item, at)
     const defaults = inner.defaults.filter((one) => one !== undefined)
-    const isIntended = item === null || NOT_A_VALUE.test(key) || reads.mentioned.has(key) || isRequired(level, key)
+    const isIntended = item === null || NOT_A_VALUE.test(key) || reads.mentionedKeys.has(key) || isRequired(level, key)
     if (isIntended || defaults.some((one) => repeats(item, one))) return []
     return [{ path: at, isDocumented: defaults.length > 0, suggest: () => suggestionFor(reads.root, at, siblings()) }]
   })
 }
 
-function unreadInLayer(parsed: ParsedChart, reads: ChartReads, layer: GivenLayer, value: JsonValue): readonly Unread[] {
+function unreadInLayer(
+  parsed: ParsedChart,
+  reads: ChartReads,
+  layer: UserValuesLayer,
+  value: JsonValue,
+): readonly Unread[] {
   const top = topLevel(parsed.chart)
   if (layer.origin !== 'defaults' && reads.root.isWhole) return nearMissesIn(parsed, value)
   if (layer.origin !== 'defaults') return unreadIn(reads, [reads.root], top, value, [])
@@ -91,7 +100,7 @@ function unreadInLayer(parsed: ParsedChart, reads: ChartReads, layer: GivenLayer
   return found.filter(({ path }) => path.length > 1 && reads.topLevelKeys.has(path.slice(0, 1)))
 }
 
-/** All that can be told if the chart passes on its values as a whole. */
+/** Looks only for misspellings, which is all that is possible if the chart passes on `.Values` as a whole. */
 const nearMissesIn = (parsed: ParsedChart, value: JsonValue): readonly Unread[] =>
   nearMisses(parsed, value).map(({ path, meant }) => ({
     path,
@@ -99,7 +108,12 @@ const nearMissesIn = (parsed: ParsedChart, value: JsonValue): readonly Unread[] 
     suggest: () => ({ isMisspelling: true, fix: `Did you mean "${meant}"?` }),
   }))
 
-function findingOf(chart: string, layer: GivenLayer, { path, isDocumented, suggest }: Unread, place: Place): Finding {
+function findingOf(
+  chart: string,
+  layer: UserValuesLayer,
+  { path, isDocumented, suggest }: Unread,
+  place: Place,
+): Finding {
   const { isMisspelling, fix } = suggest()
   const name = `"${pathText(path)}"${layer.origin === 'flag' ? ' (from --set)' : ''}`
   const warning = { severity: 'warning', rule: 'unread-value', place, fix } as const
@@ -112,28 +126,28 @@ function findingOf(chart: string, layer: GivenLayer, { path, isDocumented, sugge
   return { ...warning, message: `no template of the chart ${chart} reads the value ${name}` }
 }
 
-const originOf = (layer: GivenLayer, place: () => Place): string =>
+const originOf = (layer: UserValuesLayer, place: () => Place): string =>
   layer.origin === 'flag' ? '--set' : placeText(place())
 
-const isGiven = (given: JsonValue | undefined, wanted: JsonValue | undefined): boolean =>
-  given !== undefined && (wanted === undefined || equalJson(given, wanted))
+const isGiven = (actual: JsonValue | undefined, expected: JsonValue | undefined): boolean =>
+  actual !== undefined && (expected === undefined || equalJson(actual, expected))
 
 const startsWith = (path: FieldPath, prefix: FieldPath): boolean => prefix.every((key, index) => key === path[index])
 
-/** More than this for one file means that it is meant for another chart. */
+/** Limits the findings for one file. A file with more unread keys is probably meant for another chart. */
 const MAX_FINDINGS = 100
 
-export function checkValues(files: FileTree, parsed: ParsedChart, layers: readonly GivenLayer[]): ValuesReport {
-  const given = layers.map((layer) => ({ layer, value: toJson(layer.values) }))
+export function checkValues(files: FileTree, parsed: ParsedChart, layers: readonly UserValuesLayer[]): ValuesReport {
+  const userValues = layers.map((layer) => ({ layer, value: toJson(layer.values) }))
   if (layers.every(({ values }) => Object.keys(values).length === 0))
-    return { unread: [], needs: () => false, gets: () => false }
+    return { unread: [], mayRead: () => false, receives: () => false }
   const reads = chartReads(
     parsed,
-    given.map(({ value }) => value),
+    userValues.map(({ value }) => value),
   )
-  const all = given.map((one) => ({ ...one, unread: unreadInLayer(parsed, reads, one.layer, one.value) }))
+  const all = userValues.map((one) => ({ ...one, unread: unreadInLayer(parsed, reads, one.layer, one.value) }))
   const sharedKeysOf = memoizeByString((file) => sharedKeyFinder(textOf(files, file)))
-  const report = (layer: GivenLayer, values: JsonValue, one: Unread): readonly UnreadValue[] => {
+  const report = (layer: UserValuesLayer, values: JsonValue, one: Unread): readonly UnreadValue[] => {
     const place = layer.placeOf(one.path.map(String))
     if (layer.origin !== 'flag' && sharedKeysOf(place.file)(place, String(one.path.at(-1)))) return []
     const finding = findingOf(parsed.chart.metadata.name, layer, one, place)
@@ -147,7 +161,7 @@ export function checkValues(files: FileTree, parsed: ParsedChart, layers: readon
     unread: all.flatMap(({ layer, value, unread }) =>
       unread.slice(0, MAX_FINDINGS).flatMap((one) => report(layer, value, one)),
     ),
-    gets: (value) => layersWith(value).length > 0,
-    needs: (value) => layersWith(value).some(({ unread }) => !unread.some((one) => startsWith(value.path, one.path))),
+    receives: (value) => layersWith(value).length > 0,
+    mayRead: (value) => layersWith(value).some(({ unread }) => !unread.some((one) => startsWith(value.path, one.path))),
   }
 }

@@ -1,12 +1,20 @@
-/** Builds conditions, folding constants and keeping them small. */
+/**
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
+ * file combines the conditions of `if`, `with` and `range` actions, such as "`.Values.ingress.enabled` is truthy", with
+ * `and`, `or` and `not`, and simplifies constants away.
+ */
 import type { Condition } from './use.ts'
 
-/** A boolean if the outcome is the same for all values. */
-export type Truth = Condition | boolean
+/** A condition on the chart's values, or a plain boolean if the result is the same for all values. */
+export type ConditionOrConstant = Condition | boolean
 
+/** A condition that the analysis cannot express. It may be true or false. */
 export const UNKNOWN: Condition = { type: 'unknown' }
 
-/** Variables let a template double a condition in each action. */
+/**
+ * A condition with more nodes than this becomes `UNKNOWN`. Without a limit, a template such as `$a = and $a (not $a)`
+ * could double the size with each action.
+ */
 const MAX_SIZE = 80
 
 const sizeOf = (condition: Condition): number => {
@@ -14,26 +22,32 @@ const sizeOf = (condition: Condition): number => {
   return 'of' in condition ? condition.of.reduce((sum, one) => sum + sizeOf(one), 1) : 1
 }
 
-export function not(truth: Truth): Truth {
-  if (typeof truth === 'boolean') return !truth
-  if (truth.type === 'unknown') return truth
-  return truth.type === 'not' ? truth.of : { type: 'not', of: truth }
+export function not(condition: ConditionOrConstant): ConditionOrConstant {
+  if (typeof condition === 'boolean') return !condition
+  if (condition.type === 'unknown') return condition
+  return condition.type === 'not' ? condition.of : { type: 'not', of: condition }
 }
 
-function combined(type: 'and' | 'or', truths: readonly Truth[]): Truth {
-  if (truths.includes(type === 'or')) return type === 'or'
-  const parts = truths.flatMap((one) => (typeof one === 'boolean' ? [] : one.type === type ? one.of : [one]))
-  const of = [...new Set(parts)]
-  if (of.length <= 1) return of[0] ?? type === 'and'
+function combined(type: 'and' | 'or', conditions: readonly ConditionOrConstant[]): ConditionOrConstant {
+  // One `true` decides an `or`, and one `false` decides an `and`.
+  const decidingConstant = type === 'or'
+  if (conditions.includes(decidingConstant)) return decidingConstant
+  const operands = conditions.flatMap((one) => (typeof one === 'boolean' ? [] : one.type === type ? one.of : [one]))
+  const of = [...new Set(operands)]
+  if (of.length <= 1) return of[0] ?? !decidingConstant
   return of.length > MAX_SIZE || sizeOf({ type, of }) > MAX_SIZE ? UNKNOWN : { type, of }
 }
 
-export const and = (truths: readonly Truth[]): Truth => combined('and', truths)
-export const or = (truths: readonly Truth[]): Truth => combined('or', truths)
+export const and = (conditions: readonly ConditionOrConstant[]): ConditionOrConstant => combined('and', conditions)
+export const or = (conditions: readonly ConditionOrConstant[]): ConditionOrConstant => combined('or', conditions)
 
-/** For an approximation, which must not decide that a branch is never taken. */
-export const undecided = (truth: Truth): Condition => (typeof truth === 'boolean' ? UNKNOWN : truth)
+/**
+ * Replaces a constant by `UNKNOWN`. Callers use it when their result is only approximate, because a constant would make
+ * the analysis skip a branch that may run.
+ */
+export const unknownIfConstant = (condition: ConditionOrConstant): Condition =>
+  typeof condition === 'boolean' ? UNKNOWN : condition
 
-/** The guards that state a condition. */
-export const guardsOf = (truth: Truth): readonly Condition[] =>
-  typeof truth === 'boolean' ? [] : truth.type === 'and' ? truth.of : [truth]
+/** Splits a condition into guards, which are conditions that must all hold. A constant needs none. */
+export const guardsOf = (condition: ConditionOrConstant): readonly Condition[] =>
+  typeof condition === 'boolean' ? [] : condition.type === 'and' ? condition.of : [condition]

@@ -1,21 +1,26 @@
-/** What the functions of Helm do to terms. A function that is not listed computes something from all of its arguments. */
+/**
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
+ * file models Helm's template functions on terms. A term is a symbolic value: the list of alternatives that a template
+ * expression may evaluate to.
+ */
 import { spend } from '../../../std/budget.ts'
 import { own } from '../../../std/own.ts'
-import { and, not, or, type Truth, UNKNOWN, undecided } from './conditions.ts'
+import { and, type ConditionOrConstant, not, or, UNKNOWN, unknownIfConstant } from './conditions.ts'
 import { MAP_FUNCTIONS, type Model } from './map-functions.ts'
 import {
   type Analysis,
-  consume,
   equals,
+  recordConsumed,
+  recordShallowUse,
+  recordTest,
   referencesIn,
   SERIALIZER,
-  test,
-  touch,
-  truthOf,
+  truthinessOf,
   withFunctions,
 } from './recorder.ts'
 import { entriesOf, itemOf, rangeOver } from './select.ts'
 import {
+  type Alternative,
   booleanOf,
   type Literal,
   listOf,
@@ -24,27 +29,28 @@ import {
   mapOf,
   NIL,
   OPAQUE,
-  type Option,
-  only,
   onlyOption,
+  onlyWhen,
   type Term,
   termOf,
   union,
   withConditions,
 } from './term.ts'
 
+/** The model of every function that has no model of its own: the result is a text that depends on all arguments. */
 const computed: Model = (analysis, args, name) => {
   const references = args.flatMap(({ options }) => referencesIn(analysis, options))
-  const pieces = references.map((one): Option => ({ ...withFunctions(one, [name]), isConverted: true }))
+  const pieces = references.map((one): Alternative => ({ ...withFunctions(one, [name]), isConverted: true }))
   return pieces.length === 0 ? OPAQUE : termOf({ type: 'text', pieces: [...pieces, { type: 'opaque' }] })
 }
 
+/** Notes that the term has passed through the function `name`. */
 const named = (term: Term, name: string): Term => ({
   ...term,
   options: term.options.map((one) => ('functions' in one ? withFunctions(one, [name]) : one)),
 })
 
-const isBlank = (option: Option): boolean => option.type === 'literal' && String(option.value).trim() === ''
+const isBlank = (option: Alternative): boolean => option.type === 'literal' && String(option.value).trim() === ''
 
 const CONVERSIONS: Readonly<Record<string, (text: string) => string>> = {
   toString: (text: string) => text,
@@ -53,9 +59,12 @@ const CONVERSIONS: Readonly<Record<string, (text: string) => string>> = {
   upper: (text) => text.toUpperCase(),
 }
 
-/** A function of one argument after which a test or comparison still says something about the value. */
+/**
+ * Models a conversion such as `toString` or `trim`, after which a test or a comparison still says something about the
+ * original value.
+ */
 export function converted(analysis: Analysis, term: Term, name: string): Term {
-  const convert = (option: Option, isPiece: boolean): readonly Option[] => {
+  const convert = (option: Alternative, isPiece: boolean): readonly Alternative[] => {
     spend(analysis.steps)
     if (option.type === 'reference') return [{ ...withFunctions(option, [name]), isConverted: true }]
     if (option.type === 'serialized') return [withFunctions(option, [name])]
@@ -73,27 +82,27 @@ export function converted(analysis: Analysis, term: Term, name: string): Term {
 const conversion: Model = (analysis, [term = NIL], name) => converted(analysis, term, name)
 
 const deserialize: Model = (analysis, [term = NIL]) => {
-  const restore = (option: Option): readonly Term[] => {
-    if (option.type !== 'serialized') return isBlank(option) ? [] : [consume(analysis, [option])]
+  const restore = (option: Alternative): readonly Term[] => {
+    if (option.type !== 'serialized') return isBlank(option) ? [] : [recordConsumed(analysis, [option])]
     return [{ options: option.of.options.map((one) => withConditions(one, option.when)) }]
   }
   const bases = term.options.flatMap((option) => {
     if (option.type !== 'text') return restore(option)
     const isPlain = option.pieces.every((one) => one.type === 'serialized' || isBlank(one))
-    return isPlain ? option.pieces.flatMap(restore) : [consume(analysis, [option])]
+    return isPlain ? option.pieces.flatMap(restore) : [recordConsumed(analysis, [option])]
   })
   return mapOf(analysis.steps.spent, [], bases.length > 0 ? bases : [OPAQUE])
 }
 
 /** The first argument that is not empty. */
 function firstOf(analysis: Analysis, args: readonly Term[], name: string): Term {
-  const truths = args.map((term) => test(analysis, term))
+  const conditions = args.map((term) => recordTest(analysis, term))
   spend(analysis.steps, args.length ** 2)
   const chosen = args.map((term, index) => {
-    const isSkipped = truths[index] === false && index < args.length - 1
-    return only(!isSkipped && not(or(truths.slice(0, index))), index === 0 ? named(term, name) : term)
+    const isSkipped = conditions[index] === false && index < args.length - 1
+    return onlyWhen(!isSkipped && not(or(conditions.slice(0, index))), index === 0 ? named(term, name) : term)
   })
-  return { ...union(chosen), truth: or(truths) }
+  return { ...union(chosen), truthiness: or(conditions) }
 }
 
 function literalsIn(terms: readonly Term[]): readonly Literal[] | undefined {
@@ -101,21 +110,21 @@ function literalsIn(terms: readonly Term[]): readonly Literal[] | undefined {
   return values.includes(undefined) ? undefined : (values as readonly Literal[])
 }
 
-function isOneOf(analysis: Analysis, term: Term, others: readonly Term[]): Truth {
+function isOneOf(analysis: Analysis, term: Term, others: readonly Term[]): ConditionOrConstant {
   const literals = literalsIn(others)
   if (!literals && others.length === 1 && literalOf(term) !== undefined) return isOneOf(analysis, others[0]!, [term])
   for (const one of literals ? [term] : [term, ...others])
-    touch(analysis, one, { type: 'compared', literals: literals ?? [] })
+    recordShallowUse(analysis, one, { type: 'compared', literals: literals ?? [] })
   spend(analysis.steps, others.length * term.options.length)
   return literals ? or(literals.map((value) => equals(analysis, term, value))) : UNKNOWN
 }
 
 const ordering: Model = (analysis, args, name) => {
   const literals = args.flatMap((term) => literalOf(term) ?? [])
-  for (const term of args) touch(analysis, named(term, name), { type: 'compared', literals })
+  for (const term of args) recordShallowUse(analysis, named(term, name), { type: 'compared', literals })
   const [left = NIL, right = NIL] = args
   const isPositive = literalOf(right) === (name === 'gt' ? 0 : name === 'ge' ? 1 : Number.NaN)
-  return booleanOf(isPositive ? undecided(truthOf(analysis, left)) : UNKNOWN)
+  return booleanOf(isPositive ? unknownIfConstant(truthinessOf(analysis, left)) : UNKNOWN)
 }
 
 const has: Model = (analysis, args, name) => {
@@ -128,14 +137,14 @@ const matching: Model = (analysis, args, name) => {
   const [word, text] = [literalOf(args[0] ?? NIL), args[1] ?? NIL]
   const isComparison = typeof word === 'string' && /^\w+$/.test(word) && onlyOption(text)?.type === 'reference'
   if (!isComparison) return computed(analysis, args, name)
-  consume(analysis, computed(analysis, args, name).options)
-  return booleanOf(undecided(isOneOf(analysis, text, [literal(word)])))
+  recordConsumed(analysis, computed(analysis, args, name).options)
+  return booleanOf(unknownIfConstant(isOneOf(analysis, text, [literal(word)])))
 }
 
 const typeTest: Model = (analysis, args, name) => {
   const type = args.length > 1 ? literalOf(args[0]!) : undefined
-  const truth = test(analysis, named(args.at(-1) ?? NIL, type === undefined ? name : `${name} ${type}`))
-  return type === 'invalid' ? booleanOf(undecided(not(truth))) : OPAQUE
+  const condition = recordTest(analysis, named(args.at(-1) ?? NIL, type === undefined ? name : `${name} ${type}`))
+  return type === 'invalid' ? booleanOf(unknownIfConstant(not(condition))) : OPAQUE
 }
 
 const MAX_FOLDED_LENGTH = 500
@@ -195,7 +204,7 @@ function joined(analysis: Analysis, lists: readonly Term[]): Term {
 }
 
 const sublist: Model = (analysis, [list = NIL, ...others]) => {
-  for (const other of others) consume(analysis, other.options)
+  for (const other of others) recordConsumed(analysis, other.options)
   return listOf([itemsOf(analysis, list)], false)
 }
 
@@ -208,7 +217,7 @@ const MODELS: Readonly<Record<string, Model>> = {
   ...MAP_FUNCTIONS,
   ...all('toString trim lower upper int int64 float64 atoi', conversion),
   ...all('fromYaml fromYamlArray fromJson fromJsonArray', deserialize),
-  ...all('not empty', (analysis, [term = NIL]) => booleanOf(not(test(analysis, term)))),
+  ...all('not empty', (analysis, [term = NIL]) => booleanOf(not(recordTest(analysis, term)))),
   ...all('lt le gt ge', ordering),
   ...all('kindIs typeIs typeIsLike kindOf typeOf', typeTest),
   ...all('list tuple', (_, args) => listOf(args, true)),
@@ -223,21 +232,21 @@ const MODELS: Readonly<Record<string, Model>> = {
   contains: matching,
   eq: (analysis, [term = NIL, ...others]) => booleanOf(isOneOf(analysis, term, others)),
   ne: (analysis, [term = NIL, ...others]) => booleanOf(not(isOneOf(analysis, term, others))),
-  len: (analysis, [term = NIL], name) => ({ ...OPAQUE, truth: test(analysis, named(term, name)) }),
-  all: (analysis, args) => booleanOf(and(args.map((term) => test(analysis, term)))),
-  any: (analysis, args) => booleanOf(or(args.map((term) => test(analysis, term)))),
+  len: (analysis, [term = NIL], name) => ({ ...OPAQUE, truthiness: recordTest(analysis, named(term, name)) }),
+  all: (analysis, args) => booleanOf(and(args.map((term) => recordTest(analysis, term)))),
+  any: (analysis, args) => booleanOf(or(args.map((term) => recordTest(analysis, term)))),
   coalesce: firstOf,
   default: (analysis, args, name) => firstOf(analysis, args.toReversed(), name),
-  ternary: (analysis, [yes = NIL, no = NIL, condition = NIL]) => {
-    const truth = test(analysis, condition)
-    return union([only(truth, yes), only(not(truth), no)])
+  ternary: (analysis, [yes = NIL, no = NIL, tested = NIL]) => {
+    const condition = recordTest(analysis, tested)
+    return union([onlyWhen(condition, yes), onlyWhen(not(condition), no)])
   },
   required: (analysis, [message = NIL, term = NIL]) => {
-    consume(analysis, message.options)
-    touch(analysis, term, { type: 'required' })
+    recordConsumed(analysis, message.options)
+    recordShallowUse(analysis, term, { type: 'required' })
     return term
   },
-  fail: (analysis, [message = NIL], name) => consume(analysis, computed(analysis, [message], name).options),
+  fail: (analysis, [message = NIL], name) => recordConsumed(analysis, computed(analysis, [message], name).options),
   print: folding((texts) => literal(texts.join(''))),
   printf: folding(printf),
   split: folding(([separator = '', text = '']) =>

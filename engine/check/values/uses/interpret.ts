@@ -1,5 +1,8 @@
 /**
- * Runs templates on terms instead of values. Both sides of a branch are taken unless its condition is constant.
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
+ * file is an abstract interpreter: it runs Go templates on terms, and takes both sides of a branch unless its condition
+ * is constant. A term lists the alternatives that an expression may evaluate to, and guards are the conditions around
+ * the current action.
  *
  * Upstream: text/template/exec.go
  */
@@ -16,30 +19,30 @@ import {
 } from '../../../lang/go-template/parser.ts'
 import { spend } from '../../../std/budget.ts'
 import { own } from '../../../std/own.ts'
-import { and, guardsOf, not, or, type Truth, UNKNOWN, undecided } from './conditions.ts'
+import { and, type ConditionOrConstant, guardsOf, not, or, UNKNOWN, unknownIfConstant } from './conditions.ts'
 import { applyFunction, converted } from './functions.ts'
 import {
   type Analysis,
-  consume,
   nested,
   recordBranch,
+  recordConsumed,
+  recordEscape,
+  recordTest,
   referencesIn,
-  release,
-  test,
-  truthOf,
+  truthinessOf,
   type Write,
   within,
 } from './recorder.ts'
 import { entriesOf, itemOf, rangeOver, select } from './select.ts'
 import {
+  type Alternative,
   booleanOf,
   literal,
   literalOf,
   NIL,
   OPAQUE,
-  type Option,
-  only,
   onlyOption,
+  onlyWhen,
   type Site,
   type Term,
   termOf,
@@ -64,7 +67,7 @@ interface Frame {
   readonly variables: Variable[]
   readonly guardCount: number
   readonly cursor: Cursor
-  readonly output: Option[]
+  readonly output: Alternative[]
   /** One term for each text or action. */
   readonly written: Term[]
   /** For the text of `tpl`, which has no lines of its own, the place of the call. */
@@ -82,10 +85,10 @@ export function parse(analysis: Analysis, source: Source): readonly Definition[]
   return isTemplateError(parsed) ? undefined : parsed
 }
 
-function guarded<Result>(analysis: Analysis, truth: Truth, body: () => Result): Result {
+function guarded<Result>(analysis: Analysis, condition: ConditionOrConstant, body: () => Result): Result {
   const outer = analysis.guards
   spend(analysis.steps, outer.length >> 3)
-  analysis.guards = [...outer, ...guardsOf(truth)]
+  analysis.guards = [...outer, ...guardsOf(condition)]
   const result = body()
   analysis.guards = outer
   return result
@@ -100,13 +103,16 @@ function bind(frame: Frame, name: string, term: Term, assigns: boolean): void {
   const { guards, steps, writes } = frame.analysis
   const variable = assigns ? variableOf(frame, name) : undefined
   if (!variable) return void frame.variables.push({ name, term, guardCount: guards.length, createdAtStep: steps.spent })
-  const truth = and([...guards.slice(variable.guardCount), !frame.hasJumped || UNKNOWN])
+  const condition = and([...guards.slice(variable.guardCount), !frame.hasJumped || UNKNOWN])
   spend(steps, term.options.length + variable.term.options.length)
-  if (truth === true) variable.term = term
+  if (condition === true) variable.term = term
   else {
-    const [now, before] = [truthOf(frame.analysis, term), truthOf(frame.analysis, variable.term)]
-    const isSet = now === true ? or([truth, before]) : or([and([truth, now]), and([not(truth), before])])
-    variable.term = { ...union([only(truth, term), only(not(truth), variable.term)]), truth: undecided(isSet) }
+    const [now, before] = [truthinessOf(frame.analysis, term), truthinessOf(frame.analysis, variable.term)]
+    const isSet = now === true ? or([condition, before]) : or([and([condition, now]), and([not(condition), before])])
+    variable.term = {
+      ...union([onlyWhen(condition, term), onlyWhen(not(condition), variable.term)]),
+      truthiness: unknownIfConstant(isSet),
+    }
   }
   const widen = (): void => {
     if (variable.term.options.some(({ type }) => type === 'literal' || type === 'list'))
@@ -119,12 +125,13 @@ function bind(frame: Frame, name: string, term: Term, assigns: boolean): void {
 const MAX_RECURSION = 2
 
 function include(analysis: Analysis, name: Term, data: Term): Term {
-  consume(analysis, name.options)
+  recordConsumed(analysis, name.options)
   const results = name.options.map((option) => {
     const definition = option.type === 'literal' ? analysis.definitions.get(String(option.value)) : undefined
-    if (!definition) return option.type === 'literal' && !analysis.lacksTemplates ? OPAQUE : release(analysis, data)
+    if (!definition)
+      return option.type === 'literal' && !analysis.lacksTemplates ? OPAQUE : recordEscape(analysis, data)
     const isTooDeep = analysis.calls.filter((one) => one === definition.name).length >= MAX_RECURSION
-    return isTooDeep ? release(analysis, data, true) : run(analysis, definition, data)
+    return isTooDeep ? recordEscape(analysis, data, true) : run(analysis, definition, data)
   })
   return union(results)
 }
@@ -142,18 +149,18 @@ function tpl(analysis: Analysis, text: Term, data: Term): Term {
 
 /** `and` and `or` evaluate an argument only if those before it have not decided the result. */
 function shortCircuit(analysis: Analysis, name: 'and' | 'or', args: readonly (() => Term)[]): Term {
-  const [terms, truths] = [[] as Term[], [] as Truth[]]
+  const [terms, conditions] = [[] as Term[], [] as ConditionOrConstant[]]
   for (const [index, evaluate] of args.entries()) {
     spend(analysis.steps, index)
-    const isReached = name === 'and' ? and(truths) : and(truths.map(not))
+    const isReached = name === 'and' ? and(conditions) : and(conditions.map(not))
     if (isReached === false) break
     guarded(analysis, isReached, () => {
       const term = evaluate()
-      truths.push(test(analysis, term))
-      terms.push(only(isReached, term))
+      conditions.push(recordTest(analysis, term))
+      terms.push(onlyWhen(isReached, term))
     })
   }
-  return { ...union(terms), truth: name === 'and' ? and(truths) : or(truths) }
+  return { ...union(terms), truthiness: name === 'and' ? and(conditions) : or(conditions) }
 }
 
 function callFunction(frame: Frame, name: string, lazyArgs: readonly (() => Term)[]): Term {
@@ -246,19 +253,22 @@ function indentOf({ calls }: Pipeline): number | undefined {
   return width?.kind === 'number' ? Number(width.text) : undefined
 }
 
-function runBlock(frame: Frame, truth: Truth, nodes: readonly Node[], dot: Term): void {
-  if (truth === false) return
-  guarded(frame.analysis, truth, () => recordBranch(frame.analysis, nodes))
+function runBlock(frame: Frame, condition: ConditionOrConstant, nodes: readonly Node[], dot: Term): void {
+  if (condition === false) return
+  guarded(frame.analysis, condition, () => recordBranch(frame.analysis, nodes))
   if (nodes.length === 0) return
   const count = frame.variables.length
-  guarded(frame.analysis, truth, () => nested(frame.analysis, () => runNodes(frame, nodes, dot)))
+  guarded(frame.analysis, condition, () => nested(frame.analysis, () => runNodes(frame, nodes, dot)))
   frame.variables.length = count
 }
 
 const pathsIn = (analysis: Analysis, term: Term): readonly string[] =>
   referencesIn(analysis, term.options).map(({ path }) => path.join('\n'))
 
-/** Runs the body of a loop of unknown length. What still changes in the second run counts as read. */
+/**
+ * Runs the body of a loop of unknown length twice. A value that first reaches a variable in the second run counts as
+ * read in full.
+ */
 function repeat(analysis: Analysis, body: () => void): void {
   const start = analysis.steps.spent
   const pass = (): readonly Write[] => {
@@ -273,7 +283,7 @@ function repeat(analysis: Analysis, body: () => void): void {
   for (const { widen } of first) widen?.()
   for (const { term } of pass())
     for (const reference of referencesIn(analysis, term.options))
-      if (!known.has(reference.path.join('\n'))) release(analysis, termOf(reference))
+      if (!known.has(reference.path.join('\n'))) recordEscape(analysis, termOf(reference))
 }
 
 const MAX_ALTERNATIVES = 8
@@ -294,20 +304,24 @@ function runRange(frame: Frame, { pipeline, body, otherwise }: Control, dot: Ter
   const { analysis } = frame
   const list = evaluate(frame, pipeline, dot)
   const { declares, assigns } = pipeline
-  const iterate = (truth: Truth, key: Term, item: Term): void =>
-    guarded(analysis, truth, () => {
+  const iterate = (condition: ConditionOrConstant, key: Term, item: Term): void =>
+    guarded(analysis, condition, () => {
       for (const [index, name] of declares.entries())
         bind(frame, name, index === declares.length - 1 ? item : key, assigns)
       runBlock(frame, true, body, item)
     })
-  const [alternatives, truth] = [list.options.map((option) => entriesOf(termOf(option))), truthOf(analysis, list)]
+  const [alternatives, condition] = [
+    list.options.map((option) => entriesOf(termOf(option))),
+    truthinessOf(analysis, list),
+  ]
   rangeOver(analysis, list, declares.length > 1)
   if (alternatives.length <= MAX_ALTERNATIVES && alternatives.every((one) => one !== undefined))
     runEither(frame, alternatives, (entries) => {
-      for (const [key, item] of entries) iterate(truth, key, item)
+      for (const [key, item] of entries) iterate(condition, key, item)
     })
-  else if (truth !== false) repeat(analysis, () => iterate(undecided(truth), OPAQUE, itemOf(analysis, list)))
-  runBlock(frame, not(truth), otherwise, dot)
+  else if (condition !== false)
+    repeat(analysis, () => iterate(unknownIfConstant(condition), OPAQUE, itemOf(analysis, list)))
+  runBlock(frame, not(condition), otherwise, dot)
 }
 
 function runControl(frame: Frame, control: Control, dot: Term): void {
@@ -315,9 +329,9 @@ function runControl(frame: Frame, control: Control, dot: Term): void {
   if (control.kind === 'range') runRange(frame, control, dot)
   else {
     const term = evaluateAndBind(frame, control.pipeline, dot)
-    const truth = test(frame.analysis, term)
-    runBlock(frame, truth, control.body, control.kind === 'with' ? term : dot)
-    runBlock(frame, not(truth), control.otherwise, dot)
+    const condition = recordTest(frame.analysis, term)
+    runBlock(frame, condition, control.body, control.kind === 'with' ? term : dot)
+    runBlock(frame, not(condition), control.otherwise, dot)
   }
   frame.variables.length = count
 }
@@ -340,8 +354,11 @@ function runNodes(frame: Frame, nodes: readonly Node[], dot: Term): void {
   }
 }
 
-/** In a text, `false` and `0` are not empty. */
-const asPiece = (piece: Option): Option =>
+/**
+ * Converts a literal to the string that is printed for it, because `false` and `0` are no longer empty once they are
+ * text.
+ */
+const asPiece = (piece: Alternative): Alternative =>
   piece.type === 'literal' && typeof piece.value !== 'string'
     ? { ...piece, value: String(piece.value ?? '<no value>') }
     : piece

@@ -1,15 +1,20 @@
-/** What the functions that build, read and change maps do to terms. */
+/**
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
+ * file models the functions that build, read and change maps, such as `dict`, `index` and `merge`. A term is a symbolic
+ * value: the list of alternatives that a template expression may evaluate to.
+ */
 import { spend } from '../../../std/budget.ts'
-import { undecided } from './conditions.ts'
-import { type Analysis, consume, release, test, withFunctions } from './recorder.ts'
+import { unknownIfConstant } from './conditions.ts'
+import { type Analysis, recordConsumed, recordEscape, recordTest, withFunctions } from './recorder.ts'
 import { rangeOver, selectBy } from './select.ts'
 import { booleanOf, listOf, literalOf, mapOf, NIL, OPAQUE, type Table, type Term, termOf, union } from './term.ts'
 
+/** Computes the symbolic result of a template function, and records the values that the call reads. */
 export type Model = (analysis: Analysis, args: readonly Term[], name: string) => Term
 
 function put(analysis: Analysis, table: Table, key: Term, value: Term, mayKeepOld: boolean): void {
   const name = literalOf(key)
-  consume(analysis, key.options)
+  recordConsumed(analysis, key.options)
   spend(analysis.steps, table.rest.length)
   if (typeof name !== 'string') table.rest = [...table.rest, value, NIL]
   else table.fields.set(name, mayKeepOld ? union([value, table.fields.get(name) ?? NIL]) : value)
@@ -21,13 +26,16 @@ const dict: Model = (analysis, args) => {
   return termOf({ type: 'map', table })
 }
 
-/** What is stored in the values themselves, or in an unknown map, can be read under another path. */
+/**
+ * Applies a write to a map. If the map is `.Values` or is unknown, the stored term may be read under another path, so
+ * all of it counts as read.
+ */
 function change(analysis: Analysis, map: Term, stored: Term, write: (table: Table) => void): Term {
   for (const option of map.options) {
     if (option.type === 'map') {
       write(option.table)
       analysis.writes.push({ createdAtStep: option.table.createdAtStep, term: stored })
-    } else if (option.type !== 'literal') release(analysis, stored)
+    } else if (option.type !== 'literal') recordEscape(analysis, stored)
   }
   return { options: map.options }
 }
@@ -51,11 +59,11 @@ export const MAP_FUNCTIONS: Readonly<Record<string, Model>> = {
   merge,
   mergeOverwrite: merge,
   set: (analysis, [map = NIL, key = NIL, value = NIL]) => {
-    consume(analysis, key.options)
+    recordConsumed(analysis, key.options)
     return change(analysis, map, value, (table) => put(analysis, table, key, value, true))
   },
   unset: (analysis, [map = NIL, key = NIL]) => {
-    consume(analysis, key.options)
+    recordConsumed(analysis, key.options)
     return change(analysis, map, NIL, (table) => put(analysis, table, key, NIL, true))
   },
   dig: (analysis, args, name) => {
@@ -65,7 +73,7 @@ export const MAP_FUNCTIONS: Readonly<Record<string, Model>> = {
   hasKey: (analysis, [map = NIL, key = NIL], name) => {
     const { options } = selectBy(analysis, map, key)
     const tested = options.map((one) => (one.type === 'reference' ? withFunctions(one, [name]) : one))
-    return booleanOf(undecided(test(analysis, { options: tested })))
+    return booleanOf(unknownIfConstant(recordTest(analysis, { options: tested })))
   },
   pluck: (analysis, [key = NIL, ...maps]) =>
     listOf(
@@ -79,7 +87,7 @@ export const MAP_FUNCTIONS: Readonly<Record<string, Model>> = {
       name,
     ),
   omit: (analysis, [map = NIL, ...keys]) => {
-    for (const key of keys) consume(analysis, key.options)
+    for (const key of keys) recordConsumed(analysis, key.options)
     return mapOf(analysis.steps.spent, [], [map, NIL])
   },
   deepCopy: (analysis, [term = NIL]) =>
@@ -87,7 +95,7 @@ export const MAP_FUNCTIONS: Readonly<Record<string, Model>> = {
   keys: (analysis, maps) => {
     for (const map of maps) rangeOver(analysis, map, true)
     for (const { options } of maps)
-      consume(
+      recordConsumed(
         analysis,
         options.filter(({ type }) => type === 'text'),
       )

@@ -1,13 +1,18 @@
-/** The state of one analysis, and the ways in which a term can be used up. Each of them records uses. */
+/**
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
+ * file holds the state of the analysis and records each use (read) of a value, with its guards, which are the
+ * conditions around it. A term is a symbolic value: the list of alternatives that a template expression may evaluate
+ * to.
+ */
 import type { Source } from '../../../lang/go-template/lexer.ts'
 import type { Definition } from '../../../lang/go-template/parser.ts'
 import { type Budget, enforce, type Limit, spend } from '../../../std/budget.ts'
 import { memoize } from '../../../std/cache.ts'
-import { and, not, or, type Truth, UNKNOWN, undecided } from './conditions.ts'
+import { and, type ConditionOrConstant, not, or, UNKNOWN, unknownIfConstant } from './conditions.ts'
 import {
+  type Alternative,
   type Literal,
   OPAQUE,
-  type Option,
   type Reference,
   type Site,
   type Table,
@@ -34,7 +39,7 @@ export interface Analysis {
   readonly definitions: Map<string, Definition>
   /** Uses that differ only in their guards share a key. */
   readonly uses: Map<string, ValueUse[]>
-  /** By the nodes of the branch. */
+  /** The ways to reach each branch, keyed by the syntax nodes of its body. */
   readonly branches: Map<object, BranchEntry[]>
   readonly writes: Write[]
   /** What `tpl` was given as the scope of a text that is not in the templates. */
@@ -45,6 +50,7 @@ export interface Analysis {
   /** Whether a dependency is missing, so that a named template may exist without being known. */
   lacksTemplates: boolean
   guards: readonly Condition[]
+  /** The template file that is being rendered. */
   rendered: string
   site: Site
   depth: number
@@ -80,7 +86,7 @@ const MAX_SIMILAR_USES = 4
 
 const RECORD_STEPS = 4
 
-export function record(analysis: Analysis, reference: Reference & Option, usage: Usage): void {
+export function record(analysis: Analysis, reference: Reference & Alternative, usage: Usage): void {
   const { path, site, functions, when = [], target } = reference
   spend(analysis.steps, RECORD_STEPS + path.length)
   const how = usage.type === 'compared' ? usage.literals.join() : usage.type
@@ -118,10 +124,10 @@ export function within(outer: Target | undefined, inner: Target | undefined): Ta
   return { kind, keys: [...outer.keys, ...inner.keys].slice(0, MAX_KEYS) }
 }
 
-const under = (key: string, { options }: Term): readonly Option[] =>
+const under = (key: string, { options }: Term): readonly Alternative[] =>
   options.map((option) => ({ ...option, target: { kind: undefined, keys: [key] } }))
 
-function partsOf(option: Option): readonly Option[] {
+function childrenOf(option: Alternative): readonly Alternative[] {
   if (option.type === 'text') return option.pieces
   if (option.type === 'serialized') return option.of.options
   if (option.type === 'list') return option.items.flatMap((item) => under(ANY, item))
@@ -134,18 +140,22 @@ function partsOf(option: Option): readonly Option[] {
   ]
 }
 
-/** All references inside some options. `enters` decides whether to look into a map. */
+/** All references inside some alternatives. `enters` decides whether to look into a map. */
 export function referencesIn(
   analysis: Analysis,
-  options: readonly Option[],
+  options: readonly Alternative[],
   enters: (table: Table) => boolean = () => true,
-): readonly (Reference & Option)[] {
-  const [found, seen] = [[] as (Reference & Option)[], new Set<Table>()]
-  const visit = (option: Option, functions: readonly string[]): void => {
+): readonly (Reference & Alternative)[] {
+  const [found, seen] = [[] as (Reference & Alternative)[], new Set<Table>()]
+  const visit = (option: Alternative, functions: readonly string[]): void => {
     if (option.type === 'reference') return void found.push(withFunctions(option, functions))
-    if (option.type === 'map' && (seen.size === seen.add(option.table).size || !enters(option.table))) return
+    if (option.type === 'map') {
+      if (seen.has(option.table)) return
+      seen.add(option.table)
+      if (!enters(option.table)) return
+    }
     const applied = option.type === 'serialized' ? [...option.functions, ...functions] : functions
-    for (const part of partsOf(option)) {
+    for (const part of childrenOf(option)) {
       spend(analysis.steps)
       if (part.type === 'literal' || part.type === 'opaque') continue
       const target = within(option.target, part.target)
@@ -162,20 +172,20 @@ export const SERIALIZER = /^(to|mustTo)(Yaml|YamlPretty|Json|PrettyJson|RawJson|
 const usageOf = ({ functions }: Reference): Usage =>
   functions.some((name) => SERIALIZER.test(name)) ? { type: 'whole' } : { type: 'printed' }
 
-/** Records that the options are written to a manifest. */
-export function emit(analysis: Analysis, options: readonly Option[]): void {
+/** Records that the alternatives are written to a manifest. */
+export function recordOutput(analysis: Analysis, options: readonly Alternative[]): void {
   for (const reference of referencesIn(analysis, options)) record(analysis, reference, usageOf(reference))
 }
 
-/** Records that the options decide something that the analysis does not follow. */
-export function consume(analysis: Analysis, options: readonly Option[]): Term {
+/** Records that the alternatives decide something that the analysis does not follow. */
+export function recordConsumed(analysis: Analysis, options: readonly Alternative[]): Term {
   for (const { target: _, ...reference } of referencesIn(analysis, options))
     record(analysis, reference, usageOf(reference))
   return OPAQUE
 }
 
 /** Records that unknown code gets a term, and may read all of it or change it. */
-export function release(analysis: Analysis, { options }: Term, keepsScopes = false): Term {
+export function recordEscape(analysis: Analysis, { options }: Term, keepsScopes = false): Term {
   const enters = (table: Table): boolean => {
     if (table.isScope) return !keepsScopes
     if (!table.rest.includes(OPAQUE)) table.rest = [...table.rest, OPAQUE]
@@ -187,65 +197,71 @@ export function release(analysis: Analysis, { options }: Term, keepsScopes = fal
 }
 
 /** Records a use of the term itself, which reads nothing below it. */
-export function touch(analysis: Analysis, { options }: Term, usage: Usage, seen = new Set<Table>()): void {
+export function recordShallowUse(analysis: Analysis, { options }: Term, usage: Usage, seen = new Set<Table>()): void {
   for (const option of options) {
     spend(analysis.steps)
     if (option.type === 'reference') {
       const isShallow = !option.isConverted || usage.type === 'compared'
       record(analysis, option, isShallow ? usage : usageOf(option))
-    } else if (option.type === 'text' || option.type === 'serialized') consume(analysis, [option])
+    } else if (option.type === 'text' || option.type === 'serialized') recordConsumed(analysis, [option])
     else if (option.type === 'map' && seen.size < seen.add(option.table).size)
-      for (const base of option.table.bases) nested(analysis, () => touch(analysis, base, usage, seen))
+      for (const base of option.table.bases) nested(analysis, () => recordShallowUse(analysis, base, usage, seen))
   }
 }
 
-/** The truth of a term from that of each option. It is a constant only if all options agree. */
-function overOptions({ options }: Term, truthOf: (option: Option) => Truth): Truth {
-  const truths = options.map(truthOf)
-  if (truths.length > 0 && truths.every((one) => typeof one === 'boolean' && one === truths[0])) return truths[0]!
-  return undecided(or(options.map((option, index) => and([...(option.when ?? []), truths[index]!]))))
+/** Combines the conditions of all alternatives. The result is a constant only if they all agree. */
+function conditionOverOptions(
+  { options }: Term,
+  truthinessOf: (option: Alternative) => ConditionOrConstant,
+): ConditionOrConstant {
+  const conditions = options.map(truthinessOf)
+  if (conditions.length > 0 && conditions.every((one) => typeof one === 'boolean' && one === conditions[0]))
+    return conditions[0]!
+  return unknownIfConstant(or(options.map((option, index) => and([...(option.when ?? []), conditions[index]!]))))
 }
 
 /** Looks this far into texts and copies. */
 const MAX_TRUTH_DEPTH = 3
 
-function truthOfOption(analysis: Analysis, option: Option, depth: number): Truth {
+function truthinessOfOption(analysis: Analysis, option: Alternative, depth: number): ConditionOrConstant {
   spend(analysis.steps)
   if (option.type === 'literal') return Boolean(option.value)
   if (option.type === 'reference') return { type: 'truthy', path: option.path }
   if (option.type === 'list') return option.isExact ? option.items.length > 0 : UNKNOWN
   if (depth >= MAX_TRUTH_DEPTH) return UNKNOWN
-  const inner = (one: Option): Truth => and([...(one.when ?? []), truthOfOption(analysis, one, depth + 1)])
-  if (option.type === 'text') return undecided(or(option.pieces.map(inner)))
+  const inner = (one: Alternative): ConditionOrConstant =>
+    and([...(one.when ?? []), truthinessOfOption(analysis, one, depth + 1)])
+  if (option.type === 'text') return unknownIfConstant(or(option.pieces.map(inner)))
   if (option.type !== 'map' || option.table.fields.size + option.table.rest.length > 0) return UNKNOWN
-  return undecided(or(option.table.bases.flatMap(({ options }) => options.map(inner))))
+  return unknownIfConstant(or(option.table.bases.flatMap(({ options }) => options.map(inner))))
 }
 
-export const truthOf = (analysis: Analysis, term: Term): Truth =>
-  term.truth ?? overOptions(term, (option) => truthOfOption(analysis, option, 0))
+/** Returns the condition under which a template treats the term as true. */
+export const truthinessOf = (analysis: Analysis, term: Term): ConditionOrConstant =>
+  term.truthiness ?? conditionOverOptions(term, (option) => truthinessOfOption(analysis, option, 0))
 
-/** Records a test of the term, and returns when it is not empty. */
-export function test(analysis: Analysis, term: Term): Truth {
-  touch(analysis, term, { type: 'tested' })
-  return truthOf(analysis, term)
+/** Records that a template tests the term, and returns the condition under which it is truthy. */
+export function recordTest(analysis: Analysis, term: Term): ConditionOrConstant {
+  recordShallowUse(analysis, term, { type: 'tested' })
+  return truthinessOf(analysis, term)
 }
 
-/** When a term equals a literal. */
-export function equals(analysis: Analysis, term: Term, value: Literal): Truth {
-  if (term.truth !== undefined && term.options.every(({ type }) => type === 'opaque')) {
-    if (value === true) return undecided(term.truth)
-    if (value === false || value === 0) return undecided(not(term.truth))
+/** Returns the condition under which a term equals a literal. */
+export function equals(analysis: Analysis, term: Term, value: Literal): ConditionOrConstant {
+  if (term.truthiness !== undefined && term.options.every(({ type }) => type === 'opaque')) {
+    if (value === true) return unknownIfConstant(term.truthiness)
+    if (value === false || value === 0) return unknownIfConstant(not(term.truthiness))
   }
-  const ofOption = (option: Option): Truth => {
+  const ofOption = (option: Alternative): ConditionOrConstant => {
     if (option.type === 'literal') return option.value === value || (option.value === null && UNKNOWN)
     if (option.type !== 'reference') return UNKNOWN
     const isBoolean = option.isConverted && (value === 'true' || value === 'false')
     return { type: 'equal', path: option.path, value: isBoolean ? value === 'true' : value }
   }
-  return overOptions(term, (option) => {
+  return conditionOverOptions(term, (option) => {
     if (option.type !== 'text') return ofOption(option)
     spend(analysis.steps, option.pieces.length)
-    if (value === '') return not(truthOfOption(analysis, option, 0))
-    return undecided(overOptions({ options: option.pieces }, ofOption))
+    if (value === '') return not(truthinessOfOption(analysis, option, 0))
+    return unknownIfConstant(conditionOverOptions({ options: option.pieces }, ofOption))
   })
 }

@@ -1,4 +1,9 @@
-/** A chart and its subcharts, each with the part of the values that it sees and the conditions that enable it. */
+/**
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
+ * file builds a scope for the chart and for each subchart: its root context `$`, the path of its values, and its
+ * guards, which are the `condition` and `tags` that enable it. A term is a symbolic value: the list of alternatives
+ * that a template expression may evaluate to.
+ */
 import type { Chart, Dependency } from '../../../helm/chart/chart.ts'
 import { spend } from '../../../std/budget.ts'
 import { isMap } from '../../../std/json-value.ts'
@@ -16,10 +21,10 @@ export interface Scope {
   readonly folder: string
   readonly guards: readonly Condition[]
   /** `$` in its templates. */
-  readonly top: Term
+  readonly rootContext: Term
 }
 
-type Position = Omit<Scope, 'top'> & { readonly name: string }
+type Position = Omit<Scope, 'rootContext'> & { readonly name: string }
 
 function siteOf({ chart, folder }: Position, word: string): Site {
   const file = chart.raw['requirements.yaml'] === undefined ? 'Chart.yaml' : 'requirements.yaml'
@@ -49,9 +54,9 @@ function readDependency(analysis: Analysis, parent: Position, dependency: Depend
 }
 
 function subchartsOf(analysis: Analysis, parent: Position): readonly Position[] {
-  const { parts, metadata } = parent.chart
-  spend(analysis.steps, parts.length * (metadata.dependencies?.length ?? 0))
-  return parts.flatMap((chart) => {
+  const { subcharts, metadata } = parent.chart
+  spend(analysis.steps, subcharts.length * (metadata.dependencies?.length ?? 0))
+  return subcharts.flatMap((chart) => {
     const declared = (metadata.dependencies ?? []).filter((one) => one.name === chart.metadata.name)
     return (declared.length > 0 ? declared : [{ name: chart.metadata.name }]).map((dependency: Dependency) => {
       const name = dependency.alias || dependency.name
@@ -72,7 +77,7 @@ function collect(analysis: Analysis, position: Position, into: Scope[]): Term {
   const struct = (fields: Readonly<Record<string, Term>>, others: readonly string[]): Term =>
     mapOf(0, [...Object.entries(fields), ...others.map((key) => [key, OPAQUE] as const)])
   const fields = Object.entries({
-    Values: termOf({ type: 'reference', path: prefix, site: siteOf(position, ''), functions: [], isTop: true }),
+    Values: termOf({ type: 'reference', path: prefix, site: siteOf(position, ''), functions: [], isValuesRoot: true }),
     Release: OPAQUE,
     Chart: struct({ Name: literal(name) }, CHART_FIELDS),
     Template: struct({ BasePath: literal(`${folder}/templates`) }, ['Name']),
@@ -81,9 +86,9 @@ function collect(analysis: Analysis, position: Position, into: Scope[]): Term {
     Subcharts: mapOf(0, subcharts),
   })
   const table: Table = { fields: new Map(fields), rest: [], bases: [], createdAtStep: 0, isScope: true }
-  const top = termOf({ type: 'map', table })
-  into.push({ ...position, top })
-  return top
+  const rootContext = termOf({ type: 'map', table })
+  into.push({ ...position, rootContext })
+  return rootContext
 }
 
 const CHART_FIELDS = `Home Sources Version Description Keywords Maintainers Icon APIVersion Condition Tags AppVersion

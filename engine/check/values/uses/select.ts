@@ -1,11 +1,15 @@
-/** Looks up a key in a term, and lists what a loop over it sees. */
+/**
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
+ * file models field access, `index` and `range` on terms. A term is a symbolic value: the list of alternatives that a
+ * template expression may evaluate to.
+ */
 import { spend } from '../../../std/budget.ts'
-import { type Analysis, consume, nested, record } from './recorder.ts'
+import { type Analysis, nested, record, recordConsumed } from './recorder.ts'
 import {
+  type Alternative,
   literal,
   NIL,
   OPAQUE,
-  type Option,
   onlyOption,
   type Table,
   type Term,
@@ -19,22 +23,23 @@ import { ANY } from './use.ts'
 const VALUES_METHOD = /^(YAML|Table|PathValue)$/
 
 function inTable(analysis: Analysis, table: Table, key: string, seen: Set<Table>): Term {
-  if (seen.size === seen.add(table).size) return NIL
-  const own = key === ANY ? [...table.fields.values()] : (table.fields.get(key) ?? [])
+  if (seen.has(table)) return NIL
+  seen.add(table)
+  const direct = key === ANY ? [...table.fields.values()] : (table.fields.get(key) ?? [])
   const inherited = table.bases.map((base) => nested(analysis, () => select(analysis, base, key, seen)))
-  const found = [own, table.rest, inherited].flat()
+  const found = [direct, table.rest, inherited].flat()
   return found.length === 0 ? NIL : union(key === ANY ? [...found, NIL] : found)
 }
 
-function inOption(analysis: Analysis, option: Option, key: string, seen: Set<Table> | undefined): Term {
+function inOption(analysis: Analysis, option: Alternative, key: string, seen: Set<Table> | undefined): Term {
   if (option.type === 'map') return inTable(analysis, option.table, key, seen ?? new Set())
   if (option.type === 'list') return union(option.items)
   if (option.type === 'literal' && option.value === null) return NIL
-  if (option.type !== 'reference' || option.isConverted) return consume(analysis, [option])
-  if (option.isTop && key === 'AsMap') return termOf(option)
-  if (option.isTop && VALUES_METHOD.test(key)) return consume(analysis, [option])
+  if (option.type !== 'reference' || option.isConverted) return recordConsumed(analysis, [option])
+  if (option.isValuesRoot && key === 'AsMap') return termOf(option)
+  if (option.isValuesRoot && VALUES_METHOD.test(key)) return recordConsumed(analysis, [option])
   spend(analysis.steps, option.path.length >> 3)
-  const path = option.isTop && key === 'global' ? [key] : [...option.path, key]
+  const path = option.isValuesRoot && key === 'global' ? [key] : [...option.path, key]
   return termOf({ type: 'reference', path, site: analysis.site, functions: [] })
 }
 
@@ -50,9 +55,9 @@ export function select(analysis: Analysis, term: Term, key: string, seen?: Set<T
 
 /** The value under a key that a template computes. */
 export function selectBy(analysis: Analysis, term: Term, key: Term): Term {
-  consume(analysis, key.options)
+  recordConsumed(analysis, key.options)
   const list = onlyOption(term)
-  const at = (option: Option): Term => {
+  const at = (option: Alternative): Term => {
     if (option.type === 'literal' && typeof option.value === 'string') return select(analysis, term, option.value)
     const isKnown = option.type === 'literal' && list?.type === 'list' && list.isExact
     return (isKnown ? list.items[Number(option.value)] : undefined) ?? select(analysis, term, ANY)

@@ -1,12 +1,16 @@
-/** The abstract values of the analysis: what an expression of a template may be, for any values of the chart. */
+/**
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
+ * file defines terms. A term is a symbolic value: the list of alternatives that a template expression may evaluate to.
+ */
 import type { Files } from '../../../helm/chart/chart.ts'
 import type { Source } from '../../../lang/go-template/lexer.ts'
 import type { ValuePath } from '../candidate.ts'
-import { guardsOf, type Truth } from './conditions.ts'
+import { type ConditionOrConstant, guardsOf } from './conditions.ts'
 import type { Condition, Target } from './use.ts'
 
 export type Literal = string | number | boolean | null
 
+/** A position in a template, as an offset into its text. */
 export interface Site {
   readonly source: Source
   readonly at: number
@@ -25,6 +29,10 @@ export interface Table {
   readonly isScope?: boolean
 }
 
+/**
+ * A value of the chart, identified by its path in `.Values`. `functions` lists the functions that it has passed
+ * through.
+ */
 export interface Reference {
   readonly type: 'reference'
   readonly path: ValuePath
@@ -33,7 +41,7 @@ export interface Reference {
   /** Whether it has become a string or a number, whose parts are no longer keys of the values. */
   readonly isConverted?: boolean
   /** Whether it is the `.Values` of a chart, whose `global` is that of the root chart. */
-  readonly isTop?: boolean
+  readonly isValuesRoot?: boolean
 }
 
 type Shape =
@@ -45,25 +53,26 @@ type Shape =
   /** The result of `toYaml` or `toJson`, which `fromYaml` turns back. */
   | { readonly type: 'serialized'; readonly of: Term; readonly functions: readonly string[] }
   /** Something that is computed from all of its pieces, such as the output of a named template. */
-  | { readonly type: 'text'; readonly pieces: readonly Option[] }
+  | { readonly type: 'text'; readonly pieces: readonly Alternative[] }
   | { readonly type: 'files'; readonly files: Files }
-  /** `opaque` contains no value of the chart whose use is still to be recorded. */
+  /** `opaque` is an unknown value that holds no chart value whose use is still to be recorded. */
   | { readonly type: 'apiVersions' | 'opaque' }
 
-export type Option = Shape & {
-  /** The conditions under which the term is this option. */
+export type Alternative = Shape & {
+  /** The conditions under which the term evaluates to this alternative. */
   readonly when?: readonly Condition[]
   /** Its place in the text of which it is a piece. */
   readonly target?: Target
 }
 
 export interface Term {
-  readonly options: readonly Option[]
-  /** When it is not empty, if that is simpler than what follows from the options. */
-  readonly truth?: Truth
+  /** The alternatives that the expression may evaluate to. */
+  readonly options: readonly Alternative[]
+  /** The condition under which the term is truthy, if that is simpler than what follows from its alternatives. */
+  readonly truthiness?: ConditionOrConstant
 }
 
-export const termOf = (option: Option): Term => ({ options: [option] })
+export const termOf = (option: Alternative): Term => ({ options: [option] })
 
 export const OPAQUE: Term = termOf({ type: 'opaque' })
 
@@ -71,7 +80,8 @@ export const literal = (value: Literal): Term => termOf({ type: 'literal', value
 
 export const NIL: Term = literal(null)
 
-export const booleanOf = (truth: Truth): Term => (typeof truth === 'boolean' ? literal(truth) : { ...OPAQUE, truth })
+export const booleanOf = (condition: ConditionOrConstant): Term =>
+  typeof condition === 'boolean' ? literal(condition) : { ...OPAQUE, truthiness: condition }
 
 export const listOf = (items: readonly Term[], isExact: boolean): Term => termOf({ type: 'list', items, isExact })
 
@@ -81,7 +91,8 @@ export const mapOf = (
   bases: readonly Term[] = [],
 ): Term => termOf({ type: 'map', table: { fields: new Map(fields), rest: [], bases, createdAtStep } })
 
-export const onlyOption = ({ options }: Term): Option | undefined => (options.length === 1 ? options[0] : undefined)
+export const onlyOption = ({ options }: Term): Alternative | undefined =>
+  options.length === 1 ? options[0] : undefined
 
 export function literalOf(term: Term): Literal | undefined {
   const only = onlyOption(term)
@@ -90,18 +101,18 @@ export function literalOf(term: Term): Literal | undefined {
 
 const MAX_CONDITIONS = 24
 
-export function withConditions(option: Option, conditions: readonly Condition[] | undefined): Option {
+export function withConditions(option: Alternative, conditions: readonly Condition[] | undefined): Alternative {
   if (!conditions?.length) return option
   const when = option.when ? [...new Set([...conditions, ...option.when])] : conditions
   return { ...option, when: when.slice(0, MAX_CONDITIONS) }
 }
 
-/** The term as one of several alternatives. */
-export const only = (truth: Truth, { options }: Term): Term => ({
-  options: truth === false ? [] : options.map((option) => withConditions(option, guardsOf(truth))),
+/** Restricts the alternatives of a term to the case in which a condition holds. */
+export const onlyWhen = (condition: ConditionOrConstant, { options }: Term): Term => ({
+  options: condition === false ? [] : options.map((option) => withConditions(option, guardsOf(condition))),
 })
 
-function identityOf(option: Option): unknown {
+function identityOf(option: Alternative): unknown {
   if (option.type === 'reference') return `${option.isConverted ? 'text' : 'data'} ${option.path.join('\n')}`
   if (option.type === 'literal') return `literal ${typeof option.value} ${option.value}`
   if (option.type === 'map') return option.table
@@ -111,7 +122,7 @@ function identityOf(option: Option): unknown {
   return option.type === 'files' ? option.files : option.type
 }
 
-/** Beyond this, options that differ only in their conditions are joined. */
+/** Beyond this, alternatives that differ only in their conditions are joined. */
 const MAX_OPTIONS = 12
 
 export function union(terms: readonly Term[]): Term {

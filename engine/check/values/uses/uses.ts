@@ -1,4 +1,8 @@
-/** Finds where the templates of a chart read its values, without rendering them. */
+/**
+ * The entry point of the static analysis with which `kubefold check` finds the values that a Helm chart's templates
+ * read, without rendering them. A use is one place where a value is read, and a scope is the chart or one of its
+ * subcharts.
+ */
 import { type Chart, isLibrary } from '../../../helm/chart/chart.ts'
 import { missingDependencies } from '../../../helm/chart/dependencies.ts'
 import { inParsingOrder, isPartial } from '../../../helm/chart/render.ts'
@@ -8,7 +12,7 @@ import type { Definition } from '../../../lang/go-template/parser.ts'
 import { newBudget } from '../../../std/budget.ts'
 import { memoize } from '../../../std/cache.ts'
 import { parse, run } from './interpret.ts'
-import { ANALYSIS_STEPS, type Analysis, consume, emit } from './recorder.ts'
+import { ANALYSIS_STEPS, type Analysis, recordConsumed, recordOutput } from './recorder.ts'
 import { collectScopes, type Scope } from './scopes.ts'
 import { type Term, union } from './term.ts'
 import type { BranchEntry, ValueUse } from './use.ts'
@@ -18,7 +22,7 @@ export { ANY, type Condition, type Target, type TemplatePlace, type Usage, type 
 export interface ChartUses {
   readonly uses: readonly ValueUse[]
   readonly branches: readonly BranchEntry[]
-  readonly scopes: readonly Omit<Scope, 'top'>[]
+  readonly scopes: readonly Omit<Scope, 'rootContext'>[]
   /** False if a template is invalid or a limit was reached. Then other values may be read as well. */
   readonly isComplete: boolean
   /** The string constants of the templates that hold an action, which `tpl` may run. */
@@ -43,8 +47,8 @@ function runTemplates(analysis: Analysis, scopes: readonly Scope[]): boolean {
   for (const path of paths.filter((one) => !isPartial(one))) {
     const { scope, parsed } = templates.get(path)!
     Object.assign(analysis, { rendered: path, guards: scope.guards })
-    const record = path.endsWith('NOTES.txt') ? consume : emit
-    if (parsed) record(analysis, run(analysis, parsed[0]!, scope.top).options)
+    const record = path.endsWith('NOTES.txt') ? recordConsumed : recordOutput
+    if (parsed) record(analysis, run(analysis, parsed[0]!, scope.rootContext).options)
   }
   return [...templates.values()].every(({ parsed }) => parsed)
 }
@@ -70,7 +74,7 @@ function usesInTexts(earlier: Analysis, scopes: readonly Term[], texts: readonly
   const dot = union([...new Set(scopes)])
   const parsed = texts.map((text) => parse(analysis, { name: 'tpl', text }) ?? [])
   for (const definitions of parsed) addDefinitions(analysis, definitions.slice(1))
-  for (const [definition] of parsed) if (definition) consume(analysis, run(analysis, definition, dot).options)
+  for (const [definition] of parsed) if (definition) recordConsumed(analysis, run(analysis, definition, dot).options)
   return [...analysis.uses.values()].flat()
 }
 

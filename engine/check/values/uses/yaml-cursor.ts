@@ -1,4 +1,8 @@
-/** Follows the literal text of a template, to tell under which YAML keys an action writes. */
+/**
+ * Part of the static analysis with which `kubefold check` finds the values that a Helm chart's templates read. This
+ * file follows the indentation of a template's literal text, to tell under which YAML keys an action such as `{{
+ * .Values.port }}` writes its output.
+ */
 import { ANY, type Target } from './use.ts'
 
 interface Level {

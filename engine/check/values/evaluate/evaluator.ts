@@ -1,4 +1,8 @@
-/** Decides what fails for a candidate of `--search-values`, and whether the chart is to blame. */
+/**
+ * Evaluates one candidate of `kubefold check --search-values`: renders the chart, validates the objects, simulates new
+ * workloads, and decides whether a failure is a bug of the chart. A candidate is a set of changes to the user's Helm
+ * values, like a few `--set` flags.
+ */
 import { boundedCache, lazy } from '../../../std/cache.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import type { ApplicationOptions } from '../../application.ts'
@@ -18,7 +22,7 @@ import { simulatorOf } from './workloads.ts'
 export type { Failure }
 
 export interface Evaluation {
-  /** Without those that the user's own values have. */
+  /** The failures that do not also occur with the user's unchanged values. */
   readonly failures: readonly Failure[]
   readonly rendered: RenderedCandidate
   readonly isSimulated: boolean
@@ -26,7 +30,10 @@ export interface Evaluation {
 
 export interface Evaluator {
   readonly failuresOf: (candidate: Candidate) => Evaluation
-  /** Whether a maintainer would fix the failure. The candidate should be shrunk, because each of its settings is taken for a cause. */
+  /**
+   * Whether a maintainer would fix the failure. Minimise the candidate first, because each of its settings is treated
+   * as a cause.
+   */
   readonly isChartBug: (candidate: Candidate, failure: Failure) => boolean
 }
 
@@ -47,7 +54,7 @@ export function evaluatorOf(application: Application, renderer: ChartRenderer, o
     if (hasFailed) return asFailures([])
     const invalid = oncePerLongName(validator()(manifests, candidate.releaseName ?? name), candidate.releaseName)
     const stranded = namespaceFindings(candidate, render, namespace)
-    // Every reference to an object that stays behind is broken too, for the same reason.
+    // If an object ignores `namespaceOverride`, every reference to it breaks too, so those are not reported separately.
     if (stranded.length > 0)
       return asFailures([...stranded, ...invalid.filter(({ rule }) => rule === 'invalid-manifest')])
     return asFailures([...invalid, ...ignoredValues(candidate, renderer, render)])

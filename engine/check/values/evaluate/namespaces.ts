@@ -1,4 +1,8 @@
-/** With `namespaceOverride`, every object of a chart has to move, and so does every reference to one. */
+/**
+ * Lets `kubefold check` report a Helm chart that honours `namespaceOverride` only in part: some objects, or references
+ * to them, keep the release namespace. A candidate is a set of changes to the user's Helm values, like a few `--set`
+ * flags.
+ */
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { isDefinition } from '../../custom-resources/definitions.ts'
 import type { Finding } from '../../manifests/finding.ts'
@@ -10,6 +14,7 @@ import { without } from './settings.ts'
 
 const RULE = 'namespace-override'
 
+/** A move of objects from the release namespace to the one that the value at `key` names. */
 interface Move {
   readonly key: string
   readonly from: string
@@ -24,13 +29,13 @@ export const isOverride = ({ path, value }: Setting): boolean =>
 const isIn = (manifest: Manifest, namespace: string): boolean =>
   jsonAtPath(manifest.object, 'metadata', 'namespace') === namespace && builtInKindOf(manifest)?.namespaced !== false
 
-/** A dependency has an override of its own. */
+/** Returns the folder of the chart that rendered a manifest. Each subchart has its own override. */
 const chartOf = ({ place }: Manifest): string => place.file.replace(/(^|\/)templates\/.*$/, '')
 
 const fixFor = ({ key }: Move): string =>
   `Take the namespace from the helper that reads ${key}, not from .Release.Namespace.`
 
-/** The name in a DNS name, `NAME.NAMESPACE.svc`, or in `NAMESPACE/NAME`. */
+/** Whether a text refers to a moved object in its old namespace, as `NAME.NAMESPACE.svc` or `NAMESPACE/NAME`. */
 function isOldAddress(text: string, { from, names }: Move): boolean {
   if (!text.includes(from)) return false
   const hosts = [...text.matchAll(/([\w-]+)\.([\w-]+)\.svc\b/g)]
@@ -96,6 +101,6 @@ function findingsFor(candidate: Candidate, setting: Setting, render: Render, fro
   return strandedFindings(render(candidate).manifests, { key: setting.path.join('.'), from, to })
 }
 
-/** @param namespace That of the release. */
+/** `namespace` is the namespace of the release. */
 export const namespaceFindings = (candidate: Candidate, render: Render, namespace: string): readonly Finding[] =>
   candidate.settings.filter(isOverride).flatMap((setting) => findingsFor(candidate, setting, render, namespace))

@@ -1,4 +1,7 @@
-/** Chooses the lints that say that a chart is wrong. Advice, such as a missing limit, follows from the values that a user picks. */
+/**
+ * Chooses the lints that `kubefold check --search-values` runs on each render of a chart: those that show a bug in the
+ * chart. Advisory lints, such as a missing limit, are left out, because they depend on the values that a user picks.
+ */
 import { type Choice, isEnabled, LINTS, type NamedLint } from '../../lints/lints.ts'
 
 const ADVISORY_GROUPS: ReadonlySet<string> = new Set(['images', 'resources', 'security'])

@@ -1,15 +1,21 @@
-/** The CRDs of a chart. Values rarely change their schemas, which are large, so each schema is validated only once. */
+/**
+ * Speeds up `kubefold check --search-values` for charts with CustomResourceDefinitions (CRDs). The search renders a
+ * chart many times, and CRD schemas are large and rarely change, so each distinct schema is validated only once.
+ */
 import { memoize } from '../../../std/cache.ts'
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals, withJsonAtPath } from '../../../std/json-value.ts'
 import { isDefinition } from '../../custom-resources/definitions.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { withObject } from '../../sources/positions.ts'
 
-export interface KnownDefinitions {
-  /** The first CRD that had the same versions. */
-  readonly firstOf: (definition: Manifest) => Manifest
-  /** What the API server has to see of a manifest. */
-  readonly abridged: (manifest: Manifest) => Manifest
+export interface CrdCache {
+  /** Returns the first CRD seen that has the same names and versions as this one. */
+  readonly firstEquivalent: (definition: Manifest) => Manifest
+  /**
+   * Replaces the schemas of a CRD by empty ones if they have been validated before. Other manifests are returned
+   * unchanged.
+   */
+  readonly withoutValidatedSchemas: (manifest: Manifest) => Manifest
 }
 
 const VERSIONS = ['spec', 'versions']
@@ -19,11 +25,14 @@ const versionsOf = ({ object }: Manifest): JsonValue | undefined => jsonAtPath(o
 const withoutSchema = (version: JsonValue): JsonValue =>
   isMap(version) ? { ...version, selectableFields: [], schema: { openAPIV3Schema: { type: 'object' } } } : version
 
-/** @param own The manifests for the user's values, which the ordinary check validates. */
-export function knownDefinitions(own: readonly Manifest[]): KnownDefinitions {
-  const checked = own.filter(isDefinition)
+/**
+ * `baseline` is the chart rendered with the user's values. `kubefold check` validates those manifests before the search
+ * starts.
+ */
+export function newCrdCache(baseline: readonly Manifest[]): CrdCache {
+  const checked = baseline.filter(isDefinition)
   const seen = [...checked]
-  const firstOf = memoize((definition: Manifest): Manifest => {
+  const firstEquivalent = memoize((definition: Manifest): Manifest => {
     const names = jsonAtPath(definition.object, 'spec', 'names')
     const first = seen.find(
       (one) =>
@@ -33,11 +42,14 @@ export function knownDefinitions(own: readonly Manifest[]): KnownDefinitions {
     if (!first) seen.push(definition)
     return first ?? definition
   })
-  const abridgedDefinition = memoize((definition: Manifest): Manifest => {
-    const [first, versions] = [firstOf(definition), versionsOf(definition)]
+  const strippedDefinition = memoize((definition: Manifest): Manifest => {
+    const [first, versions] = [firstEquivalent(definition), versionsOf(definition)]
     if (!isList(versions) || (first === definition && !checked.includes(first))) return definition
     const object = withJsonAtPath(definition.object, VERSIONS, versions.map(withoutSchema))
     return withObject(definition, object as Manifest['object'])
   })
-  return { firstOf, abridged: (manifest) => (isDefinition(manifest) ? abridgedDefinition(manifest) : manifest) }
+  return {
+    firstEquivalent,
+    withoutValidatedSchemas: (manifest) => (isDefinition(manifest) ? strippedDefinition(manifest) : manifest),
+  }
 }

@@ -1,4 +1,7 @@
-/** What is wrong with the objects of a candidate, as far as that can be told without running them. */
+/**
+ * Validates one render of a chart for `kubefold check --search-values` without running any Pods. It applies API server
+ * validation, the schemas of custom resources and the lints.
+ */
 import { weakCache } from '../../../std/cache.ts'
 import type { ApplicationOptions } from '../../application.ts'
 import { planCluster } from '../../cluster/plan.ts'
@@ -15,8 +18,8 @@ import type { Manifest } from '../../manifests/manifest.ts'
 import type { Application } from '../../sources/application.ts'
 import { admissionOf } from './admission.ts'
 import { correctnessLints } from './correctness.ts'
-import { knownDefinitions } from './definitions.ts'
-import { missingOwnObjects } from './own-objects.ts'
+import { newCrdCache } from './definitions.ts'
+import { missingReleaseObjects } from './release-objects.ts'
 
 export type Validate = (manifests: readonly Manifest[], releaseName: string) => readonly Finding[]
 
@@ -31,13 +34,17 @@ function withoutDuplicates(manifests: readonly Manifest[]): { distinct: Manifest
   return { distinct: [...seen.values()], duplicates }
 }
 
-/** @param own The manifests for the user's values. */
-export function validatorOf(application: Application, own: readonly Manifest[], options: ApplicationOptions): Validate {
+/** `baseline` is the chart rendered with the user's unchanged values. */
+export function validatorOf(
+  application: Application,
+  baseline: readonly Manifest[],
+  options: ApplicationOptions,
+): Validate {
   const { existing, config } = options.environment
   const platform = existing.filter((one) => !isDefinition(one) && !isBuiltIn(one, 'Node'))
   const empty = startCluster(NO_NODES, options.seed)
   const admit = admissionOf(applyManifests(empty, platform).history)
-  const definitions = knownDefinitions(own)
+  const definitions = newCrdCache(baseline)
   const schemas = options.schemasOf?.(application)
   const isLenient = ignoresUnknownFields(application.deployedBy)
   const planOptions = { ...options, isClosed: false, isRelease: true, ignoresUnknownFields: isLenient }
@@ -53,7 +60,7 @@ export function validatorOf(application: Application, own: readonly Manifest[], 
   const customFindings = (resource: Manifest, manifests: readonly Manifest[]): readonly Finding[] => {
     const known = customVerdicts.get(resource)
     if (known) return known
-    const rendered = indexDefinitions(manifests.filter(isDefinition).map(definitions.firstOf))
+    const rendered = indexDefinitions(manifests.filter(isDefinition).map(definitions.firstEquivalent))
     const sources = { catalog: new Map(), bundled: () => [], ...schemas }
     const all = { ...sources, definitions: [rendered, ...(schemas?.definitions ?? [])] }
     const { findings } = validateCustomResources([resource], all, isLenient)
@@ -63,15 +70,18 @@ export function validatorOf(application: Application, own: readonly Manifest[], 
   return (rendered, releaseName) => {
     const { distinct: manifests, duplicates } = withoutDuplicates(rendered)
     const planning = planCluster(manifests, planOptions, empty.world, false)
-    const admitted = admit(manifests.map(definitions.abridged), planning)
+    const admitted = admit(manifests.map(definitions.withoutValidatedSchemas), planning)
     const findings = [
       ...duplicates,
       ...(planning.target?.explain(admitted.findings, planning) ?? admitted.findings),
       ...admitted.unvalidated.flatMap((resource) => customFindings(resource, manifests)),
       ...planning.findings,
-      ...missingOwnObjects(planning, releaseName),
+      ...missingReleaseObjects(planning, releaseName),
     ]
     const lintInput = { ...context, world: admitted.history.world, applied: admitted.applied, findings }
-    return [...findings, ...runLints({ ...lintInput, manifests: manifests.map(definitions.abridged) }, lints)]
+    return [
+      ...findings,
+      ...runLints({ ...lintInput, manifests: manifests.map(definitions.withoutValidatedSchemas) }, lints),
+    ]
   }
 }

@@ -1,4 +1,7 @@
-/** A name that the release name makes too long is rejected in every field that holds it. That is one bug. */
+/**
+ * Merges the findings that a long Helm release name causes in `kubefold check --search-values`. The API server rejects
+ * an overlong name in every field that holds it, but that is only one bug.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import type { Finding } from '../../manifests/finding.ts'
 

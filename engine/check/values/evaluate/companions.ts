@@ -1,4 +1,9 @@
-/** Recognises a failure that a user would avoid by setting one more value, or by supplying what they switched off. */
+/**
+ * Recognises failures of `kubefold check --search-values` that are not bugs of the chart, because a user would set one
+ * more value (a companion) or supply the object that they disabled. A candidate is a set of changes to the user's Helm
+ * values, like a few `--set` flags. Most checks add the companion and render again to see whether the failure
+ * disappears.
+ */
 import { toJson } from '../../../lang/go-template/values.ts'
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { ruleNameOf } from '../../accept/rules.ts'
@@ -6,10 +11,10 @@ import type { Setting, ValuePath } from '../candidate.ts'
 import type { Condition } from '../uses/use.ts'
 import { usesOf } from '../uses/uses.ts'
 import { subjectOf } from './failure.ts'
-import { type FailureCase, fieldIn, isCuredBy } from './failure-case.ts'
+import { type FailureCase, fieldIn, isFixedBy } from './failure-case.ts'
 import { isOverride } from './namespaces.ts'
 import { adding, FEATURE_SWITCHES, isBlank, isRenaming, leavesOf, overlaps, startsWith, without } from './settings.ts'
-import { shapesIn } from './workloads.ts'
+import { workloadSignatures } from './workloads.ts'
 
 const MAX_COMPANIONS = 10
 
@@ -44,7 +49,7 @@ function readByFailingTemplate({ chart, candidate, failure, render }: FailureCas
   return (path) => uses.length === 0 || uses.some((use) => startsWith(use.path, path))
 }
 
-/** A field is empty because a blank value beside the settings is. */
+/** Whether the failure disappears once an empty value near the changed ones is filled in. */
 export function needsBlankValue(failureCase: FailureCase): boolean {
   const { message, rule } = failureCase.failure.finding
   const isRejection = rule === 'invalid-manifest' || rule === 'not-in-version' || rule === 'helm-render'
@@ -64,7 +69,7 @@ export function needsBlankValue(failureCase: FailureCase): boolean {
   // A certificate needs its key too, so the strings are also filled together.
   const strings = companions.flatMap(([first]) => (typeof first!.value === 'string' ? first! : []))
   return [...companions.flat().map((one) => [one]), strings].some((settings) =>
-    isCuredBy(failureCase, adding(failureCase.candidate, ...settings), fieldIn(failureCase.failure.finding)),
+    isFixedBy(failureCase, adding(failureCase.candidate, ...settings), fieldIn(failureCase.failure.finding)),
   )
 }
 
@@ -75,7 +80,7 @@ export const needsOtherSwitch = (failureCase: FailureCase): boolean =>
   valuesNear(failureCase, 2)
     .filter(([path, value]) => value === false && isFeatureSwitch(path))
     .slice(0, MAX_COMPANIONS)
-    .some(([path]) => isCuredBy(failureCase, adding(failureCase.candidate, { path, value: true, origin: 'switch' })))
+    .some(([path]) => isFixedBy(failureCase, adding(failureCase.candidate, { path, value: true, origin: 'switch' })))
 
 /** The last keys of a switch that only decides whether the chart creates an object. */
 const CREATES_OBJECT =
@@ -94,28 +99,34 @@ export const switchesOffRbac = ({ candidate }: FailureCase): boolean =>
     ({ path, value }) => value === false && /(?:^|\.)rbac\.(?:create|enabled)$/i.test(path.join('.')),
   )
 
-/** A Pod in the node's network resolves Services only with this policy, and the chart has a value for it. */
+/**
+ * Whether setting the chart's `dnsPolicy` value fixes the failure. A hostNetwork Pod resolves Services only with
+ * ClusterFirstWithHostNet.
+ */
 export const needsDnsPolicy = (failureCase: FailureCase): boolean =>
   valuesNear(failureCase, 1)
     .filter(([path]) => /dnsPolicy$/i.test(path.at(-1)!))
     .some(([path]) =>
-      isCuredBy(
+      isFixedBy(
         failureCase,
         adding(failureCase.candidate, { path, value: 'ClusterFirstWithHostNet', origin: 'chart' }),
       ),
     )
 
-/** The switch has a value beside it for the name of its Secret. In contrast, `existingSecret` replaces one that the chart creates. */
+/**
+ * Whether the enabled feature has a `secretName` value, which means that the user supplies the Secret. `existingSecret`
+ * does not count, because it replaces a Secret that the chart creates.
+ */
 export const leavesSecretToUser = (failureCase: FailureCase): boolean =>
   failureCase.candidate.settings.some(({ value }) => value === true) &&
   valuesNear(failureCase, 0)
     .filter(([path]) => /secret\.?name$/i.test(path.join('.')) && !/existing/i.test(path.join()))
     .slice(0, MAX_COMPANIONS)
     .some(([path]) =>
-      isCuredBy(failureCase, adding(failureCase.candidate, { path, value: 'example', origin: 'generated' })),
+      isFixedBy(failureCase, adding(failureCase.candidate, { path, value: 'example', origin: 'generated' })),
     )
 
-/** The objects that stay behind have a value of their own for their namespace. */
+/** Whether the objects that ignore `namespaceOverride` have a separate value for their namespace. */
 export function hasOwnNamespace(failureCase: FailureCase): boolean {
   const override = failureCase.candidate.settings.find(isOverride)
   if (!override || failureCase.failure.finding.diagnosis?.type !== 'ignores-namespace-override') return false
@@ -127,22 +138,22 @@ export function hasOwnNamespace(failureCase: FailureCase): boolean {
     )
     .filter(([path]) => isRead(path))
     .slice(0, MAX_COMPANIONS)
-    .some(([path]) => isCuredBy(failureCase, adding(failureCase.candidate, { ...override, path })))
+    .some(([path]) => isFixedBy(failureCase, adding(failureCase.candidate, { ...override, path })))
 }
 
 /** A setting removes the workload that a monitor, a policy or a budget is for, which then does no harm. */
 export function removesWorkload(failureCase: FailureCase): boolean {
   const { candidate, render } = failureCase
-  const count = shapesIn(render(candidate).manifests).length
+  const count = workloadSignatures(render(candidate).manifests).length
   return candidate.settings
     .map((setting) => without(candidate, setting))
-    .some((other) => shapesIn(render(other).manifests).length > count && isCuredBy(failureCase, other))
+    .some((other) => workloadSignatures(render(other).manifests).length > count && isFixedBy(failureCase, other))
 }
 
 const switchesIn = (condition: Condition): readonly ValuePath[] =>
   condition.type === 'and' ? condition.of.flatMap(switchesIn) : condition.type === 'truthy' ? [condition.path] : []
 
-/** The values beside a switch are used by another feature, which is off. */
+/** Whether the failure disappears once another feature is enabled that uses the same section of the values. */
 export function servesOtherFeature(failureCase: FailureCase): boolean {
   const { candidate, chart, values } = failureCase
   const sections = candidate.settings.filter(({ path }) => path.length > 1).map(({ path }) => path.slice(0, -1))
@@ -155,5 +166,5 @@ export function servesOtherFeature(failureCase: FailureCase): boolean {
   return [...new Map(lists.map((paths) => [paths.join(' '), paths])).values()]
     .slice(0, MAX_COMPANIONS)
     .map((paths) => paths.map((path): Setting => ({ path, value: true, origin: 'switch' })))
-    .some((switches) => isCuredBy(failureCase, adding(candidate, ...switches)))
+    .some((switches) => isFixedBy(failureCase, adding(candidate, ...switches)))
 }

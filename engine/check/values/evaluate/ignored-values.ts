@@ -1,4 +1,8 @@
-/** Reports a documented value that is set while its feature is on, and that changes nothing. */
+/**
+ * Lets `kubefold check` report a value of values.yaml that changes nothing although its feature is enabled. A suspect
+ * is a value that static analysis says is ignored, and this file confirms it by comparing two renders. A candidate is a
+ * set of changes to the user's Helm values, like a few `--set` flags.
+ */
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -10,8 +14,8 @@ import { type Suspect, suspectsOf } from './suspects.ts'
 
 const isSamePath = (one: ValuePath, other: ValuePath): boolean => jsonEquals(one, other)
 
-/** The switches above a value that are off in `values`. */
-const closedSwitches = (values: unknown, path: ValuePath): readonly ValuePath[] =>
+/** Returns the paths of the flags, such as `ingress.enabled`, that are false in the sections above a value. */
+const disabledFeatureFlags = (values: unknown, path: ValuePath): readonly ValuePath[] =>
   path
     .flatMap((_, length) => FEATURE_SWITCHES.map((key) => [...path.slice(0, length), key]))
     .filter((one) => one.length > 1 && !isSamePath(one, path) && jsonAtPath(values, ...one) === false)
@@ -29,7 +33,9 @@ export function varied(value: JsonValue | undefined): JsonValue {
 export const suspectCandidates = ({ chart, values }: ChartRenderer): readonly Candidate[] =>
   suspectsOf(chart).map(({ path }) => {
     const value = varied(jsonAtPath(values, ...path))
-    const switches = closedSwitches(values, path).map((one): Setting => ({ path: one, value: true, origin: 'switch' }))
+    const switches = disabledFeatureFlags(values, path).map(
+      (one): Setting => ({ path: one, value: true, origin: 'switch' }),
+    )
     return { settings: [...switches, { path, value, origin: typeof value === 'boolean' ? 'switch' : 'generated' }] }
   })
 
@@ -48,7 +54,7 @@ function isConfirmed(suspect: Suspect, setting: Setting, candidate: Candidate, r
 export function ignoredValues(candidate: Candidate, renderer: ChartRenderer, render: Render): readonly Finding[] {
   const { settings } = candidate
   const isOn = (path: ValuePath): boolean =>
-    closedSwitches(renderer.values, path).every((one) =>
+    disabledFeatureFlags(renderer.values, path).every((one) =>
       settings.some((setting) => setting.value === true && isSamePath(setting.path, one)),
     )
   // A candidate that switches something off may have removed the feature.

@@ -1,4 +1,8 @@
-/** Simulates the workloads that the user's own values do not produce, each of them once. */
+/**
+ * Runs new workloads in a simulated cluster for `kubefold check --search-values`, and reports those that never become
+ * ready. A candidate is a set of changes to the user's Helm values, like a few `--set` flags. A workload is new if the
+ * user's unchanged values do not produce it, and each is simulated only once.
+ */
 import { isMap } from '../../../std/json-value.ts'
 import { type ApplicationOptions, MAX_PODS } from '../../application.ts'
 import { deploy } from '../../cluster/deploy.ts'
@@ -10,7 +14,7 @@ import type { Manifest } from '../../manifests/manifest.ts'
 import { type Candidate, type Setting, UNCHANGED } from '../candidate.ts'
 import { type Failure, failureOf } from './failure.ts'
 import type { Render } from './outputs.ts'
-import { partsOf, without } from './settings.ts'
+import { nestedValues, without } from './settings.ts'
 
 export interface Simulation {
   readonly failures: readonly Failure[]
@@ -18,20 +22,31 @@ export interface Simulation {
   readonly isSimulated: boolean
 }
 
-/** Names and fields change with almost any value. A workload is new if its template, its kind or its number of containers is. */
-const shapeOf = (workload: Workload): string =>
+/**
+ * Identifies a workload by its kind, its template file and its number of containers. Names and other fields change with
+ * almost any value.
+ */
+const signatureOf = (workload: Workload): string =>
   `${kindOf(workload.manifest)} ${workload.manifest.place.file} ${containersOf(workload).length}`
 
-export const shapesIn = (manifests: readonly Manifest[]): readonly string[] =>
-  inventoryOf(manifests).workloads.map(shapeOf)
+export const workloadSignatures = (manifests: readonly Manifest[]): readonly string[] =>
+  inventoryOf(manifests).workloads.map(signatureOf)
 
-/** Whether a made-up container runs says nothing about the chart. */
+/**
+ * Whether the setting adds a container. Such settings are left out, because a generated container says nothing about
+ * the chart.
+ */
 const addsContainer = ({ value }: Setting): boolean =>
-  partsOf(value).some((part) => (typeof part === 'string' ? /\bimage: /.test(part) : isMap(part) && 'image' in part))
+  nestedValues(value).some((part) =>
+    typeof part === 'string' ? /\bimage: /.test(part) : isMap(part) && 'image' in part,
+  )
 
-/** The other settings of the first candidate that has a workload must not decide the verdict for all later ones. */
+/**
+ * Removes the settings that are not needed to produce the workload, because the result is reused for all later
+ * candidates that have it.
+ */
 function smallestWith(shape: string, candidate: Candidate, render: Render): Candidate {
-  const hasShape = (one: Candidate): boolean => shapesIn(render(one).manifests).includes(shape)
+  const hasShape = (one: Candidate): boolean => workloadSignatures(render(one).manifests).includes(shape)
   const { releaseName: _, ...unnamed } = candidate
   return candidate.settings.reduce(
     (smallest, setting) => (hasShape(without(smallest, setting)) ? without(smallest, setting) : smallest),
@@ -50,17 +65,17 @@ function notReady(manifests: readonly Manifest[], options: ApplicationOptions): 
 }
 
 export function simulatorOf(render: Render, options: ApplicationOptions): (candidate: Candidate) => Simulation {
-  const own = render(UNCHANGED).manifests
-  const verdicts = new Map<string, readonly Failure[]>(shapesIn(own).map((shape) => [shape, []]))
+  const baseline = render(UNCHANGED).manifests
+  const verdicts = new Map<string, readonly Failure[]>(workloadSignatures(baseline).map((shape) => [shape, []]))
   const simulate = (shape: string, candidate: Candidate): readonly Failure[] => {
     const { manifests } = render(smallestWith(shape, candidate, render))
     const failures = notReady(manifests, options).map((finding) => failureOf(finding, manifests))
-    const workloads = inventoryOf(manifests).workloads.filter((one) => shapeOf(one) === shape)
+    const workloads = inventoryOf(manifests).workloads.filter((one) => signatureOf(one) === shape)
     return failures.filter(({ finding }) => workloads.some(({ manifest }) => titleOf(manifest) === finding.object))
   }
   return ({ settings, ...rest }) => {
     const candidate = { ...rest, settings: settings.filter((one) => !addsContainer(one)) }
-    const shapes = [...new Set(shapesIn(render(candidate).manifests))]
+    const shapes = [...new Set(workloadSignatures(render(candidate).manifests))]
     const unseen = shapes.filter((shape) => !verdicts.has(shape))
     for (const shape of unseen) verdicts.set(shape, simulate(shape, candidate))
     return { failures: shapes.flatMap((shape) => verdicts.get(shape)!), isSimulated: unseen.length > 0 }

@@ -1,4 +1,8 @@
-/** Renders candidates so that equal objects are the same manifest, which lets every later stage cache by identity. */
+/**
+ * Renders and caches the candidates of `kubefold check --search-values`. A candidate is a set of changes to the user's
+ * Helm values, like a few `--set` flags. Equal objects from different renders become the same `Manifest` instance, so
+ * later stages can cache by identity.
+ */
 import { boundedCache, weakCache } from '../../../std/cache.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { type JsonObject, jsonEquals } from '../../../std/json-value.ts'
@@ -50,7 +54,7 @@ export function outputsOf(renderer: ChartRenderer, namespace: string): Render {
   }
 }
 
-/** Includes the hooks that do not run on installation. */
+/** Whether two renders produce equal objects, including the hooks that do not run on installation. */
 export const isSameOutput = ({ rendered: one }: Output, { rendered: other }: Output): boolean =>
   one.manifests.length === other.manifests.length &&
   one.manifests.every(({ object }, index) => jsonEquals(object, other.manifests[index]!.object))

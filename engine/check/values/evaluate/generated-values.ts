@@ -1,13 +1,17 @@
-/** Recognises a failure that only a badly made-up value causes. */
+/**
+ * Recognises failures of `kubefold check --search-values` that are caused by an unsuitable value that kubefold
+ * generated, and so are not bugs of the chart. A candidate is a set of changes to the user's Helm values, like a few
+ * `--set` flags. Each exported function returns true if it explains the failure in that way.
+ */
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import { fieldPath } from '../../manifests/manifest.ts'
 import type { Setting } from '../candidate.ts'
 import { subjectOf } from './failure.ts'
-import { type FailureCase, fieldIn, isCuredBy, unknownFieldOf } from './failure-case.ts'
+import { type FailureCase, fieldIn, isFixedBy, unknownFieldOf } from './failure-case.ts'
 import { isSameOutput } from './outputs.ts'
-import { FEATURE_SWITCHES, isBlank, isRenaming, overlaps, partsOf, replacing, without } from './settings.ts'
+import { FEATURE_SWITCHES, isBlank, isRenaming, nestedValues, overlaps, replacing, without } from './settings.ts'
 
-const chosenIn = ({ candidate }: FailureCase): readonly Setting[] =>
+const nonBooleanSettings = ({ candidate }: FailureCase): readonly Setting[] =>
   candidate.settings.filter((one) => typeof one.value !== 'boolean' && !isRenaming(one))
 
 /** A blank default does not say whether the template expects a map, a list or a block of YAML. */
@@ -18,6 +22,7 @@ function otherShapes(value: JsonValue): readonly JsonValue[] {
   return [...blocks, { example: 'example' }, ['example'], [{ name: 'example' }]]
 }
 
+/** Whether another plausible value for one of the settings avoids the failure and still affects the output. */
 export function hasBetterValue(failureCase: FailureCase): boolean {
   const { candidate, failure, render } = failureCase
   const isMalformed =
@@ -25,12 +30,12 @@ export function hasBetterValue(failureCase: FailureCase): boolean {
   return candidate.settings.some((setting) => {
     const needsQuotes = (): boolean =>
       typeof setting.value === 'string' &&
-      isCuredBy(failureCase, replacing(candidate, setting, JSON.stringify(setting.value)))
+      isFixedBy(failureCase, replacing(candidate, setting, JSON.stringify(setting.value)))
     const shapes = isMalformed && setting.origin === 'generated' && !needsQuotes() ? otherShapes(setting.value) : []
     return [...(setting.alternatives ?? []), ...shapes]
       .map((value) => replacing(candidate, setting, value))
       .some(
-        (other) => isCuredBy(failureCase, other) && !isSameOutput(render(other), render(without(candidate, setting))),
+        (other) => isFixedBy(failureCase, other) && !isSameOutput(render(other), render(without(candidate, setting))),
       )
   })
 }
@@ -52,7 +57,11 @@ export function hasWrongStructure({ candidate, failure: { finding } }: FailureCa
 }
 
 /** The maps and lists around the field that a finding names, outermost first, and then its value if it has one. */
-function surroundingsOf({ candidate, failure: { finding }, render }: FailureCase): readonly (JsonValue | undefined)[] {
+function valuesAlongField({
+  candidate,
+  failure: { finding },
+  render,
+}: FailureCase): readonly (JsonValue | undefined)[] {
   const object = subjectOf(finding, render(candidate).manifests)?.object
   const path = fieldIn(finding)
   if (!object || jsonAtPath(object, path[0] ?? '') === undefined) return []
@@ -68,43 +77,47 @@ const CONFLICT =
   /Forbidden|may not|may only|cannot (?:be|set)|can't be|must not|must be (?:less|greater)|only (?:one|allowed)|Required value/
 
 /** The field that the API server rejects holds a value of the candidate, unchanged, or conflicts with one beside it. */
-export function rejectsOwnValue(failureCase: FailureCase): boolean {
+export function rejectsCandidateValue(failureCase: FailureCase): boolean {
   const { candidate, failure, values } = failureCase
   const { message } = failure.finding
-  const around = surroundingsOf(failureCase)
+  const around = valuesAlongField(failureCase)
   const [value, parent] = [around.at(-1), around.at(-2)]
-  const parts = chosenIn(failureCase).flatMap((one) => partsOf(one.value))
-  if (around.some((one) => isStructure(one) && parts.some((part) => jsonEquals(part, one)))) return true
+  const candidateValues = nonBooleanSettings(failureCase).flatMap((one) => nestedValues(one.value))
+  if (around.some((one) => isStructure(one) && candidateValues.some((part) => jsonEquals(part, one)))) return true
   const unknown = unknownFieldOf(failure.finding)
   if (unknown !== undefined) {
     // A block with too little indentation leaves the key before it empty.
     const isMisplaced = isMap(parent) && Object.values(parent).includes(null)
-    return !isMisplaced && parts.some((part) => isMap(part) && Object.hasOwn(part, fieldPath(unknown).at(-1)!))
+    return (
+      !isMisplaced && candidateValues.some((part) => isMap(part) && Object.hasOwn(part, fieldPath(unknown).at(-1)!))
+    )
   }
   if (lacksQuotes(message))
     return candidate.settings.some(
-      (one) => partsOf(one.value).includes(value!) && typeof jsonAtPath(values, ...one.path) !== typeof one.value,
+      (one) => nestedValues(one.value).includes(value!) && typeof jsonAtPath(values, ...one.path) !== typeof one.value,
     )
-  if (parts.some((part) => typeof part !== 'object' && part === value)) return true
+  if (candidateValues.some((part) => typeof part !== 'object' && part === value)) return true
   const holdsSetting = (map: JsonValue | undefined): boolean =>
     isMap(map) && candidate.settings.some((one) => jsonEquals(jsonAtPath(map, one.path.at(-1)!), one.value))
   // If the message names another setting, the two conflict anywhere inside the field.
   const namesSetting = candidate.settings.some(({ path }) => message.split(/['`]/).includes(path.at(-1)!))
   const fields = fieldIn(failure.finding).slice(namesSetting ? 0 : -1)
-  const isOwnField = chosenIn(failureCase).some(({ path }) => fields.includes(path.at(-1)!))
+  const isOwnField = nonBooleanSettings(failureCase).some(({ path }) => fields.includes(path.at(-1)!))
   return CONFLICT.test(message) && (isOwnField || [parent, value].some(holdsSetting))
 }
 
 const MIN_NAME_LENGTH = 3
 
 /** The finding names a made-up string: an object that is meant to exist, or a key or port that it is meant to have. */
-export function namesOwnValue(failureCase: FailureCase): boolean {
+export function namesCandidateValue(failureCase: FailureCase): boolean {
   const { message, because = [], rule } = failureCase.failure.finding
   const text = rule === 'not-ready' ? [message, ...because].join('\n') : message
   const words = new Set(text.split(/[^\w.-]+/).flatMap((word) => [word, word.replace(/\.$/, '')]))
-  return chosenIn(failureCase)
+  return nonBooleanSettings(failureCase)
     .flatMap(({ value }) =>
-      partsOf(value).flatMap((part) => (isMap(part) ? Object.keys(part).filter((key) => /example/.test(key)) : [part])),
+      nestedValues(value).flatMap((part) =>
+        isMap(part) ? Object.keys(part).filter((key) => /example/.test(key)) : [part],
+      ),
     )
     .some(
       (part) =>
@@ -117,11 +130,12 @@ const IS_INCONSISTENT = /Required value|Forbidden|Not found|cannot be both|alrea
 /** A list or a map of the candidate lacks a field, or combines fields that exclude each other. */
 export const isInconsistent = (failureCase: FailureCase): boolean =>
   IS_INCONSISTENT.test(failureCase.failure.finding.message) &&
-  chosenIn(failureCase).some(({ value }) => isStructure(value))
+  nonBooleanSettings(failureCase).some(({ value }) => isStructure(value))
 
 /** The field is required for a mode that the candidate chose, or it holds an address that the candidate chose. */
 export const followsFromChoice = (failureCase: FailureCase): boolean =>
-  /Required value|provided IP|^namespaces /.test(failureCase.failure.finding.message) && namesOwnValue(failureCase)
+  /Required value|provided IP|^namespaces /.test(failureCase.failure.finding.message) &&
+  namesCandidateValue(failureCase)
 
 /** The candidate removes a default that other values rely on. A template that then writes invalid YAML is still wrong. */
 export function removesDefault({ candidate, failure: { finding }, values }: FailureCase): boolean {
@@ -132,59 +146,62 @@ export function removesDefault({ candidate, failure: { finding }, values }: Fail
   return removed.some(({ value }) => value === null || unknownFieldOf(finding) === undefined)
 }
 
-const isCuredByOneItem = (failureCase: FailureCase, setting: Setting): boolean =>
+const isFixedByOneItem = (failureCase: FailureCase, setting: Setting): boolean =>
   isList(setting.value) &&
   setting.value.length > 1 &&
-  isCuredBy(failureCase, replacing(failureCase.candidate, setting, setting.value.slice(0, 1)))
+  isFixedBy(failureCase, replacing(failureCase.candidate, setting, setting.value.slice(0, 1)))
 
 /** The entries that the API server takes for duplicates are two of the candidate's own. */
-export function repeatsOwnValue(failureCase: FailureCase): boolean {
+export function repeatsCandidateValue(failureCase: FailureCase): boolean {
   if (!/duplicate|hides previous|must be unique/i.test(failureCase.failure.finding.message)) return false
-  const settings = chosenIn(failureCase)
-  const numbers = settings.flatMap(({ value }) => partsOf(value)).filter((part) => typeof part === 'number' && part > 1)
-  return new Set(numbers).size < numbers.length || settings.some((one) => isCuredByOneItem(failureCase, one))
+  const settings = nonBooleanSettings(failureCase)
+  const numbers = settings
+    .flatMap(({ value }) => nestedValues(value))
+    .filter((part) => typeof part === 'number' && part > 1)
+  return new Set(numbers).size < numbers.length || settings.some((one) => isFixedByOneItem(failureCase, one))
 }
 
 /** A map of the candidate repeats a key that the template writes, or two settings are alternatives for one key. */
 export function repeatsKey(failureCase: FailureCase): boolean {
   const key = /^duplicate key "([^"]*)"/.exec(failureCase.failure.finding.message)?.[1]
   if (key === undefined) return false
-  const hasKey = ({ value }: Setting): boolean => partsOf(value).some((part) => isMap(part) && Object.hasOwn(part, key))
+  const hasKey = ({ value }: Setting): boolean =>
+    nestedValues(value).some((part) => isMap(part) && Object.hasOwn(part, key))
   const { settings } = failureCase.candidate
   const alternatives = settings.filter(({ path }) => path.at(-1) === key && !FEATURE_SWITCHES.includes(key))
   // A loop that leaves out the dash repeats the keys of its items too.
-  return alternatives.length > 1 || settings.some((one) => hasKey(one) && !isCuredByOneItem(failureCase, one))
+  return alternatives.length > 1 || settings.some((one) => hasKey(one) && !isFixedByOneItem(failureCase, one))
 }
 
 /** A made-up string is a part of a name that is too long, and a shorter one fits. */
 export const isTooLong = (failureCase: FailureCase): boolean =>
   failureCase.failure.finding.message.includes('no more than') &&
   failureCase.candidate.releaseName === undefined &&
-  chosenIn(failureCase)
+  nonBooleanSettings(failureCase)
     .filter(({ origin, value }) => origin === 'generated' && typeof value === 'string' && value !== '')
-    .some((setting) => isCuredBy(failureCase, replacing(failureCase.candidate, setting, 'a')))
+    .some((setting) => isFixedBy(failureCase, replacing(failureCase.candidate, setting, 'a')))
 
 /** A default of `false` stands for a number that is not set, so `true` is no valid value. */
 export const needsNumber = (failureCase: FailureCase): boolean =>
   /of type (?:number|integer): "boolean"|unmarshal bool .*int\d*$/.test(failureCase.failure.finding.message) &&
   failureCase.candidate.settings.some(
-    (one) => one.value === true && isCuredBy(failureCase, replacing(failureCase.candidate, one, 1)),
+    (one) => one.value === true && isFixedBy(failureCase, replacing(failureCase.candidate, one, 1)),
   )
 
 /** The candidate points a probe at a made-up port. */
 export function choosesProbePort(failureCase: FailureCase): boolean {
   const { diagnosis } = failureCase.failure.finding
   if (diagnosis?.type !== 'unserved-port') return false
-  const probeSettings = chosenIn(failureCase).filter(({ path }) =>
+  const probeSettings = nonBooleanSettings(failureCase).filter(({ path }) =>
     /probe|liveness|readiness|startup|health/i.test(path.join()),
   )
-  return probeSettings.some(({ value }) => partsOf(value).includes(diagnosis.port))
+  return probeSettings.some(({ value }) => nestedValues(value).includes(diagnosis.port))
 }
 
 /** The candidate supplies whole manifests, as through `extraObjects`. */
 export const suppliesObjects = (failureCase: FailureCase): boolean =>
-  chosenIn(failureCase)
-    .flatMap(({ value }) => partsOf(value))
+  nonBooleanSettings(failureCase)
+    .flatMap(({ value }) => nestedValues(value))
     .some((part) =>
       typeof part === 'string' ? /^kind: /m.test(part) : isMap(part) && 'kind' in part && 'metadata' in part,
     )
@@ -192,7 +209,7 @@ export const suppliesObjects = (failureCase: FailureCase): boolean =>
 /** The rules of a NetworkPolicy are the candidate's own. */
 export const suppliesPolicy = (failureCase: FailureCase): boolean =>
   /NetworkPolic/.test(`${failureCase.failure.finding.object} ${failureCase.failure.finding.message}`) &&
-  chosenIn(failureCase).some(({ path, value }) => isStructure(value) && /networkPolic/i.test(path.join()))
+  nonBooleanSettings(failureCase).some(({ path, value }) => isStructure(value) && /networkPolic/i.test(path.join()))
 
 /** A string breaks the YAML because the template does not quote it, but its field would not accept it in quotes either. */
 export function isInvalidInQuotes({ candidate, render, failuresOf }: FailureCase): boolean {

@@ -1,4 +1,7 @@
-/** Changes to a candidate, and what its settings contain. */
+/**
+ * Edits and inspects the candidates of `kubefold check --search-values`. A candidate is a set of changes to the user's
+ * Helm values, like a few `--set` flags. Each changed value is a setting.
+ */
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import type { Candidate, Setting, ValuePath } from '../candidate.ts'
 
@@ -23,9 +26,9 @@ export const startsWith = (path: ValuePath, prefix: ValuePath): boolean =>
 export const overlaps = (one: ValuePath, other: ValuePath): boolean => startsWith(one, other) || startsWith(other, one)
 
 /** A value and everything inside it. */
-export const partsOf = (value: JsonValue): readonly JsonValue[] => [
+export const nestedValues = (value: JsonValue): readonly JsonValue[] => [
   value,
-  ...(isList(value) ? value : isMap(value) ? Object.values(value) : []).flatMap(partsOf),
+  ...(isList(value) ? value : isMap(value) ? Object.values(value) : []).flatMap(nestedValues),
 ]
 
 export const isBlank = (value: JsonValue | undefined): boolean =>
@@ -40,8 +43,11 @@ export const leavesOf = (value: JsonValue, path: ValuePath = []): readonly (read
     ? Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, [...path, key]))
     : [[path, value]]
 
-/** It renames or moves the objects of the release, so it names nothing that the user would have to supply. */
+/**
+ * Whether the setting only renames or moves the objects of the release. Such a value names nothing that the user would
+ * have to supply.
+ */
 export const isRenaming = ({ path }: Setting): boolean => /^(?:full)?name(?:space)?Override$/i.test(path.at(-1) ?? '')
 
-/** The keys that turn on the part of a chart whose values are beside them. */
+/** The keys that conventionally enable a feature of a chart, as in `ingress.enabled`. */
 export const FEATURE_SWITCHES: readonly string[] = ['enabled', 'enable', 'create', 'install']

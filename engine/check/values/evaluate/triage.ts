@@ -1,4 +1,8 @@
-/** Decides whether a maintainer would fix a failure, or would tell the user to choose other values. */
+/**
+ * Decides whether a failure that `kubefold check --search-values` found is a bug of the chart, or the result of
+ * unreasonable values. A candidate is a set of changes to the user's Helm values, like a few `--set` flags. An
+ * exemption is a test that blames the candidate, and a failure is a bug if no exemption for its rule applies.
+ */
 import { ruleNameOf } from '../../accept/rules.ts'
 import { IF_NEWER } from '../../custom-resources/schemas.ts'
 import {
@@ -21,15 +25,15 @@ import {
   isInconsistent,
   isInvalidInQuotes,
   isTooLong,
-  namesOwnValue,
+  namesCandidateValue,
   needsNumber,
-  rejectsOwnValue,
+  rejectsCandidateValue,
   removesDefault,
+  repeatsCandidateValue,
   repeatsKey,
-  repeatsOwnValue,
   suppliesObjects,
   suppliesPolicy,
-} from './made-up.ts'
+} from './generated-values.ts'
 
 type Exemption = (failureCase: FailureCase) => boolean
 
@@ -41,7 +45,7 @@ const needsSubchart: Exemption = ({ candidate, chart, failure }) => {
   const name = /no template "([^".]+)\./.exec(failure.finding.message)?.[1]
   return (
     candidate.settings.some(({ path, value }) => value === true && path.join('.') === `${name}.enabled`) &&
-    !chart.parts.some(({ metadata }) => metadata.name === name) &&
+    !chart.subcharts.some(({ metadata }) => metadata.name === name) &&
     !Object.values(chart.templates).some((text) => text.includes(`define "${name}.`))
   )
 }
@@ -54,8 +58,8 @@ const FOR_REJECTIONS: readonly Exemption[] = [
   removesDefault,
   isInconsistent,
   followsFromChoice,
-  rejectsOwnValue,
-  repeatsOwnValue,
+  rejectsCandidateValue,
+  repeatsCandidateValue,
   isTooLong,
   needsNumber,
   hasBetterValue,
@@ -66,14 +70,14 @@ const FOR_LINTS: readonly Exemption[] = [
   suppliesPolicy,
   suppliesObjects,
   removesDefault,
-  namesOwnValue,
+  namesCandidateValue,
   choosesProbePort,
   switchesOffTarget,
-  rejectsOwnValue,
+  rejectsCandidateValue,
   hasBetterValue,
 ]
 
-/** The chart creates the target once it has the content. */
+/** These rules report a missing object, which a chart may create only once the user supplies its content. */
 const NEED_CONTENT = [
   'missing-object',
   'missing-key',
@@ -83,10 +87,10 @@ const NEED_CONTENT = [
   'not-ready',
 ]
 
-/** The object is an addition to a feature that has its own switch. */
+/** These rules report an object that depends on another feature, which has its own `enabled` flag. */
 const NEED_FEATURE = ['unknown-monitor-port', 'missing-ingress-backend', 'missing-route-backend']
 
-/** The object is such an addition too, and has no effect if it selects nothing. */
+/** These rules report an object that selects no workload, which is harmless if the workload is disabled. */
 const NEED_WORKLOAD = [
   'monitor-selects-nothing',
   'budget-selects-no-pods',
@@ -94,7 +98,7 @@ const NEED_WORKLOAD = [
   'missing-scale-target',
 ]
 
-/** By rule, the cheapest first. */
+/** The exemptions for each rule, with the cheapest first. */
 const EXEMPTIONS: ReadonlyMap<string, readonly Exemption[]> = new Map<string, readonly Exemption[]>([
   ...NEED_CONTENT.map((rule) => [rule, [...FOR_LINTS, leavesSecretToUser, needsBlankValue]] as const),
   ...NEED_FEATURE.map((rule) => [rule, [...FOR_LINTS, needsOtherSwitch]] as const),
@@ -110,9 +114,9 @@ const EXEMPTIONS: ReadonlyMap<string, readonly Exemption[]> = new Map<string, re
   ['not-in-version', FOR_REJECTIONS],
   ['unknown-field', [mayBeNewField, ...FOR_REJECTIONS]],
   ['unknown-value', FOR_REJECTIONS],
-  ['duplicate-key', [namesOwnValue, repeatsKey, hasBetterValue]],
+  ['duplicate-key', [namesCandidateValue, repeatsKey, hasBetterValue]],
   ['api-warning', FOR_REJECTIONS],
-  ['unknown-kind', [isForOlderClusters, suppliesObjects, namesOwnValue]],
+  ['unknown-kind', [isForOlderClusters, suppliesObjects, namesCandidateValue]],
   ['duplicate-object', [removesDefault, suppliesObjects, hasBetterValue]],
   ['ignored-value', []],
   ['namespace-override', [isForOlderClusters, suppliesObjects, hasOwnNamespace]],

@@ -1,4 +1,8 @@
-/** A failure of a candidate, and the key by which the same bug is recognised in other candidates. */
+/**
+ * Decides which findings count as failures for `kubefold check --search-values`, and gives each a key that identifies
+ * the same bug in other candidates. A candidate is a set of changes to the user's Helm values, like a few `--set`
+ * flags.
+ */
 import { ruleNameOf } from '../../accept/rules.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { kindOf, titleOf } from '../../manifests/identity.ts'
@@ -39,7 +43,10 @@ const patternOf = (message: string): string =>
     .replace(/"(?:[^"\\]|\\.)*"|\[[^\]]*\]|\S+\/\S+|\d+/g, '')
     .replace(/(?: ,)* {2,}and $/, ' ')
 
-/** Of several objects with one name, only the first is validated. */
+/**
+ * Returns the manifest that a finding is about. Of several objects with one name, only the first is validated, and the
+ * last is the duplicate.
+ */
 export function subjectOf({ object, rule }: Finding, manifests: readonly Manifest[]): Manifest | undefined {
   const isSubject = (manifest: Manifest): boolean => object !== undefined && titleOf(manifest) === object
   return rule === 'duplicate-object' ? manifests.findLast(isSubject) : manifests.find(isSubject)

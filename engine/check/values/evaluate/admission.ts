@@ -1,6 +1,7 @@
 /**
- * Fills an empty cluster with the objects of a candidate. Each distinct object is sent to the API server once. After that, what the
- * server stored for it is copied into the store, where the lints find it.
+ * Validates the rendered objects of `kubefold check --search-values` by sending them to a simulated API server. A
+ * candidate is a set of changes to the user's Helm values, like a few `--set` flags. Each distinct object is sent once,
+ * and later candidates reuse its stored form; a `History` holds the state of the simulated cluster.
  */
 import { keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
@@ -24,13 +25,17 @@ import type { Manifest } from '../../manifests/manifest.ts'
 
 export type Admitted = Pick<Session, 'history' | 'applied' | 'unvalidated' | 'findings'>
 
-/** The verdict on these depends on the other objects: a Service needs free ports and addresses, and a Pod its ServiceAccount. */
+/**
+ * Whether admission of the object depends on other objects: a Service needs free ports and addresses, and a Pod needs
+ * its ServiceAccount.
+ */
 const dependsOnOthers = (manifest: Manifest): boolean => isBuiltIn(manifest, 'Service') || isBuiltIn(manifest, 'Pod')
 
 /** The cluster gets only the CRDs of the APIs that kubefold models. The others are slow to install, and the lints do not need them. */
 const isModelledDefinition = (manifest: Manifest): boolean =>
   isDefinition(manifest) && BUNDLED_GROUPS.includes(definedGroupOf(manifest))
 
+/** Copies an object that was admitted earlier into the store of this cluster, where the lints find it. */
 function withStored(history: History, { history: source, applied }: Admitted): History {
   const [one] = applied
   if (!one || isModelledDefinition(one.manifest)) return history
@@ -42,7 +47,10 @@ function withStored(history: History, { history: source, applied }: Admitted): H
   return { ...history, world: { ...world, server: { ...world.server, store } } }
 }
 
-/** The API server creates their default objects at the first request. Otherwise it would do so again for each verdict. */
+/**
+ * The API server creates the default objects of these resources at the first request. Listing them once avoids
+ * repeating that for each object.
+ */
 const BOOTSTRAPPED_PATHS = [
   ...['clusterroles', 'clusterrolebindings', 'roles', 'rolebindings'].map(
     (name) => `/apis/rbac.authorization.k8s.io/v1/${name}`,
@@ -80,10 +88,10 @@ export function admissionOf(start: History): (manifests: readonly Manifest[], pl
       return session
     }
     const assumed = placeholders.filter((one) => !isDefinition(one) && !isBuiltIn(one, 'Namespace')).map(verdictOf)
-    const own = manifests.filter((one) => !dependsOnOthers(one)).map(verdictOf)
-    const last = newSession([...assumed, ...own].reduce(withStored, cluster), options)
+    const independent = manifests.filter((one) => !dependsOnOthers(one)).map(verdictOf)
+    const last = newSession([...assumed, ...independent].reduce(withStored, cluster), options)
     for (const manifest of manifests.filter(dependsOnOthers)) applyOne(last, manifest)
-    const all = [...own, last]
+    const all = [...independent, last]
     return {
       history: last.history,
       applied: all.flatMap(({ applied }) => applied),

@@ -1,4 +1,8 @@
-/** What the API server of one Kubernetes version would do with a manifest, as far as that differs from the simulated one. */
+/**
+ * Works out for `kubefold check` what the API server of the target version would do with a manifest: reject it, drop
+ * fields or warn. The target version is the Kubernetes version of the user's cluster, which may differ from the one
+ * that kubefold simulates.
+ */
 import { lazy } from '../../std/cache.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withoutKey } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
@@ -11,11 +15,14 @@ import { deprecatedKindFindings, differenceFinding, unservedKindFinding } from '
 import { allKinds, isAvailableIn, type KindHistory } from './table.ts'
 import { minorText, SIMULATED_MINOR } from './version.ts'
 
-export interface Verdict {
+export interface Compatibility {
   /** An error means that the version rejects the manifest. */
   readonly findings: readonly Finding[]
   readonly assumptions: readonly Assumption[]
-  /** The object without what the version drops and what the simulation lacks. Undefined if the simulation lacks its kind. */
+  /**
+   * The object to apply to the simulated cluster, without the fields that the target version drops or that the
+   * simulation lacks. It is undefined if the simulation lacks the kind.
+   */
   readonly simulated: JsonObject | undefined
 }
 
@@ -64,7 +71,7 @@ const missingName = (manifest: Manifest): readonly Difference[] =>
 
 const NOT_TAKEN: readonly Difference['effect'][] = ['absent', 'refused', 'dropped']
 
-export function verdictOn(manifest: Manifest, minor: number, isLenient: boolean): Verdict {
+export function compatibilityOf(manifest: Manifest, minor: number, isLenient: boolean): Compatibility {
   const [{ object }, kind] = [manifest, kindHistoryOf(manifest)]
   if (!kind) return { findings: [], assumptions: [], simulated: object }
   if (!isAvailableIn(kind.history, minor))

@@ -1,6 +1,7 @@
 /**
- * An ordinary check assumes that a missing Secret, ServiceAccount or claim exists in the cluster. If its name is derived from that of
- * the release, the chart itself was meant to create it.
+ * Lets `kubefold check --search-values` report a Secret, ServiceAccount or PersistentVolumeClaim that a chart refers to
+ * but does not create. kubefold normally assumes that such an object exists in the cluster, but a name that starts with
+ * the release name shows that the chart was meant to create it.
  */
 import { possibleCreator } from '../../cluster/operators.ts'
 import type { Planning } from '../../cluster/planning.ts'
@@ -11,7 +12,10 @@ import { type Reference, referencesOf } from '../../manifests/references.ts'
 
 const KINDS: readonly string[] = ['PersistentVolumeClaim', 'Secret', 'ServiceAccount']
 
-export function missingOwnObjects({ input, assumptions, findings }: Planning, releaseName: string): readonly Finding[] {
+export function missingReleaseObjects(
+  { input, assumptions, findings }: Planning,
+  releaseName: string,
+): readonly Finding[] {
   const assumed = new Set(assumptions.flatMap(({ topic, subject }) => (topic === 'objects' ? subject : [])))
   if (assumed.size === 0) return []
   const isMissing = (one: Reference): boolean =>

@@ -1,4 +1,8 @@
-/** A failure under triage, and the experiments that show what causes it. */
+/**
+ * Defines the input from which `kubefold check --search-values` decides whether a failure is a bug of the chart: the
+ * failure, the candidate that caused it, and functions to try other candidates. A candidate is a set of changes to the
+ * user's Helm values, like a few `--set` flags.
+ */
 import type { Chart } from '../../../helm/chart/chart.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import type { Finding } from '../../manifests/finding.ts'
@@ -19,7 +23,10 @@ export interface FailureCase {
   readonly failuresOf: (candidate: Candidate) => readonly Failure[]
 }
 
-/** For a built-in kind, the message is the API server's. */
+/**
+ * Returns the unknown field that a finding reports. For a built-in kind, the field is parsed from the API server's
+ * message.
+ */
 export const unknownFieldOf = ({ message, diagnosis }: Finding): string | undefined =>
   diagnosis?.type === 'unknown-field' ? diagnosis.field : unknownFieldIn(message)
 
@@ -28,11 +35,11 @@ export const fieldIn = (finding: Finding): readonly string[] =>
   fieldPath(unknownFieldOf(finding) ?? /^([\w.[\]/-]+):? /.exec(finding.message)?.[1] ?? '')
 
 /**
- * Whether another candidate avoids the failure. One that fails earlier, or in the same object, only hides it.
- *
- * @param filled A field that the other candidate fills with a guess. Errors inside it do not count.
+ * Whether the candidate `other` avoids the failure. A candidate that does not render, or that causes a new error in the
+ * same object, only hides the failure. Errors inside the field `filled` are ignored, because `other` fills it with a
+ * guess.
  */
-export function isCuredBy(failureCase: FailureCase, other: Candidate, filled?: readonly string[]): boolean {
+export function isFixedBy(failureCase: FailureCase, other: Candidate, filled?: readonly string[]): boolean {
   const { candidate, failure, render, failuresOf } = failureCase
   if (render(other).hasFailed) return false
   const before = new Set(failuresOf(candidate).map(({ key }) => key))

@@ -1,4 +1,7 @@
-/** The values of a chart's own values.yaml that its templates seem to ignore. A render has to confirm each. */
+/**
+ * Finds suspects for `kubefold check`: values in a chart's values.yaml that its templates seem to ignore. It works from
+ * the uses (reads of a value) that static analysis found, so each suspect must still be confirmed by rendering.
+ */
 import type { Chart } from '../../../helm/chart/chart.ts'
 import { toJson } from '../../../lang/go-template/values.ts'
 import { memoize } from '../../../std/cache.ts'
@@ -6,7 +9,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import { type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import type { ValuePath } from '../candidate.ts'
 import { ANY, analyzeChart, type ValueUse } from '../uses/uses.ts'
-import { isBlank, leavesOf, partsOf, startsWith } from './settings.ts'
+import { isBlank, leavesOf, nestedValues, startsWith } from './settings.ts'
 
 export interface Suspect {
   readonly path: ValuePath
@@ -30,14 +33,14 @@ const reads = (use: ValueUse, path: ValuePath): boolean =>
   use.path.every((key, index) => index >= path.length || key === ANY || key === path[index]) &&
   (use.path.length >= path.length || use.usage.type !== 'tested')
 
-/** A parent chart reads these, or a dependency does. */
-function isForOthers({ metadata }: Chart, [first, ...rest]: ValuePath): boolean {
+/** Whether the value is meant for a parent chart or a subchart. */
+function isForOtherCharts({ metadata }: Chart, [first, ...rest]: ValuePath): boolean {
   const dependencies = (metadata.dependencies ?? []).map(({ name, alias }) => alias || name)
   return ['global', 'exports', 'tags', ...dependencies].includes(first!) || (first === 'enabled' && rest.length === 0)
 }
 
 /** A value with an anchor is read through its aliases, and one that is called deprecated or unused is ignored on purpose. */
-function isExplained(chart: Chart, path: ValuePath): boolean {
+function isUnreadOnPurpose(chart: Chart, path: ValuePath): boolean {
   const lines = (chart.raw['values.yaml'] ?? '').split('\n')
   let at = -1
   return path.some((key) => {
@@ -65,7 +68,10 @@ const unread = (path: ValuePath): Suspect => ({
   fix: 'Read it in the template that it is meant for, or remove it from values.yaml.',
 })
 
-/** `{{ if .Values.a.labels }}{{ toYaml .Values.b.labels }}`, as after copying a block from another component. */
+/**
+ * Finds templates that test one value and write another, as in `{{ if .Values.a.labels }}{{ toYaml .Values.b.labels
+ * }}`.
+ */
 function mismatched(uses: readonly ValueUse[], defaults: JsonValue): readonly Suspect[] {
   return uses.filter(isWritten).flatMap(({ path: written, guards, place, rendered }): readonly Suspect[] => {
     const guard = guards.at(-1)
@@ -81,8 +87,11 @@ function mismatched(uses: readonly ValueUse[], defaults: JsonValue): readonly Su
 
 const MIN_SHARED_VALUES = 3
 
-/** Two templates write the same settings, as a claim and a volumeClaimTemplate do. Both have the field, and only one reads its value. */
-function forgottenByTwin(
+/**
+ * Finds a template that writes mostly the same values as another one and has the same field, but does not read this
+ * value. A PersistentVolumeClaim and a volumeClaimTemplate are a typical pair.
+ */
+function unreadBySimilarTemplate(
   chart: Chart,
   uses: readonly ValueUse[],
   readers: readonly ValueUse[],
@@ -97,12 +106,12 @@ function forgottenByTwin(
   const keysIn = (template: string) =>
     new Set(siblings.flatMap((use) => (use.rendered === template ? use.path.at(-1)! : [])))
   const written = keysIn(writer.rendered)
-  const isTwin = (template: string): boolean =>
+  const isSimilarTemplate = (template: string): boolean =>
     !readers.some(({ rendered }) => rendered === template) &&
     !uses.some((use) => use.rendered === template && use.path.at(-1) === key) &&
     [...keysIn(template)].filter((one) => written.has(one)).length >= Math.max(MIN_SHARED_VALUES, written.size / 2) &&
     (chart.templates[fileOf(template)] ?? '').includes(` ${key}:`)
-  return [...new Set(siblings.map(({ rendered }) => rendered))].filter(isTwin).map((twin) => ({
+  return [...new Set(siblings.map(({ rendered }) => rendered))].filter(isSimilarTemplate).map((twin) => ({
     path,
     cause: `${fileOf(writer.rendered)} reads it, but ${fileOf(twin)}, which writes the values beside it, does not`,
     fix: `Read it in ${fileOf(twin)} too.`,
@@ -113,17 +122,17 @@ function forgottenByTwin(
 export const suspectsOf: (chart: Chart) => readonly Suspect[] = memoize((chart: Chart): readonly Suspect[] => {
   const analysis = analyzeChart(chart)
   const defaults = toJson(chart.values)
-  const texts = partsOf(defaults).filter((part) => typeof part === 'string' && part.includes('{{')) as string[]
+  const texts = nestedValues(defaults).filter((part) => typeof part === 'string' && part.includes('{{')) as string[]
   const inTexts = analysis.usesInTexts(texts)
   if (!analysis.isComplete || !inTexts || isBlank(defaults)) return []
   const byFirstKey = groupBy([...analysis.uses, ...inTexts], ({ path }) => path[0] ?? ANY)
   const ofValue = ([path]: readonly [ValuePath, JsonValue]): readonly Suspect[] => {
     const readers = [path[0]!, ANY].flatMap((key) => byFirstKey.get(key)?.filter((use) => reads(use, path)) ?? [])
-    if (readers.length > 0) return forgottenByTwin(chart, analysis.uses, readers, path)
+    if (readers.length > 0) return unreadBySimilarTemplate(chart, analysis.uses, readers, path)
     // A section with a switch, of which nothing is read, is for a dependency that is added later.
     const isForDependency = !byFirstKey.has(path[0]!) && jsonAtPath(defaults, path[0]!, 'enabled') !== undefined
     return isForDependency || isReserved(chart, path) ? [] : [unread(path)]
   }
   const suspects = [...leavesOf(defaults).flatMap(ofValue), ...mismatched(analysis.uses, defaults)]
-  return suspects.filter(({ path }) => !isForOthers(chart, path) && !isExplained(chart, path))
+  return suspects.filter(({ path }) => !isForOtherCharts(chart, path) && !isUnreadOnPurpose(chart, path))
 })
