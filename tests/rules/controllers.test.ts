@@ -285,3 +285,34 @@ test('a Gateway listener reports the route kinds that it does not support', () =
   })
   expect(supportedKinds ?? []).toEqual([])
 })
+
+test('a Pod failure policy for one container ignores the exit codes of the others', () => {
+  const containers = [
+    { name: 'main', ...script('exit 3') },
+    { name: 'other', ...script('true') },
+  ]
+  const rules = [{ action: 'FailJob', onExitCodes: { containerName: 'other', operator: 'In', values: [3] } }]
+  const spec = {
+    backoffLimit: 0,
+    podFailurePolicy: { rules },
+    template: podTemplate({ restartPolicy: 'Never', containers }),
+  }
+  const cluster = runFor('1m', oneNode(), object('batch/v1', 'Job', 'j', { spec }))
+  expect(cluster.get('job', 'j').status.conditions.at(-1).reason).toBe('BackoffLimitExceeded')
+})
+
+test('a ReplicaSet that scales down does not pick a Pod that is already terminating', () => {
+  const shape = { container: script('trap "" TERM; sleep 9999'), terminationGracePeriodSeconds: 600 }
+  const cluster = runFor('10s', oneNode(), workload('ReplicaSet', 'web', { replicas: 3 }, shape))
+  for (const replicas of [2, 1]) runFor('5s', cluster, workload('ReplicaSet', 'web', { replicas }, shape))
+  expect(cluster.list('pods', 'default').filter(({ metadata }) => metadata.deletionTimestamp)).toHaveLength(2)
+})
+
+test("an endpoint's zone follows the label of its node", () => {
+  const service = object('v1', 'Service', 'web', { spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } })
+  const cluster = runFor('10s', twoZones(), service, pod('p', { labels: { app: 'web' }, nodeName: 'node-1' }))
+  output(cluster, 'kubectl label node node-1 topology.kubernetes.io/zone=c --overwrite')
+  cluster.advance('2s')
+  const [{ endpoints }] = cluster.list('endpointslices', { labelSelector: 'kubernetes.io/service-name=web' })
+  expect(endpoints.map(({ zone }) => zone)).toEqual(['c'])
+})

@@ -226,3 +226,7 @@ test("an allocation has the configuration of the class, then the claim's", () =>
     { source: 'FromClaim', ...config('claim')[0] },
   ])
 })
+
+test('two requests of one claim may share a device that allows it', () => {
+  expect(allocate(withDevices(shared()), [consuming('5'), consuming('5', 's')])).toBe('a,a')
+})
