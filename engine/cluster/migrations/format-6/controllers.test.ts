@@ -45,3 +45,10 @@ test("a kubelet's status patch that is in flight keeps the status that it is bas
   const { request } = toFormat6({ type: 'ask/arrived', from: 'node-1', ask })
   expect(request.precomputedStatus).toEqual({ uid: 'u', baseStatus: pending, status: running })
 })
+
+test('a state that a planned command has yet to save is migrated', () => {
+  expect(toFormat6({ do: 'remember', value: { generation: 1, wake: 5 } })).toEqual({
+    kind: 'saveState',
+    value: { generation: 1, timerAt: 5 },
+  })
+})

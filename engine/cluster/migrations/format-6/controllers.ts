@@ -47,8 +47,9 @@ const INFORMERS: readonly Renaming[] = [
   },
 ]
 
+/** A state is in the controller's memory, or still in a command that will save it. */
 const savedState = (has: readonly string[], keys: Readonly<Record<string, string>>): Renaming => ({
-  under: ['memory'],
+  under: ['memory', 'value'],
   has,
   keys,
 })
