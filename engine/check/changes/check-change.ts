@@ -1,4 +1,8 @@
-/** Checks the change of one application: deploys the base, applies the new revision with its tool, and watches. */
+/**
+ * Checks the change of one application: deploys the base (the old revision) to a simulated cluster, applies the new revision with its
+ * deployment tool, and collects findings. An application is a set of manifests that is deployed together, such as a Helm release. A plain
+ * check simulates a first installation.
+ */
 import { type ApplicationOptions, examineApplication, type Installation } from '../application.ts'
 import { NO_NODES, startCluster } from '../cluster/start.ts'
 import type { Delivery } from '../delivery/delivery.ts'
@@ -43,7 +47,7 @@ const examine = (
 })
 
 /** A lint or scenario that finds nothing in the new revision need not run on the base. */
-function narrowed(options: ApplicationOptions, { result: { findings } }: Revision): ApplicationOptions {
+function baseOptionsFor(options: ApplicationOptions, { result: { findings } }: Revision): ApplicationOptions {
   const hasFound = (name: string): boolean => findings.some(({ rule }) => rule === `scenario/${name}`)
   const hasScenarioFinding = options.scenarios?.some(hasFound) === true
   const hasLint = findings.some(({ lint, rule }) => lint !== undefined || /^(?:lint-|invalid-ignore)/.test(rule ?? ''))
@@ -57,8 +61,8 @@ function narrowed(options: ApplicationOptions, { result: { findings } }: Revisio
 
 /** The objects of the environment's other applications. */
 function peersOf({ application, options }: Revision): readonly Manifest[] {
-  const own = new Set(application.manifests)
-  return (options.peers?.inventory.manifests ?? []).filter((one) => !own.has(one))
+  const ownManifests = new Set(application.manifests)
+  return (options.peers?.inventory.manifests ?? []).filter((one) => !ownManifests.has(one))
 }
 
 const neighboursOf = (revision: Revision): readonly Manifest[] => [
@@ -66,7 +70,7 @@ const neighboursOf = (revision: Revision): readonly Manifest[] => [
   ...revision.options.environment.existing,
 ]
 
-/** With the hooks of all events. */
+/** The manifests of a first installation, including the hooks of all events. */
 const installedManifests = ({ application, delivery, options }: Revision): readonly Manifest[] =>
   delivery.render?.('install', startCluster(NO_NODES, options.seed).world).manifests ?? application.manifests
 
@@ -87,8 +91,8 @@ function withChange(
   }
 }
 
-/** The plain check is the installation, so nothing more is simulated. */
-function installed(revision: Revision, status: ChangeResult['status']): ApplicationResult {
+/** The result for an application that is only installed. The plain check has simulated that already. */
+function installResult(revision: Revision, status: ChangeResult['status']): ApplicationResult {
   const { installation, delivery, options, result } = revision
   const rollback = () => withoutRollback('the base does not deploy it')
   if (!installation) return withChange(revision, { status }, rollback)
@@ -140,7 +144,7 @@ const withFindings = (revision: Revision, more: Pick<ApplicationResult, 'finding
   result: { ...revision.result, ...more },
 })
 
-function upgraded(base: Base, next: Revision, status: ChangeResult['status']): ApplicationResult {
+function upgradeResult(base: Base, next: Revision, status: ChangeResult['status']): ApplicationResult {
   const { delivery, application, result } = next
   next.options.onProgress?.('applying the change')
   const history = startOf(base, next)
@@ -175,7 +179,7 @@ function upgraded(base: Base, next: Revision, status: ChangeResult['status']): A
   )
 }
 
-/** Its objects are missing because it could not be read, so nothing may be deleted. */
+/** Whether the application has no objects only because it could not be read. Nothing may be deleted then. */
 const isUnread = ({ manifests, findings }: Application): boolean =>
   manifests.length === 0 && findings.some(leavesInputUnread)
 
@@ -192,14 +196,14 @@ export function checkChange(
   after: Application | undefined,
   options: ChangeOptions,
 ): CheckedChange {
-  if (!before) return { result: installed(examine(after!, options.after), 'added'), baseFindings: [] }
+  if (!before) return { result: installResult(examine(after!, options.after), 'added'), baseFindings: [] }
   const status = after ? 'changed' : 'removed'
   const delivery = deliveryOf(after ?? before)
   const next = examine(after ?? emptied(before), options.after, (after && delivery.after?.(before)) || delivery)
   const isTooLarge = next.installation !== undefined && !next.installation.deployed
   options.before.onProgress?.('deploying the base')
   const base = examine(before, {
-    ...narrowed(options.before, next),
+    ...baseOptionsFor(options.before, next),
     // A renamed application inherits the findings of the removed one.
     ...(!after && { lints: options.before.lints ?? [] }),
     writesAsTool: true,
@@ -210,7 +214,7 @@ export function checkChange(
     isUnread(before) || isUnread(next.application)
       ? withChange(next, { status }, () => withoutRollback('the change was not applied'))
       : installation
-        ? upgraded({ ...base, installation }, next, status)
-        : installed(next, status)
+        ? upgradeResult({ ...base, installation }, next, status)
+        : installResult(next, status)
   return { result, baseFindings: base.result.findings }
 }

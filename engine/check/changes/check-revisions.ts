@@ -1,4 +1,8 @@
-/** `--base`: loads the old revision, and checks what differs from it in the new one. */
+/**
+ * Implements `kubefold check --base`: loads the base (the old revision), and checks the applications and Checks that differ in the new
+ * one. An application is a set of manifests that is deployed together, such as a Helm release. A Check is a user's test of cluster
+ * behaviour, written in YAML.
+ */
 import type { ApplicationOptions } from '../application.ts'
 import { assumptionError } from '../applications.ts'
 import { withRemoteSources } from '../base/views.ts'

@@ -1,4 +1,8 @@
-/** Finds the findings of a change that its base has too. */
+/**
+ * Determines which findings of the new revision also occur in the base (the old revision), so that `--base` reports only new problems. An
+ * application is a set of manifests that is deployed together, such as a Helm release. A Check is a user's test of cluster behaviour,
+ * written in YAML.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { ruleNameOf } from '../accept/rules.ts'
 import { stableMessage, stableTitle } from '../accept/stable-text.ts'

@@ -1,4 +1,7 @@
-/** What `--base` found out about the change of one application. It is plain data, and never holds the value of a Secret. */
+/**
+ * The result of `kubefold check --base` for one application: how it differs from the base (the old revision). It is plain data, and never
+ * holds the value of a Secret. An application is a set of manifests that is deployed together, such as a Helm release.
+ */
 import type { Millis } from '../../std/time.ts'
 import type { ToolName } from '../delivery/delivery.ts'
 import type { Place } from '../manifests/finding.ts'

@@ -1,4 +1,7 @@
-/** A change that has been applied to a simulated cluster. The plan and the findings are functions of it. */
+/**
+ * A Transition is the change of one application from its old to its new revision, after it was applied to a simulated cluster. The plan
+ * and the findings are computed from it. An application is a set of manifests that is deployed together, such as a Helm release.
+ */
 import type { World } from '../../cluster/world.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Delivered } from '../delivery/delivered.ts'

@@ -1,4 +1,7 @@
-/** A transition with the lookups that all findings about its effects need. */
+/**
+ * Adds lookups to a Transition (a change that was applied to a simulated cluster), for the findings about lost data and stale
+ * configuration. An application is a set of manifests that is deployed together, such as a Helm release.
+ */
 import { type KubeObject, keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'

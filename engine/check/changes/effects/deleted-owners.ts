@@ -1,4 +1,7 @@
-/** Deleted objects that take others with them: namespaces, CRDs, and custom resources that own claims. */
+/**
+ * Reports data loss when a change deletes an object whose deletion cascades: a namespace, a CRD, or a custom resource that owns
+ * PersistentVolumeClaims. An application is a set of manifests that is deployed together, such as a Helm release.
+ */
 import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { joinNames } from '../../lints/wording.ts'
 import type { Finding, Severity } from '../../manifests/finding.ts'

@@ -1,4 +1,7 @@
-/** Claims, volumes and StatefulSets that a change deletes. */
+/**
+ * Reports data loss when a change of the manifests deletes PersistentVolumeClaims, PersistentVolumes or StatefulSets, or scales a
+ * StatefulSet down.
+ */
 import { keyFor } from '../../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/types.generated.ts'
 import type { Finding } from '../../manifests/finding.ts'
@@ -147,7 +150,7 @@ function scaleDownFindings(change: Change, from: Workload): readonly Finding[] {
 
 type IsReported = (namespace: string, claim: string) => boolean
 
-/** `reported` has the keys of claims that another finding accounts for. So does the finding of a deleted namespace for its claims. */
+/** Skips the claims that another finding covers: those whose keys are in `reported`, and those in a deleted namespace. */
 export function deletedStorage(change: Change, reported: ReadonlySet<string>): readonly Finding[] {
   const { old, removalOf } = change
   const namespaces = new Set(old.all('Namespace').flatMap(({ manifest, name }) => (removalOf(manifest) ? name : [])))

@@ -15,7 +15,7 @@ export interface Mount {
   readonly claims: readonly string[]
 }
 
-/** Enough to tell two ranges of ordinals apart. */
+/** The most claims that are listed for one template. That is enough to tell two ranges of ordinals apart. */
 const MAX_CLAIMS = 1000
 
 export const statefulSpecOf = (workload: Workload): Partial<NonNullable<StatefulSet['spec']>> =>

@@ -1,4 +1,7 @@
-/** Values of Secrets that a chart regenerates on an upgrade. A value is generated if a second rendering gives another one. */
+/**
+ * Reports Secret values, such as random passwords, that a Helm chart generates again on an upgrade. A value counts as generated if
+ * rendering the chart a second time gives a different one.
+ */
 import { textOfBase64 } from '../../../std/base64.ts'
 import { lazy } from '../../../std/cache.ts'
 import { joinNames, quote } from '../../lints/wording.ts'

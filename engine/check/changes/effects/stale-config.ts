@@ -1,4 +1,7 @@
-/** Running Pods that do not pick up a changed ConfigMap or Secret. */
+/**
+ * Reports running Pods that do not pick up a changed ConfigMap or Secret. An application is a set of manifests that is deployed together,
+ * such as a Helm release. Its neighbours are the other objects of the same cluster.
+ */
 import { jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { ToolName } from '../../delivery/delivery.ts'
 import { joinNames, quote, unique } from '../../lints/wording.ts'
@@ -25,7 +28,7 @@ function keepsPods(change: Change, workload: Workload): boolean {
   return !rollsOut(workload) || hasSameTemplate(was, is)
 }
 
-/** The same for the workloads of other applications, which are not in the cluster. */
+/** The workloads of other applications that keep their Pods. They are not simulated, so their manifests are compared. */
 function unchangedNeighbours({ others, earlierNeighbours = [], inNewRevision }: Change): readonly Workload[] {
   const earlier = earlierNeighbours.length > 0 ? inventoryOf(earlierNeighbours) : others
   return others.workloads.filter((workload) => {
@@ -36,7 +39,7 @@ function unchangedNeighbours({ others, earlierNeighbours = [], inNewRevision }: 
   })
 }
 
-const HOW: Readonly<Record<Use['type'], string>> = {
+const STALE_REASONS: Readonly<Record<Use['type'], string>> = {
   env: 'environment variables are set only when a container starts',
   envFrom: 'environment variables (envFrom) are set only when a container starts',
   subPath: 'a file that is mounted with subPath is never updated',
@@ -85,7 +88,7 @@ function staleFindings(
   const named = `${keys.length > 1 ? 'keys' : 'key'} ${joinNames(keys.map(quote))}`
   const title = titleOf(workload.manifest)
   const message = first
-    ? `the running Pods of ${title} do not pick up the change of ${named}: they are not replaced, and ${HOW[first.type]}`
+    ? `the running Pods of ${title} do not pick up the change of ${named}: they are not replaced, and ${STALE_REASONS[first.type]}`
     : `the Pods of ${title} are not replaced. The kubelet updates the mounted file of ${named}, but the program may not reload it`
   const container = (first ?? uses[0]!).container.name
   const written = writeEntry(change, entry.manifest, `${titleOf(entry.manifest)} is updated`)
@@ -103,10 +106,12 @@ function staleFindings(
 export function staleConfig(change: Change, changed: readonly ChangedData[]): readonly Finding[] {
   // After a failure, Pods keep their old data because the change was not applied whole.
   if (changed.length === 0 || change.delivered.failures.length > 0) return []
-  const own = change.next.workloads.filter((workload) => isLongRunning(workload) && keepsPods(change, workload))
+  const ownWorkloads = change.next.workloads.filter(
+    (workload) => isLongRunning(workload) && keepsPods(change, workload),
+  )
   const others = unchangedNeighbours(change).filter(isLongRunning)
   return changed.flatMap((data) => [
-    ...own.flatMap((workload) => staleFindings(change, data, workload, false)),
+    ...ownWorkloads.flatMap((workload) => staleFindings(change, data, workload, false)),
     ...others.flatMap((workload) => staleFindings(change, data, workload, true)),
   ])
 }

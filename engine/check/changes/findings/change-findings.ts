@@ -1,4 +1,7 @@
-/** Joins what a change showed with what a plain check of the new revision found, so that each problem has one finding. */
+/**
+ * Merges the findings of a simulated upgrade (an Attempt) from the base, the old revision, with those of a plain check of the new
+ * revision, so that each problem is reported once. A plain check simulates a first installation.
+ */
 import { excused } from '../../application.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, titleOf } from '../../manifests/identity.ts'
@@ -40,7 +43,7 @@ function notDeployedNotes({ from, to, manifests }: Attempt): readonly Finding[] 
     )
 }
 
-/** The finding about such an object is accepted as one of the base, so nothing else would say that the tool failed. */
+/** Notes that the tool failed on an object that is broken in the base too. Its finding is not new, so it would be hidden. */
 function stoppedNotes({ from, to, delivered, action }: Attempt): readonly Finding[] {
   const broken = brokenInBoth(from, to)
   const failure = delivered.failures.find(({ manifest }) => broken.has(titleOf(manifest)))
@@ -67,7 +70,7 @@ export function findingsOf(
   )
   const left = delivered.failures.length > 0 && to.delivery.tool !== 'kubectl' ? [] : leftBehindFindings(change)
   const shown = [...failures, ...outages.findings, ...others, ...left]
-  const own = to.result.findings.filter(
+  const plainFindings = to.result.findings.filter(
     (finding) => !rejections.replaced.includes(finding) && !shown.some((one) => isPredictionOf(one, finding)),
   )
   const unjudged = stuck.unjudged.map(({ manifest, reason, fix }) =>
@@ -75,7 +78,7 @@ export function findingsOf(
   )
   return {
     findings: [
-      ...own,
+      ...plainFindings,
       ...shown.map((finding) => excused(to.application, finding)),
       ...notDeployedNotes(change),
       ...(failures.length === 0 ? stoppedNotes(change) : []),

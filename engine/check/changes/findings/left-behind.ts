@@ -1,4 +1,7 @@
-/** Objects that the new revision lacks and that stay in the cluster. They are notes, unless they act on the new revision's objects. */
+/**
+ * Reports objects that are no longer in the manifests but that the deployment tool does not delete. Each is a note, or a warning if it
+ * interferes with the objects of the new revision.
+ */
 import { matchesSelector } from '../../../api/selector.ts'
 import type { Ingress, PodDisruptionBudget, Service } from '../../../api/types.generated.ts'
 import { namedEdgesOf } from '../../graph/edges.ts'

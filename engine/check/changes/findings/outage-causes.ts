@@ -1,4 +1,7 @@
-/** Why nothing answered at an address during a change. */
+/**
+ * Finds the cause of an outage at a Service port or a route during a simulated upgrade. An Attempt records an upgrade from the base (the
+ * old revision), and a Track the Pods of one workload during it.
+ */
 
 import { matchesSelector } from '../../../api/selector.ts'
 import type { World } from '../../../cluster/world.ts'

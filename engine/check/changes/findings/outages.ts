@@ -1,4 +1,7 @@
-/** The `upgrade-outage` findings, one for each cause, and the chart of available replicas. */
+/**
+ * Builds the `upgrade-outage` findings, one for each cause, and the data for the chart of available replicas. An Attempt records an
+ * upgrade from the base (the old revision), and a Track the Pods of one workload during it.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import { type Finding, placeText } from '../../manifests/finding.ts'
@@ -160,10 +163,10 @@ export function outagesOf(attempt: Attempt): Outages {
   const lasting = losses.filter(isLasting)
   const followsFromFailure = ({ symptom }: Loss): boolean =>
     isRejected || (isStuck && !/does not exist|has no port/.test(symptom))
-  const own = losses.filter(
+  const reportable = losses.filter(
     (one) => one.cause && !(isLasting(one) && (followsFromFailure(one) || isExplained(attempt, one))),
   )
-  const byCause = groupBy(own, ({ cause }) => `${placeText(cause!.place)} ${cause!.object}`)
+  const byCause = groupBy(reportable, ({ cause }) => `${placeText(cause!.place)} ${cause!.object}`)
   return {
     findings: [...byCause.values()].map((same) => findingOf(attempt, same)),
     consequences: [

@@ -1,4 +1,7 @@
-/** The `upgrade-rejected` findings. A refusal that a plain check of the new revision explains keeps that explanation. */
+/**
+ * Builds the `upgrade-rejected` findings for a simulated upgrade (an Attempt) that the API server or the deployment tool refuses. If a
+ * plain check of the new revision already explains the refusal, its finding is reused. A plain check simulates a first installation.
+ */
 import type { DeliveryFailure } from '../../delivery/delivered.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { titleOf } from '../../manifests/identity.ts'
@@ -57,13 +60,13 @@ export function rejectionsOf(attempt: Attempt): Rejections {
   const [wasBroken, isBroken] = [brokenIn(from), brokenIn(to)]
   for (const failure of delivered.failures) {
     const title = titleOf(failure.manifest)
-    const own = failure.cause === 'invalid' || failure.cause === 'hook' ? errorsAbout(to, title) : []
+    const plainErrors = failure.cause === 'invalid' || failure.cause === 'hook' ? errorsAbout(to, title) : []
     const isKnown = ({ message }: Finding): boolean => errorsAbout(from, title).some((one) => one.message === message)
     if (failure.cause === 'timeout' && (isBroken.has(title) || wasBroken.has(title) || unfinished.length > 0)) continue
-    if (own.length === 0) findings.push(rejectionOf(attempt, failure, failure.finding))
+    if (plainErrors.length === 0) findings.push(rejectionOf(attempt, failure, failure.finding))
     // kubectl has no upgrade to refuse: it rejects an invalid manifest in every cluster alike.
     if (to.delivery.tool === 'kubectl') continue
-    for (const finding of own.filter((one) => !isKnown(one) && !replaced.has(one))) {
+    for (const finding of plainErrors.filter((one) => !isKnown(one) && !replaced.has(one))) {
       replaced.add(finding)
       findings.push({ ...rejectionOf(attempt, failure, finding), ...(finding.rule && { predictedBy: [finding.rule] }) })
     }

@@ -1,4 +1,7 @@
-/** The `rollback` scenario: after the change, the tool applies the base again, as `helm rollback` or a revert in git makes it do. */
+/**
+ * The `rollback` scenario: after a simulated upgrade, the deployment tool applies the base (the old revision) again, as after `helm
+ * rollback` or a revert in git. It reports rejections, stuck rollouts and lost data. An Attempt records one such operation.
+ */
 import { type KubeObject, keyOf } from '../../../api/object.ts'
 import type { PersistentVolumeClaim } from '../../../api/types.generated.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
@@ -105,9 +108,9 @@ function blockedIn(change: Attempt, { manifests, delivered }: Attempt): Readonly
 function outcomesOf(change: Attempt, back: Attempt, findings: readonly Finding[]): ScenarioResult {
   const availability = availabilityOf(back)
   const blocked = blockedIn(change, back)
-  const [own, broken] = [byTitle(back.manifests), brokenIn(back.to)]
+  const [baseManifests, broken] = [byTitle(back.manifests), brokenIn(back.to)]
   const workloads = availability
-    .filter(({ workload }) => own.has(workload))
+    .filter(({ workload }) => baseManifests.has(workload))
     .map(({ workload, outages }): WorkloadOutcome => {
       const outage = outages.reduce((sum, { from, until }) => sum + until - from, 0)
       const isUnfinished = back.unfinished.some((track) => track.workload.title === workload)

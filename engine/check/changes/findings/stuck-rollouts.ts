@@ -1,4 +1,7 @@
-/** Workloads that a first installation makes ready, and whose new Pods do not become ready in a running cluster. */
+/**
+ * Reports workloads that become ready in a first installation, but whose rollout never finishes in an upgrade of a running cluster. An
+ * Attempt records an upgrade from the base (the old revision), and a Track the Pods of one workload during it.
+ */
 import { isDeleting } from '../../../api/object.ts'
 import { isPodReady } from '../../../kinds/core/pod/pod-state.ts'
 import type { Finding } from '../../manifests/finding.ts'

@@ -1,4 +1,7 @@
-/** The timeline of a finding about a change: what the tool did, and what followed. */
+/**
+ * Builds the timeline in a finding about an upgrade: what the deployment tool did, and what happened to the Pods. An Attempt records an
+ * upgrade from the base (the old revision), and a Track the Pods of one workload during it.
+ */
 import { byTime } from '../../../search/plan.ts'
 import { abridged, timelineOf } from '../../scenarios/timeline.ts'
 import type { Entry } from '../../scenarios/tracks.ts'

@@ -1,4 +1,7 @@
-/** The calls that work before a change and fail after it, although the workload is still configured with the same address. */
+/**
+ * Finds the calls that work before a change and fail after it, although the caller still has the same address. A call is a connection from
+ * a workload to an address in its configuration; an Attempt is a call with its predicted outcome.
+ */
 import { type Attempt, attemptsOf, isUsedByOtherWorkload, serviceOf } from '../../calls/attempts.ts'
 import { blockedLookup, type CallProblem, describeFailure, unknownHost } from '../../calls/describe.ts'
 import type { Inventories } from '../../calls/inventories.ts'

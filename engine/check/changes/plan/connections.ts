@@ -1,4 +1,7 @@
-/** The connections that NetworkPolicies allow on one side of a change only. The policy engine of the nodes decides each. */
+/**
+ * Lists the connections that NetworkPolicies allow only before or only after a change, using the policy engine of the simulated nodes.
+ * Side 0 is the state before the change, and side 1 the state after it. `isOwn` marks the workloads whose manifests are being checked.
+ */
 import type { NetworkPolicy, PolicyType } from '../../../api/types.generated.ts'
 import { allowingRuleIndex, evaluatePolicies, type NewConnection } from '../../../node/network/network-policy.ts'
 import type { Packet } from '../../../node/network/packet.ts'
@@ -97,14 +100,20 @@ function causeOf(from: End, to: End, port: Port, open: number): string | undefin
 }
 
 /** A workload that is added or removed would have a connection to everything. Only those count that a policy allows by a selector. */
-function isSingledOut(from: Endpoint | undefined, to: Endpoint | undefined, port: Port, stranger: Endpoint): boolean {
+function isSingledOut(
+  from: Endpoint | undefined,
+  to: Endpoint | undefined,
+  port: Port,
+  unrelatedPod: Endpoint,
+): boolean {
   if (!from || !to) return false
   return (
-    !isAllowed(stranger, to, port) || (to.member !== undefined && to.title !== DNS && !isAllowed(from, stranger, port))
+    !isAllowed(unrelatedPod, to, port) ||
+    (to.member !== undefined && to.title !== DNS && !isAllowed(from, unrelatedPod, port))
   )
 }
 
-function changesBetween(from: End, to: End, stranger: Endpoint): readonly ConnectionChange[] {
+function changesBetween(from: End, to: End, unrelatedPod: Endpoint): readonly ConnectionChange[] {
   if (
     from === to ||
     !(from.isChanged || to.isChanged) ||
@@ -130,7 +139,7 @@ function changesBetween(from: End, to: End, stranger: Endpoint): readonly Connec
         listens(side, port) &&
         isOpen(side, port) &&
         (!isOpen(1 - side, port) || isReplaced(port, side)) &&
-        (isLasting || isSingledOut(from.sides[side], to.sides[side], port, stranger)),
+        (isLasting || isSingledOut(from.sides[side], to.sides[side], port, unrelatedPod)),
     )
     if (changed.length === 0) return []
     const isEverything = changed.includes(OTHER_PORTS) && changed.length === ports.length
@@ -154,16 +163,16 @@ function withoutRepeats([
   return [...anywhere, ...ranges.flat().filter((one) => !anywhere.some((other) => effectOf(other) === effectOf(one)))]
 }
 
-function outsideChanges(end: End, stranger: Endpoint): readonly ConnectionChange[] {
+function outsideChanges(end: End, unrelatedPod: Endpoint): readonly ConnectionChange[] {
   const targets = outsideEnds(
     end.isolating.Egress.flatMap(({ spec }) => (spec.egress ?? []).flatMap(({ to = [] }) => to)),
   )
   const sources = outsideEnds(
     end.isolating.Ingress.flatMap(({ spec }) => (spec.ingress ?? []).flatMap(({ from = [] }) => from)),
   )
-  const incoming = withoutRepeats(sources.map((source) => changesBetween(source, end, stranger)))
+  const incoming = withoutRepeats(sources.map((source) => changesBetween(source, end, unrelatedPod)))
   return [
-    ...withoutRepeats(targets.map((target) => changesBetween(end, target, stranger))),
+    ...withoutRepeats(targets.map((target) => changesBetween(end, target, unrelatedPod))),
     ...incoming.filter(({ from }) => from !== sources[0]!.title || end.sides.some((side) => side?.isExposed)),
   ]
 }
@@ -175,7 +184,7 @@ const isServer = ({ sides, isolating }: End): boolean =>
 const MAX_NAMED = 8
 
 /** Where many workloads gain or lose the same connection, the first are named and the others counted. */
-function folded(
+function summarized(
   changes: readonly ConnectionChange[],
   end: 'from' | 'to',
   isKept: (title: string) => boolean,
@@ -204,15 +213,15 @@ export function policyChanges(before: State, after: State): readonly ConnectionC
     endOf(title, [old.get(title), next.get(title)]),
   )
   const ends = [...all.filter(({ isOwn }) => isOwn), ...all.filter(({ isOwn }) => !isOwn)]
-  const stranger = next.get(STRANGER)!
+  const unrelatedPod = next.get(STRANGER)!
   const targets = ends.filter(isServer)
   const changes = ends.flatMap((from) => [
-    ...(from.title === DNS ? [] : targets.flatMap((to) => changesBetween(from, to, stranger))),
-    ...(from.isChanged ? outsideChanges(from, stranger) : []),
+    ...(from.title === DNS ? [] : targets.flatMap((to) => changesBetween(from, to, unrelatedPod))),
+    ...(from.isChanged ? outsideChanges(from, unrelatedPod) : []),
   ])
   const neighbours = new Set(
     ends.filter(({ isOwn, title }) => !isOwn && title !== DNS && title !== STRANGER).map(({ title }) => title),
   )
   const isKept = (title: string): boolean => !neighbours.has(title)
-  return folded(folded(changes, 'from', isKept), 'to', isKept)
+  return summarized(summarized(changes, 'from', isKept), 'to', isKept)
 }

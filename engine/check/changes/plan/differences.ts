@@ -27,18 +27,18 @@ export interface Position {
 const granular = (shape: Shape | undefined): Shape | undefined =>
   shape?.kind === 'leaf' && shape.elementShape ? shape.elementShape() : shape
 
-function fieldPosition(at: Position, key: string): Position {
-  const shape = granular(at.shape)
-  const step = /^[\w-]+$/.test(key) ? `${at.path && '.'}${key}` : `[${key}]`
+function fieldPosition(position: Position, key: string): Position {
+  const shape = granular(position.shape)
+  const step = /^[\w-]+$/.test(key) ? `${position.path && '.'}${key}` : `[${key}]`
   const inner = shape?.kind === 'struct' ? fieldOf(shape, key) : shape?.kind === 'map' ? shape.item : undefined
-  return { ...at, path: at.path + step, shape: inner }
+  return { ...position, path: position.path + step, shape: inner }
 }
 
-function itemPosition(at: Position, label: string | number): Position {
-  const { shape } = at
+function itemPosition(position: Position, label: string | number): Position {
+  const { shape } = position
   return {
-    ...at,
-    path: `${at.path}[${label}]`,
+    ...position,
+    path: `${position.path}[${label}]`,
     shape: shape?.kind === 'leaf' ? shape.elementShape?.() : shape?.kind === 'struct' ? undefined : shape?.item,
   }
 }
@@ -70,17 +70,18 @@ function compareByKey(
   before: List,
   after: List,
   keys: readonly (readonly string[])[],
-  at: Position,
+  position: Position,
 ): readonly Difference[] {
   const [old, next] = [before, after].map(
     (list, side) => new Map(list.map((item, index) => [keys[side]![index]!, item])),
   )
   const items = [...new Set(keys.flat())].flatMap((key) =>
-    differencesOf(old!.get(key), next!.get(key), itemPosition(at, key)),
+    differencesOf(old!.get(key), next!.get(key), itemPosition(position, key)),
   )
   const [oldOrder, newOrder] = keys.map((ofList) => ofList.filter((key) => old!.has(key) && next!.has(key)))
-  const isReordered = !jsonEquals(oldOrder, newOrder) && at.isOrdered(at.path, at.shape?.kind === 'keyed')
-  return isReordered ? [...items, { path: at.path, before: oldOrder, after: newOrder, isOrder: true }] : items
+  const isReordered =
+    !jsonEquals(oldOrder, newOrder) && position.isOrdered(position.path, position.shape?.kind === 'keyed')
+  return isReordered ? [...items, { path: position.path, before: oldOrder, after: newOrder, isOrder: true }] : items
 }
 
 /** Equal for two values that differ only in orders that do not matter. */
@@ -113,13 +114,13 @@ function unmatchedPositions(before: readonly string[], after: readonly string[])
   return Array.from({ length: Math.max(removed.length, added.length) }, (_, index) => [removed[index], added[index]])
 }
 
-function compareLists(before: List, after: List, at: Position): readonly Difference[] {
-  const keys = keysOf(at.shape, [before, after])
-  if (keys) return compareByKey(before, after, keys, at)
-  const isOrdered = at.isOrdered(at.path, at.shape?.kind === 'set')
+function compareLists(before: List, after: List, position: Position): readonly Difference[] {
+  const keys = keysOf(position.shape, [before, after])
+  if (keys) return compareByKey(before, after, keys, position)
+  const isOrdered = position.isOrdered(position.path, position.shape?.kind === 'set')
   const [old, next] = [before, after].map((list) => list.map((item) => canonicalText(item, isOrdered)))
   return (isOrdered ? changedPositions : unmatchedPositions)(old!, next!).flatMap(([from, to]) =>
-    differencesOf(before[from ?? -1], after[to ?? -1], itemPosition(at, (to ?? from)!)),
+    differencesOf(before[from ?? -1], after[to ?? -1], itemPosition(position, (to ?? from)!)),
   )
 }
 
@@ -140,14 +141,14 @@ const hasContent = (value: JsonValue | undefined): boolean =>
 export function differencesOf(
   before: JsonValue | undefined,
   after: JsonValue | undefined,
-  at: Position,
+  position: Position,
 ): readonly Difference[] {
-  if (jsonEquals(before, after) || isSameQuantity(before, after, at)) return []
+  if (jsonEquals(before, after) || isSameQuantity(before, after, position)) return []
   const present = before === undefined ? after : after === undefined ? before : undefined
-  const empty = hasContent(present) && !at.path.endsWith(']') ? (isList(present) ? [] : {}) : undefined
+  const empty = hasContent(present) && !position.path.endsWith(']') ? (isList(present) ? [] : {}) : undefined
   const [old, next] = [before === undefined ? empty : before, after === undefined ? empty : after]
-  if (isList(old) && isList(next)) return compareLists(old, next, at)
-  if (!isMap(old) || !isMap(next)) return [{ path: at.path, before, after }]
+  if (isList(old) && isList(next)) return compareLists(old, next, position)
+  if (!isMap(old) || !isMap(next)) return [{ path: position.path, before, after }]
   const keys = [...new Set([...Object.keys(old), ...Object.keys(next)])]
-  return keys.flatMap((key) => differencesOf(own(old, key), own(next, key), fieldPosition(at, key)))
+  return keys.flatMap((key) => differencesOf(own(old, key), own(next, key), fieldPosition(position, key)))
 }

@@ -1,4 +1,7 @@
-/** The ends of the connections that NetworkPolicies decide on, and the ports that are worth trying. */
+/**
+ * Lists the sources and destinations against which NetworkPolicies are evaluated (workloads, the cluster DNS and external addresses), with
+ * the ports to test. An Endpoint here is not the Endpoints API object.
+ */
 import { type Labels, matchesSelector } from '../../../api/selector.ts'
 import type { Namespace, NetworkPolicy, NetworkPolicyPeer, Pod, Service } from '../../../api/types.generated.ts'
 import { type PodWithPolicies, selectsPod } from '../../../node/network/network-policy.ts'
@@ -72,7 +75,7 @@ function portsOf({ spec }: Pod, services: readonly Service[]): readonly Port[] {
   return [...declared, ...targeted]
 }
 
-/** By title. Policies do not apply to Pods in the network of their node. */
+/** Returns the endpoints by title. Pods with hostNetwork are left out, because policies do not apply to them. */
 export function endpointsOf(state: State): ReadonlyMap<string, Endpoint> {
   const own = new Set(state.own)
   const policies = groupBy(

@@ -40,7 +40,7 @@ function ofService(service: Service): readonly Exposure[] {
 }
 
 /** A port that is given by name is looked up, so that writing its number instead is no change. */
-function routed({ from, target, port, entries = [] }: NamedEdge, state: State): readonly Exposure[] {
+function routeExposures({ from, target, port, entries = [] }: NamedEdge, state: State): readonly Exposure[] {
   const service = state
     .all<Service>('Service')
     .find(({ metadata }) => metadata.name === target.name && metadata.namespace === target.namespace)
@@ -53,13 +53,13 @@ function routed({ from, target, port, entries = [] }: NamedEdge, state: State): 
 const exposuresOf = (state: State): readonly Exposure[] =>
   state.own.flatMap((manifest) => {
     if (isBuiltIn(manifest, 'Service')) return ofService(storedFormOf(manifest) as Service)
-    return isMeshRoute(manifest) ? [] : namedEdgesOf(manifest, 'backend').flatMap((edge) => routed(edge, state))
+    return isMeshRoute(manifest) ? [] : namedEdgesOf(manifest, 'backend').flatMap((edge) => routeExposures(edge, state))
   })
 
 /** The cause is left out, so that renaming an Ingress or replacing it with an HTTPRoute is no change. */
 const pathOf = ({ from, to, port, entry }: Exposure): string => `${from} ${to} ${port} ${entry}`
 
-function beyond(
+function exposuresNotIn(
   exposures: readonly Exposure[],
   others: readonly Exposure[],
   change: ConnectionChange['change'],
@@ -81,5 +81,5 @@ function beyond(
 
 export function exposureChanges(before: State, after: State): readonly ConnectionChange[] {
   const [old, next] = [exposuresOf(before), exposuresOf(after)]
-  return [...beyond(next, old, 'opened'), ...beyond(old, next, 'closed')]
+  return [...exposuresNotIn(next, old, 'opened'), ...exposuresNotIn(old, next, 'closed')]
 }

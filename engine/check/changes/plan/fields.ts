@@ -1,4 +1,4 @@
-/** The changed fields of an object, each as one short line without secrets. */
+/** Lists the fields that differ between two versions of an object, each as one short line. Secret values and credentials are masked. */
 import type { ServedKind } from '../../../api/schema.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { type JsonObject, type JsonValue, withoutKey } from '../../../std/json-value.ts'
@@ -28,7 +28,7 @@ const orderOf =
     /^spec\.(?:jobTemplate\.spec\.)?template\./.test(path) ||
     !(isKeyed || UNORDERED_KIND.test(kind) || UNORDERED_FIELD.test(path))
 
-/** In a selector or a claim template, such a label is no detail: it makes the upgrade fail. */
+/** Labels that only carry a version. Selectors and claim templates are excluded, because a change there fails the upgrade. */
 const VERSION_LABEL =
   /^(?:spec\.jobTemplate\.)?(?:spec\.template\.)?metadata\.labels(?:\.chart|\[(?:helm\.sh\/chart|app\.kubernetes\.io\/version)\])$/
 

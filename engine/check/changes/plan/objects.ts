@@ -1,4 +1,7 @@
-/** The objects that a change creates, updates, replaces, deletes or leaves behind. */
+/**
+ * Lists the objects that a change creates, updates, replaces, deletes or leaves behind, for the plan that `kubefold check --base` prints.
+ * The tool is kubectl, Helm, Flux or Argo CD, and neighbours are the other objects of the same cluster.
+ */
 import type { ServedKind } from '../../../api/schema.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
 import { definedKind } from '../../custom-resources/definitions.ts'

@@ -93,7 +93,7 @@ const isEffective = ({ path }: Permission, namespace: string | undefined): boole
   namespace === undefined || path === undefined || !/^[/*]/.test(path)
 
 /** The permissions of one subject's `grants` that `others` do not give it. */
-function beyond(
+function permissionsNotIn(
   grants: readonly Grant[],
   others: ReturnType<typeof grantsOf>,
   change: PermissionChange['change'],
@@ -126,7 +126,7 @@ function beyond(
 export function permissionChanges(before: State, after: State): readonly PermissionChange[] {
   const [old, next] = [grantsOf(before), grantsOf(after)]
   return [
-    ...[...next.values()].flatMap((grants) => beyond(grants, old, 'granted')),
-    ...[...old.values()].flatMap((grants) => beyond(grants, next, 'removed')),
+    ...[...next.values()].flatMap((grants) => permissionsNotIn(grants, old, 'granted')),
+    ...[...old.values()].flatMap((grants) => permissionsNotIn(grants, next, 'removed')),
   ]
 }

@@ -1,4 +1,7 @@
-/** The plan of a change. It compares what the two revisions ask for, so it is complete even if the tool gave up half-way. */
+/**
+ * Builds the plan that `kubefold check --base` prints: changed objects, restarts, resource requests, connections and permissions. It
+ * compares the manifests of the old and the new revision, so it is complete even if the deployment tool failed half-way.
+ */
 import { jsonEquals } from '../../../std/json-value.ts'
 import type { Step } from '../../delivery/delivery.ts'
 import type { Finding } from '../../manifests/finding.ts'
@@ -29,12 +32,12 @@ const withShortPath = (field: FieldChange): FieldChange => ({
 })
 
 /** Of the schema of a CRD, a few fields are enough. Those that it loses matter most, and descriptions least. */
-function published({ manifest, ...change }: Planned): ObjectChange {
+function toObjectChange({ manifest, ...change }: Planned): ObjectChange {
   const schema = kindOf(manifest) === 'CustomResourceDefinition' ? change.fields.filter(isInSchema) : []
-  const telling = schema.filter(({ path }) => !/\.description(?: line \d+)?$/.test(path))
+  const significant = schema.filter(({ path }) => !/\.description(?: line \d+)?$/.test(path))
   const ranked = [
-    ...telling.filter((one) => one.change !== 'added'),
-    ...telling.filter((one) => one.change === 'added'),
+    ...significant.filter((one) => one.change !== 'added'),
+    ...significant.filter((one) => one.change === 'added'),
   ]
   const shown = new Set(ranked.length > 0 ? ranked.slice(0, MAX_SCHEMA_FIELDS) : schema.slice(0, 1))
   const fields = change.fields
@@ -90,7 +93,7 @@ export function plannedChange(transition: Transition, known?: Secrets): PlannedC
   )
   const calls = closedCalls(from, to)
   const plan = {
-    objects: objects.map(published),
+    objects: objects.map(toObjectChange),
     restarts: restartsOf(transition, objects, from, to),
     requests: { before: requestsOf(from), after: requestsOf(to, from) },
     connections: withClosedCalls([...exposureChanges(from, to), ...policyChanges(from, to)], calls),

@@ -1,4 +1,7 @@
-/** The CPU, memory and storage that an application requests while it is steady. Jobs come and go, so they do not count. */
+/**
+ * Sums the CPU, memory and storage requests of an application, without Jobs and CronJobs. An application is a set of manifests that is
+ * deployed together, such as a Helm release. A State holds its objects before or after a change.
+ */
 import type {
   LimitRange,
   PersistentVolumeClaim,

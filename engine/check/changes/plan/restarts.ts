@@ -1,4 +1,7 @@
-/** The workloads whose running Pods a change replaces, and why. */
+/**
+ * Lists the workloads whose running Pods a change replaces, with the reason. A State holds the objects before or after the change; `own`
+ * are those whose manifests are being checked.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { kindOf, titleOf } from '../../manifests/identity.ts'

@@ -1,4 +1,7 @@
-/** The objects of one side of a change, as its tool treats them. */
+/**
+ * Splits the manifests of the old or the new revision into hooks and ordinary objects, as the deployment tool treats them. An application
+ * is a set of manifests that is deployed together, such as a Helm release. Its neighbours are the other objects of the same cluster.
+ */
 import type { KubeObject } from '../../../api/object.ts'
 import type { World } from '../../../cluster/world.ts'
 import { groupBy } from '../../../std/group-by.ts'

@@ -1,4 +1,7 @@
-/** Checks the applications that a change affects, and lists the others as unchanged. */
+/**
+ * Checks the applications that differ from the base (the old revision), and lists the others as unchanged. An application is a set of
+ * manifests that is deployed together, such as a Helm release. An environment is the applications of one cluster.
+ */
 import { lazy } from '../../../std/cache.ts'
 import { type ApplicationOptions, checkApplication } from '../../application.ts'
 import { assumptionError, mapApplications, neighbourhoodFinder } from '../../applications.ts'
@@ -56,7 +59,7 @@ const withStatus = (result: ApplicationResult, application: Application, status:
   change: { ...result.change, status, tool: deliveryOf(application).tool },
 })
 
-/** It has only the findings of loading it. */
+/** The result of an application that is not simulated. It has only the findings from loading it. */
 const unexamined = (application: Application, options: ApplicationOptions): ApplicationResult =>
   checkApplication({ ...application, manifests: [], assumptions: [] }, options)
 

@@ -1,4 +1,7 @@
-/** Runs the Checks whose inputs a change touches, and runs the old revision of those that find something. */
+/**
+ * Runs the Checks whose inputs a change touches. If one has findings, its old revision runs too, to show which of them are new. A Check is
+ * a user's test of cluster behaviour, written in YAML.
+ */
 import { equalJson } from '../../../api/equal.ts'
 import { IN_ORDER } from '../../executor.ts'
 import type { Finding } from '../../manifests/finding.ts'
@@ -56,7 +59,12 @@ function usesOwnController({ flags }: CheckRevision, { manifest }: FoundCheck): 
   return names.some((name) => !bundled.includes(name) && JSON.stringify(manifest.object.spec).includes(name))
 }
 
-function compared(before: CheckRevision, after: CheckRevision, candidates: readonly FoundCheck[], check: FoundCheck) {
+function compareWithBase(
+  before: CheckRevision,
+  after: CheckRevision,
+  candidates: readonly FoundCheck[],
+  check: FoundCheck,
+) {
   const namesakes = candidates.filter(({ manifest }) => nameOf(manifest) === nameOf(check.manifest))
   const old = namesakes.find(({ path }) => path === check.path) ?? namesakes[0]
   const earlier = old && readsOf(before, old)
@@ -81,7 +89,7 @@ export interface ChangedChecks {
 
 export function runChangedChecks(before: CheckRevision, after: CheckRevision): ChangedChecks {
   const candidates = checksIn(before.sources.checkFiles)
-  const all = checksIn(after.sources.checkFiles).map((check) => compared(before, after, candidates, check))
+  const all = checksIn(after.sources.checkFiles).map((check) => compareWithBase(before, after, candidates, check))
   const changed = all.filter(({ isSame }) => !isSame)
   const checks = runFoundChecks(
     after.files,

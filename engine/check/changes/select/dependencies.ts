@@ -1,4 +1,8 @@
-/** What the result of an application depends on, apart from its own objects. If that is the same in two revisions, so is the result. */
+/**
+ * Collects what the result of checking an application depends on, apart from its own objects, so that an unchanged one can be skipped. An
+ * application is a set of manifests that is deployed together, such as a Helm release. A deployer is the Flux or Argo CD object that
+ * deploys it.
+ */
 import type { Service } from '../../../api/types.generated.ts'
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -21,10 +25,10 @@ import type { Application } from '../../sources/application.ts'
 import { needsOf } from '../../sources/links.ts'
 import { objectKey } from './pairs.ts'
 
-/** They apply to a whole namespace without being named. */
+/** Kinds that apply to a whole namespace, although no object refers to them. */
 const NAMESPACE_POLICIES = ['LimitRange', 'ResourceQuota']
 
-/** They matter only to the objects that name them. A CRD matters to its custom resources. */
+/** Kinds that affect only the objects that refer to them. A CRD affects only its custom resources. */
 const ONLY_IF_NAMED =
   /^(ConfigMap|Secret|ServiceAccount|Service|PersistentVolumeClaim|Namespace|StorageClass|CustomResourceDefinition)$/
 
@@ -90,7 +94,7 @@ function selected(own: Inventory, others: Inventory): readonly unknown[] {
   ]
 }
 
-/** They apply without being named: the grants for references to other namespaces, and the policies where the application sends traffic. */
+/** The ReferenceGrants and NetworkPolicies of the namespaces that the application refers to or sends traffic to. */
 function permissionsFor({ manifests }: Inventory, others: Inventory): readonly Manifest[] {
   const { siblings } = lookupIn([others])
   const namespaces = manifests.flatMap(edgesOf).flatMap((edge) => {

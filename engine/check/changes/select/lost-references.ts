@@ -1,4 +1,7 @@
-/** Objects that the change of one application deletes while another still needs them. Such an object cannot be assumed to exist. */
+/**
+ * Reports objects that the change of one application deletes while another application still refers to them. An application is a set of
+ * manifests that is deployed together, such as a Helm release. A Pair holds its old and its new revision.
+ */
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import type { ApplicationOptions } from '../../application.ts'

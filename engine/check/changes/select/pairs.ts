@@ -1,4 +1,8 @@
-/** Pairs each application with its old revision, so that a moved folder or a regrouped set of manifests is no deletion. */
+/**
+ * Pairs each application with its old revision, so that a moved folder is not mistaken for a deletion. An application is a set of
+ * manifests that is deployed together, such as a Helm release. An environment is the applications of one cluster, and a deployer is the
+ * Flux or Argo CD object that deploys an application.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import { titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'

@@ -1,4 +1,8 @@
-/** A folder that nothing references is checked on its own. That it gains or loses its last reference neither removes nor adds it. */
+/**
+ * Detects folders that gain or lose their last reference from an overlay or a deployer (a Flux or Argo CD object). An unreferenced folder
+ * is checked as a separate application, so it would otherwise seem to be removed or added. An application is a set of manifests that is
+ * deployed together, such as a Helm release.
+ */
 import { lazy } from '../../../std/cache.ts'
 import type { Revision } from '../../revision.ts'
 import type { Application } from '../../sources/application.ts'

@@ -1,6 +1,7 @@
 /**
- * kubefold decides which plain manifests form an application, and may decide differently in two revisions. `kubectl apply` knows no
- * such groups, so an object that is only in another group now is neither removed nor added.
+ * Handles objects that move between applications (sets of manifests that are deployed together). kubefold may group plain manifests
+ * differently in two revisions, but `kubectl apply` has no groups, so such an object is neither removed nor added. A borrowed object is
+ * one that an application needs and another declares.
  */
 
 import { lazy } from '../../../std/cache.ts'

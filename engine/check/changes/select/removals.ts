@@ -1,4 +1,8 @@
-/** Tells the applications that a change removes from those that the new revision only does not show. */
+/**
+ * Filters out applications that only seem to be removed by a change, because a file is unreadable or a deployer now reads their files. An
+ * application is a set of manifests that is deployed together, such as a Helm release. A deployer is the Flux or Argo CD object that
+ * deploys it.
+ */
 import { lazy } from '../../../std/cache.ts'
 import type { Application } from '../../sources/application.ts'
 import { objectKey, ownManifests, type Pair } from './pairs.ts'
@@ -18,12 +22,12 @@ function hiddenFinder(pairs: readonly Pair[]): (pair: Pair) => boolean {
     )
     return holders.find((one) => one.environment === environment) ?? holders[0]
   }
-  const isHidden = (pair: Pair, seen: readonly Pair[]): boolean => {
+  const isHidden = (pair: Pair, visited: readonly Pair[]): boolean => {
     const { deployedBy, manifests } = pair.before!
     if ((deployedBy ? [deployedBy] : manifests).some(({ place }) => unreadable.has(place.file))) return true
     const parent = deployedBy && parentOf(pair)
-    if (!parent || seen.includes(parent)) return false
-    return parent.after ? omissionsOf(parent.after).length > 0 : isHidden(parent, [...seen, parent])
+    if (!parent || visited.includes(parent)) return false
+    return parent.after ? omissionsOf(parent.after).length > 0 : isHidden(parent, [...visited, parent])
   }
   return (pair) => isHidden(pair, [pair])
 }
@@ -34,8 +38,8 @@ function takeoverFinder(pairs: readonly Pair[]): (application: Application) => b
   const files = lazy(() => new Set(deployed.flatMap(({ manifests }) => manifests.map(({ place }) => place.file))))
   return (application) => {
     if (application.deployedBy) return false
-    const own = ownManifests(application)
-    const isRead = own.length > 0 && own.every(({ place }) => files().has(place.file))
+    const ownedManifests = ownManifests(application)
+    const isRead = ownedManifests.length > 0 && ownedManifests.every(({ place }) => files().has(place.file))
     return isRead || deployed.some(({ path }) => path === application.path)
   }
 }

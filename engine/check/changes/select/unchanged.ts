@@ -1,4 +1,7 @@
-/** Decides whether a change can affect an application: through its objects, the way that they are delivered, or what they depend on. */
+/**
+ * Decides whether a change can affect an application: through its objects, its deployment options or its dependencies. An application is a
+ * set of manifests that is deployed together, such as a Helm release. A deployer is the Flux or Argo CD object that deploys it.
+ */
 import { equalJson } from '../../../api/equal.ts'
 import { lazy } from '../../../std/cache.ts'
 import { isMap } from '../../../std/json-value.ts'

@@ -1,4 +1,7 @@
-/** Changed applications whose objects are not all known. Their change must not pass as if it had been examined. */
+/**
+ * Reports changed applications that could not be rendered completely in the base (the old revision) or in the new one, so that they do not
+ * pass unchecked. An application is a set of manifests that is deployed together, such as a Helm release.
+ */
 import { type Finding, type Place, placeText } from '../../manifests/finding.ts'
 import { gapOf, isUnbuilt } from '../../results/coverage.ts'
 import { type Application, notChecked } from '../../sources/application.ts'

@@ -1,4 +1,7 @@
-/** Records when an address that answered before a change does not. */
+/**
+ * Records the outages of addresses during a simulated upgrade. An address is a Service port or a route of an Ingress or HTTPRoute. Only
+ * those that answered before the upgrade are tracked.
+ */
 
 import type { Ingress } from '../../../api/types.generated.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'

@@ -1,4 +1,7 @@
-/** Takes a cluster from one revision to another, as the deployment tool would: an upgrade, a removal or a rollback. */
+/**
+ * Simulates an upgrade, a removal or a rollback as the deployment tool would perform it, and records what happens. If kubefold's model of
+ * an image fails, the operation is repeated with a stand-in. A stand-in is a dummy container that starts at once and passes its probes.
+ */
 import type { Ingress } from '../../../api/types.generated.ts'
 import { applyAction, type History } from '../../../cluster/history.ts'
 import type { World } from '../../../cluster/world.ts'
@@ -57,7 +60,7 @@ function imagesFor(operation: Operation, more: readonly ImageRule[]): ImageSetti
   return { unknownImages: 'stand-in', rules: [...operation.to.options.environment.config.images, ...standIns, ...more] }
 }
 
-/** Whether an object that was only assumed belongs to the release is not known. */
+/** Skips the adoption of placeholders, because it is not known whether the real objects belong to the release. */
 const withoutAdopting = (steps: readonly Step[], titles: ReadonlySet<string>): readonly Step[] =>
   steps.map((step) =>
     step.type === 'adopt' ? { ...step, manifests: step.manifests.filter((one) => !titles.has(titleOf(one))) } : step,

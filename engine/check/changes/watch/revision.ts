@@ -1,4 +1,7 @@
-/** One side of a change: an application, and what a plain check of it found. */
+/**
+ * The old or the new revision of an application, with the result of its plain check. An application is a set of manifests that is deployed
+ * together, such as a Helm release. A plain check simulates a first installation.
+ */
 import type { ApplicationOptions, Examined } from '../../application.ts'
 import type { Delivery } from '../../delivery/delivery.ts'
 import type { Finding } from '../../manifests/finding.ts'

@@ -1,4 +1,7 @@
-/** Performs the steps of a tool under a monitor, and runs the cluster until it is steady again. */
+/**
+ * Performs the steps of a deployment tool in a simulated cluster, and runs the cluster until the rollouts finish or stall. A Monitor
+ * records the Pods of each workload over time, in one Track per workload.
+ */
 import { isDeleting } from '../../../api/object.ts'
 import type { History } from '../../../cluster/history.ts'
 import type { World } from '../../../cluster/world.ts'
@@ -18,7 +21,7 @@ import { type AddressWatch, observeAddresses } from './address-watch.ts'
 import { storedAs } from './prerequisites.ts'
 
 export interface WatchOptions {
-  /** Of both revisions. */
+  /** The workloads of both revisions. */
   readonly workloads: readonly Workload[]
   readonly addresses: AddressWatch
   /** The titles of workloads that are known not to become ready. */
