@@ -1,4 +1,7 @@
-/** Lets an image that the repository builds itself, or that Istio injects, run as a stand-in, although no registry has its name. */
+/**
+ * Runs images that the repository builds itself, or that Istio injects, as stand-ins, because no registry has them. A stand-in is a dummy
+ * container that starts at once and passes its probes.
+ */
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
 import { containersOf, type Inventory } from '../manifests/inventory.ts'

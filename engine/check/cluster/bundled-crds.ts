@@ -1,4 +1,7 @@
-/** The CRDs that kubefold ships, for custom resources whose CRD is not in the input. */
+/**
+ * Adds the CRDs that kubefold ships (Gateway API and volume snapshots) to the simulated cluster, if the input uses their kinds and lacks
+ * the CRDs. A Planning collects the findings, assumptions and extra objects for the simulated cluster.
+ */
 import { GATEWAY_API, VOLUME_SNAPSHOTS } from '../../cluster/presets/add-ons.ts'
 import { memoizeByString } from '../../std/cache.ts'
 import { type JsonObject, jsonAtPath } from '../../std/json-value.ts'

@@ -1,4 +1,7 @@
-/** Which objects of an application fail only because another one does. Reports name the root cause alone. */
+/**
+ * Finds the objects that fail only because another one does, so that reports name just the root cause. A title is a name such as `Service
+ * default/web`. Image rules are the user's descriptions of images in kubefold.yaml.
+ */
 import type { PersistentVolume, Service } from '../../api/types.generated.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { targetTitle } from '../graph/edge.ts'

@@ -1,4 +1,7 @@
-/** Starts a cluster for a set of manifests, applies them, and runs it until they are ready. */
+/**
+ * Starts a simulated cluster for a set of manifests, applies them, and runs it until they are ready. A preset is a predefined cluster,
+ * which a Check (a user's test, written in YAML) may name. A stand-in is a dummy container that starts at once and passes its probes.
+ */
 
 import { applyAction, type History, type Shared, sharedFrom } from '../../cluster/history.ts'
 import { PRESETS } from '../../cluster/presets/presets.ts'
@@ -102,7 +105,7 @@ function needsMetrics(inventory: Inventory, { environment, addOns = [] }: Deploy
   return hasUsage && !isInstalled && inventory.all('HorizontalPodAutoscaler').length > 0
 }
 
-function ownBase(inventory: Inventory, options: DeployOptions): Base {
+function nodePoolBase(inventory: Inventory, options: DeployOptions): Base {
   const { environment, seed, hasSpareCapacity = false, preset } = options
   const described = describedPools(environment)
   const pools = described ?? inferNodePools(inventory, { hasSpareCapacity: hasSpareCapacity || preset !== undefined })
@@ -198,8 +201,8 @@ function isOnlyNodes(preset: string): boolean {
 export function deploy(manifests: readonly Manifest[], options: DeployOptions): Deployed {
   const { preset, environment, later = [] } = options
   const inventory = inventoryOf([...manifests, ...environment.existing, ...later])
-  const onOwnNodes = (): Deployed => deployOn(ownBase(inventory, options), manifests, options)
-  if (preset === undefined || (isOnlyNodes(preset) && describedPools(environment))) return onOwnNodes()
+  const onNodePools = (): Deployed => deployOn(nodePoolBase(inventory, options), manifests, options)
+  if (preset === undefined || (isOnlyNodes(preset) && describedPools(environment))) return onNodePools()
   const onPreset = deployOn(presetBase(preset, inventory, options), manifests, options)
-  return hasStarted(onPreset) || !isOnlyNodes(preset) ? onPreset : onOwnNodes()
+  return hasStarted(onPreset) || !isOnlyNodes(preset) ? onPreset : onNodePools()
 }

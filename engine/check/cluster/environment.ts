@@ -1,4 +1,7 @@
-/** What the user has said about the cluster that manifests are meant for. */
+/**
+ * What the user has said, in kubefold.yaml and with flags, about the cluster that the manifests are meant for. A Check is a user's test of
+ * cluster behaviour, written in YAML.
+ */
 import type { World } from '../../cluster/world.ts'
 import type { Config } from '../config/config.ts'
 import type { Manifest } from '../manifests/manifest.ts'

@@ -1,6 +1,7 @@
 /**
- * Manifests that depend on a component or a setting of the real cluster: webhooks, another scheduler, the Service CIDR.
- * They are validated as written, and simulated without that dependency.
+ * Handles manifests that depend on a component or a setting of the real cluster, such as webhooks, another scheduler or the Service CIDR.
+ * The simulation stores a substitute without that dependency, and reports an assumption. A Planning collects the findings, assumptions and
+ * extra objects for the simulated cluster.
  */
 import type { HorizontalPodAutoscaler, Service } from '../../api/types.generated.ts'
 import { unsafeSysctlOf } from '../../node/kubelet/lifecycle/admission-predicates.ts'
@@ -135,7 +136,7 @@ function planResourceClaims(planning: Planning, { manifest, spec, specPath }: Wo
       )
 }
 
-/** Stand-in nodes provide these without checking. */
+/** Reports assumptions for host features that the simulated nodes provide without checking, such as hostPath volumes. */
 function noteHostFeatures(planning: Planning, { manifest, spec, specPath }: Workload): void {
   for (const [index, volume] of (spec.volumes ?? []).entries()) {
     const path = [...specPath, 'volumes', index]

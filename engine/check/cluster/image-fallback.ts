@@ -1,4 +1,7 @@
-/** A modelled image can fail because of something that the checker does not know. It then runs as a stand-in instead. */
+/**
+ * Replaces kubefold's model of an image with a stand-in if the model fails for a reason that may not apply to the real image. A stand-in
+ * is a dummy container that starts at once and passes its probes. A placeholder is a made-up object in place of one that the input lacks.
+ */
 import type { Pod } from '../../api/types.generated.ts'
 import type { ImageRule, ImageSettings } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'

@@ -102,15 +102,15 @@ function podCount({ workload, isDaemon }: Placement, { hasSpareCapacity }: Infer
 }
 
 /** The nodes that remain when a zone is lost. */
-const usable = (count: number, { hasSpareCapacity }: InferOptions): number =>
+const usableNodeCount = (count: number, { hasSpareCapacity }: InferOptions): number =>
   hasSpareCapacity ? Math.max(1, Math.floor((count * 2) / 3)) : count
 
-/** A node with its share of all requests plus the largest Pod always has room, wherever the scheduler put the others. */
-function needed(resource: string, placements: readonly Placement[], sizing: Sizing): number {
+/** The amount of a resource that each node needs: its share of all requests, plus room for the largest Pod. */
+function capacityPerNode(resource: string, placements: readonly Placement[], sizing: Sizing): number {
   const requestOf = ({ requests }: Placement): number => own(requests, resource) ?? 0
   const total = sum(placements.map((one) => requestOf(one) * podCount(one, sizing)))
   const isColocated = placements.some(({ workload }) => workload.spec.affinity?.podAffinity !== undefined)
-  const share = isColocated ? total : total / usable(sizing.count, sizing) + maximum(placements.map(requestOf))
+  const share = isColocated ? total : total / usableNodeCount(sizing.count, sizing) + maximum(placements.map(requestOf))
   return Math.min(share, total) + sum(sizing.daemons.map(requestOf)) + (own(RESERVED, resource) ?? 0)
 }
 
@@ -123,7 +123,7 @@ const BUILT_IN_RESOURCES = ['cpu', 'memory', 'ephemeral-storage']
 type Size = Pick<NodePool, 'milliCpu' | 'memoryBytes' | 'ephemeralBytes' | 'resources'>
 
 function sizeOf(placements: readonly Placement[], sizing: Sizing): Size {
-  const need = (resource: string): number => needed(resource, placements, sizing)
+  const need = (resource: string): number => capacityPerNode(resource, placements, sizing)
   const names = new Set([...placements, ...sizing.daemons].flatMap(({ requests }) => Object.keys(requests)))
   const extended = [...names].filter((name) => !BUILT_IN_RESOURCES.includes(name) && need(name) > 0)
   const disk = need('ephemeral-storage') / 0.9

@@ -1,4 +1,8 @@
-/** Applies an application with everything that was planned for it: existing objects, placeholders and substitutes. */
+/**
+ * Applies the checked manifests to a simulated cluster, after the objects that the user lists under `cluster.existing` and the
+ * placeholders. A placeholder is a made-up object in place of one that the input lacks. A substitute is a modified copy of a manifest that
+ * the simulation stores instead.
+ */
 import type { History } from '../../cluster/history.ts'
 import type { World } from '../../cluster/world.ts'
 import { groupBy } from '../../std/group-by.ts'

@@ -1,4 +1,8 @@
-/** Decides, for each object that manifests name and the input lacks, between an error and an assumption. */
+/**
+ * Handles objects that manifests refer to and the input lacks: each is reported as an error or assumed to exist, and gets a placeholder
+ * with made-up content. A Planning collects the findings, assumptions and extra objects for the simulated cluster. An application is a set
+ * of manifests that is deployed together.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { ConfigMap, Secret } from '../../api/types.generated.ts'
 import { base64OfText } from '../../std/base64.ts'
@@ -158,7 +162,7 @@ const RESOURCES: Partial<Readonly<Record<ReferencedKind, string>>> = { ConfigMap
 export const EXISTS = 'These objects are not in the input and were assumed to exist in the cluster.'
 
 /** Why the object may exist although the input lacks it; undefined if its absence is an error. */
-function excuseFor(planning: Planning, reference: Reference, options: MissingObjectOptions): string | undefined {
+function assumptionFor(planning: Planning, reference: Reference, options: MissingObjectOptions): string | undefined {
   const { kind, namespace, name } = reference
   if (!planning.isClosed && (kind !== 'ConfigMap' || namespace === 'kube-system')) return EXISTS
   const platform = kind === 'ConfigMap' && PLATFORM_CONFIG_MAPS.get(name)
@@ -173,9 +177,9 @@ function excuseFor(planning: Planning, reference: Reference, options: MissingObj
 
 function reportMissing(planning: Planning, references: readonly Reference[], options: Lookup): void {
   const first = references.find(({ isSoft }) => !isSoft) ?? references[0]!
-  const likely = excuseFor(planning, first, options)
+  const likely = assumptionFor(planning, first, options)
   const creator = RESOURCES[first.kind] && options.peers?.creatorIn(first.namespace, RESOURCES[first.kind]!)
-  const excuse = likely ?? (creator && `These objects are not in the input; ${creator} may create them.`)
+  const assumption = likely ?? (creator && `These objects are not in the input; ${creator} may create them.`)
   const hint = hintFor(planning, first, options) ?? unusedHint(planning, first, options)
   // An environment normally holds its own ConfigMaps and claims.
   const isUnusual = first.kind === 'PersistentVolumeClaim' || options.peers?.forgotten.has(referenceKey(first))
@@ -192,15 +196,15 @@ function reportMissing(planning: Planning, references: readonly Reference[], opt
       (isDoubtful ? relatedHint(first, options) : undefined) ??
       `Add the ${first.kind} to the manifests, or list it under cluster.existing in kubefold.yaml.`,
   }
-  if (excuse)
-    assume(planning, first.from, first.path, { topic: 'objects', subject: referenceKey(first), message: excuse })
+  if (assumption)
+    assume(planning, first.from, first.path, { topic: 'objects', subject: referenceKey(first), message: assumption })
   if (isDoubtful || hint)
-    planning.findings.push(findingAt(first.from, first.path, excuse ? 'warning' : 'error', finding))
-  for (const { from, isSoft } of references) if (!excuse && !isSoft) planning.failing.add(from)
-  addStandIn(planning, references, first)
+    planning.findings.push(findingAt(first.from, first.path, assumption ? 'warning' : 'error', finding))
+  for (const { from, isSoft } of references) if (!assumption && !isSoft) planning.failing.add(from)
+  addPlaceholderFor(planning, references, first)
 }
 
-function addStandIn(planning: Planning, references: readonly Reference[], first: Reference): void {
+function addPlaceholderFor(planning: Planning, references: readonly Reference[], first: Reference): void {
   for (const { from, isSoft } of references) if (!isSoft && RESOURCES[first.kind]) planning.usingPlaceholders.add(from)
   addPlaceholder(planning, placeholderOf(references), first.from, first.path)
 }
@@ -286,7 +290,7 @@ export function planMissingObjects(
     const [made] = producers
     if (made && producers.every(({ keys }) => keys))
       reportMissingKeys(planning, made.from, producedKeys(producers), references)
-    if (made || options.peers?.inventory.find(kind, namespace, name)) addStandIn(planning, references, reference)
+    if (made || options.peers?.inventory.find(kind, namespace, name)) addPlaceholderFor(planning, references, reference)
     else reportMissing(planning, references, { ...options, generated })
   }
 }

@@ -1,4 +1,7 @@
-/** The nodes of the cluster in which manifests are checked: described by the user, or inferred. */
+/**
+ * Builds the nodes of the simulated cluster from node pools, which the user describes or kubefold infers from the manifests. `isStandIn`
+ * marks a node that is assumed to provide whatever host features Pods need.
+ */
 
 import { byteQuantity, cpuQuantity } from '../../api/quantity-units.ts'
 import type { Node } from '../../api/types.generated.ts'
@@ -90,7 +93,7 @@ export function poolText(pool: InferredPool): string {
 const MESSAGE =
   'The nodes were inferred so that the manifests fit. Describe yours under cluster.nodes in kubefold.yaml.'
 
-/** Three small nodes are no assumption worth reading, unless a result depends on their number or their zones. */
+/** Reports the inferred nodes as assumptions. The default pool is reported only if a result depends on it (`matters`). */
 export function nodeAssumptions(pools: readonly InferredPool[], place: Place, matters: boolean): readonly Assumption[] {
   const subjects = pools.map(poolText)
   if (!matters && subjects.join() === poolText(DEFAULT_POOL)) return []

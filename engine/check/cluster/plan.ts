@@ -1,4 +1,7 @@
-/** Everything that is decided about a cluster from the manifests alone, before any of them is applied. */
+/**
+ * Runs the stages that prepare a simulated cluster for a set of manifests, before any of them is applied. A Planning collects the
+ * findings, assumptions and extra objects for the simulated cluster. A Check is a user's test of cluster behaviour, written in YAML.
+ */
 import { keyFor } from '../../api/object.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
 import type { World } from '../../cluster/world.ts'
@@ -32,7 +35,7 @@ export interface PlanOptions extends MissingObjectOptions {
   readonly builtImages?: readonly BuiltImage[] | undefined
 }
 
-function has({ server }: World, kind: string, namespace: string, name: string): boolean {
+function existsIn({ server }: World, kind: string, namespace: string, name: string): boolean {
   const served = allServed().find((one) => one.kind === kind)!
   return getObject(server.store, resourceNameOf(served), keyFor(namespace || undefined, name)) !== undefined
 }
@@ -46,7 +49,7 @@ export const describesCluster = ({ config, existing }: Environment): boolean =>
 function planLater(planning: Planning, later: readonly Manifest[], options: PlanOptions, world: World): void {
   const known = inventoryOf([...planning.known.manifests, ...planning.placeholders])
   const forLater = { ...planning, input: inventoryOf(later), known, findings: [], placeholders: [] }
-  planMissingObjects(forLater, options, ({ kind, namespace, name }) => has(world, kind, namespace, name))
+  planMissingObjects(forLater, options, ({ kind, namespace, name }) => existsIn(world, kind, namespace, name))
   const isAssumed = ({ object }: Manifest): boolean => !planning.isClosed && object.kind !== 'ConfigMap'
   planning.placeholders.push(...(forLater.placeholders as Manifest[]).filter(isAssumed))
 }
@@ -63,11 +66,11 @@ export function planCluster(
 ): Planning {
   const { environment, later = [] } = options
   const input = inventoryOf(manifests)
-  const own = inventoryOf([...manifests, ...environment.existing, ...later])
-  const shared = options.peers ? sharedObjects(input, own, options.peers.inventory) : []
+  const declared = inventoryOf([...manifests, ...environment.existing, ...later])
+  const shared = options.peers ? sharedObjects(input, declared, options.peers.inventory) : []
   const planning: Planning = {
     input,
-    known: shared.length > 0 ? inventoryOf([...own.manifests, ...shared]) : own,
+    known: shared.length > 0 ? inventoryOf([...declared.manifests, ...shared]) : declared,
     isClosed: options.isClosed ?? describesCluster(environment),
     ignoresUnknownFields: options.ignoresUnknownFields,
     delivery: options.delivery,
@@ -82,10 +85,10 @@ export function planCluster(
     usingPlaceholders: new Set(),
   }
   planning.target?.plan(planning, environment.existing, later)
-  planMissingObjects(planning, options, ({ kind, namespace, name }) => has(world, kind, namespace, name))
+  planMissingObjects(planning, options, ({ kind, namespace, name }) => existsIn(world, kind, namespace, name))
   if (later.length > 0) planLater(planning, later, options, world)
   planSelectors(planning, options)
-  planBundledCrds(planning, (name) => has(world, 'CustomResourceDefinition', '', name))
+  planBundledCrds(planning, (name) => existsIn(world, 'CustomResourceDefinition', '', name))
   if (isPreset) planStandInDriver(planning)
   else {
     planStorage(planning)

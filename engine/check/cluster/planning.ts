@@ -1,4 +1,8 @@
-/** Collects what the stages of planning a cluster find, assume and replace. */
+/**
+ * A Planning collects what is decided before manifests are applied to a simulated cluster: findings, assumptions, placeholders and
+ * substitutes. A placeholder is a made-up object in place of one that the input lacks. A substitute is a modified copy of a manifest that
+ * the simulation stores instead.
+ */
 import type { JsonObject } from '../../std/json-value.ts'
 import type { Delivery } from '../delivery/delivery.ts'
 import type { Substitute } from '../manifests/apply.ts'

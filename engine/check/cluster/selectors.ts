@@ -1,4 +1,8 @@
-/** Services and autoscalers whose target is not a workload of the input. */
+/**
+ * Reports Services and HorizontalPodAutoscalers whose target is not a workload of the input, as an error or as an assumption. A Planning
+ * collects the findings, assumptions and extra objects for the simulated cluster. Peers and neighbours are other sets of manifests that
+ * do, or may, share the cluster.
+ */
 
 import { splitGroupVersion } from '../../api/schema-table.ts'
 import type { HorizontalPodAutoscaler, Service } from '../../api/types.generated.ts'

@@ -1,10 +1,14 @@
-/** The objects of an environment that one of its applications needs, and that its own cluster therefore gets too. */
+/**
+ * Finds the objects that an application needs from other applications of its environment, so that they are copied into its simulated
+ * cluster. An application is a set of manifests that is deployed together, such as a Helm release. An environment is the applications of
+ * one cluster.
+ */
 import { kindOf, namespaceOf } from '../manifests/identity.ts'
 import type { Inventory } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { referencesOf } from '../manifests/references.ts'
 
-/** Their contents affect Pods. For a claim or another class, a placeholder is enough. */
+/** Kinds that are copied, because their contents affect Pods. For other kinds, a made-up placeholder is enough. */
 const COPIED = ['ConfigMap', 'Namespace', 'PriorityClass', 'Secret', 'ServiceAccount']
 
 /** These apply to a whole namespace without being named. */

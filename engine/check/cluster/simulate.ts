@@ -1,4 +1,7 @@
-/** Runs an installed application, and works out the verdict of each object and the root cause of each failure. */
+/**
+ * Runs a simulated cluster after manifests were applied, and determines whether each object becomes ready and the root cause of each
+ * failure. A stand-in is a dummy container that starts at once and passes its probes.
+ */
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
@@ -49,8 +52,10 @@ function lateFailures(start: World, ready: readonly Applied[], { images, timeout
     timeout,
   )
   const failures = watched.flatMap(([{ manifest }, pods]): readonly Failure[] => {
-    const own = restarted.filter((pod) => pods.some(({ metadata }) => metadata.uid === pod.metadata.uid))
-    return own.length > 0 ? [{ manifest, summary: 'it does not stay ready', why: explain(world, own) }] : []
+    const restartedPods = restarted.filter((pod) => pods.some(({ metadata }) => metadata.uid === pod.metadata.uid))
+    return restartedPods.length > 0
+      ? [{ manifest, summary: 'it does not stay ready', why: explain(world, restartedPods) }]
+      : []
   })
   return { world, failures }
 }

@@ -1,4 +1,7 @@
-/** Starts an empty cluster. Every step is a recorded fact, so that a link can replay it. */
+/**
+ * Starts an empty simulated cluster from a preset (a predefined cluster), and installs add-ons and files. Each step is recorded as a fact
+ * (an input event) in a History, so that a share link can replay it.
+ */
 import { advanceHistory, applyAction, beginHistory, type History } from '../../cluster/history.ts'
 import { addOnLocation, PATCH_METRICS_SERVER } from '../../cluster/presets/add-ons.ts'
 import { presetWorld } from '../../cluster/presets/presets.ts'

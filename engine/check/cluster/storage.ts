@@ -1,4 +1,7 @@
-/** Storage for the claims of an application. The simulated CSI driver stands in for every provisioner. */
+/**
+ * Provides storage for the PersistentVolumeClaims of the checked manifests. One simulated CSI driver, the stand-in driver, replaces every
+ * provisioner. A Planning collects the findings, assumptions and extra objects for the simulated cluster.
+ */
 
 import type { PersistentVolume, StorageClass } from '../../api/types.generated.ts'
 import { STAND_IN } from '../../controllers/csi/disk-driver.ts'
@@ -49,7 +52,7 @@ const isDefaultClass = ({ metadata: { annotations = {} } }: StorageClass): boole
 const PROVISIONED =
   'Volumes are provisioned by a stand-in CSI driver. They attach to one node at a time if ReadWriteOnce, in any zone.'
 
-/** A class without a provisioner keeps that, if the input has the volumes that it offers. */
+/** Points each StorageClass at the simulated driver, except a no-provisioner class whose volumes are in the input. */
 function replaceProvisioners(planning: Planning): void {
   for (const { manifest, object, name } of planning.known.all<StorageClass>('StorageClass')) {
     const isStatic = object.provisioner === 'kubernetes.io/no-provisioner' && hasVolumesOfClass(planning.known, name)

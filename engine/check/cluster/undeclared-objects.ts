@@ -1,6 +1,7 @@
 /**
- * Tells a forgotten object from one that is made outside the repository. An environment that declares nearly all of its Secrets has
- * probably forgotten the one that it lacks. Objects that a job or another tool creates come in numbers, and often share a prefix.
+ * Guesses whether a missing object was forgotten or is created outside the repository. If the manifests of a cluster declare nearly all of
+ * their Secrets, a missing one was probably forgotten. Objects that a Job or another tool creates tend to be many, and to share a name
+ * prefix.
  */
 import { groupBy } from '../../std/group-by.ts'
 import type { Inventory } from '../manifests/inventory.ts'

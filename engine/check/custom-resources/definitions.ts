@@ -1,4 +1,7 @@
-/** Validates custom resources against CRDs outside their application. Each CRD is installed once, in a cluster of its own. */
+/**
+ * Validates custom resources against CRDs that are not deployed together with them. Each CRD is installed once, in a separate simulated
+ * cluster.
+ */
 import type { ServedKind } from '../../api/schema.ts'
 import { kindsIn } from '../../apiserver/resources.ts'
 import type { History } from '../../cluster/history.ts'

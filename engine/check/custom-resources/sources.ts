@@ -1,4 +1,8 @@
-/** Where the schemas for the custom resources of each application come from. */
+/**
+ * Determines where the schemas for the custom resources of each application come from: CRDs, schema catalogs, or the schemas that kubefold
+ * ships. An application is a set of manifests that is deployed together, such as a Helm release. An environment is the applications of one
+ * cluster.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { BUNDLED_GROUPS } from '../cluster/bundled-crds.ts'
 import { groupOf, nameOf } from '../manifests/identity.ts'
@@ -58,7 +62,9 @@ export function objectsToInstall(
   sources: SchemaSources,
 ): readonly Manifest[] {
   const modelled = [...manifests, ...existing].filter((one) => BUNDLED_GROUPS.includes(groupOf(one)))
-  const own = new Set(manifests.filter(isDefinition).map(nameOf))
-  const needed = modelled.flatMap((one) => candidatesFor(sources, one)[0] ?? []).filter((one) => !own.has(nameOf(one)))
+  const ownCrdNames = new Set(manifests.filter(isDefinition).map(nameOf))
+  const needed = modelled
+    .flatMap((one) => candidatesFor(sources, one)[0] ?? [])
+    .filter((one) => !ownCrdNames.has(nameOf(one)))
   return [...new Map(needed.map((one) => [nameOf(one), one])).values(), ...existing.filter((one) => !isDefinition(one))]
 }

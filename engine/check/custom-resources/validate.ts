@@ -1,4 +1,7 @@
-/** Validates the custom resources whose CRD is not in their application's cluster: against a CRD, a catalog, or a bundled schema. */
+/**
+ * Validates the custom resources whose CRD is not installed in the simulated cluster. It tries a CRD from elsewhere in the input, then a
+ * catalog of JSON Schemas, then a schema that kubefold ships.
+ */
 import { duplicateFinding } from '../manifests/apply.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'

@@ -1,4 +1,7 @@
-/** The edges of built-in kinds, apart from Ingresses and from the dependencies of Pods. */
+/**
+ * Reads the edges of built-in kinds, apart from Ingresses and the dependencies of Pods. An edge is a field that names another object or
+ * selects objects by label.
+ */
 import type { LabelSelector } from '../../api/selector.ts'
 import { kindOf, namespaceOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -7,7 +10,7 @@ import { type Field, fieldAt, isLabels, itemsAt, naming, partAt, portAt, rootOf,
 
 export const specOf = ({ object }: Manifest): Field => fieldAt(rootOf(object), 'spec')
 
-const selecting = (
+const podSelectorEdges = (
   from: Manifest,
   purpose: SelectorEdge['purpose'],
   field: string,
@@ -19,15 +22,15 @@ const selecting = (
 export function serviceEdges(from: Manifest): readonly SelectorEdge[] {
   const { value } = fieldAt(specOf(from), 'selector')
   const selects = isLabels(value) && Object.keys(value).length > 0 && textAt(specOf(from), 'type') !== 'ExternalName'
-  return selecting(from, 'endpoints', 'selector', selects ? { matchLabels: value } : undefined)
+  return podSelectorEdges(from, 'endpoints', 'selector', selects ? { matchLabels: value } : undefined)
 }
 
 export const budgetEdges = (from: Manifest): readonly SelectorEdge[] =>
-  selecting(from, 'budget', 'selector', selectorIn(fieldAt(specOf(from), 'selector')))
+  podSelectorEdges(from, 'budget', 'selector', selectorIn(fieldAt(specOf(from), 'selector')))
 
 export function policyEdges(from: Manifest): readonly SelectorEdge[] {
   const field = fieldAt(specOf(from), 'podSelector')
-  return selecting(from, 'policy', 'podSelector', field.value ? selectorIn(field) : {})
+  return podSelectorEdges(from, 'policy', 'podSelector', field.value ? selectorIn(field) : {})
 }
 
 export const statefulSetEdges = (from: Manifest): readonly NamedEdge[] =>
@@ -66,11 +69,11 @@ export const isDefaultRole = ({ kind, name }: Target): boolean =>
 /** In a RoleBinding, a ServiceAccount without a namespace is in that of the binding. */
 export function bindingEdges(from: Manifest): readonly NamedEdge[] {
   const root = rootOf(from.object)
-  const own = kindOf(from) === 'RoleBinding' ? namespaceOf(from) : ''
+  const bindingNamespace = kindOf(from) === 'RoleBinding' ? namespaceOf(from) : ''
   const kind = textAt(root, 'roleRef', 'kind') ?? ''
-  const role = { kind, group: 'rbac.authorization.k8s.io', namespace: kind === 'Role' ? own : '' }
+  const role = { kind, group: 'rbac.authorization.k8s.io', namespace: kind === 'Role' ? bindingNamespace : '' }
   const accounts = itemsAt(root, 'subjects').flatMap((subject) => {
-    const namespace = textAt(subject, 'namespace') ?? own
+    const namespace = textAt(subject, 'namespace') ?? bindingNamespace
     const isAccount = textAt(subject, 'kind') === 'ServiceAccount' && namespace !== ''
     return isAccount ? naming(fieldAt(subject, 'name'), { kind: 'ServiceAccount', group: '', namespace }) : []
   })
@@ -82,7 +85,7 @@ export function bindingEdges(from: Manifest): readonly NamedEdge[] {
 
 const HTTPS_PORT = 443
 
-function calling(from: Manifest, service: Field): readonly NamedEdge[] {
+function serviceCallEdges(from: Manifest, service: Field): readonly NamedEdge[] {
   const namespace = textAt(service, 'namespace')
   const port = portAt(service, 'port') ?? { value: HTTPS_PORT, path: service.path }
   const named = namespace ? naming(fieldAt(service, 'name'), { kind: 'Service', group: '', namespace }) : []
@@ -90,9 +93,12 @@ function calling(from: Manifest, service: Field): readonly NamedEdge[] {
 }
 
 export const webhookEdges = (from: Manifest): readonly NamedEdge[] =>
-  itemsAt(rootOf(from.object), 'webhooks').flatMap((one) => calling(from, fieldAt(one, 'clientConfig', 'service')))
+  itemsAt(rootOf(from.object), 'webhooks').flatMap((one) =>
+    serviceCallEdges(from, fieldAt(one, 'clientConfig', 'service')),
+  )
 
 export const conversionEdges = (from: Manifest): readonly NamedEdge[] =>
-  calling(from, fieldAt(specOf(from), 'conversion', 'webhook', 'clientConfig', 'service'))
+  serviceCallEdges(from, fieldAt(specOf(from), 'conversion', 'webhook', 'clientConfig', 'service'))
 
-export const apiServiceEdges = (from: Manifest): readonly NamedEdge[] => calling(from, fieldAt(specOf(from), 'service'))
+export const apiServiceEdges = (from: Manifest): readonly NamedEdge[] =>
+  serviceCallEdges(from, fieldAt(specOf(from), 'service'))

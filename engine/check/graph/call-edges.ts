@@ -1,4 +1,7 @@
-/** The edges from a workload to the Services that its configuration names. Unlike other edges, they depend on the objects around it. */
+/**
+ * Finds the edges (references) from a workload to the Services whose addresses are in its configuration. Unlike other edges, they depend
+ * on the other objects of the cluster, which Inventories index. An Attempt is one such call with its predicted outcome.
+ */
 import { type Attempt, attemptsOf, serviceOf } from '../calls/attempts.ts'
 import type { Inventories } from '../calls/inventories.ts'
 import { dnsDenialOf, outcomeOf } from '../calls/outcome.ts'

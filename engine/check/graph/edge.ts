@@ -45,13 +45,13 @@ export interface NamedEdge {
   /** The field that holds the name. */
   readonly path: FieldPath
   readonly target: Target
-  /** Of a Service or a Gateway. */
+  /** The port that is used, if the target is a Service or a Gateway. */
   readonly port?: Part<Port> | undefined
-  /** Of a Gateway. */
+  /** The listener that is used, if the target is a Gateway. */
   readonly listener?: Part | undefined
-  /** Of a workload. */
+  /** The containers that are named, if the target is a workload. */
   readonly containers?: readonly Part[]
-  /** Of a Secret. */
+  /** The keys that are read, if the target is a Secret. */
   readonly keys?: readonly Part[]
   /** For a backend, the hosts and paths at which clients reach it: `shop.example.com/api`. */
   readonly entries?: readonly string[]

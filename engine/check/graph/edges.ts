@@ -1,4 +1,7 @@
-/** The edges that start at a manifest. Lints, the plan and the selection of `--base`, and the HTML report all read these. */
+/**
+ * Lists the edges that start at a manifest. An edge is a field that names another object or selects objects by label. Lints, `--base` and
+ * the HTML report use them.
+ */
 import { memoize } from '../../std/cache.ts'
 import { groupOf, kindOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
@@ -86,6 +89,6 @@ export const namedEdgesOf = (manifest: Manifest, purpose: Purpose): readonly Nam
     ? dependencyEdgesOf(manifest)
     : declaredEdgesOf(manifest).filter((edge): edge is NamedEdge => edge.purpose === purpose)
 
-/** No kind has more than one. */
+/** The selector edge of a manifest. No kind has more than one. */
 export const selectorEdgeOf = (manifest: Manifest): SelectorEdge | undefined =>
   declaredEdgesOf(manifest).find((edge): edge is SelectorEdge => !isNamed(edge))

@@ -1,4 +1,7 @@
-/** Reads the fields of a manifest that may not have been validated, and keeps their paths. A field of the wrong type counts as absent. */
+/**
+ * Reads the fields of a manifest that may not have been validated, and keeps their paths; a field of the wrong type counts as absent. A
+ * Part is a value with its path. An edge is a field that names another object or selects objects by label.
+ */
 import type { LabelSelector } from '../../api/selector.ts'
 import { isList, isMap, jsonAtPath } from '../../std/json-value.ts'
 import type { FieldPath } from '../manifests/identity.ts'

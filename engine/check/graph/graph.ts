@@ -1,4 +1,8 @@
-/** Builds the graph of each application of a report, and marks the objects that are missing, have findings or change. */
+/**
+ * Builds the graph of objects and references for each application of a report, and marks the objects that are missing, have findings or
+ * change. An application is a set of manifests that is deployed together, such as a Helm release. An environment is the applications of
+ * one cluster.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { isAlwaysPresent } from '../cluster/missing-objects.ts'
 import { kindOf, titleOf } from '../manifests/identity.ts'
@@ -53,24 +57,24 @@ interface Environment {
 
 function graphOf(manifests: readonly Manifest[], environment: Environment): ApplicationGraph {
   const inventory = inventoryOf(manifests)
-  const own = lookupIn([inventory])
+  const localLookup = lookupIn([inventory])
   const calls = inventory.workloads.flatMap((workload) =>
     callEdgesOf(workload, [inventory, environment.inventory], [inventory, environment.all]),
   )
-  const isAbsent = ({ target }: NamedEdge): boolean => own.find(target).length === 0
+  const isAbsent = ({ target }: NamedEdge): boolean => localLookup.find(target).length === 0
   const drawn = [...manifests.flatMap(edgesOf), ...calls].filter(
     (edge) => !isNamed(edge) || (isDrawn(edge.target) && !(isAbsent(edge) && isAlwaysPresent(edge.target))),
   )
   const endsOf = (edge: Edge): readonly string[] => {
-    if (!isNamed(edge)) return own.selected(edge).map(({ manifest }) => titleOf(manifest))
-    return [isAbsent(edge) ? targetTitle(edge.target) : titleOf(own.find(edge.target)[0]!)]
+    if (!isNamed(edge)) return localLookup.selected(edge).map(({ manifest }) => titleOf(manifest))
+    return [isAbsent(edge) ? targetTitle(edge.target) : titleOf(localLookup.find(edge.target)[0]!)]
   }
   const declared = [...groupBy(manifests, titleOf)].map(
     ([object, [first]]): GraphNode => ({
       object,
       kind: kindOf(first!),
       presence: 'declared',
-      ...(own.workloadOf(first!) && { isWorkload: true }),
+      ...(localLookup.workloadOf(first!) && { isWorkload: true }),
     }),
   )
   const absent = [...groupBy(drawn.filter(isNamed).filter(isAbsent), ({ target }) => targetTitle(target))]
@@ -100,7 +104,7 @@ function graphOf(manifests: readonly Manifest[], environment: Environment): Appl
   }
 }
 
-function marked({ nodes, edges }: ApplicationGraph, { findings, change }: ApplicationResult): ApplicationGraph {
+function withMarks({ nodes, edges }: ApplicationGraph, { findings, change }: ApplicationResult): ApplicationGraph {
   const worst = groupBy(bySeverity(findings), ({ object = '' }) => object)
   const applied = change?.plan?.objects.filter(({ isSkipped }) => !isSkipped)
   const actions = new Map(applied?.map(({ object, action }) => [object, action]))
@@ -135,7 +139,7 @@ export function withGraphs(
     if (result.change?.status === 'unchanged') return result
     const manifests = inputs.get(identityOf(result))
     const graph = manifests ? graphOf(manifests, providers.get(result.environment ?? '')!) : { nodes: [], edges: [] }
-    return { ...result, graph: marked(graph, result) }
+    return { ...result, graph: withMarks(graph, result) }
   }
   return { ...report, applications: report.applications.map(withGraph) }
 }

@@ -1,4 +1,7 @@
-/** Follows edges to the objects of some inventories. Each inventory is indexed once, however many applications share it. */
+/**
+ * Finds the objects that edges point to. An edge is a field that names another object or selects objects by label. Each Inventory (a set
+ * of decoded manifests) is indexed only once.
+ */
 import { type Labels, matchesSelector } from '../../api/selector.ts'
 import { lazy, memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'

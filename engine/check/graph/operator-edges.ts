@@ -1,5 +1,6 @@
 /**
- * The edges that well-known operators follow.
+ * Reads the edges of the custom resources and annotations of well-known operators. An edge is a field that names another object or selects
+ * objects by label.
  *
  * Upstream: the CRDs of cert-manager, the Prometheus Operator, the Vertical Pod Autoscaler, KEDA and the External Secrets Operator
  */
@@ -15,7 +16,13 @@ const annotationOf = ({ object }: Manifest, name: string): Field =>
   fieldAt(rootOf(object), 'metadata', 'annotations', `${CERT_MANAGER}/${name}`)
 
 /** These operators have a namespaced kind and a cluster-scoped one, whose name begins with `Cluster`. */
-const scoped = (from: Manifest, purpose: Purpose, name: Field, kind: string, group: string): readonly NamedEdge[] =>
+const scopedEdges = (
+  from: Manifest,
+  purpose: Purpose,
+  name: Field,
+  kind: string,
+  group: string,
+): readonly NamedEdge[] =>
   naming(name, { kind, group, namespace: kind.startsWith('Cluster') ? '' : namespaceOf(from) }).map((one) => ({
     ...one,
     from,
@@ -24,7 +31,7 @@ const scoped = (from: Manifest, purpose: Purpose, name: Field, kind: string, gro
 
 /** A mapping with `name` and `key`. */
 const secretKeyEdges = (from: Manifest, reference: Field): readonly NamedEdge[] =>
-  scoped(from, 'credentials', fieldAt(reference, 'name'), 'Secret', '').map((edge) => ({
+  scopedEdges(from, 'credentials', fieldAt(reference, 'name'), 'Secret', '').map((edge) => ({
     ...edge,
     keys: [partAt(reference, 'key') ?? []].flat(),
     isOptional: fieldAt(reference, 'optional').value === true,
@@ -48,7 +55,7 @@ export const caSourceEdges = (from: Manifest): readonly NamedEdge[] =>
 export function certificateEdges(from: Manifest): readonly NamedEdge[] {
   const issuer = fieldAt(specOf(from), 'issuerRef')
   const [kind = 'Issuer', group = CERT_MANAGER] = [textAt(issuer, 'kind'), textAt(issuer, 'group')]
-  return group === CERT_MANAGER ? scoped(from, 'issuer', fieldAt(issuer, 'name'), kind, group) : []
+  return group === CERT_MANAGER ? scopedEdges(from, 'issuer', fieldAt(issuer, 'name'), kind, group) : []
 }
 
 /** cert-manager creates the Certificates of an Ingress or a Gateway that has one of these annotations. */
@@ -56,17 +63,17 @@ export function annotatedIssuerEdges(from: Manifest): readonly NamedEdge[] {
   if ((textAt(annotationOf(from, 'issuer-group')) ?? CERT_MANAGER) !== CERT_MANAGER) return []
   const kind = textAt(annotationOf(from, 'issuer-kind')) ?? 'Issuer'
   return [
-    ...scoped(from, 'issuer', annotationOf(from, 'issuer'), kind, CERT_MANAGER),
-    ...scoped(from, 'issuer', annotationOf(from, 'cluster-issuer'), 'ClusterIssuer', CERT_MANAGER),
+    ...scopedEdges(from, 'issuer', annotationOf(from, 'issuer'), kind, CERT_MANAGER),
+    ...scopedEdges(from, 'issuer', annotationOf(from, 'cluster-issuer'), 'ClusterIssuer', CERT_MANAGER),
   ]
 }
 
 export const issuerEdges = (from: Manifest): readonly NamedEdge[] =>
-  scoped(from, 'credentials', fieldAt(specOf(from), 'ca', 'secretName'), 'Secret', '')
+  scopedEdges(from, 'credentials', fieldAt(specOf(from), 'ca', 'secretName'), 'Secret', '')
 
 export function externalSecretEdges(from: Manifest): readonly NamedEdge[] {
   const store = fieldAt(specOf(from), 'secretStoreRef')
-  return scoped(
+  return scopedEdges(
     from,
     'credentials',
     fieldAt(store, 'name'),
@@ -90,7 +97,7 @@ export function scaledObjectEdges(from: Manifest): readonly NamedEdge[] {
     ...scaling(from, target, [partAt(target, 'envSourceContainerName'), ...measured], 'Deployment'),
     ...triggers.flatMap((trigger) => {
       const kind = textAt(trigger, 'authenticationRef', 'kind') ?? 'TriggerAuthentication'
-      return scoped(from, 'credentials', fieldAt(trigger, 'authenticationRef', 'name'), kind, 'keda.sh')
+      return scopedEdges(from, 'credentials', fieldAt(trigger, 'authenticationRef', 'name'), kind, 'keda.sh')
     }),
   ]
 }

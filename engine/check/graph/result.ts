@@ -1,4 +1,7 @@
-/** The objects of one application and the references between them, as plain data. */
+/**
+ * The objects of one application and the references between them, as plain data. An application is a set of manifests that is deployed
+ * together, such as a Helm release. The base is the old revision that `--base` compares it with.
+ */
 import type { ObjectChange } from '../changes/result.ts'
 import type { Level } from '../results/findings.ts'
 
@@ -25,7 +28,7 @@ export interface GraphNode {
   readonly kind: string
   readonly presence: Presence
   readonly isWorkload?: true
-  /** Of its most severe finding. */
+  /** The level of its most severe finding. */
   readonly level?: Level
   /** What the change does to it. */
   readonly action?: ObjectChange['action']

@@ -1,4 +1,7 @@
-/** Tells what happens to an image under given `ImageSettings`, without simulating anything. */
+/**
+ * Classifies an image without running it: `modelled` (kubefold simulates its program), `described` (by a rule in kubefold.yaml),
+ * `stand-in` or `unavailable`. A stand-in is a dummy container that starts at once and passes its probes.
+ */
 
 import { type ImageReference, isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import type { ImageRule, ImageSettings } from '../../images/registry/image-settings.ts'

@@ -1,4 +1,7 @@
-/** Reasons to doubt that a modelled container would also fail on a real cluster. Each returns a clause, or undefined. */
+/**
+ * kubefold runs models (simulated implementations) of well-known images. When such a container fails, these heuristics look for a reason
+ * why it might work on a real cluster. Each Doubt returns that reason as a clause, or undefined.
+ */
 import type { EndpointSlice, Secret, Service } from '../../api/types.generated.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import type { Failure } from './failure-evidence.ts'

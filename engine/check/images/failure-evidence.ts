@@ -1,4 +1,7 @@
-/** Collects what a failing container left behind, for judging whether its failure is real. */
+/**
+ * Collects the command, probes and logs of a failing container that runs a model (kubefold's simulated implementation of an image).
+ * doubts.ts uses them to judge whether the real image would fail too.
+ */
 import type { Container, ContainerStatus, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { recordIn } from '../../node/kubelet/compact-pod.ts'

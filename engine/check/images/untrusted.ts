@@ -1,4 +1,7 @@
-/** Finds modelled images whose failure rests on something that is not modelled. */
+/**
+ * Finds containers that may fail only because kubefold's model (simulated implementation) of their image is incomplete. They are then run
+ * as stand-ins. A stand-in is a dummy container that starts at once and passes its probes.
+ */
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'

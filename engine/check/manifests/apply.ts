@@ -1,4 +1,7 @@
-/** Sends manifests to the API server of a simulated cluster, as strictly as `kubectl apply --validate=strict` does. */
+/**
+ * Sends manifests to the API server of a simulated cluster, as strictly as `kubectl apply --validate=strict` does, and turns rejections
+ * into findings. Each write is recorded as a fact (an input event) in the cluster's replayable History.
+ */
 
 import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'

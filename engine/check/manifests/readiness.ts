@@ -52,17 +52,17 @@ const failed = (message: string, isStuck = true): Readiness => ({
   explain: () => ({ because: [], isStuck, pods: [] }),
 })
 
-const owned = (world: World, resource: ResourceName, { metadata }: KubeObject): readonly KubeObject[] =>
+const ownedObjects = (world: World, resource: ResourceName, { metadata }: KubeObject): readonly KubeObject[] =>
   objectsByIndex(world.server.store, resource, 'owner', metadata.uid)
 
 /** The object, and for a Deployment its ReplicaSets. */
 const ownersOf = (world: World, object: KubeObject): readonly KubeObject[] =>
-  object.kind === 'Deployment' ? [object, ...owned(world, 'replicasets.apps', object)] : [object]
+  object.kind === 'Deployment' ? [object, ...ownedObjects(world, 'replicasets.apps', object)] : [object]
 
 /** The Pods of a workload; of a Pod, itself. */
 export function podsOf(world: World, object: KubeObject): readonly Pod[] {
   const pods: readonly KubeObject[] =
-    object.kind === 'Pod' ? [object] : ownersOf(world, object).flatMap((owner) => owned(world, 'pods', owner))
+    object.kind === 'Pod' ? [object] : ownersOf(world, object).flatMap((owner) => ownedObjects(world, 'pods', owner))
   return pods as readonly Pod[]
 }
 
@@ -97,8 +97,8 @@ function judgeDeployment(world: World, deployment: Deployment): Readiness {
   const desired = spec?.replicas ?? 1
   const available = Math.min(status.availableReplicas ?? 0, status.updatedReplicas ?? 0)
   if (available >= desired) return READY
-  const says = `${available} of ${replicas(desired)} became available`
-  return notReady(world, deployment, says, conditionOf(deployment, 'ReplicaFailure')?.message)
+  const message = `${available} of ${replicas(desired)} became available`
+  return notReady(world, deployment, message, conditionOf(deployment, 'ReplicaFailure')?.message)
 }
 
 function judgeJob(world: World, job: Job): Readiness {
@@ -108,7 +108,7 @@ function judgeJob(world: World, job: Job): Readiness {
 }
 
 function hasReadyEndpoint(world: World, service: Service): boolean {
-  const slices = owned(world, 'endpointslices.discovery.k8s.io', service) as readonly EndpointSlice[]
+  const slices = ownedObjects(world, 'endpointslices.discovery.k8s.io', service) as readonly EndpointSlice[]
   return slices.some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false))
 }
 

@@ -176,7 +176,7 @@ export const claimsOf = (inventory: Inventory): readonly Claim[] => [
   ]),
 ]
 
-const resolved = ({ manifest, namespace }: Pick<Entry, 'manifest' | 'namespace'>, targets: readonly Target[]) =>
+const toReferences = ({ manifest, namespace }: Pick<Entry, 'manifest' | 'namespace'>, targets: readonly Target[]) =>
   targets.flatMap(({ name, ...target }): readonly Reference[] =>
     name ? [{ ...target, name, namespace: CLUSTER_SCOPED.includes(target.kind) ? '' : namespace, from: manifest }] : [],
   )
@@ -185,7 +185,7 @@ function namespaceReference(manifest: Manifest): readonly Reference[] {
   const name = (manifest.object.metadata as { readonly namespace?: unknown } | null | undefined)?.namespace
   if (typeof name !== 'string' || kindOf(manifest) === 'Namespace' || builtInKindOf(manifest)?.namespaced === false)
     return []
-  return resolved({ manifest, namespace: '' }, [{ kind: 'Namespace', name, path: ['metadata', 'namespace'] }])
+  return toReferences({ manifest, namespace: '' }, [{ kind: 'Namespace', name, path: ['metadata', 'namespace'] }])
 }
 
 const ACCOUNT_NAME = 'kubernetes.io/service-account.name'
@@ -205,11 +205,11 @@ const tokenTargets = ({ type, metadata }: Secret): readonly Target[] =>
 /** Includes optional references. */
 export const allReferencesOf = (inventory: Inventory): readonly Reference[] => [
   ...inventory.manifests.flatMap(namespaceReference),
-  ...inventory.workloads.flatMap((workload) => resolved(workload, workloadTargets(workload))),
-  ...inventory.all<Ingress>('Ingress').flatMap((entry) => resolved(entry, ingressTargets(entry.object))),
-  ...inventory.all<Secret>('Secret').flatMap((entry) => resolved(entry, tokenTargets(entry.object))),
+  ...inventory.workloads.flatMap((workload) => toReferences(workload, workloadTargets(workload))),
+  ...inventory.all<Ingress>('Ingress').flatMap((entry) => toReferences(entry, ingressTargets(entry.object))),
+  ...inventory.all<Secret>('Secret').flatMap((entry) => toReferences(entry, tokenTargets(entry.object))),
   ...claimsOf(inventory).flatMap(({ owner, path, className }) =>
-    resolved(owner, [{ kind: 'StorageClass', name: className, path: [...path, 'spec', 'storageClassName'] }]),
+    toReferences(owner, [{ kind: 'StorageClass', name: className, path: [...path, 'spec', 'storageClassName'] }]),
   ),
 ]
 
