@@ -1,4 +1,7 @@
-/** A lesson has two clusters, its own and its exercise's. Each has a saved session, and the stage runs one at a time. */
+/**
+ * Switches between the two simulated clusters of a lesson: the lesson's own and that of its exercise. Each has a saved
+ * session. The stage (the panel with the cluster and its terminal) runs one at a time.
+ */
 import type { StageOrigin } from '../worker/messages.ts'
 import { versionOf } from '../worker/scene-names.ts'
 import { closeStage, dismissNotice, INITIAL_STATE, leaveStage, openStage, type Stage } from './connection.ts'
@@ -17,7 +20,7 @@ export interface PageClusters extends Stage {
 let page: PageClusters | undefined
 let current: ClusterName = 'lesson'
 
-/** The cluster that runs. It changes together with the UI state, and the build renders the lesson's. */
+/** Returns which cluster is running. The HTML rendered at build time always shows the lesson's. */
 export const useCluster = (): ClusterName => useUiState((state) => (state === INITIAL_STATE ? 'lesson' : current))
 
 const exerciseSlot = (name: string): string => `${name}/exercise`
@@ -28,7 +31,10 @@ const choiceName = (name: string): string => `cluster.${name}`
 export const hasExerciseSession = (): boolean =>
   page !== undefined && loadText('localStorage', sessionName(exerciseSlot(page.name))) !== undefined
 
-/** In version 1, a lesson ran in the cluster of its exercise, so such a link opens in the lesson's place. */
+/**
+ * Which cluster a share link opens. In version 1 a lesson ran in its exercise's cluster, so such links open as the
+ * lesson's.
+ */
 function clusterOfLink(text: string): ClusterName {
   try {
     const { preset } = JSON.parse(text) as { readonly preset: string }

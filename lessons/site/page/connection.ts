@@ -1,6 +1,8 @@
 /**
- * The page's connection to the engine worker. It starts the worker, sends it commands, and holds the UI state that
- * components subscribe to. The user's actions are saved, so they survive a closed tab or an engine crash.
+ * The page's connection to the web worker that simulates the cluster: it sends commands, receives frames (state
+ * updates), holds the UI state and saves the user's actions. A stage is the page's cluster panel, a Scene is a summary
+ * of the cluster's objects, and a picture is a live diagram. A `Shared` is a replayable recording: a preset (the name
+ * of an initial cluster), a seed and the user's actions.
  */
 import type { Shared } from '../../../engine/cluster/history.ts'
 import type { PictureName } from '../pictures/names.ts'
@@ -44,7 +46,7 @@ export interface UiState {
   readonly loadError: LoadError | undefined
   /** The session was restored from storage. */
   readonly restored: boolean
-  /** The session runs on an earlier version of the page's scene, and the user has not dismissed the notice. */
+  /** The session began with an earlier version of the page's initial cluster, and the notice has not been dismissed. */
   readonly isOutdated: boolean
   /** A different session is saved for this page, so this one is saved only for the lifetime of the tab. */
   readonly hasConflict: boolean
@@ -156,7 +158,7 @@ export type Pane = 'lesson' | 'terminal' | 'map' | 'table' | 'files' | 'log' | '
 
 export const showPane = (pane: Pane): void => setState({ pane, upper: UPPER_PANES.has(pane) ? pane : state.upper })
 
-/** A narrow screen stays on its pane. */
+/** Selects the pane above the terminal. A narrow screen stays on its current pane. */
 export const showUpperPane = (upper: Pane): void => setState({ upper })
 
 const UPPER_PANES: ReadonlySet<Pane> = new Set(['map', 'table', 'files', 'log', 'invariants', 'members', 'pictures'])
@@ -185,11 +187,11 @@ function onFrame(frame: Frame): void {
 /** Resolves or rejects a pending request. */
 function settleRequest(
   id: number,
-  answer: (question: { settle: (answer: never) => void; fail: (errorMessage: string) => void }) => void,
+  answer: (request: { settle: (answer: never) => void; fail: (errorMessage: string) => void }) => void,
 ): void {
-  const question = pendingRequests.get(id)
+  const request = pendingRequests.get(id)
   pendingRequests.delete(id)
-  if (question) answer(question)
+  if (request) answer(request)
 }
 
 function handleWorkerMessage(message: WorkerMessage): void {
@@ -221,14 +223,14 @@ export function sendCommand(command: WorkerCommand): void {
   worker?.postMessage(command)
 }
 
-export function queryWorker<K extends Query['type']>(question: Extract<Query, { type: K }>): Promise<QueryResults[K]> {
+export function queryWorker<K extends Query['type']>(request: Extract<Query, { type: K }>): Promise<QueryResults[K]> {
   const id = nextId++
   return new Promise((resolve, reject) => {
     pendingRequests.set(id, {
       settle: resolve as (answer: never) => void,
       fail: (errorMessage) => reject(new Error(errorMessage)),
     })
-    sendCommand({ type: 'query', id, query: question })
+    sendCommand({ type: 'query', id, query: request })
   })
 }
 
@@ -262,12 +264,12 @@ export function closeStage(): void {
   setState({ ...INITIAL_STATE, pane: state.pane })
 }
 
-/** Otherwise a reload would open the share link again. */
+/** Removes the share link from the URL, so that a reload does not open it again. */
 function removeLinkFromUrl(): void {
   if (location.hash.startsWith('#s=')) history.replaceState(undefined, '', location.pathname + location.search)
 }
 
-/** Closes the stage before the page opens another. Its link and the unsent command do not belong to that one. */
+/** Closes the stage before the page opens another one, and clears its share link and the unsent command. */
 export function leaveStage(): void {
   closeStage()
   removeLinkFromUrl()

@@ -1,4 +1,7 @@
-/** Grades exam questions from their saved sessions, in a worker of its own that shows nothing and saves nothing. */
+/**
+ * Grades exam questions by replaying their saved sessions in a separate web worker, which displays and saves nothing. A
+ * `StageOrigin` names the initial cluster from which a session is replayed.
+ */
 import type { Graded } from '../worker/exercise.ts'
 import type { StageOrigin, WorkerCommand, WorkerMessage } from '../worker/messages.ts'
 

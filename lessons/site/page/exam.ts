@@ -10,7 +10,7 @@ import { load, loadText, migrateTabStorage, store } from './storage.ts'
 export interface ExamRun {
   /** Version 1 has no `version` and no `strict`. Version 2 has no `presets` and no `ungraded`. */
   readonly version: 3
-  /** The preset of each question, which names its scene's version. `first` stands for the first version of the exam. */
+  /** The versioned name of each question's initial cluster. `first` stands for the first version of the exam. */
   readonly presets: readonly string[] | 'first'
   /** Hides everything that the real exam does not offer, such as the map and undo. */
   readonly strict: boolean
@@ -124,7 +124,10 @@ export function pause({ until: _, ...run }: ExamRun, leftMillis: number): ExamRu
 
 export const resume = (run: ExamRun): ExamRun => ({ ...run, until: Date.now() + run.leftMillis })
 
-/** Ends the attempt. The grades that an earlier release made along the way count only until they are replaced. */
+/**
+ * Ends the attempt and queues every attempted question for grading. Grades saved by an earlier release count until
+ * then.
+ */
 export function endRun(run: ExamRun): ExamRun {
   const ungraded = run.seen.filter((id) => savedSessionOf(id) !== undefined)
   return { ...pause(run, remainingTime(run)), over: true, ungraded }

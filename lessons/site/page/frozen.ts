@@ -1,4 +1,7 @@
-/** Fetches the texts of earlier versions of exercises, for sessions and exam attempts that were made with them. */
+/**
+ * Fetches the texts of frozen (archived, earlier) versions of exercises, for sessions and exam attempts that began with
+ * them. A preset is the name of one version of an exercise, such as `exercise:pods/probes@2`.
+ */
 
 import type { ExerciseProse } from '../components/exercise-prose.ts'
 import type { FrozenTexts, Question } from '../components/exercise-texts.ts'
@@ -11,7 +14,9 @@ async function download<Content>(path: string | undefined): Promise<Content> {
   return (await response.json()) as Content
 }
 
-/** Each of these functions rejects if the site does not have the frozen version, or cannot be reached. */
+/**
+ * Loads an exercise's text. Like the functions below, it rejects if the site lacks that version or cannot be reached.
+ */
 export const loadProse = async (preset: string, language: Language): Promise<ExerciseProse> =>
   (await download<FrozenTexts>(sitePathOf(preset))).prose[language]
 

@@ -1,6 +1,6 @@
 /**
- * Takes the place of Pagefind's user interface, which Starlight loads with every page. Next to a cluster, it is loaded
- * when the learner reaches for the search, so that it does not compete with the engine.
+ * Replaces the Pagefind search UI, which the Starlight site theme loads with every page. On a page with a simulated
+ * cluster, the real UI is loaded only when the user is about to search, so that it does not delay the simulator.
  */
 const whenWanted = (search: Element): Promise<unknown> =>
   new Promise((resolve) => {

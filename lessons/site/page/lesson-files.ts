@@ -23,7 +23,10 @@ function filesNamedIn(text: string, files: readonly LessonFile[]): readonly Less
   return [...named, ...filesNamedIn(named.map((file) => file.text).join('\n'), others)]
 }
 
-/** The learner's own text is replaced only by a later version of the file that was never saved. */
+/**
+ * Whether to save the file. The learner's edits are overwritten only by a later version from the lesson that was never
+ * saved.
+ */
 function needsSaving(file: LessonFile, all: readonly LessonFile[], saved: readonly string[]): boolean {
   const current = saved.at(-1)
   const versions = all.filter(({ name }) => name === file.name)

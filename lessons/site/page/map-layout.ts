@@ -1,6 +1,7 @@
 /**
- * The layout of the cluster map: workloads, Ingresses and Services above, and nodes with their Pods below. It is a pure
- * function of the scene and the size, so nothing moves unless the cluster changes.
+ * Computes the layout of the cluster map, from top to bottom: the control plane, cards for workloads, Ingresses and
+ * Services, the tray (a box of unscheduled Pods), and the nodes. A chip is the small box of one Pod. The layout is a
+ * pure function of the available size and the Scene, which is a summary of the cluster's objects.
  */
 import type {
   DeploymentView,
@@ -79,7 +80,7 @@ interface Density {
   readonly minNodeWidth: number
   /** Below 1, the map is laid out on a larger area and scaled down. */
   readonly zoom: number
-  /** Says what each control plane component does. */
+  /** Whether each control plane component has a line that says what it does. */
   readonly describesControl?: boolean
 }
 
@@ -101,14 +102,14 @@ const MIN_FITTED_WIDTH = 480
 
 const GAP = 12
 const CONTROL_HEIGHT = 42
-/** With a heading, and a line under each component that says what it does. */
+/** The height of the control plane box with a heading and a description under each component. */
 const DESCRIBED_CONTROL_HEIGHT = 84
 /** The second row of components, on a narrow map. */
 const CONTROL_ROW_HEIGHT = 54
 /** Below this width, the four components need two rows. */
 export const MIN_CONTROL_ROW_WIDTH = 620
-/** The space for the invitation, while there are no workloads. */
-const IDLE_GAP = 52
+/** The height of the hint that the map shows while there are no workloads. */
+const EMPTY_HINT_HEIGHT = 52
 const TITLE_HEIGHT = 42
 const ROW_HEIGHT = 38
 const DOT_SIZE = 15
@@ -134,8 +135,8 @@ export const GUTTER = 14
 const ICON_SIZE = 20
 /** Above this number of Pods on a node, only icons are shown. */
 const MAX_CHIPS = 8
-/** The gap below the cards, where the lines run. */
-const BUS = 24
+/** The vertical gap below the cards, where the lines from Services to Pods run. */
+const WIRE_GAP = 24
 
 /** The newest ReplicaSets and any that have or need Pods, up to three. */
 function shownSets(sets: readonly ReplicaSetView[], density: Density): readonly ReplicaSetView[] {
@@ -155,12 +156,12 @@ function replicaDots(
   const fit = Math.floor(width / DOT_SIZE)
   const count = Math.max(set.desired, pods.length)
   const shown = Math.min(count, count > fit ? fit - 2 : fit)
-  const beads = Array.from({ length: shown }, (_none, at) => ({
-    x: x + at * DOT_SIZE + DOT_SIZE / 2,
+  const dots = Array.from({ length: shown }, (_none, index) => ({
+    x: x + index * DOT_SIZE + DOT_SIZE / 2,
     y,
-    pod: pods[at],
+    pod: pods[index],
   }))
-  return { dots: beads, more: count - shown }
+  return { dots, more: count - shown }
 }
 
 interface Cursor {
@@ -170,8 +171,8 @@ interface Cursor {
 }
 
 /** Places the next box in a wrapping row. */
-function placeBox(cursor: Cursor, width: number, height: number, total: number): Box {
-  if (cursor.x > GAP && cursor.x + width > total - GAP) {
+function placeBox(cursor: Cursor, width: number, height: number, mapWidth: number): Box {
+  if (cursor.x > GAP && cursor.x + width > mapWidth - GAP) {
     cursor.x = GAP
     cursor.y += cursor.rowHeight + GAP
     cursor.rowHeight = 0
@@ -189,22 +190,22 @@ function workloadCard(
   sets: readonly ReplicaSetView[],
   podsBySet: ReadonlyMap<string, readonly PodView[]>,
   cursor: Cursor,
-  total: number,
+  mapWidth: number,
   density: Density,
 ): WorkloadCard {
   const shown = deployment ? shownSets(sets, density) : sets
   const width = Math.min(
     shown.length > 0 || density.sets !== 'none' ? CARD_WIDTH : TITLE_CARD_WIDTH,
-    (total - 3 * GAP) / 2,
+    (mapWidth - 3 * GAP) / 2,
   )
   const box = placeBox(
     cursor,
     width,
     TITLE_HEIGHT + Math.max(density.sets === 'none' ? 0 : 1, shown.length) * ROW_HEIGHT + 4,
-    total,
+    mapWidth,
   )
-  const rows = shown.map((set, at): SetRow => {
-    const y = box.y + TITLE_HEIGHT + at * ROW_HEIGHT
+  const rows = shown.map((set, index): SetRow => {
+    const y = box.y + TITLE_HEIGHT + index * ROW_HEIGHT
     return { set, y, ...replicaDots(set, podsBySet.get(set.key) ?? [], box.x + 14, y + 26, box.width - 28) }
   })
   return { ...box, deployment, rows }
@@ -222,15 +223,15 @@ function groupPods(pods: readonly PodView[]): ReadonlyMap<string, readonly PodVi
   return bySet
 }
 
-function workloadCards(scene: Scene, cursor: Cursor, total: number, density: Density): readonly WorkloadCard[] {
+function workloadCards(scene: Scene, cursor: Cursor, mapWidth: number, density: Density): readonly WorkloadCard[] {
   const podsBySet = groupPods(scene.pods)
-  const owned = (deployment: DeploymentView) => (set: ReplicaSetView) =>
+  const isOwnedBy = (deployment: DeploymentView) => (set: ReplicaSetView) =>
     set.owner === deployment.name && namespaceOf(set.key) === namespaceOf(deployment.key)
   const cards = scene.deployments.map((deployment) =>
-    workloadCard(deployment, scene.replicaSets.filter(owned(deployment)), podsBySet, cursor, total, density),
+    workloadCard(deployment, scene.replicaSets.filter(isOwnedBy(deployment)), podsBySet, cursor, mapWidth, density),
   )
   const orphans = scene.replicaSets.filter(({ owner }) => owner === '')
-  return [...cards, ...orphans.map((set) => workloadCard(undefined, [set], podsBySet, cursor, total, density))]
+  return [...cards, ...orphans.map((set) => workloadCard(undefined, [set], podsBySet, cursor, mapWidth, density))]
 }
 
 interface Chips {
@@ -242,11 +243,11 @@ interface Chips {
 function layOutIcons(pods: readonly PodView[], box: Box): Chips {
   const step = ICON_SIZE + 4
   const perRow = Math.max(1, Math.floor((box.width - GUTTER) / step))
-  const chips = pods.map((pod, at) => ({
+  const chips = pods.map((pod, index) => ({
     pod,
     size: 'icon' as const,
-    x: box.x + GUTTER + (at % perRow) * step,
-    y: box.y + Math.floor(at / perRow) * step,
+    x: box.x + GUTTER + (index % perRow) * step,
+    y: box.y + Math.floor(index / perRow) * step,
     width: ICON_SIZE,
     height: ICON_SIZE,
   }))
@@ -268,10 +269,10 @@ function layOutChips(pods: readonly PodView[], box: Box, minWidth: number, size:
   const chips: PodChip[] = []
   let y = box.y
   for (let first = 0; first < pods.length; first += perRow) {
-    const row = pods.slice(first, first + perRow).map((pod, at) => ({
+    const row = pods.slice(first, first + perRow).map((pod, index) => ({
       pod,
       size: sizeFor(pod, size),
-      x: box.x + GUTTER + at * column,
+      x: box.x + GUTTER + index * column,
       y,
       width: column - GUTTER,
       height: chipHeight(pod, sizeFor(pod, size)),
@@ -282,17 +283,23 @@ function layOutChips(pods: readonly PodView[], box: Box, minWidth: number, size:
   return { chips, bottom: y }
 }
 
-function nodeBoxes(scene: Scene, top: number, total: number, minHeight: number, density: Density): readonly NodeBox[] {
+function nodeBoxes(
+  scene: Scene,
+  top: number,
+  mapWidth: number,
+  minHeight: number,
+  density: Density,
+): readonly NodeBox[] {
   const count = scene.nodes.length
   if (count === 0) return []
-  const rows = Math.ceil(count / Math.max(1, Math.floor((total - GAP) / (density.minNodeWidth + GAP))))
+  const rows = Math.ceil(count / Math.max(1, Math.floor((mapWidth - GAP) / (density.minNodeWidth + GAP))))
   const perRow = Math.ceil(count / rows)
-  const width = (total - GAP * (perRow + 1)) / perRow
+  const width = (mapWidth - GAP * (perRow + 1)) / perRow
   const boxes: NodeBox[] = []
   let y = top
   for (let first = 0; first < count; first += perRow) {
-    const row = scene.nodes.slice(first, first + perRow).map((node, at) => {
-      const x = GAP + at * (width + GAP)
+    const row = scene.nodes.slice(first, first + perRow).map((node, index) => {
+      const x = GAP + index * (width + GAP)
       const pods = scene.pods.filter((pod) => pod.node === node.name)
       return {
         node,
@@ -311,20 +318,20 @@ function nodeBoxes(scene: Scene, top: number, total: number, minHeight: number, 
   return boxes
 }
 
-function trayFor(scene: Scene, y: number, total: number, density: Density): Layout['tray'] {
-  const pods = scene.pods.filter(({ node, health: look }) => node === '' && look !== 'done')
+function trayFor(scene: Scene, y: number, mapWidth: number, density: Density): Layout['tray'] {
+  const pods = scene.pods.filter(({ node, health }) => node === '' && health !== 'done')
   if (pods.length === 0) return undefined
   const { chips, bottom } = layOutChips(
     pods,
-    { x: GAP, y: y + 24, width: total - 2 * GAP, height: 0 },
+    { x: GAP, y: y + 24, width: mapWidth - 2 * GAP, height: 0 },
     density.chips === 'full' ? MIN_UNSCHEDULED_CHIP_WIDTH : MIN_CHIP_WIDTH,
     density.chips,
   )
-  return { x: GAP, y, width: total - 2 * GAP, height: bottom - y + 2, pods: chips }
+  return { x: GAP, y, width: mapWidth - 2 * GAP, height: bottom - y + 2, pods: chips }
 }
 
-function controlBox(total: number, { describesControl: isDescribed = false }: Density): Layout['control'] {
-  const width = total - 2 * GAP
+function controlBox(mapWidth: number, { describesControl: isDescribed = false }: Density): Layout['control'] {
+  const width = mapWidth - 2 * GAP
   const height = DESCRIBED_CONTROL_HEIGHT + (width < MIN_CONTROL_ROW_WIDTH ? CONTROL_ROW_HEIGHT : 0)
   return { x: GAP, y: GAP, width, height: isDescribed ? height : CONTROL_HEIGHT, isDescribed }
 }
@@ -338,10 +345,10 @@ function layoutAt(scene: Scene, width: number, height: number, density: Density)
   const services = scene.services.map((service) => ({ service, ...nextCard() }))
   const belowCards =
     cursor.rowHeight > 0
-      ? cursor.y + cursor.rowHeight + BUS
-      : cursor.y + (control.isDescribed && scene.pods.length === 0 ? IDLE_GAP : 26)
+      ? cursor.y + cursor.rowHeight + WIRE_GAP
+      : cursor.y + (control.isDescribed && scene.pods.length === 0 ? EMPTY_HINT_HEIGHT : 26)
   const tray = trayFor(scene, belowCards, width, density)
-  const top = tray ? tray.y + tray.height + BUS : belowCards
+  const top = tray ? tray.y + tray.height + WIRE_GAP : belowCards
   const nodes = nodeBoxes(scene, top, width, Math.max(0, height - top - GAP), density)
   const bottom = Math.max(...nodes.map((box) => box.y + box.height), top) + GAP
   return { width, height: Math.max(bottom, height), control, workloads, ingresses, services, tray, nodes }

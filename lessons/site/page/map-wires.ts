@@ -1,6 +1,7 @@
 /**
- * Routes the lines from each Service to its Pods: down from the Service, across above the nodes, down beside the Pods,
- * and in from the left. They never cross text, and different Services use parallel lanes.
+ * Routes the wires (lines) of the cluster map from each Service to the chips (small boxes) of its Pods: down from the
+ * Service, across above the nodes, down beside the Pods, and in from the left. Wires never cross text, and different
+ * Services use parallel lanes.
  */
 import { type Box, GUTTER, type Layout, type PodChip, type ServiceCard } from './map-layout.ts'
 
@@ -17,14 +18,14 @@ export interface Wire {
 
 type Point = readonly [x: number, y: number]
 
-const LANES = 3
-const LANE = 4
-const CORNER = 5
+const LANE_COUNT = 3
+const LANE_SPACING = 4
+const CORNER_RADIUS = 5
 
 /** The point one corner radius toward another point, or halfway if that is closer. */
 function towards([x, y]: Point, [toX, toY]: Point): Point {
   const length = Math.hypot(toX - x, toY - y)
-  const fraction = length === 0 ? 0 : Math.min(CORNER, length / 2) / length
+  const fraction = length === 0 ? 0 : Math.min(CORNER_RADIUS, length / 2) / length
   return [x + (toX - x) * fraction, y + (toY - y) * fraction]
 }
 
@@ -32,14 +33,14 @@ function towards([x, y]: Point, [toX, toY]: Point): Point {
 export function roundedPath(points: readonly Point[]): string {
   const corners = points
     .slice(1, -1)
-    .map((corner, at) => `L${towards(corner, points[at]!)}Q${corner} ${towards(corner, points[at + 2]!)}`)
+    .map((corner, index) => `L${towards(corner, points[index]!)}Q${corner} ${towards(corner, points[index + 2]!)}`)
   return `M${points[0]}${corners.join('')}L${points.at(-1)}`
 }
 
 function wireTo(chip: PodChip, from: Box, busY: number, lane: number): Pick<Wire, 'path' | 'x' | 'y'> {
   const middle = from.x + from.width / 2
-  const x = chip.x - (GUTTER - 4) + lane * LANE
-  const y = chip.y + chip.height / 2 + (lane - 1) * LANE
+  const x = chip.x - (GUTTER - 4) + lane * LANE_SPACING
+  const y = chip.y + chip.height / 2 + (lane - 1) * LANE_SPACING
   const route: readonly Point[] = [
     [middle, from.y + from.height],
     [middle, busY],
@@ -63,13 +64,13 @@ function endpointChips({ service }: ServiceCard, layout: Layout): readonly (read
 
 export function wiresOf(layout: Layout): readonly Wire[] {
   const top = layout.nodes[0]?.y ?? 0
-  return layout.services.flatMap((card, at) => {
-    const lane = at % LANES
+  return layout.services.flatMap((card, index) => {
+    const lane = index % LANE_COUNT
     return endpointChips(card, layout).map(([chip, ready]) => ({
       service: card.service.key,
       lane,
       ready,
-      ...wireTo(chip, card, top - 14 + lane * LANE, lane),
+      ...wireTo(chip, card, top - 14 + lane * LANE_SPACING, lane),
     }))
   })
 }

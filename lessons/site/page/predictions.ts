@@ -1,4 +1,7 @@
-/** Opens the answer to a prediction when the reader has run the commands before it, by button or by typing. */
+/**
+ * A prediction is a question in a lesson whose answer is collapsed. This file expands the answer once the reader has
+ * run the commands above it, by button or by typing.
+ */
 import { countRuns } from './command-runs.ts'
 import { commandHistory, getState, subscribe } from './connection.ts'
 

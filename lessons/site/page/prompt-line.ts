@@ -22,7 +22,7 @@ import { tableWidth, wrapExceptTables, wrapLines } from './wide-tables.ts'
 /** The callbacks that the terminal needs from the page. */
 export interface TerminalHost {
   /** Returns false if input cannot be accepted now. */
-  readonly enter: (toCrlf: readonly string[]) => boolean
+  readonly enter: (lines: readonly string[]) => boolean
   readonly press: (press: 'interrupt' | 'endOfInput') => void
   readonly complete: (line: string) => Promise<Completions>
   /** Called when input is too long for the prompt. */
@@ -97,23 +97,23 @@ const erase = ({ rowsAbove }: PromptLine): string => `${rowsAbove > 0 ? `\x1b[${
 const scrolls = ({ terminal, columns }: PromptLine): boolean => terminal.cols > columns
 
 /** Renders the prompt and the line, and positions the cursor. */
-function renderLine(at: PromptLine): string {
-  const { line, openText, columns } = at
-  const leader = searchPrompt(line) ?? at.prompt
+function renderLine(promptLine: PromptLine): string {
+  const { line, openText, columns } = promptLine
+  const leader = searchPrompt(line) ?? promptLine.prompt
   const before = openText + leader
   const end = cursorAfter(before + line.text, columns)
   const cursor = cursorAfter(before + line.text.slice(0, line.cursor), columns)
-  at.rowsAbove = cursor.row
+  promptLine.rowsAbove = cursor.row
   const wraps = end.column === 0 && end.row > 0 && !line.text.endsWith('\n')
   const up = end.row - cursor.row
   const back = `${up > 0 ? `\x1b[${up}A` : ''}\r${cursor.column > 0 ? `\x1b[${cursor.column}C` : ''}`
   const text = `${openText}\x1b[32m${leader}\x1b[0m${toCrlf(line.text)}`
-  return `${scrolls(at) ? wrapLines(text, columns) : text}${wraps ? '\r\n' : ''}${back}`
+  return `${scrolls(promptLine) ? wrapLines(text, columns) : text}${wraps ? '\r\n' : ''}${back}`
 }
 
-function redraw(at: PromptLine): void {
-  const start = erase(at)
-  at.terminal.write(start + renderLine(at))
+function redraw(promptLine: PromptLine): void {
+  const start = erase(promptLine)
+  promptLine.terminal.write(start + renderLine(promptLine))
 }
 
 /** With fewer columns than this, tables scroll sideways instead of wrapping. */
@@ -123,18 +123,18 @@ const MAX_KEPT_OUTPUT = 500_000
 const columnsFor = (output: string, columns: number): number =>
   columns < NARROW_COLUMNS ? Math.max(columns, tableWidth(output)) : columns
 
-const wrapped = (at: PromptLine, output: string): string =>
-  scrolls(at) ? wrapExceptTables(output, at.columns) : output
+const wrapped = (promptLine: PromptLine, output: string): string =>
+  scrolls(promptLine) ? wrapExceptTables(output, promptLine.columns) : output
 
 /** Sizes the terminal for a screen, and for the tables in its output. */
-export function layOut(at: PromptLine, columns: number, rows: number, shouldReprint = false): void {
-  const isSameWidth = columns === at.columns
-  const didScroll = scrolls(at)
-  at.columns = columns
-  at.terminal.resize(columnsFor(at.output, columns), rows)
-  if (shouldReprint || (!isSameWidth && (didScroll || scrolls(at))))
-    at.terminal.write(CLEAR_SCREEN + wrapped(at, at.output) + renderLine(at))
-  else redraw(at)
+export function layOut(promptLine: PromptLine, columns: number, rows: number, shouldReprint = false): void {
+  const isSameWidth = columns === promptLine.columns
+  const didScroll = scrolls(promptLine)
+  promptLine.columns = columns
+  promptLine.terminal.resize(columnsFor(promptLine.output, columns), rows)
+  if (shouldReprint || (!isSameWidth && (didScroll || scrolls(promptLine))))
+    promptLine.terminal.write(CLEAR_SCREEN + wrapped(promptLine, promptLine.output) + renderLine(promptLine))
+  else redraw(promptLine)
 }
 
 /** Formats completion candidates in columns, like a shell. */
@@ -142,102 +142,103 @@ export function formatColumns(words: readonly string[], columns: number): string
   const width = Math.max(...words.map((word) => word.length)) + 2
   const perRow = Math.max(1, Math.floor(columns / width))
   const rows = Math.ceil(words.length / perRow)
-  const row = (at: number) =>
+  const row = (rowIndex: number) =>
     words
-      .filter((_word, index) => index % rows === at)
+      .filter((_word, index) => index % rows === rowIndex)
       .map((word) => word.padEnd(width))
       .join('')
       .trimEnd()
-  return Array.from({ length: rows }, (_none, at) => `${row(at)}\n`).join('')
+  return Array.from({ length: rows }, (_none, rowIndex) => `${row(rowIndex)}\n`).join('')
 }
 
-async function completeWord(at: PromptLine, again: boolean): Promise<void> {
-  const before = at.line.text.slice(0, at.line.cursor)
-  const { from, candidates: words, open } = await at.host.complete(before)
-  if (at.line.text.slice(0, at.line.cursor) !== before || words.length === 0) return
+async function completeWord(promptLine: PromptLine, isRepeatedTab: boolean): Promise<void> {
+  const before = promptLine.line.text.slice(0, promptLine.line.cursor)
+  const { from, candidates: words, open } = await promptLine.host.complete(before)
+  if (promptLine.line.text.slice(0, promptLine.line.cursor) !== before || words.length === 0) return
   const common = commonPrefix(words)
   const isOnly = words.length === 1
   if (common.length > before.length - from || isOnly)
-    at.line = replaceFrom(at.line, from, common + (isOnly && !open ? ' ' : ''))
-  else if (again) {
-    at.terminal.write(`\r\n${toCrlf(formatColumns(words, at.columns))}`)
-    at.rowsAbove = 0
+    promptLine.line = replaceFrom(promptLine.line, from, common + (isOnly && !open ? ' ' : ''))
+  else if (isRepeatedTab) {
+    promptLine.terminal.write(`\r\n${toCrlf(formatColumns(words, promptLine.columns))}`)
+    promptLine.rowsAbove = 0
   }
-  redraw(at)
+  redraw(promptLine)
 }
 
-function submit(at: PromptLine): void {
-  if (at.host.enter(at.line.text.split('\n'))) at.line = submitLine(at.line)
+function submit(promptLine: PromptLine): void {
+  if (promptLine.host.enter(promptLine.line.text.split('\n'))) promptLine.line = submitLine(promptLine.line)
 }
 
 /** Keys that do more than edit the line. */
-const CONTROL: Readonly<Record<string, (at: PromptLine) => void>> = {
+const CONTROL: Readonly<Record<string, (promptLine: PromptLine) => void>> = {
   enter: submit,
   'ctrl-j': submit,
-  'ctrl-c': (at) => {
-    at.line = newLine(at.line.before)
-    at.host.press('interrupt')
+  'ctrl-c': (promptLine) => {
+    promptLine.line = newLine(promptLine.line.before)
+    promptLine.host.press('interrupt')
   },
-  'ctrl-l': (at) => {
-    at.output = ''
-    layOut(at, at.columns, at.terminal.rows, true)
+  'ctrl-l': (promptLine) => {
+    promptLine.output = ''
+    layOut(promptLine, promptLine.columns, promptLine.terminal.rows, true)
   },
-  tab: (at) => void completeWord(at, at.tabs > 1),
+  tab: (promptLine) => void completeWord(promptLine, promptLine.tabs > 1),
 }
 
-function onKey(at: PromptLine, key: string): void {
-  at.tabs = key === 'tab' ? at.tabs + 1 : 0
+function onKey(promptLine: PromptLine, key: string): void {
+  promptLine.tabs = key === 'tab' ? promptLine.tabs + 1 : 0
   const control = CONTROL[key]
-  if (key === 'ctrl-d' && at.line.text === '') at.host.press('endOfInput')
-  else if (control) control(at)
+  if (key === 'ctrl-d' && promptLine.line.text === '') promptLine.host.press('endOfInput')
+  else if (control) control(promptLine)
   else {
-    at.line = applyKey(at.line, key)
-    redraw(at)
+    promptLine.line = applyKey(promptLine.line, key)
+    redraw(promptLine)
   }
 }
 
-function onText(at: PromptLine, text: string): void {
-  at.tabs = 0
-  if (at.line.text.length + text.length > MAX_LINE_LENGTH) return at.host.refuse(text.length)
-  at.line = applyText(at.line, text)
-  redraw(at)
+function onText(promptLine: PromptLine, text: string): void {
+  promptLine.tabs = 0
+  if (promptLine.line.text.length + text.length > MAX_LINE_LENGTH) return promptLine.host.refuse(text.length)
+  promptLine.line = applyText(promptLine.line, text)
+  redraw(promptLine)
 }
 
 /** Handles raw terminal input. */
-export function handleInput(at: PromptLine, data: string): void {
+export function handleInput(promptLine: PromptLine, data: string): void {
   const input = parseInput(data)
-  if ('key' in input) onKey(at, input.key)
-  else onText(at, input.text)
+  if ('key' in input) onKey(promptLine, input.key)
+  else onText(promptLine, input.text)
 }
 
 /** Prints above the prompt. `shouldClear` clears the screen first. */
-export function print(at: PromptLine, pieces: readonly OutputChunk[], shouldClear: boolean): void {
-  const start = shouldClear ? CLEAR_SCREEN : erase(at)
-  if (shouldClear) at.openText = ''
-  at.rowsAbove = 0
-  const text = at.openText + pieces.map(coloured).join('')
+export function print(promptLine: PromptLine, pieces: readonly OutputChunk[], shouldClear: boolean): void {
+  const start = shouldClear ? CLEAR_SCREEN : erase(promptLine)
+  if (shouldClear) promptLine.openText = ''
+  promptLine.rowsAbove = 0
+  const text = promptLine.openText + pieces.map(coloured).join('')
   const end = Math.max(text.lastIndexOf('\n') + 1, afterControl(text))
-  at.openText = text.slice(end)
+  promptLine.openText = text.slice(end)
   const added = text.slice(0, end)
   const isCleared = shouldClear || added.includes('\x1b[2J')
-  at.output = (isCleared ? added.slice(Math.max(0, added.lastIndexOf('\x1b[2J'))) : at.output + added).slice(
-    -MAX_KEPT_OUTPUT,
-  )
-  const needsLayout = (isCleared && scrolls(at)) || columnsFor(added, at.columns) > at.terminal.cols
-  if (needsLayout) layOut(at, at.columns, at.terminal.rows, true)
-  else at.terminal.write(start + wrapped(at, added) + renderLine(at))
+  promptLine.output = (
+    isCleared ? added.slice(Math.max(0, added.lastIndexOf('\x1b[2J'))) : promptLine.output + added
+  ).slice(-MAX_KEPT_OUTPUT)
+  const needsLayout =
+    (isCleared && scrolls(promptLine)) || columnsFor(added, promptLine.columns) > promptLine.terminal.cols
+  if (needsLayout) layOut(promptLine, promptLine.columns, promptLine.terminal.rows, true)
+  else promptLine.terminal.write(start + wrapped(promptLine, added) + renderLine(promptLine))
 }
 
-export function setPrompt(at: PromptLine, prompt: string): void {
-  if (prompt === at.prompt) return
-  const start = erase(at)
-  at.prompt = prompt
-  at.terminal.write(start + renderLine(at))
+export function setPrompt(promptLine: PromptLine, prompt: string): void {
+  if (prompt === promptLine.prompt) return
+  const start = erase(promptLine)
+  promptLine.prompt = prompt
+  promptLine.terminal.write(start + renderLine(promptLine))
 }
 
 /** Puts a command at the prompt without running it. */
-export function setCommand(at: PromptLine, command: string): void {
-  at.line = { ...newLine(at.line.before), text: command, cursor: command.length }
-  redraw(at)
-  at.terminal.scrollToBottom()
+export function setCommand(promptLine: PromptLine, command: string): void {
+  promptLine.line = { ...newLine(promptLine.line.before), text: command, cursor: command.length }
+  redraw(promptLine)
+  promptLine.terminal.scrollToBottom()
 }

@@ -1,4 +1,7 @@
-/** Finds the objects related to the selection, which the map highlights. */
+/**
+ * Finds the objects related to the selected one, which the cluster map highlights. A Scene is the summary of the
+ * cluster's objects that the simulator's web worker sends to the page.
+ */
 import type { Scene } from '../worker/scene.ts'
 import type { Selection } from './connection.ts'
 

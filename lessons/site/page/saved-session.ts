@@ -1,6 +1,7 @@
 /**
- * The saved terminal session of a page. All tabs share it, and a tab replaces it only if the tab has seen its latest
- * actions. Otherwise the tab is in conflict: it saves to its own sessionStorage until the user chooses a version.
+ * Stores a page's session as a `Shared`, the replayable recording of the user's actions. All tabs use one copy in
+ * localStorage, and a tab replaces that copy only if it has seen its latest actions. Otherwise the tab is in conflict,
+ * and saves to its own sessionStorage until the user chooses a version.
  */
 import type { Shared } from '../../../engine/cluster/history.ts'
 import { migrateSession } from '../../../engine/cluster/migrations/session-5.ts'
@@ -40,10 +41,10 @@ export function openSlot(page: string, linked?: string): SessionSlot {
   const name = sessionName(page)
   const sharedActions = () => actionsIn(readArea('localStorage', name))
   const discardOwn = () => void store('sessionStorage', name, undefined)
-  const own = actionsIn(loadText('sessionStorage', name))
-  if (own !== sharedActions() && sharedActions().startsWith(own)) discardOwn()
+  const tabActions = actionsIn(loadText('sessionStorage', name))
+  if (tabActions !== sharedActions() && sharedActions().startsWith(tabActions)) discardOwn()
   const text = linked ?? loadText('localStorage', name)
-  /** The shared version that this tab's session continues. */
+  /** The actions in localStorage that this tab's session continues. Undefined if it does not continue them. */
   let base = actionsIn(text).startsWith(sharedActions()) ? sharedActions() : undefined
   const hasConflict = () => sharedActions() !== base && sharedActions() !== ''
   const write = (area: 'localStorage' | 'sessionStorage', session: Shared | undefined) =>

@@ -1,4 +1,7 @@
-/** Copies the link that replays a session, and tells the user what it contains. */
+/**
+ * Copies the link that replays a session, and tells the user which files it contains. A `Shared` is a replayable
+ * recording: a preset (the name of an initial cluster), a seed and the user's actions.
+ */
 
 import { linkFor } from '../../../cli/ui/share-link.ts'
 import type { Shared } from '../../../engine/cluster/history.ts'

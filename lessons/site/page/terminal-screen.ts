@@ -124,7 +124,7 @@ function linkNames(terminal: Terminal, host: TerminalHost): void {
 }
 
 function textOf({ buffer: { active } }: Terminal): string {
-  const rows = Array.from({ length: active.length }, (_none, promptLine) => active.getLine(promptLine))
+  const rows = Array.from({ length: active.length }, (_none, index) => active.getLine(index))
   return rows.map((row) => row?.translateToString(true) ?? '').join('\n')
 }
 

@@ -1,4 +1,7 @@
-/** Hooks that subscribe components to the shared UI state. */
+/**
+ * Hooks that subscribe components to the page's UI state. A Scene is the summary of the cluster's objects that the
+ * simulator's web worker sends to the page.
+ */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { Scene } from '../worker/scene.ts'
 import { getState, INITIAL_STATE, subscribe, type UiState } from './connection.ts'

@@ -1,4 +1,4 @@
-/** Indentation as Vim's options define it: Tab, Backspace, new lines, `>` and `<`. */
+/** Makes Tab, Backspace, new lines, `>` and `<` in the CodeMirror editor indent as Vim's options specify. */
 import { indentService, indentUnit } from '@codemirror/language'
 import { countColumn, EditorState, type Extension } from '@codemirror/state'
 import { type EditorView, keymap } from '@codemirror/view'

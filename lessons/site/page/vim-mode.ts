@@ -1,4 +1,7 @@
-/** Vim keys for the editor, with the commands that write, quit and set options. Loaded only when `vi` is used. */
+/**
+ * Adds Vim keys to the CodeMirror editor, with the commands that write, quit and set options. "The library" below is
+ * the third-party Vim emulation. This module is loaded only when the user runs `vi`.
+ */
 import type { Extension } from '@codemirror/state'
 import { Compartment, Facet } from '@codemirror/state'
 import { EditorView, ViewPlugin } from '@codemirror/view'

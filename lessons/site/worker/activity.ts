@@ -1,4 +1,7 @@
-/** Builds the activity log from the store's recent changes, omitting heartbeats and bookkeeping. */
+/**
+ * Builds the page's activity log from the recent writes to the simulated API server, omitting heartbeats and other
+ * routine writes. A World is one immutable state of the simulated cluster.
+ */
 
 import type { KubeObject, ManagedFieldsEntry } from '../../../engine/api/object.ts'
 import type { Deployment, Event, Node, Pod, ReplicaSet } from '../../../engine/api/types.generated.ts'
@@ -80,11 +83,11 @@ const REPEATED = /^(BackOff|Unhealthy|FailedScheduling)$/
 
 /** Describes an Event about a Pod. */
 function entryForEvent({ revision, before, after }: LoggedChange): UntimedEntry | undefined {
-  const { involvedObject: about, reason = '', message = '', reportingComponent: who = '' } = (after ?? before) as Event
-  if (!after || about.kind !== 'Pod' || REDUNDANT_REASONS.has(reason) || (before && REPEATED.test(reason)))
+  const { involvedObject, reason = '', message = '', reportingComponent: actorName = '' } = (after ?? before) as Event
+  if (!after || involvedObject.kind !== 'Pod' || REDUNDANT_REASONS.has(reason) || (before && REPEATED.test(reason)))
     return undefined
-  const key = `${about.namespace}/${about.name}`
-  return { revision, actor: who, change: `Pod ${shortKey(key)}: ${message}`, resource: 'pods', key }
+  const key = `${involvedObject.namespace}/${involvedObject.name}`
+  return { revision, actor: actorName, change: `Pod ${shortKey(key)}: ${message}`, resource: 'pods', key }
 }
 
 const shortKey = (key: string): string => (key.startsWith('default/') ? key.slice('default/'.length) : key)
@@ -96,8 +99,8 @@ function entryForChange(change: LoggedChange): UntimedEntry | undefined {
   const described = IGNORED_RESOURCES.has(resource) ? undefined : describeUpdate(change)
   if (described === undefined) return undefined
   const { kind } = (after ?? before) as KubeObject
-  const who = isBinding(change) ? 'kube-scheduler' : writerOf(change)
-  return { revision, actor: who, change: `${kind} ${shortKey(key)} ${described}`, resource, key }
+  const actorName = isBinding(change) ? 'kube-scheduler' : writerOf(change)
+  return { revision, actor: actorName, change: `${kind} ${shortKey(key)} ${described}`, resource, key }
 }
 
 /** Changes have no timestamp, so this uses the object's latest one, accurate to a second. */

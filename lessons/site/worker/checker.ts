@@ -1,4 +1,8 @@
-/** Runs Checks in a worker, so that the page stays responsive. It keeps no state: the page stops a search by terminating it. */
+/**
+ * Validates and runs Checks in a web worker, so that the page stays responsive; the page stops a run by terminating the
+ * worker. A Check is a YAML document that lists faults to simulate and the expectations that must hold. A result's
+ * `shared` is a recording that replays the failing run.
+ */
 import { checkManifests } from '../../../engine/check/check-manifests.ts'
 import type { Assumption } from '../../../engine/check/manifests/assumption.ts'
 import { type Finding, headline } from '../../../engine/check/manifests/finding.ts'
@@ -75,7 +79,7 @@ function problemsIn(text: string): readonly FileProblem[] {
   return [...findings.map(({ place, message }) => ({ line: place.line, message })), ...checkProblems]
 }
 
-/** The page has no other files. */
+/** The error for a Check that refers to manifest files, which the page cannot read. */
 const unreadableManifests = ({ placeOf }: Manifest): Finding => ({
   severity: 'error',
   place: placeOf(['spec', 'manifests']),

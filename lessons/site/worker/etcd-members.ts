@@ -1,4 +1,7 @@
-/** The view model of the etcd members: their Raft roles and votes, their connectivity, and the tail of each log. */
+/**
+ * Builds the view model of the etcd members: their Raft roles and votes, their connectivity, and the tail of each log.
+ * A World is one immutable state of the simulated cluster.
+ */
 
 import { linkName, type World } from '../../../engine/cluster/world.ts'
 import { lastIndex } from '../../../engine/etcd/raft/log.ts'

@@ -1,4 +1,8 @@
-/** The scenes that the worker has loaded, by preset. Each is fetched on first use, in the same way as a lazy part. */
+/**
+ * Fetches and caches scenes in the web worker. A scene is the versioned initial cluster of a lesson or an exercise, and
+ * a preset is the name that identifies it. Each scene is registered as a part, which is a lazily loaded module whose
+ * getter throws until it is loaded.
+ */
 import { part, registerPart } from '../../../engine/std/part.ts'
 import type { LoadedExercise } from './exercise.ts'
 import { isScene, sceneUrl, sitePathOf } from './scene-names.ts'

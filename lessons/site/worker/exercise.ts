@@ -1,4 +1,7 @@
-/** Starts exercises. The caller supplies the files, so this runs both in the worker and in tests. */
+/**
+ * Creates the initial World (the state of the simulated cluster) of an exercise from its scene, which is its setup
+ * commands and files. The caller supplies the files, so this runs both in the web worker and in tests.
+ */
 
 import type { Exercise } from '../../../engine/check/grading/exercise.ts'
 import type { GradeResult as GradedWorld } from '../../../engine/check/grading/grade.ts'

@@ -1,6 +1,7 @@
 /**
- * Builds the frames that the worker sends to the page. The scene and the terminal output are included only when they
- * have changed.
+ * Builds frames, the state updates that the simulator's web worker sends to the page. A frame includes the terminal
+ * output, the scene (a summary of the cluster's objects) and `shared` (the recording of the user's actions) only when
+ * they have changed. A World is one immutable state of the simulated cluster.
  */
 
 import { sharedFrom, startTimeOf } from '../../../engine/cluster/history.ts'
@@ -86,18 +87,18 @@ function terminalFrame(terminal: Terminal, sent: SentOutput): readonly [Terminal
 }
 
 function baseFrame(
-  { history, viewedWorld: seen, viewedTime: looking, speed, settling, undone }: Session,
+  { history, viewedWorld, viewedTime, speed, settling, undone }: Session,
   sent: SentState,
 ): Omit<Frame, keyof TerminalFrame | 'second'> {
   return {
-    now: seen.now,
+    now: viewedWorld.now,
     start: startTimeOf(history),
     end: history.world.now,
-    isViewingPast: looking !== undefined,
+    isViewingPast: viewedTime !== undefined,
     speed,
     settling: settling !== undefined,
-    factCount: seen.factCount,
-    ...(looking === undefined ? shownEditor(seen, sent.editingIn) : { editing: undefined }),
+    factCount: viewedWorld.factCount,
+    ...(viewedTime === undefined ? shownEditor(viewedWorld, sent.editingIn) : { editing: undefined }),
     undoable: history.actions.length > 0,
     redoable: undone.length > 0,
   }
@@ -105,22 +106,22 @@ function baseFrame(
 
 /** If `includeScene` is false, a scene update waits for a later frame. */
 export function frameOf(session: Session, sent: SentState, includeScene = true): readonly [Frame, SentState] {
-  const { viewedWorld: seen, history, stepped } = session
-  const { store } = seen.server
-  const [mainFrame, main] = terminalFrame(terminalIn(seen, 'main'), sent.main)
-  const [secondFrame, second] = terminalFrame(terminalIn(seen, 'second'), sent.second)
-  const { faults, controlPlane } = seen
+  const { viewedWorld, history, stepped } = session
+  const { store } = viewedWorld.server
+  const [mainFrame, main] = terminalFrame(terminalIn(viewedWorld, 'main'), sent.main)
+  const [secondFrame, second] = terminalFrame(terminalIn(viewedWorld, 'second'), sent.second)
+  const { faults, controlPlane } = viewedWorld
   const isSceneCurrent = store === sent.store && faults === sent.faults && controlPlane === sent.controlPlane
-  const changed = includeScene && !isSceneCurrent
+  const sendsScene = includeScene && !isSceneCurrent
   const frame: Frame = {
     ...baseFrame(session, sent),
     ...mainFrame,
     second: { ...secondFrame, isUsed: second.number > 0 },
-    ...(changed && { scene: sceneOf(seen, activityOf(seen, sent.from)) }),
+    ...(sendsScene && { scene: sceneOf(viewedWorld, activityOf(viewedWorld, sent.from)) }),
     ...(stepped !== undefined && { stepped }),
     ...(history.actions.length !== sent.actionCount && { shared: sharedFrom(history) }),
   }
-  const sceneInputs = changed ? { store, faults, controlPlane } : {}
+  const sceneInputs = sendsScene ? { store, faults, controlPlane } : {}
   return [
     frame,
     { ...sent, ...sceneInputs, main, second, editingIn: frame.editingIn, actionCount: history.actions.length },

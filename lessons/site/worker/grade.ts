@@ -1,4 +1,7 @@
-/** Grades an exercise. It is loaded when one is started, because a lesson needs none of it. */
+/**
+ * Grades an exercise against a World (a state of the simulated cluster). This module is loaded only when an exercise
+ * starts. With `settled`, a copy of the cluster first gets time to converge, as at the end of an exam.
+ */
 import { gradeWorld } from '../../../engine/check/grading/grade.ts'
 import { settleAndGrade } from '../../../engine/check/grading/settle.ts'
 import { gradingOf } from '../../../engine/check/grading/setup.ts'

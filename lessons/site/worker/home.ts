@@ -1,4 +1,7 @@
-/** The files that the editor lists: those in the terminal's home directory, except hidden ones. */
+/**
+ * Lists and reads the files in the simulated terminal's home directory, for the editor. Hidden files are not listed. A
+ * World is one immutable state of the simulated cluster.
+ */
 import { HOME } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
 import { getSorted, sortedEntries } from '../../../engine/std/sorted.ts'

@@ -1,4 +1,8 @@
-/** Creates a stage's initial world, from a preset or from the scene of an exercise or a lesson. */
+/**
+ * Creates the initial World (the state of the simulated cluster) for a preset, which names a built-in cluster or the
+ * setup (scene) of a lesson or an exercise. A `Shared` is a recorded session with its preset and seed. A part is a
+ * lazily loaded module: `part(name)` returns a getter that throws until the module is registered.
+ */
 import type { Shared } from '../../../engine/cluster/history.ts'
 import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import type { World } from '../../../engine/cluster/world.ts'
@@ -17,7 +21,9 @@ export function initialWorldOf(preset: string, seed: number, manifests?: StageOr
 
 const bundled = part<typeof import('../../../engine/library/check-controllers.ts')>('controllers')
 
-/** The world from which a record replays. Undefined if the page lacks its preset or one of its controllers. */
+/**
+ * The World from which a recorded session replays. Undefined if the page lacks its preset or one of its controllers.
+ */
 export function initialWorldFor(shared: Shared, manifests?: StageOrigin['manifests']): World | undefined {
   const world = initialWorldOf(shared.preset, shared.seed, manifests)
   if (!world || !shared.controllers) return world

@@ -1,4 +1,7 @@
-/** Renders one object as YAML or as `kubectl describe` output, without affecting the user's world. */
+/**
+ * Renders one object as YAML or as `kubectl describe` output, without changing the World (the state of the simulated
+ * cluster).
+ */
 
 import { captureOutput } from '../../../engine/cluster/terminal/completion.ts'
 import type { World } from '../../../engine/cluster/world.ts'

@@ -1,4 +1,7 @@
-/** Evaluates the built-in invariants against the current world. */
+/**
+ * Evaluates the built-in properties against a World (one state of the simulated cluster). An `always` property must
+ * hold for every object at all times, and an `eventually` property must hold once the cluster has converged.
+ */
 import { PROPERTIES } from '../../../engine/check/properties/cluster.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { listObjects } from '../../../engine/etcd/store.ts'
@@ -24,7 +27,7 @@ function violationsOf(property: Property, world: World): readonly Violation[] | 
   })
 }
 
-/** Includes only properties of a single state. Properties of transitions need a Check run. */
+/** Evaluates only the properties of a single state. Properties of state transitions need a run of the checker. */
 export function evaluateInvariants(world: World): readonly Invariant[] {
   return PROPERTIES.flatMap((property) => {
     const violations = violationsOf(property, world)

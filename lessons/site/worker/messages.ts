@@ -1,6 +1,8 @@
 /**
- * The message protocol between the page and the engine worker. The page only sends commands and displays frames; all
- * cluster state lives in the worker.
+ * The protocol between the page and the web worker that holds all simulated cluster state: the page sends commands and
+ * displays frames (state updates). A stage is the page's cluster panel, a Scene is a summary of the cluster's objects,
+ * a picture is a live diagram, and a Fact is a simulation event. A `Shared` is a replayable recording: a preset (the
+ * name of an initial cluster), a seed and the user's actions.
  */
 
 import type { Fact } from '../../../engine/cluster/fact.ts'

@@ -1,6 +1,6 @@
 /**
- * Lazy loading in the worker. Work that needs a module that is not loaded throws before it has any effect, and is
- * retried after the load. Other work is queued meanwhile.
+ * Loads parts, which are the lazily loaded modules of the simulator's web worker. Work that needs a missing part throws
+ * before it has any effect, and is retried after the part has loaded. Other work is queued meanwhile.
  */
 import { isMissingPart } from '../../../engine/std/part.ts'
 

@@ -1,4 +1,7 @@
-/** Computes the data of a picture. The module of each picture is loaded when it is first needed. */
+/**
+ * Loads the function that computes the data of a picture (a live diagram in a lesson) when it is first needed. A part
+ * is a lazily loaded module: `part(name)` returns a getter that throws until the module is registered.
+ */
 import { part, registerPart } from '../../../engine/std/part.ts'
 import type { PictureName } from '../pictures/names.ts'
 import type { PictureData } from '../pictures/picture.ts'

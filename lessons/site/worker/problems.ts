@@ -1,4 +1,7 @@
-/** Validates a manifest in the editor with the API server's strict decoder, and maps each error to a line. */
+/**
+ * Validates a manifest in the editor with the API server's strict decoder, and maps each error to a line. It also
+ * validates Checks, kubefold's own documents that describe a simulated test.
+ */
 import { isMap, isPair, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml'
 import { decode } from '../../../engine/api/decode.ts'
 import { kindOfObject } from '../../../engine/api/schema-table.ts'

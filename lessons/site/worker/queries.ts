@@ -1,6 +1,7 @@
 /**
- * The worker's on-demand features: completion, inspection, manifest validation, invariants and exercises. The first
- * render of a preset needs none of them.
+ * The web worker's features that the first render does not need: completion, inspection, manifest validation,
+ * invariants and exercises. A part is a lazily loaded module: `part(name)` returns a getter that throws until the
+ * module is registered. A World is one immutable state of the simulated cluster.
  */
 import type { World } from '../../../engine/cluster/world.ts'
 import { part } from '../../../engine/std/part.ts'

@@ -1,6 +1,7 @@
 /**
- * The presets of the course's scenes, such as `exercise:pods/probes@2` and `lesson:pods/probes@2`. Version 1 has no
- * suffix, because sessions named it before scenes had versions.
+ * Builds and parses presets such as `exercise:pods/probes@2` and `lesson:pods/probes@2`. A scene is the versioned
+ * initial cluster of a lesson or an exercise, and a preset is the name that identifies it. Version 1 has no suffix,
+ * because sessions were saved before scenes had versions.
  */
 
 export const isScene = (preset: string): boolean => /^(exercise|lesson):/.test(preset)

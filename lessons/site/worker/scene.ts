@@ -1,4 +1,7 @@
-/** The scene: a small, flat view model of the cluster for the map and the tables. Views are memoized per object. */
+/**
+ * Builds the Scene, a small, flat view model of the cluster for the page's map and tables, from a World (the state of
+ * the simulated cluster). Views are memoized per object.
+ */
 
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type {
@@ -153,8 +156,14 @@ function containerDisplayState({ ready, state, started }: ContainerStatus): read
 }
 
 function containerView(status: ContainerStatus): ContainerView {
-  const [look, statusText] = containerDisplayState(status)
-  return { name: status.name, image: status.image, health: look, status: statusText, restarts: status.restartCount }
+  const [displayState, statusText] = containerDisplayState(status)
+  return {
+    name: status.name,
+    image: status.image,
+    health: displayState,
+    status: statusText,
+    restarts: status.restartCount,
+  }
 }
 
 function podDisplayState(pod: Pod, statusText: string): PodDisplayState {
@@ -300,7 +309,7 @@ function componentState(world: World, name: string): ComponentView['state'] {
 
 const STATIC_PODS = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'] as const
 
-/** The components of a control plane on machines that no machine runs. */
+/** If the control plane runs as static Pods, returns the components that run on no powered-on host. */
 function stoppedComponents({ controlPlane, faults }: World): readonly ComponentView[] {
   if (!controlPlane) return []
   const machines = sortedEntries(controlPlane.running).filter(([name]) => !hasSorted(faults.down, name))
@@ -319,7 +328,7 @@ function componentsOf(world: World): readonly ComponentView[] {
 const isKubernetesService = ({ metadata }: KubeObject): boolean =>
   metadata.namespace === 'default' && metadata.name === 'kubernetes'
 
-export function sceneOf(world: World, happenings: readonly ActivityEntry[]): Scene {
+export function sceneOf(world: World, activityLog: readonly ActivityEntry[]): Scene {
   const { store } = world.server
   const members = membersOf(world)
   return {
@@ -334,7 +343,7 @@ export function sceneOf(world: World, happenings: readonly ActivityEntry[]): Sce
       .filter((service) => !isKubernetesService(service))
       .map((service) => serviceView(service, store)),
     ingresses: (listObjects(store, 'ingresses.networking.k8s.io') as readonly Ingress[]).map(ingressView),
-    activity: happenings,
+    activity: activityLog,
   }
 }
 

@@ -1,4 +1,4 @@
-/** Registers the validation of manifests in the editor. */
+/** Importing this file registers the editor's manifest validation as a part (a lazily loaded module). */
 import { registerPart } from '../../../../engine/std/part.ts'
 import * as problems from '../problems.ts'
 

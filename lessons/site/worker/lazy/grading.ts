@@ -1,4 +1,4 @@
-/** Registers the grading of exercises. */
+/** Importing this file registers the grading of exercises as a part (a lazily loaded module). */
 import { registerPart } from '../../../../engine/std/part.ts'
 import * as grading from '../grade.ts'
 

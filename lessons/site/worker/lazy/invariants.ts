@@ -1,4 +1,4 @@
-/** Registers the evaluation of invariants. */
+/** Importing this file registers the evaluation of invariants as a part (a lazily loaded module). */
 import { registerPart } from '../../../../engine/std/part.ts'
 import * as invariants from '../invariants.ts'
 

@@ -1,4 +1,4 @@
-/** Registers the worker's on-demand features. */
+/** Importing this file registers the handlers of the page's queries as a part (a lazily loaded module). */
 import { registerPart } from '../../../../engine/std/part.ts'
 import * as queries from '../queries.ts'
 
