@@ -1,4 +1,7 @@
-/** Shows which of a lesson's two clusters the stage runs, and whether it starts with objects. */
+/**
+ * Shows whether the cluster panel runs the lesson's cluster or that of its exercise, and whether that cluster starts
+ * with objects.
+ */
 import { type ClusterName, switchCluster, useCluster } from '../page/clusters.ts'
 import type { Strings } from '../page/strings.ts'
 import { useUiState } from '../page/use-ui-state.ts'

@@ -1,4 +1,7 @@
-/** The cluster map as tables, for screen readers and small screens. */
+/**
+ * Shows the cluster map as tables, for screen readers and small screens. A Scene is the summary of the cluster's
+ * objects that the simulator's web worker sends to the page.
+ */
 
 import { type Selection, select } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'

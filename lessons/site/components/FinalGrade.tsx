@@ -4,7 +4,7 @@ import { getState, queryWorker } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'
 import type { Graded } from '../worker/exercise.ts'
 
-/** It is valid until the user's next action. */
+/** The grade is valid until the user's next action. */
 export interface FinalResult {
   readonly graded: Graded
   readonly actionCount: number

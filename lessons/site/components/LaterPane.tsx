@@ -1,4 +1,4 @@
-/** Shows one of the stage's parts that are loaded on first use. */
+/** Shows one of the cluster panel's panes whose code is loaded on first use. */
 import { useEffect, useState } from 'preact/hooks'
 import type { Strings } from '../page/strings.ts'
 

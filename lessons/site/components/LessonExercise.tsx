@@ -1,4 +1,7 @@
-/** The exercise of a page. Until its cluster runs, it shows only the tasks and a button that starts it. */
+/**
+ * Shows the exercise of a page: until the exercise's cluster runs, only the tasks and a button that starts it. A preset
+ * is the name of an initial cluster, including its version.
+ */
 import { useEffect, useState } from 'preact/hooks'
 import { hasExerciseSession, switchCluster, useCluster } from '../page/clusters.ts'
 import { progressIn } from '../page/progress.ts'

@@ -1,4 +1,7 @@
-/** The lower half of the cluster map: nodes, their Pods, and the lines from Services to Pods. */
+/**
+ * Draws the lower half of the cluster map: the nodes, a chip (small box) for each Pod, and the wires (lines) from
+ * Services to Pods. The tray is the box of unscheduled Pods.
+ */
 import type { ComponentChildren } from 'preact'
 import {
   CHIP_HEIGHT,

@@ -1,4 +1,7 @@
-/** The questions that an attempt was made with. Those of an earlier release are fetched from the frozen scenes. */
+/**
+ * Loads the questions with which an exam attempt began. Questions of an earlier release are fetched from their archived
+ * (frozen) versions.
+ */
 import { useEffect, useState } from 'preact/hooks'
 import type { ExamRun } from '../page/exam.ts'
 import type { Exam } from './ExamRoom.tsx'

@@ -1,4 +1,7 @@
-/** Loads exercises and the scenes of lessons at build time: their initial cluster, and their text in each language. */
+/**
+ * Loads the exercises and the lessons' scenes at build time, with their text in each language. A scene is the versioned
+ * initial cluster of a lesson or an exercise, and a preset is the name that identifies it.
+ */
 
 import type { ExamQuestion } from '../../../engine/check/grading/exercise.ts'
 import { proseFieldsOf } from '../../../engine/check/grading/prose.ts'

@@ -1,4 +1,7 @@
-/** The parts of the stage that a lesson does not open with. They are loaded together, on first use. */
+/**
+ * The panes of the cluster panel that a lesson does not show at first. Their code is loaded as one bundle, on first
+ * use.
+ */
 export { ClusterTables as table } from './ClusterTables.tsx'
 export { EtcdPane as members } from './EtcdPane.tsx'
 export { FilesPane as files } from './FilesPane.tsx'

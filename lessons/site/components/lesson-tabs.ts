@@ -1,4 +1,4 @@
-/** Which tabs of the stage a lesson shows. The others are behind a button. */
+/** Decides which tabs of the cluster panel a lesson shows. The other tabs are behind a button. */
 import type { Pane } from '../page/connection.ts'
 
 /** The number of the first lesson that needs each tab. */

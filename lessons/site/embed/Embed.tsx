@@ -1,4 +1,7 @@
-/** The contents of a `<kube-fold>` element: the stage, and the tasks if it has an exercise. */
+/**
+ * Renders the contents of a `<kube-fold>` element's iframe: the stage, and the tasks if the element has an exercise.
+ * The stage is the panel with the simulated cluster and its terminal.
+ */
 import { useEffect, useState } from 'preact/hooks'
 import { ExercisePanel } from '../components/ExercisePanel.tsx'
 import { Stage } from '../components/Stage.tsx'

@@ -1,4 +1,7 @@
-/** The iframe's side of the protocol. Any page may embed the site, and no message contains more than that page supplied. */
+/**
+ * Sends messages from the iframe of a `<kube-fold>` element to the page that embeds it. Any page may embed the site, so
+ * no message contains more than that page supplied.
+ */
 import type { EmbedEvent, EmbedSettings, FileResult, FrameMessage } from './protocol.ts'
 
 const request = <Result>(message: FrameMessage): Promise<Result> =>

@@ -1,4 +1,7 @@
-/** Turns the settings of a `<kube-fold>` element into a stage. Throws an error that names the file or attribute. */
+/**
+ * Turns the settings of a `<kube-fold>` element into the configuration of a stage (the panel with a simulated cluster
+ * and its terminal). Throws an error that names the file or attribute.
+ */
 import { type Exercise, readExercise } from '../../../engine/check/grading/exercise.ts'
 import { listedFilesOf, type ProseFields, proseFieldsOf } from '../../../engine/check/grading/prose.ts'
 import { type ExerciseProse, exerciseProse } from '../components/exercise-prose.ts'

@@ -1,4 +1,7 @@
-/** The home page's cluster: its manifest, the reader's actions and the requests, as pure functions of the world. */
+/**
+ * The home page's demo cluster: its manifest, the reader's actions and the client's requests, as pure functions of the
+ * World (the simulator's state). A tick advances the clock and sends one request.
+ */
 import { applyManifest } from '../../../engine/check/grading/setup.ts'
 import { machinesOf } from '../../../engine/cluster/network.ts'
 import { newCluster, nodes } from '../../../engine/cluster/presets/cluster.ts'
@@ -79,7 +82,7 @@ function rollOut(demo: Demo): Demo {
   return { ...demo, last: 'rollout', tag, command, world: kubectl(demo.world, command) }
 }
 
-/** The control plane is `outside` the machines. */
+/** In the simulated network, the control plane is at the location named `outside`, not on a node. */
 const setLinks = (world: World, node: string, type: 'link/cut' | 'link/healed'): World =>
   [...WEB_NODES, CLIENT_NODE, 'outside']
     .filter((peer) => peer !== node)
@@ -119,7 +122,7 @@ function sendRequest(demo: Demo): Demo {
   return { ...demo, served: served + 1, servedBy: Object.fromEntries(counts), request: { pod, isServed: true } }
 }
 
-/** A fast tick ends with its phase, so that the reader misses nothing of the next one. */
+/** A sped-up tick stops when the phase changes, so that the reader sees the next phase from its start. */
 function tick(demo: Demo): Demo {
   const phase = phaseOf(demo)
   const speed = speedOf(phase)

@@ -1,4 +1,7 @@
-/** Loads the stage's Pictures tab when it is first shown. */
+/**
+ * Loads the code of the Pictures tab when the tab is first shown. A picture is a live diagram of the simulated cluster
+ * in a lesson.
+ */
 import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../page/strings.ts'
 import { PICTURE_STRINGS } from './strings.ts'

@@ -1,4 +1,7 @@
-/** Cards for API objects, joined by arrows, and the banner that states a picture's result. */
+/**
+ * Components that the lessons' diagrams share: cards for API objects, the arrows between them, and a banner that states
+ * the result.
+ */
 import type { ComponentChildren } from 'preact'
 import type { Tone } from '../../../cli/ui/object-card.ts'
 import '../../../cli/ui/object-card.css'

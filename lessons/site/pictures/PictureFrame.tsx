@@ -1,4 +1,8 @@
-/** The frame that all pictures share: title, picture and text toggle, subject selector, empty state and caption. */
+/**
+ * Renders the frame around a picture (a live diagram of the simulated cluster): the title, the graphic/text toggle, the
+ * selector of the subject (the object shown), the empty state and the caption. A picture appears either in the lesson's
+ * text or on the stage, the cluster panel next to it.
+ */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { showPicture, suggestCommand } from '../page/connection.ts'

@@ -1,4 +1,7 @@
-/** The stage's tab with one picture and a chooser. */
+/**
+ * The Pictures tab of the cluster panel, which shows one picture and a drop-down list to choose it. A picture is a live
+ * diagram of the simulated cluster in a lesson.
+ */
 import { useEffect, useRef } from 'preact/hooks'
 import { getState, showPicture } from '../page/connection.ts'
 import type { Language } from '../page/strings.ts'

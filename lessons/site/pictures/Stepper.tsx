@@ -1,4 +1,7 @@
-/** Controls that move through the steps of a picture, with a sentence for the current one. */
+/**
+ * Back, next and play controls that move through the steps of a diagram, with a sentence that explains the current
+ * step.
+ */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../page/strings.ts'

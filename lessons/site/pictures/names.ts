@@ -1,4 +1,4 @@
-/** The live pictures that a lesson can place inline or open on the stage. */
+/** The names of all pictures. A picture is a live diagram of the simulated cluster in a lesson. */
 export const PICTURE_NAMES = [
   'timeline',
   'packet-path',

@@ -1,6 +1,7 @@
 /**
- * Folds over the facts that led to a world, by replaying them from the history's checkpoints. A checkpoint determines
- * its whole past, so the result at each one is cached, and remains valid after an undo or a branch.
+ * Folds (reduces) over the simulation's past by replaying it from checkpoints, which are saved Worlds. A World is one
+ * immutable state of the simulated cluster, and a Fact is an event that changes it. A checkpoint determines its whole
+ * past, so the result at each one is cached, and remains valid after an undo or a branch.
  */
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import type { History } from '../../../engine/cluster/history.ts'
@@ -13,7 +14,7 @@ export interface Transition {
   readonly before: World
   readonly fact: Fact
   readonly after: World
-  /** The fact came from the user, not from the agenda. */
+  /** Whether the fact is a user's action rather than an event that the simulation scheduled. */
   readonly isAction: boolean
 }
 

@@ -1,4 +1,8 @@
-/** Hooks that keep a picture's data current while it is on the screen. */
+/**
+ * Hooks that keep a picture's data current while it is on the screen. A picture is a live diagram of the simulated
+ * cluster in a lesson. Its data is queried from the simulator's web worker whenever a frame (a state update from that
+ * worker) reports a change.
+ */
 import type { RefObject } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { getState, queryWorker, subscribe } from '../page/connection.ts'
@@ -57,13 +61,13 @@ function followWorld(refresh: () => Promise<void>): () => void {
   }
 }
 
-interface Answer {
+interface PictureQueryState {
   readonly result?: PictureResult<unknown>
   readonly error?: string
 }
 
-export function usePictureData(name: PictureName, options: PictureOptions, isActive: boolean): Answer {
-  const [answer, setAnswer] = useState<Answer>({})
+export function usePictureData(name: PictureName, options: PictureOptions, isActive: boolean): PictureQueryState {
+  const [answer, setAnswer] = useState<PictureQueryState>({})
   // A restarted worker never answers the queries of its predecessor, so the loop restarts with it.
   const isOpening = useUiState((state) => state.opening)
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Loads the view of a picture on demand. */
+/** Loads the components of a picture on demand. A picture is a live diagram of the simulated cluster in a lesson. */
 import { PICTURE_NAMES, type PictureName } from './names.ts'
 import type { PictureView } from './picture.ts'
 

@@ -1,4 +1,7 @@
-/** Runs a Check of the gallery, so that its page shows what the current engine finds. */
+/**
+ * Runs one of the gallery's example Checks, so that its page shows what the current simulator finds. A Check is a YAML
+ * document that lists faults to simulate and the expectations that must hold.
+ */
 import { readManifests } from '../../../../engine/check/manifests/manifest.ts'
 import { withoutChecks } from '../../../../engine/check/spec/inputs.ts'
 import type { CheckResult } from '../../../../engine/check/spec/result.ts'

@@ -1,4 +1,7 @@
-/** The Checks of the gallery, read at build time. */
+/**
+ * Reads the example Checks of the gallery pages at build time. A Check is a YAML document that lists faults to simulate
+ * and the expectations that must hold.
+ */
 import type { CheckExample } from '../Checker.tsx'
 
 const FILES = import.meta.glob<string>('../../../gallery/*/*.yaml', { query: '?raw', import: 'default', eager: true })
@@ -6,7 +9,7 @@ const FILES = import.meta.glob<string>('../../../gallery/*/*.yaml', { query: '?r
 export const galleryFile = (name: string, file: 'check' | 'fixed'): string =>
   FILES[`../../../gallery/${name}/${file}.yaml`]!
 
-/** Each is named as its Check is. */
+/** Each file has the name of its Check. */
 export const GALLERY_EXAMPLES: readonly CheckExample[] = Object.entries(FILES).map(([path, text]) => ({
   name: `${path.split('/').at(-2)}${path.endsWith('/fixed.yaml') ? '-fixed' : ''}`,
   text,

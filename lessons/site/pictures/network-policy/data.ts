@@ -1,4 +1,7 @@
-/** Which Pods may connect to which, and the NetworkPolicy rule that decides each direction. */
+/**
+ * Determines which Pods may connect to which, and the NetworkPolicy rule that decides each direction. `pictureData`
+ * computes this from the World (the state of the simulated cluster) for a live diagram in a lesson.
+ */
 import type { NetworkPolicy, Pod, PolicyType } from '../../../../engine/api/types.generated.ts'
 import { policySelectedIps } from '../../../../engine/cluster/network-policies.ts'
 import { storeOf, type World } from '../../../../engine/cluster/world.ts'

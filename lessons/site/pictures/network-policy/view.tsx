@@ -1,4 +1,8 @@
-/** The reachability matrix. Selecting a cell shows the egress and ingress decisions behind it. */
+/**
+ * Draws a matrix of the connections that NetworkPolicies allow. Selecting a cell shows its egress and ingress
+ * decisions. This is the view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and
+ * `Text` lists it as a table.
+ */
 import { useState } from 'preact/hooks'
 import { Scroll, Table } from '../../../../cli/ui/table.ts'
 import { Choice } from '../Choice.tsx'

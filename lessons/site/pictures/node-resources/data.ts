@@ -1,4 +1,8 @@
-/** The requests, limits and usage of the Pods on each node. CPU is in millicores and memory in bytes. */
+/**
+ * Sums the requests, limits and usage of the Pods on each node, with CPU in millicores and memory in bytes.
+ * `pictureData` computes this from the World (the state of the simulated cluster) for a live diagram in a lesson. A
+ * machine is the simulated host of a Node.
+ */
 import { effectivePodResources } from '../../../../engine/api/pod-resources.ts'
 import { amountOf, milliOf } from '../../../../engine/api/quantity-units.ts'
 import type { Node, Pod } from '../../../../engine/api/types.generated.ts'

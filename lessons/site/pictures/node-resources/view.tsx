@@ -1,4 +1,8 @@
-/** Stacked bars of requests, limits and usage for each node, against its allocatable CPU and memory. */
+/**
+ * Draws stacked bars of requests, limits and usage for each node, against its allocatable CPU and memory. This is the
+ * view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and `Text` lists it as a
+ * table.
+ */
 import { useState } from 'preact/hooks'
 import { Table } from '../../../../cli/ui/table.ts'
 import { Banner } from '../ObjectCard.tsx'

@@ -50,7 +50,7 @@ interface Payload {
 
 const isPayload = (value: unknown): value is Payload => typeof value === 'object' && value !== null && 'packet' in value
 
-/** A field of a hop that holds a packet of its own is a tunnel, named after that field. */
+/** The headers that a hop shows. If one of its fields holds an inner packet, that is a tunnel named after the field. */
 function captureOf(hop: Hop): Pick<Step, 'header' | 'tunnel'> | undefined {
   if (!('packet' in hop)) return undefined
   const [name, payload] = Object.entries(hop).find(([, value]) => isPayload(value)) ?? []
@@ -99,7 +99,10 @@ function afterRules(hop: Hop, header: Header, next: Header | undefined): Header 
   return { ...header, destination: destination ?? header.destination }
 }
 
-/** A process adds or removes the outer header itself. */
+/**
+ * The tunnel after a hop. Only a process, such as a userspace tunnel, changes it: the next captured packet shows the
+ * result.
+ */
 const tunnelAfter = (
   hop: Hop,
   before: Tunnel | undefined,

@@ -1,4 +1,8 @@
-/** The packet path: a box for each machine, with the steps on a rail that runs down one box and up the next. */
+/**
+ * Draws the path of a packet: a box for each host, with the steps on a line (the rail) that runs down one box and up
+ * the next. This is the view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and
+ * `Text` lists it as a table.
+ */
 import { useEffect, useState } from 'preact/hooks'
 import { Table } from '../../../../cli/ui/table.ts'
 import { Choice } from '../Choice.tsx'

@@ -1,4 +1,7 @@
-/** Who may use which verb on a resource, with the bindings and rules that grant it. */
+/**
+ * Determines which subjects may use which verbs on a resource, and the bindings and rules that grant it. `pictureData`
+ * computes this from the World (the state of the simulated cluster) for a live diagram in a lesson.
+ */
 import type { KubeObject } from '../../../../engine/api/object.ts'
 import { groupsOf } from '../../../../engine/apiserver/implicit-groups.ts'
 import {
@@ -152,10 +155,11 @@ export const pictureData: PictureData<WhoCan> = (world, _history, options) => {
   const bindings = [ROLE_BINDINGS, CLUSTER_ROLE_BINDINGS].flatMap(
     (kind) => listObjects(store, kind) as readonly BindingObject[],
   )
-  const own = bindings.filter((binding) => !isBuiltIn(binding))
+  const userBindings = bindings.filter((binding) => !isBuiltIn(binding))
   const { verb = 'get', resource = 'pods' } = options
   const { namespaced, ...target } = resolveResource(store, resource)
-  const chosen = options.namespace ?? own.find(({ metadata }) => metadata.namespace)?.metadata.namespace ?? 'default'
+  const chosen =
+    options.namespace ?? userBindings.find(({ metadata }) => metadata.namespace)?.metadata.namespace ?? 'default'
   const request = { ...target, namespace: namespaced ? chosen : '' }
   const verbs = [...new Set([...VERBS, verb])]
   const accounts = listObjects(store, 'serviceaccounts', chosen).map(({ metadata }) => ({
@@ -164,7 +168,7 @@ export const pictureData: PictureData<WhoCan> = (world, _history, options) => {
     namespace: chosen,
   }))
   const shown = distinct([
-    ...own.flatMap(subjectsOf).filter((subject) => !isSystemAccount(subject)),
+    ...userBindings.flatMap(subjectsOf).filter((subject) => !isSystemAccount(subject)),
     ...accounts,
     { kind: 'Group', name: MASTERS },
   ])
@@ -190,7 +194,7 @@ export const pictureData: PictureData<WhoCan> = (world, _history, options) => {
         ...(options.system ? others : []),
       ],
       hidden: options.system ? 0 : others.length,
-      dangling: own
+      dangling: userBindings
         .filter((binding) => !roleOf(store, binding))
         .map(({ metadata, roleRef }) => ({ binding: metadata.name, role: `${roleRef.kind} ${roleRef.name}` })),
     },

@@ -1,4 +1,8 @@
-/** A grid of subjects and verbs. Selecting a cell shows the chain from the subject through a binding to a role's rule. */
+/**
+ * Draws a grid of RBAC subjects and verbs. Selecting a cell shows the chain from the subject through a binding to a
+ * role's rule. This is the view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and
+ * `Text` lists it as a table.
+ */
 import { useState } from 'preact/hooks'
 import { Scroll, Table } from '../../../../cli/ui/table.ts'
 import { Choice } from '../Choice.tsx'

@@ -1,4 +1,7 @@
-/** The numbers behind the latest decision of a HorizontalPodAutoscaler. */
+/**
+ * Collects the numbers behind the latest decision of a HorizontalPodAutoscaler, for a chart. A World is one immutable
+ * state of the simulated cluster.
+ */
 import { keyOf } from '../../../../engine/api/object.ts'
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus } from '../../../../engine/api/types.generated.ts'
 import type { World } from '../../../../engine/cluster/world.ts'

@@ -1,4 +1,7 @@
-/** The desired and the observed number of Pods of a workload over time, and the decisions of its autoscaler. */
+/**
+ * Samples a workload's desired and observed number of Pods over time, and the decisions of its autoscaler.
+ * `pictureData` computes this from the World (the state of the simulated cluster) for a live diagram in a lesson.
+ */
 import { isDeleting, type KubeObject, keyFor, keyOf, type ResourceName } from '../../../../engine/api/object.ts'
 import type { HorizontalPodAutoscaler } from '../../../../engine/api/types.generated.ts'
 import { startTimeOf } from '../../../../engine/cluster/history.ts'
@@ -61,8 +64,8 @@ function stateOf(world: World, resource: ResourceName, key: string): ReconcileSt
   return { ...countsOf(store, target as KubeObject | undefined), decision: decisionOf(world, hpa) }
 }
 
-/** Of several samples at one instant from one source, only the last is a state that lasted. */
-const lasting = (series: readonly Sample<ReconcileState>[]) =>
+/** Of consecutive samples with the same time and controller, keeps only the last. */
+const withoutTransientSamples = (series: readonly Sample<ReconcileState>[]) =>
   series.filter(
     ({ at, controller }, index) => at !== series[index + 1]?.at || controller !== series[index + 1]?.controller,
   )
@@ -73,7 +76,7 @@ export const pictureData: PictureData<ReconcileData> = (world, history, options)
   if (!chosen) return { data: undefined }
   const { resource, object, value: subject } = chosen
   const measure = (at: World) => stateOf(at, resource, keyOf(object))
-  const series = lasting(
+  const series = withoutTransientSamples(
     seriesOf(world, history, { name: `reconcile ${subject}`, measure, resources: ['pods', resource] }),
   )
   const windowStart = (series.at(-1)?.at ?? 0) - AUTOSCALER_WINDOW

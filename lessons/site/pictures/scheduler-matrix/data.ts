@@ -1,4 +1,7 @@
-/** The scheduler's filter results and scores for one Pod. */
+/**
+ * Collects the scheduler's filter results and scores for one Pod. `pictureData` computes this from the World (the state
+ * of the simulated cluster) for a live diagram in a lesson.
+ */
 import type { Pod } from '../../../../engine/api/types.generated.ts'
 import { explainPodScheduling, type SchedulingExplanation } from '../../../../engine/cluster/scheduling-explanation.ts'
 import type { PictureData } from '../picture.ts'

@@ -1,4 +1,8 @@
-/** The scheduler matrix: a column for each node, and a row for each Filter and Score plugin. */
+/**
+ * Draws a matrix with a column for each node, and a row for each Filter and Score plugin of the scheduler. This is the
+ * view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and `Text` lists it as a
+ * table.
+ */
 
 import { Scroll, Table } from '../../../../cli/ui/table.ts'
 import { Banner } from '../ObjectCard.tsx'

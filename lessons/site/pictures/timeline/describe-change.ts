@@ -1,4 +1,7 @@
-/** Classifies a write to the store, and omits heartbeats and bookkeeping. */
+/**
+ * Classifies a write to an API object as an action for the timeline diagram, such as `bind` or `scale`. Heartbeats and
+ * other routine writes are omitted.
+ */
 import { isDeleting, type KubeObject } from '../../../../engine/api/object.ts'
 import type { Deployment, EndpointSlice, Event, Node, Pod } from '../../../../engine/api/types.generated.ts'
 import type { LoggedChange } from '../../../../engine/etcd/store.ts'

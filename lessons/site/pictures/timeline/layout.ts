@@ -1,4 +1,7 @@
-/** Places the lanes and steps of the causal timeline. */
+/**
+ * Lays out the timeline diagram, which shows the steps that followed a command. Each actor (a client or a component)
+ * has a horizontal lane.
+ */
 import type { Actor, Role, Step } from './step.ts'
 
 export type Group = 'client' | 'control' | 'nodes'

@@ -1,4 +1,7 @@
-/** The steps of the causal timeline. */
+/**
+ * The types of the timeline diagram, which shows the steps that components took after a user's command and what caused
+ * each. A fact is one event of the simulation.
+ */
 import type { Millis } from '../../../../engine/std/time.ts'
 
 export type Role = 'user' | 'client' | 'controller' | 'scheduler' | 'kubelet' | 'proxy'

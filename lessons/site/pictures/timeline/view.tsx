@@ -1,4 +1,8 @@
-/** The causal timeline: one lane per component. Every arrow starts or ends at the API server. */
+/**
+ * Draws the steps that followed a command, in one lane per component, with arrows for writes to the API server and
+ * watch events from it. This is the view of a picture (a live diagram in a lesson): `Graphic` draws the result of
+ * data.ts, and `Text` lists it as a table.
+ */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Legend } from '../../../../cli/ui/chart.ts'
 import { shortDuration } from '../../../../cli/ui/format.ts'

@@ -1,4 +1,8 @@
-/** The chain from Pods through PersistentVolumeClaims and PersistentVolumes to the storage, and Pods' other volumes. */
+/**
+ * Follows each chain from Pods through a PersistentVolumeClaim and a PersistentVolume to the storage, and lists the
+ * Pods' other volumes. `pictureData` computes this from the World (the state of the simulated cluster) for a live
+ * diagram in a lesson.
+ */
 import type {
   Event,
   PersistentVolume,
@@ -94,8 +98,8 @@ function sourceOf(volume: object): Pick<Backing, 'type' | 'location'> {
 function latestMessage(store: Store, { metadata }: PersistentVolumeClaim): string {
   const events = listObjects(store, 'events', metadata.namespace) as readonly unknown[] as readonly Event[]
   const revisionOf = (event: Event): number => Number(event.metadata.resourceVersion)
-  const own = events.filter(({ involvedObject }) => involvedObject.uid === metadata.uid)
-  return own.sort((a, b) => revisionOf(a) - revisionOf(b)).at(-1)?.message ?? ''
+  const claimEvents = events.filter(({ involvedObject }) => involvedObject.uid === metadata.uid)
+  return claimEvents.sort((a, b) => revisionOf(a) - revisionOf(b)).at(-1)?.message ?? ''
 }
 
 const claimOf = (store: Store, claim: PersistentVolumeClaim): Claim => ({

@@ -1,4 +1,8 @@
-/** Volumes as chains of cards: Pod, PersistentVolumeClaim, PersistentVolume and the storage behind it. */
+/**
+ * Draws volumes as chains of cards: Pod, PersistentVolumeClaim, PersistentVolume and the storage behind it. This is the
+ * view of a picture (a live diagram in a lesson): `Graphic` draws the result of data.ts, and `Text` lists it as a
+ * table.
+ */
 
 import { Table } from '../../../../cli/ui/table.ts'
 import { Arrow, ObjectCard, type Tone } from '../ObjectCard.tsx'
