@@ -1,4 +1,8 @@
-/** Turns what Flux and Argo CD deploy into applications, and assigns each to the environment of its cluster. */
+/**
+ * Turns what Flux and Argo CD deploy into applications (sets of manifests that are checked together), and assigns each to an
+ * environment, which names its cluster. A deployer is a Flux or Argo CD object that deploys other objects, such as a HelmRelease. An
+ * entry point is a root of the repository, such as `clusters/prod`, whose deployers no other deployer deploys.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { kindOf, titleOf } from '../manifests/identity.ts'
 import type { Application, Skipped } from '../sources/application.ts'
@@ -27,7 +31,7 @@ function alternativesAmong(entries: readonly EntryPoint[]): ReadonlySet<EntryPoi
 }
 
 /** An environment that is named after a values file is split only if it spans several clusters besides that of Argo CD. */
-function partOf({ followed }: EntryPoint, environment: string, destination = IN_CLUSTER): string {
+function environmentForDestination({ followed }: EntryPoint, environment: string, destination = IN_CLUSTER): string {
   const isOther = (one = IN_CLUSTER): boolean => one !== IN_CLUSTER && one !== destination
   const isSplit =
     destination !== IN_CLUSTER && followed.some(({ targets }) => targets.some((one) => isOther(one.destination)))
@@ -37,9 +41,9 @@ function partOf({ followed }: EntryPoint, environment: string, destination = IN_
 const hasKustomization = ({ followed }: EntryPoint): boolean =>
   followed.some(({ deployer, cluster }) => !cluster && kindOf(deployer) === 'Kustomization')
 
-/** Undefined for releases that no entry point of a cluster leads to. */
+/** The name of the environment. Undefined if the cluster is unknown, as for a HelmRelease that no Kustomization applies. */
 function environmentOf(entry: EntryPoint, destination: string | undefined, isAlternative: boolean): string | undefined {
-  if (entry.environment !== undefined) return partOf(entry, entry.environment, destination)
+  if (entry.environment !== undefined) return environmentForDestination(entry, entry.environment, destination)
   const isFluxCluster = hasKustomization(entry)
   if (destination !== undefined && destination !== IN_CLUSTER)
     return isAlternative && isFluxCluster ? `${entry.label} (${destination})` : destination

@@ -1,4 +1,8 @@
-/** Finds where a GitOps repository starts: the sources with deployers that no other deployer deploys. */
+/**
+ * Finds the entry points of a GitOps repository, and follows each: renders everything that it deploys, directly or indirectly. An entry
+ * point is a root of the repository, such as `clusters/prod`, whose deployers no other deployer deploys. A deployer is a Flux or Argo CD
+ * object that deploys other objects, such as a HelmRelease.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { kindOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'

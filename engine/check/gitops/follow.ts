@@ -1,4 +1,8 @@
-/** Follows the deployers of one entry point, and those that they deploy, until none is left. */
+/**
+ * Follows deployers: renders what each one deploys, then does the same for the deployers among the results, until none is left. A
+ * deployer is a Flux or Argo CD object that deploys other objects, such as a HelmRelease. An entry point is a root of the repository,
+ * such as `clusters/prod`, whose deployers no other deployer deploys.
+ */
 import { isLimitError, type Limit, limitMessage } from '../../std/budget.ts'
 import { kindOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -37,7 +41,7 @@ function deployedObjects(): Pick<Scope, 'deployed'> & {
   return { add, apis, deployed: (kind) => byKind.get(kind) ?? [] }
 }
 
-const unchecked = (deployer: Deployer, loaded: ReturnType<typeof failed>): Target => ({
+const uncheckedTarget = (deployer: Deployer, loaded: ReturnType<typeof failed>): Target => ({
   ...loaded,
   name: titleOf(deployer),
   type: 'manifests',
@@ -45,7 +49,7 @@ const unchecked = (deployer: Deployer, loaded: ReturnType<typeof failed>): Targe
   skipped: [],
 })
 
-function withinLimits(deployer: Deployer, scope: Scope): readonly Target[] {
+function followWithinLimits(deployer: Deployer, scope: Scope): readonly Target[] {
   try {
     return toolOf(deployer)!.follow(deployer, scope)
   } catch (thrown) {
@@ -53,14 +57,14 @@ function withinLimits(deployer: Deployer, scope: Scope): readonly Target[] {
     const message = `${titleOf(deployer)} was not checked, because ${thrown.message}`
     const finding = notChecked('too-large', deployer.place, message, 'Split it into smaller ones.')
     const gap = { reason: 'a Flux or Argo CD object exceeds a limit', remedy: 'split it' }
-    return [unchecked(deployer, failed([{ ...finding, gap }]))]
+    return [uncheckedTarget(deployer, failed([{ ...finding, gap }]))]
   }
 }
 
 function targetsOf(deployer: Deployer, scope: Scope): readonly Target[] {
   let targets: readonly Target[] | undefined
   const crash = containingCrashes(deployer.place.file, () => {
-    targets = withinLimits(deployer, scope)
+    targets = followWithinLimits(deployer, scope)
     return failed([])
   })
   const located = (loaded: Loaded): Loaded => withLocalPlaces(loaded, () => deployer.place)
@@ -69,13 +73,13 @@ function targetsOf(deployer: Deployer, scope: Scope): readonly Target[] {
     ...located(target),
     release: target.release && withAdjustment(target.release, located),
   })
-  return targets?.map(inRepository) ?? [unchecked(deployer, crash)]
+  return targets?.map(inRepository) ?? [uncheckedTarget(deployer, crash)]
 }
 
-function tooMany(deployer: Deployer): Target {
+function tooManyDeployersTarget(deployer: Deployer): Target {
   const message = `${titleOf(deployer)} was not followed, because ${limitMessage(DEPLOYERS)}`
   const fix = 'Look for a deployer that generates further ones without end, or check a part of the repository.'
-  return unchecked(deployer, failed([notChecked('too-large', deployer.place, message, fix)]))
+  return uncheckedTarget(deployer, failed([notChecked('too-large', deployer.place, message, fix)]))
 }
 
 /** `in-cluster` means the cluster of the deployer, if that is known by another name. */
@@ -85,7 +89,7 @@ export const destinationOf = ({ destination }: Target, cluster: string | undefin
 const isIncomplete = ({ manifests, findings }: Target): boolean =>
   findings.some(({ gap }) => gap !== undefined || manifests.length === 0)
 
-function reviewed(followed: Followed, scope: Scope): Followed {
+function withReviewFindings(followed: Followed, scope: Scope): Followed {
   const [first, ...others] = followed.targets
   const findings = toolOf(followed.deployer)!.review?.(followed.deployer, scope) ?? []
   return first
@@ -97,18 +101,23 @@ export function followEntryPoint(manifests: readonly Manifest[], baseScope: Base
   const { add, apis, deployed } = deployedObjects()
   const unread: Deployer[] = []
   const scopeNow = (): Scope => ({ ...baseScope, deployed, unread, apiVersions: [...apis] })
-  const [pending, clusters, seen] = [[] as Deployer[], new Map<Deployer, string | undefined>(), new Set<string>()]
+  const [pending, clusters, enqueuedKeys] = [
+    [] as Deployer[],
+    new Map<Deployer, string | undefined>(),
+    new Set<string>(),
+  ]
   const roots = new Set(manifests)
   const enqueue = (objects: readonly Manifest[], cluster: string | undefined): void => {
     add(objects)
     // A deployer may deploy itself, as Flux's own Kustomization does.
     const keyOf = (one: Deployer): string => `${cluster === IN_CLUSTER ? '' : (cluster ?? '')} ${titleOf(one)}`
     for (const one of objects.filter(toolOf)) {
-      // What the entry point holds as it is written gives way to the version that is really applied.
+      // If a deployer of the entry point is also deployed by another one, the deployed version replaces it, because that may be
+      // patched.
       const written = pending.findIndex((other) => roots.has(other) && titleOf(other) === titleOf(one))
       if (written >= 0 && !roots.has(one) && cluster === undefined) pending[written] = one
-      if (seen.has(keyOf(one))) continue
-      seen.add(keyOf(one))
+      if (enqueuedKeys.has(keyOf(one))) continue
+      enqueuedKeys.add(keyOf(one))
       clusters.set(one, cluster)
       pending.push(one)
     }
@@ -121,7 +130,8 @@ export function followEntryPoint(manifests: readonly Manifest[], baseScope: Base
     const next = pending.findIndex((one) => !toolOf(one)!.isWaiting(one, scope, pending))
     const deployer = pending.splice(Math.max(next, 0), 1)[0]!
     const cluster = clusters.get(deployer)
-    if (followed.length >= DEPLOYERS.max) return [...followed, { deployer, cluster, targets: [tooMany(deployer)] }]
+    if (followed.length >= DEPLOYERS.max)
+      return [...followed, { deployer, cluster, targets: [tooManyDeployersTarget(deployer)] }]
     const targets = targetsOf(deployer, scope)
     followed.push({ deployer, cluster, targets })
     if (targets.some(isIncomplete)) unread.push(deployer)
@@ -131,5 +141,5 @@ export function followEntryPoint(manifests: readonly Manifest[], baseScope: Base
   const scope = scopeNow()
   return followed
     .map((one) => (one.targets.some(isOutdated) ? { ...one, targets: targetsOf(one.deployer, scope) } : one))
-    .map((one) => reviewed(one, scope))
+    .map((one) => withReviewFindings(one, scope))
 }

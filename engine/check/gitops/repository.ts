@@ -1,4 +1,4 @@
-/** Decides whether a git URL names the repository that is being checked. */
+/** Decides whether the git URL in a Flux or Argo CD object (a deployer) names the repository that is being checked. */
 import { isFolder } from '../sources/file-tree.ts'
 import { clean, join, nameOf } from '../sources/paths.ts'
 import type { Scope } from './tool.ts'

@@ -1,4 +1,8 @@
-/** What the checker needs from a GitOps tool, such as Flux or Argo CD, to follow its objects to what they deploy. */
+/**
+ * The interface between the checker and a GitOps tool, such as Flux or Argo CD. To follow a deployer (see `Deployer`) is to render the
+ * objects that it deploys, which may include further deployers. An entry point is a root of the repository, such as `clusters/prod`,
+ * whose deployers no other deployer deploys.
+ */
 import type { Finding } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Application, Skipped } from '../sources/application.ts'
@@ -17,13 +21,16 @@ export interface Scope {
   readonly deployed: (kind: string) => readonly Manifest[]
   /** The objects of a kind anywhere in the input, as they are written. They may belong to other clusters. */
   readonly discovered: (kind: string) => readonly Manifest[]
-  /** The deployers that have been followed and whose objects are not all known. */
+  /** The deployers whose rendering failed or was incomplete, so that `deployed` may lack some of their objects. */
   readonly unread: readonly Deployer[]
   /** The custom APIs of the cluster, for Helm's `.Capabilities`: `cert-manager.io/v1`, `cert-manager.io/v1/Issuer`. */
   readonly apiVersions: readonly string[]
 }
 
-/** The result of one deployer. Its manifests are final: the tool has called `prepare`. */
+/**
+ * What one deployer renders: manifests and findings, in the checker's own `Application` type (not Argo CD's). The manifests need no
+ * further processing.
+ */
 export interface Target extends Omit<Application, 'environment' | 'deployedBy'> {
   /** The cluster that it goes to, if the deployer names one. By default, that of the deployer. */
   readonly destination?: string | undefined
@@ -34,11 +41,14 @@ export interface Target extends Omit<Application, 'environment' | 'deployedBy'> 
 
 export interface GitOpsTool {
   readonly isDeployer: (manifest: Manifest) => boolean
-  /** True while something that the deployer needs may still be deployed. If all deployers wait, the first one is followed anyway. */
+  /**
+   * True if the deployer should be followed later, because one in `pending` may deploy what it needs. If all are waiting, the first is
+   * followed to break the deadlock.
+   */
   readonly isWaiting: (deployer: Deployer, scope: Scope, pending: readonly Deployer[]) => boolean
-  /** Deployers among the manifests of the targets are followed in turn. */
+  /** Renders a deployer. The caller then follows any deployers among the resulting manifests. */
   readonly follow: (deployer: Deployer, scope: Scope) => readonly Target[]
-  /** Judges a deployer's references after everything has been followed. The findings go to its first target. */
+  /** Checks a deployer's references after all deployers have been followed. The findings are added to its first target. */
   readonly review?: (deployer: Deployer, scope: Scope) => readonly Finding[]
 }
 

@@ -1,4 +1,7 @@
-/** The GitOps tools that the checker follows. */
+/**
+ * Finds the GitOps tool, Flux or Argo CD, that acts on a manifest. A deployer is a Flux or Argo CD object that deploys other objects,
+ * such as a HelmRelease.
+ */
 import type { Manifest } from '../manifests/manifest.ts'
 import { ARGO_CD } from './argocd/argocd.ts'
 import { FLUX } from './flux/flux.ts'

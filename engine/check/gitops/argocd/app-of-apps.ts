@@ -1,6 +1,6 @@
 /**
- * Charts that render Applications, and that nothing in the repository deploys. Their real values come from outside, for example from
- * Terraform. A values file for each environment stands in for them; without one, only the defaults are known.
+ * Recognises app-of-apps charts: Helm charts that render Argo CD Applications, and that are installed from outside the repository, for
+ * example by Terraform. Their real values are unknown, so kubefold makes up one installation for each file such as `values-prod.yaml`.
  */
 import type { JsonObject } from '../../../std/json-value.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -54,7 +54,10 @@ export interface Installation {
   readonly deployer: Deployer
 }
 
-/** A bootstrap chart among `others` still tells the name and the namespace of the release. */
+/**
+ * One installation for each environment. If an Application in `others` deploys the chart, it supplies the release name and the
+ * namespace.
+ */
 export function installationsOf(
   { files, options }: Context,
   root: string,

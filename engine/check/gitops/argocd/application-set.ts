@@ -1,5 +1,6 @@
 /**
- * Expands an ApplicationSet to its Applications, which are then followed like any other.
+ * Expands an Argo CD ApplicationSet to its Applications, by rendering its template with each set of parameters from its generators. The
+ * caller then renders these Applications like any others.
  *
  * Upstream: github.com/argoproj/argo-cd/applicationset/controllers/template
  */
@@ -25,15 +26,19 @@ function withinObject({ value }: Field, path: readonly string[]): readonly strin
 
 /** The template of a generator overrides that of the ApplicationSet. */
 function templateOf(spec: Field, generator: Field): Field {
-  const [base, own] = [at(spec, 'template'), at(generator, typesOf(generator)[0] ?? '', 'template')]
-  if (!isMap(base.value) || !isMap(own.value)) return base
+  const [base, generatorTemplate] = [at(spec, 'template'), at(generator, typesOf(generator)[0] ?? '', 'template')]
+  if (!isMap(base.value) || !isMap(generatorTemplate.value)) return base
   return {
-    value: overridden(base.value, own.value),
-    placeOf: (path) => (at(own, ...withinObject(own, path)).value === undefined ? base : own).placeOf(path),
+    value: overridden(base.value, generatorTemplate.value),
+    placeOf: (path) =>
+      (at(generatorTemplate, ...withinObject(generatorTemplate, path)).value === undefined
+        ? base
+        : generatorTemplate
+      ).placeOf(path),
   }
 }
 
-/** A field that is nothing but one parameter is edited where that parameter is set. */
+/** If the text is a single `{{parameter}}`, returns the place where that parameter is set, since the user has to edit it there. */
 function placeOfParameter(text: string, { origins }: Parameters): Place | undefined {
   const path = /^\{\{-?\s*\.?([\w.-]+)\s*-?\}\}$/.exec(text)?.[1]?.split('.')
   return path && origins.find((origin) => at(origin, ...path).value !== undefined)?.placeOf(path)
@@ -119,7 +124,7 @@ export function followApplicationSet(deployer: Deployer, scope: Scope): Target {
       enforce(GENERATED, generated.push(...applicationOf(generation, set, template, parameters)))
   }
   const manifests = withValidNames(generation, generated)
-  const once = <Item extends { readonly place: Place; readonly message: string }>(
+  const deduplicated = <Item extends { readonly place: Place; readonly message: string }>(
     items: readonly Item[],
   ): readonly Item[] => [...new Map(items.map((one) => [placeText(one.place) + one.message, one])).values()]
   return {
@@ -128,8 +133,8 @@ export function followApplicationSet(deployer: Deployer, scope: Scope): Target {
     path: deployer.place.file,
     destination: IN_CLUSTER,
     manifests,
-    findings: once(generation.findings),
-    assumptions: once(generation.assumptions),
+    findings: deduplicated(generation.findings),
+    assumptions: deduplicated(generation.assumptions),
     skipped: [],
   }
 }

@@ -1,5 +1,6 @@
 /**
- * Follows an Application to the objects that Argo CD would apply.
+ * Renders the sources of an Argo CD Application (Helm charts, kustomizations or folders) into the objects that Argo CD would apply. The
+ * result, a `Target`, holds the rendered manifests and the problems that were found.
  *
  * Upstream: github.com/argoproj/argo-cd/reposerver/repository, controller/state.go
  * Left out: config management plugins, the restrictions of an AppProject, and tracking labels.
@@ -34,7 +35,7 @@ import { type ArgoContext, locateRepository, sourcesOf } from './repositories.ts
 import { type Source, withOverrides } from './source.ts'
 import { missingPath } from './tree.ts'
 
-type Part = Loaded &
+type RenderedSource = Loaded &
   Partial<Pick<Target, 'type' | 'path' | 'missedApiVersions'>> &
   Pick<LoadedChart, 'rendered' | 'needsValues'>
 
@@ -45,7 +46,7 @@ const PLUGIN = {
   remedy: 'argocd app manifests NAME | kubefold check -',
 }
 
-const invalid = (field: Field, title: string, problem: string, fix: string): Part =>
+const invalid = (field: Field, title: string, problem: string, fix: string): RenderedSource =>
   failed([errorAt(placeAt(field), 'invalid-source', `${title}: ${problem}`, fix)])
 
 const detectedTool = (files: FileTree, folder: string): (typeof TOOLS)[number] =>
@@ -59,18 +60,18 @@ const namedTools = (settings: Field): readonly (typeof TOOLS)[number][] =>
     return tool === 'plugin' ? value !== undefined : !isEmpty(value)
   })
 
-function render(source: Source): Part {
+function render(source: Source): RenderedSource {
   const { scope, settings, folder, title } = source
   const { files } = scope.context
   const [tool = detectedTool(files, folder), other] = namedTools(settings)
   if (other)
     return invalid(at(settings, other), title, `a source cannot set both ${tool} and ${other}`, 'Remove one of them.')
-  const as = (type: SourceType, loaded: Loaded): Part => ({
+  const as = (type: SourceType, loaded: Loaded): RenderedSource => ({
     ...loaded,
     type,
     ...(!isRemotePath(folder) && { path: folder }),
   })
-  const lacks = (file: string): Part =>
+  const lacks = (file: string): RenderedSource =>
     invalid(
       at(settings, 'path'),
       title,
@@ -83,7 +84,7 @@ function render(source: Source): Part {
   return kustomizationFile(files, folder) ? as('kustomize', loadKustomizeSource(source)) : lacks('kustomization.yaml')
 }
 
-function loadSource(context: ArgoContext, application: Field, written: Field): Part {
+function loadSource(context: ArgoContext, application: Field, written: Field): RenderedSource {
   const { title, scope } = context
   const { files } = scope.context
   const [path, chart] = [textAt(written, 'path'), textAt(written, 'chart')]
@@ -106,7 +107,7 @@ function loadSource(context: ArgoContext, application: Field, written: Field): P
     )
   const root = locateRepository(context, written)
   const usesPlugin = (settings: Field): boolean => namedTools(settings).includes('plugin')
-  const plugin = (settings: Field): Part =>
+  const plugin = (settings: Field): RenderedSource =>
     failed([
       coverageGap(
         'not-rendered',
@@ -195,7 +196,7 @@ function prepareForSync(
 }
 
 /** Argo CD runs `helm template` for each revision: `lookup` finds nothing, and random functions draw new values. */
-function renderedAgain(part: Part, operation: Operation, attempt: number): Loaded {
+function renderedAgain(part: RenderedSource, operation: Operation, attempt: number): Loaded {
   if (!part.rendered || operation === 'install') return part
   const { manifests } = renderRevision(
     part.rendered,

@@ -1,4 +1,7 @@
-/** Argo CD as a GitOps tool. */
+/**
+ * Tells the checker how to render Argo CD's deployers (Applications and ApplicationSets) into the objects that they deploy, and in which
+ * order.
+ */
 import { kindOf } from '../../manifests/identity.ts'
 import type { GitOpsTool } from '../tool.ts'
 import { followApplication } from './application.ts'

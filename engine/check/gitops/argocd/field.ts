@@ -1,4 +1,7 @@
-/** A value in an Argo CD object together with its line. The object has not been validated, so any field may have any type. */
+/**
+ * Reads values from Argo CD objects while keeping track of their place (file, line and column) for error messages. The objects have not
+ * been validated, so any field may have any type.
+ */
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { locate } from '../../../std/yaml/locate.ts'
 import { parseSyntax, parseYaml } from '../../../std/yaml.ts'

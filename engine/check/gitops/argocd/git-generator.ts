@@ -1,5 +1,6 @@
 /**
- * The git generator: parameters for each matching folder, or from each matching file.
+ * The git generator of an Argo CD ApplicationSet. It produces one set of template parameters for each matching folder, or reads them
+ * from each matching file.
  *
  * Upstream: github.com/argoproj/argo-cd/applicationset/generators/git.go
  */

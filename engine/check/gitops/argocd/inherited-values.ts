@@ -1,4 +1,7 @@
-/** An app-of-apps chart hands parts of its own values to the Applications that it renders. This finds the line that set such a value. */
+/**
+ * An app-of-apps chart copies some of its own Helm values into the Argo CD Applications that it renders. This file traces such a value
+ * back to its place (file and line) in the chart's values, so that a finding points at the line to edit.
+ */
 import { toJson, type Value } from '../../../lang/go-template/values.ts'
 import { memoize } from '../../../std/cache.ts'
 import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'

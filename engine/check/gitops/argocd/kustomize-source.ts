@@ -1,5 +1,5 @@
 /**
- * Builds a kustomization after the edits that the settings of an Application make to it.
+ * Builds the kustomization of an Argo CD Application, after applying the overrides in `spec.source.kustomize` as `kustomize edit` would.
  *
  * Upstream: github.com/argoproj/argo-cd/util/kustomize
  * Left out: `version`, `kubeVersion` and `apiVersions`.

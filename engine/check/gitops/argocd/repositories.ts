@@ -1,4 +1,7 @@
-/** Finds the folder that a `repoURL` stands for: the checked repository, or the local copy of a remote one. */
+/**
+ * Finds the folder that the `repoURL` of an Argo CD source refers to: the repository that is being checked, or the local copy of a
+ * remote one. A deployer is an Argo CD Application or ApplicationSet.
+ */
 import { memoize } from '../../../std/cache.ts'
 import type { Assumption } from '../../manifests/assumption.ts'
 import type { Finding } from '../../manifests/finding.ts'
@@ -13,7 +16,7 @@ import type { Scope } from '../tool.ts'
 import { at, type Field, fieldOf, itemsAt, placeAt, textAt } from './field.ts'
 import { fixedFolderOf, isGlob, nearestPath } from './tree.ts'
 
-/** What following one Application or ApplicationSet needs, and collects. */
+/** The inputs for rendering one Application or ApplicationSet, and the assumptions that were made on the way. */
 export interface ArgoContext {
   readonly scope: Scope
   /** `Application argocd/web` */
@@ -24,10 +27,10 @@ export interface ArgoContext {
 export const isArgoDeployer = (manifest: Manifest): boolean =>
   /^Application(Set)?$/.test(kindOf(manifest)) && groupOf(manifest) === 'argoproj.io'
 
-/** The `repoURL` of an Application that kubefold assumes. */
+/** The `repoURL` of an Application that kubefold makes up itself, to install a chart of the checked repository. */
 export const THIS_REPOSITORY = '<this repository>'
 
-/** The source of the hydrator replaces `sources`, which replaces `source`. */
+/** The sources of an Application: `sourceHydrator.drySource` if it is set, or else `sources`, or else `source`. */
 export function sourcesOf(application: Field): readonly Field[] {
   const spec = at(application, 'spec')
   const choices = [[at(spec, 'sourceHydrator', 'drySource')], itemsAt(spec, 'sources'), [at(spec, 'source')]]
@@ -35,7 +38,7 @@ export function sourcesOf(application: Field): readonly Field[] {
 }
 
 /** A path that a deployer expects in a repository. */
-interface Use {
+interface PathReference {
   readonly repository: string
   readonly path: string
   readonly isFile?: true
@@ -43,7 +46,7 @@ interface Use {
 
 const repositoryOf = (source: Field): string => repositoryKey(textAt(source, 'repoURL'))
 
-function generatorUses(generator: Field): readonly Use[] {
+function generatorUses(generator: Field): readonly PathReference[] {
   const git = at(generator, 'git')
   const patterns = ['directories', 'files'].flatMap((key) => itemsAt(git, key)).map((one) => textAt(one, 'path'))
   const nested = ['matrix', 'merge'].flatMap((key) => itemsAt(generator, key, 'generators'))
@@ -56,16 +59,17 @@ function generatorUses(generator: Field): readonly Use[] {
   ]
 }
 
-const usesOf = memoize((deployer: Manifest): readonly Use[] => {
+const usesOf = memoize((deployer: Manifest): readonly PathReference[] => {
   const sources = sourcesOf(fieldOf(deployer))
   const valueFiles = sources.flatMap((source) => itemsAt(source, 'helm', 'valueFiles')).map((one) => textAt(one))
-  const ofSource = (source: Field): readonly Use[] => {
+  const ofSource = (source: Field): readonly PathReference[] => {
     const [repository, prefix] = [repositoryOf(source), `$${textAt(source, 'ref')}/`]
     const referenced = valueFiles.filter((path) => path.startsWith(prefix)).map((path) => path.slice(prefix.length))
     return [
       { repository, path: textAt(source, 'path') },
       ...referenced.map(
-        (path): Use => (isGlob(path) ? { repository, path: fixedFolderOf(path) } : { repository, path, isFile: true }),
+        (path): PathReference =>
+          isGlob(path) ? { repository, path: fixedFolderOf(path) } : { repository, path, isFile: true },
       ),
     ]
   }

@@ -1,4 +1,9 @@
-/** Adds the rules of Argo CD to the search for entry points: app-of-apps charts, and root Applications that are alternatives. */
+/**
+ * Finds the entry points of a repository, including the special cases of Argo CD: app-of-apps charts, which render Applications, and
+ * files that define the same root Application for different clusters. An entry point is a root of the repository, such as
+ * `clusters/prod`, whose deployers no other deployer deploys. A deployer is a Flux or Argo CD object that deploys other objects, such as
+ * a HelmRelease.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import { kindOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -10,7 +15,7 @@ import { hasInlineValues, installationsOf, isAppOfAppsChart } from './app-of-app
 import { type Field, fieldOf, itemsAt, textAt } from './field.ts'
 import { isArgoDeployer, sourcesOf } from './repositories.ts'
 
-const uses = ({ files }: Context, { used }: EntryPoint, file: string): boolean => used.has(files.realPath(file))
+const readsFile = ({ files }: Context, { used }: EntryPoint, file: string): boolean => used.has(files.realPath(file))
 
 /** Files in one folder that define the same Application, such as `bootstrap/prod.yaml` and `bootstrap/staging.yaml`. */
 function alternativeFiles(all: readonly Discovered[]): readonly Discovered[] {
@@ -23,7 +28,7 @@ function alternativeFiles(all: readonly Discovered[]): readonly Discovered[] {
   return [...new Set([...groups.values()].flatMap((same) => (same.length > 1 ? same.map(({ source }) => source) : [])))]
 }
 
-/** Argo CD often manages the chart that installs it. The defaults of such a chart are deployed. */
+/** Handles a chart that renders an Application which deploys that same chart with its default values, as when Argo CD manages itself. */
 function followSelfManaged(context: Context, plain: readonly Discovered[], chart: Discovered): readonly EntryPoint[] {
   const isChart = (source: Field): boolean =>
     nameOf(join(textAt(source, 'path'), '.')) === nameOf(context.files.realPath(chart.path))
@@ -55,7 +60,10 @@ function followInstallations(
   )
 }
 
-/** What is deployed with real values elsewhere is left out. What is left may be wrong only because the values are. */
+/**
+ * For a chart rendered with its default values: drops the results that are deployed elsewhere with real values, and marks those that
+ * depend on the defaults.
+ */
 function fromDefaults(entry: EntryPoint, deployedPaths: ReadonlySet<string>): EntryPoint {
   const followed = entry.followed.map(({ deployer, targets, ...rest }): Followed => {
     const left = targets.filter(({ path }) => !deployedPaths.has(path))
@@ -77,9 +85,9 @@ export function followAllEntryPoints(context: Context, all: readonly Discovered[
   const alternatives = alternativeFiles(all)
   const plain = all.filter((one) => !charts.includes(one) && !alternatives.includes(one))
   let entries = followEntryPoints(context, plain)
-  const isDeployed = ({ file }: Discovered): boolean => entries.some((entry) => uses(context, entry, file))
+  const isDeployed = ({ file }: Discovered): boolean => entries.some((entry) => readsFile(context, entry, file))
   const add = (added: readonly EntryPoint[]): void => {
-    const isCovered = ({ file }: Discovered): boolean => added.some((entry) => uses(context, entry, file))
+    const isCovered = ({ file }: Discovered): boolean => added.some((entry) => readsFile(context, entry, file))
     entries = [...entries.filter(({ sources }) => !sources.every(isCovered)), ...added]
   }
   for (const source of alternatives)

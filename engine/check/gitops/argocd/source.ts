@@ -1,5 +1,6 @@
 /**
- * One source of an Application, located in a repository, and the variables that Argo CD offers to its settings.
+ * One entry of `spec.source` or `spec.sources` of an Argo CD Application, with its folder on disk, and the build environment variables
+ * (`$ARGOCD_APP_NAME` and others) that Argo CD substitutes in it.
  *
  * Upstream: github.com/argoproj/argo-cd/reposerver/repository
  */

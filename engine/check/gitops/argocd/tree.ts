@@ -1,4 +1,4 @@
-/** Lists, matches and looks up the paths in a repository. */
+/** Lists the files of a repository, matches them against the globs of Argo CD objects, and suggests a correction for a misspelt path. */
 import { globPattern } from '../../../helm/chart/glob.ts'
 import { editDistance } from '../../../kubectl/suggest.ts'
 import { type Limit, newBudget, spend } from '../../../std/budget.ts'

@@ -1,5 +1,6 @@
 /**
- * Resolves `valueFiles` and `fileParameters`: paths relative to the chart or the repository, `$ref/…`, globs and URLs.
+ * Resolves the Helm `valueFiles` and `fileParameters` of an Argo CD Application to files. An entry can be a path relative to the chart
+ * or the repository, `$ref/…` for another source, a glob or a URL.
  *
  * Upstream: github.com/argoproj/argo-cd/reposerver/repository
  */

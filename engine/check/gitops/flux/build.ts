@@ -1,5 +1,6 @@
 /**
- * Builds the path of a Kustomization as Flux does: it edits the folder's kustomization file, or generates one.
+ * Builds `spec.path` of a Flux Kustomization (the `deployer`) as Flux does: it adds the object's settings to the folder's kustomization
+ * file, or generates that file from the YAML files in the folder.
  *
  * Upstream: github.com/fluxcd/pkg/kustomize, github.com/fluxcd/pkg/sourceignore
  */
@@ -40,12 +41,13 @@ const sourceIgnoreIn = (files: FileTree, folder: string): readonly Rules[] =>
 /** The YAML files below a folder. A folder with a kustomization file stands for its content. */
 function resourcesIn(files: FileTree, { root, ignore }: SourceFolder, start: string): readonly string[] {
   const [realRoot, visited] = [files.realPath(root), new Set<string>()]
-  const own = rulesOf(realRoot, ignore)
+  const sourceRules = rulesOf(realRoot, ignore)
   const scan = (folder: string, inherited: readonly Rules[]): readonly string[] => {
     if (visited.has(files.realPath(folder))) return []
     visited.add(files.realPath(folder))
     const rules = [...inherited, ...sourceIgnoreIn(files, folder)]
-    const isIgnored = (path: string): boolean => matches([...rules, own], files.realPath(path), isFolder(files, path))
+    const isIgnored = (path: string): boolean =>
+      matches([...rules, sourceRules], files.realPath(path), isFolder(files, path))
     return sortedNames(files, folder).flatMap((name) => {
       const path = join(folder, name)
       if (!isFolder(files, path)) {
@@ -66,12 +68,12 @@ const isForKubefold = (files: FileTree, path: string): boolean =>
   /^apiVersion: *["']?kubefold\//m.test(textOf(files, path))
 
 function fluxSettings(files: FileTree, deployer: Deployer, folder: string): readonly Setting[] {
-  const at = (field: string): readonly Setting[] => settingsAt(deployer, ['spec'], field)
+  const settingsOf = (field: string): readonly Setting[] => settingsAt(deployer, ['spec'], field)
   const ignoresMissing = valueAt(deployer, 'spec', 'ignoreMissingComponents') === true
   return [
-    ...at('targetNamespace').map((setting) => ({ ...setting, field: 'namespace' })),
-    ...['namePrefix', 'nameSuffix'].flatMap(at),
-    ...at('components').filter(({ value }) => !ignoresMissing || files.stat(join(folder, String(value)))),
+    ...settingsOf('targetNamespace').map((setting) => ({ ...setting, field: 'namespace' })),
+    ...['namePrefix', 'nameSuffix'].flatMap(settingsOf),
+    ...settingsOf('components').filter(({ value }) => !ignoresMissing || files.stat(join(folder, String(value)))),
     ...patchSettings(deployer, ['spec']),
   ]
 }
@@ -86,7 +88,10 @@ function withMergedImage(files: FileTree, folder: string, setting: Setting): Set
   return { ...setting, value: { ...kept, ...value } }
 }
 
-/** Reads all that a failed build refers to, so that it counts as deployed and the failure is reported once. */
+/**
+ * Reads every file that a failed build refers to. A file that was read counts as deployed, so it is not checked again by itself and the
+ * failure is reported once.
+ */
 function readAll({ files, referencesOf }: Context, paths: readonly string[]): void {
   for (const path of paths.flatMap((one) => [one, ...referencesOf(one).map((reference) => reference.path)]))
     textOf(files, kustomizationFile(files, path) ?? path)

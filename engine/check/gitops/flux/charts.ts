@@ -1,5 +1,6 @@
 /**
- * Finds the chart of a HelmRelease, from `spec.chart` or `spec.chartRef`.
+ * Finds the chart folder and the `valuesFiles` of a Flux HelmRelease (the `deployer`), from `spec.chart` or `spec.chartRef`. Problems
+ * are added to `diagnostics`.
  *
  * Upstream: github.com/fluxcd/source-controller
  */
@@ -120,7 +121,7 @@ function chartOfSpec(scope: Scope, spec: ChartSpec, diagnostics: Diagnostics): F
   return undefined
 }
 
-/** Undefined after a finding has been noted. */
+/** Returns undefined if the chart cannot be found. The reason is then in `diagnostics`. */
 export function findChart(deployer: Deployer, scope: Scope, diagnostics: Diagnostics): FoundChart | undefined {
   const { files } = scope.context
   if (!valueAt(deployer, 'spec', 'chartRef'))

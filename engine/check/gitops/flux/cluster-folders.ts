@@ -1,9 +1,15 @@
-/** Recognises a cluster whose Flux objects are spread over the folders below `clusters/NAME`. */
+/**
+ * Recognises a cluster whose Flux objects are spread over the folders below `clusters/NAME`. A `Discovered` is one manifest file,
+ * kustomization or chart that was found in the repository.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import type { Discovered } from '../entry-points.ts'
 import { isKustomization, keyOf } from './objects.ts'
 
-/** The folder of the cluster, for each plain file in it. Folders that repeat a Kustomization or are bootstrapped are clusters themselves. */
+/**
+ * Maps each plain manifest file to its `clusters/NAME` folder. A folder that defines a Kustomization twice or has a nested `flux-system`
+ * holds several clusters, and is left out.
+ */
 export function clusterFolders(all: readonly Discovered[]): ReadonlyMap<Discovered, string> {
   const folderOf = ({ file }: Discovered): string => /^(.*\/)?clusters\/[^/]+(?=\/)/.exec(file)?.[0] ?? ''
   const isOneCluster = ([folder, sources]: readonly [string, readonly Discovered[]]): boolean => {

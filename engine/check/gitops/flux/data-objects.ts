@@ -1,4 +1,8 @@
-/** Reads the ConfigMaps and Secrets that `substituteFrom` and `valuesFrom` name, and judges those that are missing. */
+/**
+ * Reads the ConfigMaps and Secrets that Flux's `substituteFrom` and `valuesFrom` name. If one is missing, decides whether that is a
+ * mistake or whether it is created outside the repository. The `Scope` lists the objects that are deployed to the same cluster, and
+ * those found anywhere in the input.
+ */
 import { textOfBase64 } from '../../../std/base64.ts'
 import type { Assumption } from '../../manifests/assumption.ts'
 import type { Finding, Severity } from '../../manifests/finding.ts'
@@ -19,7 +23,7 @@ import {
   valueAt,
 } from './objects.ts'
 
-/** Collects what the steps for one deployer report. */
+/** Collects the findings and assumptions while one Kustomization or HelmRelease is rendered. */
 export interface Diagnostics {
   readonly findings: Finding[]
   readonly assumptions: Assumption[]

@@ -1,4 +1,7 @@
-/** `dependsOn`: the order in which Flux's objects are followed, dependencies that do not exist, and cycles. */
+/**
+ * Handles `dependsOn` of Flux's Kustomizations and HelmReleases (the deployers): chooses which one to render next, and reports missing
+ * dependencies and cycles. The `Scope` lists the objects that are deployed to the same cluster, and those found anywhere in the input.
+ */
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, kindOf, nameOf, pathText } from '../../manifests/identity.ts'
 import { isWithin } from '../../sources/paths.ts'
@@ -48,8 +51,8 @@ export function nextToFollow(scope: Scope, pending: readonly Deployer[]): Deploy
   if (first) return first
   const candidates = kustomizations.length > 0 ? kustomizations : pending.filter(isHelmRelease)
   const keys = new Set(candidates.map(keyOf))
-  const free = candidates.filter((one) => !dependenciesOf(one).some((reference) => keys.has(subjectOf(reference))))
-  return free.find((one) => isHelmRelease(one) || hasInputs(scope, one)) ?? free[0] ?? candidates[0]
+  const unblocked = candidates.filter((one) => !dependenciesOf(one).some((reference) => keys.has(subjectOf(reference))))
+  return unblocked.find((one) => isHelmRelease(one) || hasInputs(scope, one)) ?? unblocked[0] ?? candidates[0]
 }
 
 /** The keys along a chain of dependencies that leads from a reference back to its owner. */
@@ -66,7 +69,7 @@ function cycleThrough(scope: Scope, start: Reference): readonly string[] | undef
   return undefined
 }
 
-function judge(scope: Scope, reference: Reference): readonly Finding[] {
+function checkDependency(scope: Scope, reference: Reference): readonly Finding[] {
   const { from, path, kind } = reference
   const at = [...path, 'name']
   if (findDeployed(scope, reference)) {
@@ -83,7 +86,7 @@ function judge(scope: Scope, reference: Reference): readonly Finding[] {
   const hint = nameHint(scope, reference) ?? namespaceHint(scope, reference)
   const isKnown = isClusterKnown(scope, from)
   if (!isKnown && !hint) return []
-  // The cluster may have a second entry point.
+  // A dependency that is defined elsewhere in the input may reach the cluster another way, so it gives only a warning.
   const isElsewhere = !hint && findDiscovered(scope, reference).length > 0
   return [
     findingAt(from, at, isKnown && !isElsewhere ? 'error' : 'warning', {
@@ -96,5 +99,5 @@ function judge(scope: Scope, reference: Reference): readonly Finding[] {
 
 export const dependencyFindings = (deployer: Deployer, scope: Scope): readonly Finding[] =>
   dependenciesOf(deployer)
-    .flatMap((reference) => judge(scope, reference))
+    .flatMap((reference) => checkDependency(scope, reference))
     .map((finding) => unlessSuspended(deployer, finding))

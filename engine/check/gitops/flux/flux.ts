@@ -1,4 +1,7 @@
-/** Flux as a GitOps tool. */
+/**
+ * Tells the checker how to render Flux's deployers (Kustomizations, HelmReleases and FluxInstances) into the objects that they deploy,
+ * and in which order.
+ */
 import { memoizeWithDependency } from '../../../std/cache.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { GitOpsTool } from '../tool.ts'
@@ -8,10 +11,10 @@ import { followInstance } from './instance.ts'
 import { followKustomization } from './kustomization.ts'
 import { isFluxInstance, isHelmRelease, isInCluster, isKustomization, valueAt } from './objects.ts'
 
-/** Each step has a scope of its own, in which the choice is made once. */
+/** The caller creates a new scope each time it picks a deployer, so caching by scope computes each choice once. */
 const nextOfStep = memoizeWithDependency(nextToFollow)
 
-/** An object that names no source, and that no cluster applies, is a patch for another one. */
+/** An object that names no source, and that is not reached from a cluster's root, is taken to be a kustomize patch. */
 const isFragment = (manifest: Manifest): boolean =>
   !valueAt(manifest, 'spec', 'sourceRef') &&
   !valueAt(manifest, 'spec', 'chartRef') &&

@@ -1,5 +1,6 @@
 /**
- * Follows a HelmRelease to the objects of its chart.
+ * Renders a Flux HelmRelease (the `deployer`) into the objects that it installs: finds its chart and values, renders the chart and runs
+ * the post-renderers.
  *
  * Upstream: github.com/fluxcd/helm-controller
  * Left out: remediation, tests, `serviceAccountName`, and the labels that name the HelmRelease.
@@ -71,7 +72,7 @@ function postRendered(files: FileTree, deployer: Deployer, loaded: Loaded, index
 const releaseNamespaceOf = (deployer: Deployer): string =>
   textAt(deployer, 'spec', 'targetNamespace') ?? namespaceOf(deployer)
 
-function prepared(
+function prepareRelease(
   files: FileTree,
   deployer: Deployer,
   rendered: Loaded,
@@ -87,7 +88,9 @@ function prepared(
   return { ...result, manifests: result.manifests.map((one) => withCommonMetadata(deployer, one)), skipped }
 }
 
-/** A chart that fails without all of its values may well render with them. */
+/**
+ * Turns a render failure into a note that the chart was not checked, because the chart may render with the values that are unknown here.
+ */
 const asGap = (deployer: Deployer, finding: Finding): Finding =>
   finding.severity !== 'error' && !(finding.isInconclusive && !finding.gap)
     ? finding
@@ -128,14 +131,14 @@ export function followHelmRelease(deployer: Applied, scope: Scope): Target {
     install('disableHooks') !== true || hookEvents(object).length === 0
   const { files } = scope.context
   const installed = (loaded: Loaded): ReturnType<typeof prepare> =>
-    prepared(files, deployer, { ...loaded, manifests: loaded.manifests.filter(isWanted) }, false)
+    prepareRelease(files, deployer, { ...loaded, manifests: loaded.manifests.filter(isWanted) }, false)
   const { manifests, findings, assumptions, skipped } = installed(rendered)
   const release = rendered.rendered ?? rendered.needsValues
   const delivery =
     rendered.rendered &&
     helmDelivery({
       rendered: rendered.rendered,
-      prepare: (loaded) => prepared(files, deployer, loaded, true),
+      prepare: (loaded) => prepareRelease(files, deployer, loaded, true),
       client: helmController(deployer),
     })
   return targetOf(deployer, diagnostics, {

@@ -1,5 +1,5 @@
 /**
- * Follows `spec.sync` of the Flux Operator's FluxInstance to the source and the Kustomization that the operator creates.
+ * Returns the source and the Kustomization that the Flux Operator creates from `spec.sync` of a FluxInstance (the `deployer`).
  *
  * Left out: Flux's own controllers, and `spec.kustomize.patches`.
  */

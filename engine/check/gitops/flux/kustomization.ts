@@ -1,5 +1,6 @@
 /**
- * Follows a Flux Kustomization to the objects that it applies.
+ * Builds a Flux Kustomization (the `deployer`) into the objects that it applies: finds its folder, runs kustomize and substitutes
+ * variables. A stand-in is a made-up value for a variable whose real value is unknown.
  *
  * Upstream: github.com/fluxcd/kustomize-controller
  * Left out: the labels that name the Kustomization.
@@ -68,7 +69,8 @@ export function followKustomization(deployer: Deployer, scope: Scope): Target {
   const [source, folder] = findFolder(deployer, scope, diagnostics) ?? []
   if (!source || folder === undefined) return targetOf(deployer, diagnostics, { type: 'kustomize' })
   const variables = variablesOf(deployer, scope, diagnostics)
-  // An unknown parent may add `postBuild`, and the Config's variables may stand for a step of the user's pipeline.
+  // `${NAME}` is still filled in if a parent Kustomization outside the input may add `postBuild`, or if kubefold.yaml defines
+  // variables.
   const hasPlaceholders = !variables && (!isInCluster(deployer) || Object.keys(config.variables).length > 0)
   const built = prepare(buildPath(scope.context, deployer, source, folder), {
     namespace: undefined,

@@ -1,4 +1,7 @@
-/** Recognises Flux's objects, reads their fields, and finds the objects that they refer to. */
+/**
+ * Recognises Flux's objects, reads their fields, and resolves their references. A reference is looked up among the `deployed` objects,
+ * which Flux applies to the same cluster, or among the `discovered` ones, which are written anywhere in the checked files.
+ */
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { type FieldPath, groupOf, kindOf, nameOf, namespaceOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -11,20 +14,23 @@ export const FLUX_SYSTEM = 'flux-system'
 const isKind = (kind: string, group: string) => (manifest: Manifest) =>
   manifest.object.kind === kind && groupOf(manifest) === group
 
-type Test = (manifest: Manifest) => boolean
+type ManifestPredicate = (manifest: Manifest) => boolean
 
-export const isKustomization: Test = isKind('Kustomization', 'kustomize.toolkit.fluxcd.io')
-export const isHelmRelease: Test = isKind('HelmRelease', 'helm.toolkit.fluxcd.io')
-export const isFluxInstance: Test = isKind('FluxInstance', 'fluxcd.controlplane.io')
+export const isKustomization: ManifestPredicate = isKind('Kustomization', 'kustomize.toolkit.fluxcd.io')
+export const isHelmRelease: ManifestPredicate = isKind('HelmRelease', 'helm.toolkit.fluxcd.io')
+export const isFluxInstance: ManifestPredicate = isKind('FluxInstance', 'fluxcd.controlplane.io')
 
 /** An object that a Kustomization has applied. */
 export interface Applied extends Manifest {
-  /** The Kustomization belongs to a cluster whose entry point is in the input. */
+  /** True if that Kustomization is reached from a cluster's root folder, such as `clusters/prod`, in the checked files. */
   readonly isInCluster?: boolean
   readonly hasStandIns?: boolean
 }
 
-/** False for an object that was found on its own. An unknown parent may patch it, and deploy what it needs. */
+/**
+ * Whether the object is reached from a cluster's root folder in the checked files. If not, a Kustomization that kubefold cannot see may
+ * patch the object and deploy its dependencies.
+ */
 export const isInCluster = (manifest: Applied): boolean =>
   manifest.isInCluster ??
   (isKustomization(manifest) && (nameOf(manifest) === FLUX_SYSTEM || /(^|\/)clusters?\//.test(manifest.place.file)))
@@ -99,6 +105,9 @@ export function namespaceHint({ deployed }: Scope, { from, kind, name }: Referen
   return elsewhere && `A ${kind} of that name is in namespace "${namespaceOf(elsewhere)}".`
 }
 
-/** Whether every Kustomization of the object's cluster has been built, so that what is not deployed is missing. */
+/**
+ * True if every Kustomization of the object's cluster was built completely. Only then does the absence of an object from
+ * `scope.deployed` prove that the cluster lacks it.
+ */
 export const isClusterKnown = (scope: Scope, manifest: Manifest): boolean =>
   isInCluster(manifest) && !scope.unread.some(isKustomization) && scope.deployed('ResourceSet').length === 0

@@ -1,4 +1,7 @@
-/** Turns the kustomize settings of a Kustomization or a post-renderer into an overlay whose lines lead back to them. */
+/**
+ * Turns the kustomize settings of a Flux Kustomization or of a HelmRelease's post-renderer (the `deployer`) into an in-memory kustomize
+ * overlay. Each setting keeps its place (file and line) in the Flux object, for error messages.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import type { Place } from '../../manifests/finding.ts'
@@ -41,7 +44,7 @@ export const patchSettings = (deployer: Deployer, base: FieldPath): readonly Set
   ...settingsAt(deployer, base, 'images'),
 ]
 
-/** `whole` is the place of the settings together. */
+/** `whole` returns the place to report for a field that no single setting accounts for. */
 export function overlayOf(base: Overlay['base'], settings: readonly Setting[], whole: () => Place): Overlay {
   const byField = groupBy(settings, ({ field }) => field)
   const fields = Object.fromEntries(

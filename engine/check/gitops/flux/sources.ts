@@ -1,4 +1,8 @@
-/** Resolves a `sourceRef` to a folder: the checked repository, or the local copy of a remote source. */
+/**
+ * Resolves the `sourceRef` of a Flux object to a folder: the repository that is being checked, or the local copy of a remote source. The
+ * `Scope` lists the objects that are deployed to the same cluster, and those found anywhere in the input. A gap is a finding that says
+ * what could not be checked.
+ */
 import { LIST_GENERATION, memoize } from '../../../std/cache.ts'
 import type { Finding, Place } from '../../manifests/finding.ts'
 import { type FieldPath, findingAt, kindOf, nameOf, pathText, titleOf } from '../../manifests/identity.ts'
@@ -101,7 +105,10 @@ export function remoteOf(source: Manifest): GitSource | OciSource {
   return { type: 'git', url, ref: exact ?? ref('tag') ?? ref('branch') ?? 'master' }
 }
 
-/** The local copy, or undefined after a finding has been noted. `versioned` is the field that selects the version. */
+/**
+ * Returns the path of the local copy, or undefined after adding a finding to `diagnostics`. `versioned` is the place of the field that
+ * selects the version.
+ */
 export function locate(
   { context }: Scope,
   remote: RemoteSource,
@@ -129,7 +136,7 @@ function pathsIn({ deployed }: Scope, reference: Reference): readonly string[] {
   return [...paths].flatMap((path) => (path === undefined || path.includes('${') ? [] : path))
 }
 
-/** The root of the source in the checked repository. That of an unpacked example is the working directory. */
+/** If the source is the checked repository, returns its root: that of the work tree, or else the working directory. */
 function localRoot(scope: Scope, reference: Reference, url: string, path: string): string | undefined {
   const paths = [path, ...pathsIn(scope, reference)]
   return [scope.root, '.'].find((root) => isThisRepository({ ...scope, root }, url, paths))
@@ -209,7 +216,7 @@ function repositoryFolder(
   return root
 }
 
-/** Undefined after a finding has been noted. `path` is what the referring object wants in the source. */
+/** Returns undefined after adding a finding to `diagnostics`. `path` is the path that the referring object uses in the source. */
 export function sourceFolder(
   scope: Scope,
   reference: Reference,

@@ -1,4 +1,7 @@
-/** What Kustomizations and HelmReleases have in common: `commonMetadata`, `kubeConfig` and `suspend`. */
+/**
+ * Applies the fields that Flux Kustomizations and HelmReleases (the deployers) have in common: `commonMetadata`, `kubeConfig` and
+ * `suspend`. The result, a `Target`, holds the rendered manifests and the problems that were found.
+ */
 import { type JsonObject, withJsonAtPath } from '../../../std/json-value.ts'
 import { hasOwn } from '../../../std/own.ts'
 import type { Finding } from '../../manifests/finding.ts'
@@ -27,7 +30,7 @@ export function withCommonMetadata(deployer: Deployer, manifest: Manifest): Mani
 
 export const isSuspended = (deployer: Deployer): boolean => valueAt(deployer, 'spec', 'suspend') === true
 
-/** Flux does not reconcile a suspended object, so what keeps it from being built fails nothing yet. */
+/** Flux does not reconcile a suspended object, so its errors are lowered to warnings. */
 export const unlessSuspended = (deployer: Deployer, finding: Finding): Finding =>
   isSuspended(deployer) && finding.severity === 'error' ? { ...finding, severity: 'warning' } : finding
 

@@ -1,5 +1,7 @@
 /**
- * The values of a HelmRelease: `valuesFrom` in order, then `values`, then the entries with a `targetPath`.
+ * Collects the Helm values of a Flux HelmRelease as layers, of which later ones win: `valuesFrom` in order, then `values`, then the
+ * entries with a `targetPath`. A holder is the ConfigMap or Secret that an entry names, and a stand-in is a made-up value for an unknown
+ * one.
  *
  * Upstream: github.com/fluxcd/pkg/chartutil
  */
@@ -48,7 +50,7 @@ function entryOf(scope: Scope, reference: Reference, diagnostics: Diagnostics): 
   if (typeof holder === 'string') return holder === 'absent' ? [] : [{ reference, key }]
   const data = dataOf(holder)
   if (!data.has(key) && isOptional(reference)) return []
-  // A Secret without data is a slot that a controller or a person fills in.
+  // A Secret without data is assumed to be filled in later, by a controller or a person.
   if (!data.has(key) && (data.size > 0 || reference.kind !== 'Secret')) {
     const meant = similarName(key, [...data.keys()])
     diagnostics.findings.push(
