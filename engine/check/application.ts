@@ -1,4 +1,7 @@
-/** Checks one application: validates it, simulates it, lints it and runs the scenarios. */
+/**
+ * Checks one application: validates and lints its manifests, deploys them to a simulated cluster, and runs scenarios (disruptions such
+ * as a node drain). An application is one chart, kustomization or folder of manifests that is deployed as a unit.
+ */
 import type { History } from '../cluster/history.ts'
 import type { Millis } from '../std/time.ts'
 import { nextVersionFindings } from './changes/next-version.ts'
@@ -36,7 +39,7 @@ export interface ApplicationOptions {
   readonly timeout?: Millis
   /** Validate and lint without simulating. */
   readonly isStatic?: boolean
-  /** The first choice that mentions a lint decides. */
+  /** Settings that turn lints on or off. The first one that mentions a lint decides. */
   readonly lints?: readonly Choice[]
   /** Also report the lints that an annotation ignores, for a caller that counts them. */
   readonly keepsIgnored?: boolean
@@ -89,14 +92,14 @@ const objectResult = (manifest: Manifest, verdict: ObjectResult['verdict']): Obj
 const unvalidatedResult = (manifest: Manifest): ObjectResult =>
   Object.assign(objectResult(manifest, 'unjudged'), { isValidated: false } as const)
 
-/** A finished Job may have removed its Pods. */
+/** Marks a ready object for which no Pod runs. A Job is exempt, because a finished Job may have removed its Pods. */
 function simulatedResult(one: Applied, { world, verdicts }: Deployed): ObjectResult {
   const result = objectResult(one.manifest, verdicts.get(one)!)
   const isIdle = result.verdict === 'ready' && one.object.kind !== 'Job' && podsOf(world, one.object).length === 0
   return isIdle ? Object.assign(result, { hasNoPods: true } as const) : result
 }
 
-/** Where the lints look before they report an object as missing. */
+/** The objects that the lints search before they report a referenced object as missing. */
 function lintContext(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions) {
   const existing = inventoryOf(options.environment.existing)
   return {
@@ -167,7 +170,7 @@ function simulate(manifests: readonly Manifest[], options: ApplicationOptions & 
   }
 }
 
-/** No operator runs, so a custom resource that a schema outside the cluster accepts is never ready. */
+/** Also validates custom resources against schemas from outside the cluster. No operator runs, so their readiness is not judged. */
 function validateOrSimulate(
   application: Application,
   options: ApplicationOptions & PlanOptions,
@@ -187,12 +190,12 @@ function validateOrSimulate(
     ignoresUnknownFields: isLenient,
     delivery: application.delivery,
   })
-  const later = nextVersionFindings(application, installed.findings, options)
+  const nextVersionProblems = nextVersionFindings(application, installed.findings, options)
   const leftOut = manifests.filter((one) => installed.installation?.planning.substitutes.get(one)?.isLeftOut)
   const outcome = {
     ...installed,
     objects: [...installed.objects, ...leftOut.map((one) => objectResult(one, isStatic ? 'valid' : 'unjudged'))],
-    findings: [...installed.findings, ...later],
+    findings: [...installed.findings, ...nextVersionProblems],
   }
   if (!schemas) return { ...outcome, objects: [...outcome.objects, ...unvalidated.map(unvalidatedResult)] }
   const custom = validateCustomResources(unvalidated, schemas, isLenient)
@@ -241,9 +244,16 @@ function asWarning(finding: Finding, chart: string | undefined): Finding {
   return { ...finding, severity: 'warning', because: [...(finding.because ?? []), reason] }
 }
 
-const NOTHING: Outcome = { nodes: 0, readyAfter: undefined, objects: [], findings: [], assumptions: [], scenarios: [] }
+const EMPTY_OUTCOME: Outcome = {
+  nodes: 0,
+  readyAfter: undefined,
+  objects: [],
+  findings: [],
+  assumptions: [],
+  scenarios: [],
+}
 
-/** Lowers a finding that follows from values which are not the user's own. */
+/** Lowers the severity of a finding that is caused by a chart's default or blank values rather than by the user's values. */
 export const excused = (application: Application, finding: Finding): Finding =>
   asWarning(excusingBlankValues(application, finding), application.defaultsOf)
 
@@ -254,7 +264,7 @@ export function examineApplication(application: Application, options: Applicatio
   const isStatic = options.isStatic === true || limit !== undefined
   const { installation, ...outcome } =
     manifests.length === 0
-      ? NOTHING
+      ? EMPTY_OUTCOME
       : validateOrSimulate(application, { ...options, isIncomplete, builtImages }, isStatic)
   const result = {
     ...outcome,

@@ -1,4 +1,7 @@
-/** Checks all applications of a repository, each in a cluster of its own. */
+/**
+ * Checks all applications of a repository, each in its own simulated cluster, and decides which objects of the other applications (its
+ * neighbours) each may refer to. An application is one chart, kustomization or folder of manifests that is deployed as a unit.
+ */
 import type { NetworkPolicy } from '../api/types.generated.ts'
 import { lazy } from '../std/cache.ts'
 import { type ApplicationOptions, checkApplication } from './application.ts'
@@ -12,7 +15,7 @@ import type { Manifest } from './manifests/manifest.ts'
 import type { ApplicationResult } from './report.ts'
 import type { Application } from './sources/application.ts'
 
-/** `--no-assumptions` */
+/** Turns an assumption about the cluster into an error, for `--no-assumptions`. */
 export const assumptionError = ({ subject, message, place }: Assumption): Finding => ({
   severity: 'error',
   rule: 'assumption',

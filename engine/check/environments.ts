@@ -1,4 +1,8 @@
-/** Environments: the applications that go to one cluster, and what they share there. */
+/**
+ * Groups applications (charts, kustomizations or folders of manifests) into environments. An environment is the set of applications that
+ * go to one cluster, where they can use each other's objects. A deployer is a Flux or Argo CD object that deploys other objects, such as
+ * a HelmRelease.
+ */
 import { groupBy } from '../std/group-by.ts'
 import { type GeneratedObject, generatedObjects } from './cluster/generated-objects.ts'
 import { mayCreate } from './cluster/operators.ts'
@@ -58,7 +62,7 @@ function peersOf(applications: readonly Application[]): Peers {
  * environment: a folder of Argo CD Applications can deploy to several clusters.
  */
 export function peerFinder(applications: readonly Application[]): (application: Application) => Peers | undefined {
-  // Preparing a manifest replaces its object and keeps `placeOf`.
+  // Manifests are matched by their `placeOf` function, because it keeps its identity when a manifest's object is replaced.
   const holders = new Map(
     applications.flatMap((one) => (one.environment ? [] : one.manifests.map(({ placeOf }) => [placeOf, one] as const))),
   )

@@ -1,6 +1,6 @@
 /**
- * The seam between a search and the threads or machines that do it. The checker describes its independent work as batches and reads
- * their results in order, so its report does not depend on who computed them.
+ * The interface through which `kubefold check` spreads work over worker threads or CI machines (shards). The checker describes its
+ * independent work as batches and reads their results in order, so its report does not depend on which thread computed them.
  */
 
 export interface Batch<Result> {
@@ -9,7 +9,7 @@ export interface Batch<Result> {
   readonly count: number
   /** Depends only on the index, and returns plain data. */
   readonly compute: (index: number) => Result
-  /** No later result is needed after this one. */
+  /** Returns true for a result that ends the batch early. */
   readonly isLast?: (result: Result) => boolean
   /** Set if a time budget may end the batch early: how many such batches, including this one, share the remaining time. */
   readonly timeShares?: number
@@ -20,7 +20,10 @@ export interface Executor {
   readonly results: <Result>(batch: Batch<Result>) => Iterable<readonly [number, Result]>
   /** True if no result of the batch is needed any more, so it need not be prepared. */
   readonly isDone?: (id: number) => boolean
-  /** From this many Checks on, each Check is one item of a batch. With fewer, the runs of each are a batch. */
+  /**
+   * A Check is a test that is simulated in many runs. With at least this many Checks, each Check is one item of a batch; with fewer,
+   * each run is.
+   */
   readonly wholeChecksFrom?: number
 }
 

@@ -1,4 +1,7 @@
-/** The result of `kubefold check`, from which every output format is written. */
+/**
+ * The result of `kubefold check`, from which every output format is written. An application is one chart, kustomization or folder of
+ * manifests that is deployed as a unit. A Check is a test that the user writes in YAML, with expectations about the simulated cluster.
+ */
 import type { Millis } from '../std/time.ts'
 import type { BaseInfo, ChangeResult } from './changes/result.ts'
 import type { ApplicationGraph } from './graph/result.ts'
@@ -11,7 +14,7 @@ import type { CheckResult } from './spec/result.ts'
 import type { ValuesSearch } from './values/result.ts'
 import type { KubernetesVersion } from './versions/version.ts'
 
-/** A finding that the user has accepted, or that the base has too. It is counted, and does not affect the exit code. */
+/** A finding that the user has accepted, or that the old revision (`--base`) has too. It does not affect the exit code. */
 export interface AcceptedFinding extends Finding {
   readonly acceptedBy: 'annotation' | 'ignore' | 'severity' | 'baseline' | 'base'
   readonly reason?: string

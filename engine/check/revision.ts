@@ -1,4 +1,8 @@
-/** One revision of the input, with everything that is needed to check its applications. */
+/**
+ * Loads one revision of the checked files, such as the work tree or the commit of `--base`: its applications (charts, kustomizations and
+ * folders of manifests), the objects that already exist in the cluster, and the CRD schemas. A Check is a test that the user writes in
+ * YAML, with expectations about the simulated cluster.
+ */
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'
 import { bundledKinds } from './custom-resources/bundled.ts'
@@ -22,7 +26,7 @@ export interface Revision {
   readonly files: FileTree
   readonly environment: Environment
   readonly sources: Sources
-  /** Those of the sources. With `--static`, also the manifests beside each Check. */
+  /** The applications of `sources`. With `--static`, the other manifests in a Check's file form an application too. */
   readonly applications: readonly Application[]
   /** The problems that belong to no application. */
   readonly findings: readonly Finding[]
@@ -32,7 +36,7 @@ export interface Revision {
 const STATIC_GAP = { reason: 'Checks need the simulation', remedy: 'run without --static' }
 
 /** Without a simulation, the manifests beside a Check are validated like any others. */
-function besideCheck({ path, text }: Sources['checkFiles'][number]): Application {
+function applicationOfCheckFile({ path, text }: Sources['checkFiles'][number]): Application {
   const { manifests } = readManifests(text, path)
   const findings = manifests
     .filter(({ object }) => isCheck(object))
@@ -55,9 +59,10 @@ export function loadRevision(files: FileTree, options: RevisionOptions): Revisio
   const { config, nodeCount, isStatic } = options
   const { environment, findings } = loadEnvironment(files, config, nodeCount)
   const sources = loadSources(files, { ...options, existing: environment.existing })
-  const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])].map(
-    (one) => ({ ...one, builtImages: builtImages(files, one.path) }),
-  )
+  const applications = [
+    ...sources.applications,
+    ...(isStatic ? sources.checkFiles.map(applicationOfCheckFile) : []),
+  ].map((one) => ({ ...one, builtImages: builtImages(files, one.path) }))
   const crds = loadConfigured(
     files,
     config,

@@ -1,4 +1,8 @@
-/** Reads the input of `kubefold check` or of the library's `check`, checks its applications, and runs its Checks. */
+/**
+ * The top level of `kubefold check`: reads the input, checks its applications (charts, kustomizations and folders of manifests), runs
+ * its Checks, and returns the report. A Check is a test that the user writes in YAML, with expectations about the simulated cluster. The
+ * base (`--base`) is the old revision that the input is compared with.
+ */
 
 import type { Millis } from '../std/time.ts'
 import { acceptFindings } from './accept/accept.ts'
@@ -43,11 +47,14 @@ export interface RunOptions extends SourceOptions {
   readonly timeout: Millis
   readonly nodeCount: number | undefined
   readonly runs: number | undefined
-  /** Ends the search of each Check after this many of its runs. */
+  /** Stops each Check after this many simulated runs. */
   readonly stopAfter?: number | undefined
-  /** `--search-values`. `runs` and `stopAfter` then also count the candidates of each chart. */
+  /**
+   * `--search-values` looks for Helm values that break a chart. `runs` and `stopAfter` then also limit how many sets of values are
+   * tried.
+   */
   readonly searchesValues?: boolean
-  /** Flags of this run that the commands for its findings repeat, besides those for values. */
+  /** Command-line flags to repeat in the commands that reproduce a finding, in addition to the flags for Helm values. */
   readonly otherFlags?: readonly string[]
   readonly executor?: Executor
   readonly lints: Choice
@@ -92,7 +99,7 @@ function requireInput(
 
 const keyOf = ({ place, message }: Finding): string => `${placeText(place)} ${message}`
 
-/** A Check reports the problems of the manifests that it names, and chooses their lints. */
+/** Drops the findings that a Check reports too, and the lints of files that a Check lints with its own settings. */
 function withoutRepeats(files: FileTree, result: ApplicationResult, checks: readonly CheckResult[]): ApplicationResult {
   if (checks.length === 0) return result
   const reported = new Set(checks.flatMap(({ findings }) => findings).map(keyOf))
@@ -114,7 +121,7 @@ function applicationOptionsOf({ environment, schemasOf }: Revision, options: Mas
   }
 }
 
-function checkWhole(revision: Revision, options: MaskedOptions): Examined {
+function checkWithoutBase(revision: Revision, options: MaskedOptions): Examined {
   const { files, applications, sources } = revision
   const { environmentName, isStatic, executor, paths } = options
   const hasChartToSearch = options.searchesValues && sources.emptyCharts.length > 0
@@ -128,15 +135,18 @@ function checkWhole(revision: Revision, options: MaskedOptions): Examined {
   }
 }
 
-function checkAgainst(base: Base, [before, after]: Revisions, options: MaskedOptions): Examined {
+function checkAgainstBase(base: Base, [before, after]: Revisions, options: MaskedOptions): Examined {
   const { checkFiles, emptyCharts } = before.sources
   const hadInput = before.applications.length + checkFiles.length + emptyCharts.length > 0
   if (!options.allowsEmpty && !hadInput) requireInput(after.files, after.sources, options.paths)
   return checkRevisions(base, [before, after], options, (revision) => applicationOptionsOf(revision, options))
 }
 
-export function checkSources(files: FileTree, given: RunOptions): Report {
-  const options = { ...given, config: withKubernetesVersion(given.config, given.kubernetesVersion) }
+export function checkSources(files: FileTree, requestedOptions: RunOptions): Report {
+  const options = {
+    ...requestedOptions,
+    config: withKubernetesVersion(requestedOptions.config, requestedOptions.kubernetesVersion),
+  }
   const { config, seed, timeout, nodeCount, isStatic, base } = options
   const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
   const installed = base && 'dump' in base ? defaultsFrom(files, base.dump) : undefined
@@ -154,7 +164,7 @@ export function checkSources(files: FileTree, given: RunOptions): Report {
   const charts = options.searchesValues ? targetsOf(revision, before, options.environmentName, optionsOf) : []
   const executor = maskingExecutor(sharingTime(options.executor ?? IN_ORDER, charts), secrets)
   const masking = { ...options, secrets, executor }
-  const examined = base && revisions ? checkAgainst(base, revisions, masking) : checkWhole(revision, masking)
+  const examined = base && revisions ? checkAgainstBase(base, revisions, masking) : checkWithoutBase(revision, masking)
   const { checks } = examined
   const assumptions = [...examined.applications, ...checks].flatMap((one) => one.assumptions)
   const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []

@@ -1,4 +1,8 @@
-/** Applies the decisions of the user to a Report: annotations and `ignore` first, then `severity`, the baseline and the base. */
+/**
+ * Marks findings as accepted, so that they no longer fail `kubefold check`. It applies, in order: ignore annotations, `ignore` and
+ * `severity` in kubefold.yaml (the Config), the baseline (a file of known findings), and the findings that the old revision (`--base`)
+ * has too. A Check is a test that the user writes in YAML, with expectations about the simulated cluster.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { type BaseFindings, knownAmong, knownFindings } from '../changes/known-findings.ts'
 import type { Config, IgnoreEntry } from '../config/config.ts'
@@ -39,30 +43,30 @@ export interface AcceptInput {
 
 type Decide = (finding: Finding) => Finding | AcceptedFinding
 
-interface Part {
+interface FindingLists {
   readonly findings: readonly Finding[]
   readonly accepted?: readonly AcceptedFinding[]
 }
 
 const isAccepted = (finding: Finding): finding is AcceptedFinding => 'acceptedBy' in finding
 
-function decided<One extends Part>(part: One, decide: Decide): One {
+function applyDecision<One extends FindingLists>(part: One, decide: Decide): One {
   const all = part.findings.map(decide)
   const accepted = [...(part.accepted ?? []), ...all.filter(isAccepted)]
   return { ...part, findings: all.filter((one) => !isAccepted(one)), ...(accepted.length > 0 && { accepted }) }
 }
 
 /** `decideIn` gets an application, or nothing for Checks and other findings. */
-function decidedReport(report: Report, decideIn: (application?: ApplicationResult) => Decide): Report {
+function applyDecisionToReport(report: Report, decideIn: (application?: ApplicationResult) => Decide): Report {
   const decide = decideIn()
   return {
-    ...decided(report, decide),
-    applications: report.applications.map((one) => decided(one, decideIn(one))),
-    checks: report.checks.map((check) => decided(check, decide)),
+    ...applyDecision(report, decide),
+    applications: report.applications.map((one) => applyDecision(one, decideIn(one))),
+    checks: report.checks.map((check) => applyDecision(check, decide)),
   }
 }
 
-/** An inconclusive finding that is given a severity is no longer inconclusive, but remains a gap. */
+/** Applies the Config's `severity`. An inconclusive finding then takes that severity, but still counts as a gap in the coverage. */
 function withSeverity(finding: Finding, { severity = [] }: Config): Finding | AcceptedFinding {
   const [setting] = rulesCovering(finding).flatMap((name) =>
     severity.filter(({ rule }) => canonicalRule(rule) === name),
@@ -75,9 +79,9 @@ function withSeverity(finding: Finding, { severity = [] }: Config): Finding | Ac
 }
 
 /** The ignores that have matched a finding. */
-type Used = Set<IgnoreEntry | string>
+type UsedIgnores = Set<IgnoreEntry | string>
 
-function withIgnores(report: Report, input: AcceptInput, used: Used): Report {
+function withIgnores(report: Report, input: AcceptInput, used: UsedIgnores): Report {
   const { files, applications, checkFiles, options } = input
   const [deployersOf, entriesFor] = [deployerFinder(applications), entryFinder(files, options.config)]
   const everything = (): readonly Manifest[] => [
@@ -88,7 +92,7 @@ function withIgnores(report: Report, input: AcceptInput, used: Used): Report {
     JSON.stringify([one.environment, one.name, one.path])
   const sources = groupBy(applications, keyOf)
   const results = groupBy(report.applications, keyOf)
-  return decidedReport(report, (result) => {
+  return applyDecisionToReport(report, (result) => {
     const application = result && sources.get(keyOf(result))?.[results.get(keyOf(result))!.indexOf(result)]
     const deployers = application ? deployersOf(application) : []
     const annotationsFor = annotationFinder(application?.manifests ?? everything(), deployers)
@@ -102,7 +106,7 @@ function withIgnores(report: Report, input: AcceptInput, used: Used): Report {
   })
 }
 
-function unusedIgnores(report: Report, input: AcceptInput, extent: Extent, used: Used): readonly Finding[] {
+function unusedIgnores(report: Report, input: AcceptInput, extent: Extent, used: UsedIgnores): readonly Finding[] {
   const { applications, options } = input
   const { ignore = [], severity = [], directory } = options.config
   const isWhole =
@@ -127,15 +131,15 @@ function withBaseline(report: Report, { options, baseline }: AcceptInput, extent
   const keys = options.writesBaseline ? new Set(entries.keys()) : acceptedKeys(baseline!, entries)
   const decide: Decide = (finding) => (keys.has(findingKey(finding)) ? { ...finding, acceptedBy: 'baseline' } : finding)
   const text = options.writesBaseline && baselineText({ paths: extent.paths, findings: [...entries.values()] })
-  return { ...decidedReport(report, () => decide), ...(text && { baseline: text }) }
+  return { ...applyDecisionToReport(report, () => decide), ...(text && { baseline: text }) }
 }
 
-const isObjection = (finding: Finding): boolean => ['error', 'inconclusive'].includes(levelOf(finding))
+const isErrorOrInconclusive = (finding: Finding): boolean => ['error', 'inconclusive'].includes(levelOf(finding))
 
-/** The verdicts of a Check stop counting once the findings that report them are accepted or lowered. */
+/** Marks a Check as waived, so that it cannot fail the run, if all its failures were accepted or lowered to warnings. */
 function withWaiver(check: CheckResult, before: CheckResult): CheckResult {
-  const wasReported = before.findings.some((one) => isObjection(one) && CHECK_RULES.includes(ruleNameOf(one)))
-  return wasReported && !check.findings.some(isObjection) ? { ...check, isWaived: true } : check
+  const wasReported = before.findings.some((one) => isErrorOrInconclusive(one) && CHECK_RULES.includes(ruleNameOf(one)))
+  return wasReported && !check.findings.some(isErrorOrInconclusive) ? { ...check, isWaived: true } : check
 }
 
 /** The base's own Config decides the severities of its findings. */
@@ -152,21 +156,26 @@ const acceptingKnown =
 export function acceptFindings(report: Report, input: AcceptInput): Report {
   const { files, options, baseline } = input
   const extent = extentOf(files, report, options)
-  const used: Used = new Set()
+  const used: UsedIgnores = new Set()
   const ignored = withIgnores(report, input, used)
   const baselined = withBaseline(ignored, input, extent)
   // A finding that both the baseline and the base have must not excuse a second instance.
   const known = input.base && knownFindings(ignored, withBaseSeverities(input.base))
-  const result = known ? decidedReport(baselined, () => acceptingKnown(known)) : baselined
-  const leftovers = [
+  const result = known ? applyDecisionToReport(baselined, () => acceptingKnown(known)) : baselined
+  const unusedEntries = [
     ...unusedIgnores(report, input, extent, used),
     ...(baseline && !options.writesBaseline ? staleEntries(baseline, allFindings(ignored), extent) : []),
   ]
   const inBase = input.base
     ? unusedIgnores(report, { ...input, options: { ...options, config: input.base.config } }, extent, used)
     : []
-  const added = decided<Part>({ findings: leftovers }, acceptingKnown(new Set(knownAmong(leftovers, inBase))))
-  const own = decided<Part>({ findings: added.findings }, (finding) => withSeverity(finding, options.config))
+  const added = applyDecision<FindingLists>(
+    { findings: unusedEntries },
+    acceptingKnown(new Set(knownAmong(unusedEntries, inBase))),
+  )
+  const own = applyDecision<FindingLists>({ findings: added.findings }, (finding) =>
+    withSeverity(finding, options.config),
+  )
   return {
     ...result,
     findings: [...result.findings, ...own.findings],

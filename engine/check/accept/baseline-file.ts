@@ -1,4 +1,7 @@
-/** The file of `--write-baseline` and `--baseline`: JSON with one sorted line for each accepted finding, and no line numbers. */
+/**
+ * Reads and writes the baseline (`--baseline`, `--write-baseline`): a file of known findings that do not fail the check. It is JSON with
+ * one sorted line for each finding, and no line numbers.
+ */
 import { sha256 } from '../../std/digests.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { isList, isMap, type JsonValue } from '../../std/json-value.ts'
@@ -13,7 +16,7 @@ export interface BaselineEntry {
   readonly file: string
   readonly object?: string
   readonly rule: string
-  /** For readers only. */
+  /** The message is for people. It is not used for matching. */
   readonly message?: string
   /** A short digest of the message, which tells the findings of one rule in one object apart. */
   readonly id: string
@@ -29,7 +32,10 @@ export interface Baseline {
 
 const isAboutSecret = ({ object }: Finding): boolean => object?.startsWith('Secret ') === true
 
-/** Masking does not change it: what is masked depends on the other input of a run. */
+/**
+ * A digest of the message. If secrets were masked in the message, the digest from before masking is used, because masking depends on the
+ * other input.
+ */
 export function baselineIdOf(finding: Finding): string {
   if (finding.baselineId) return finding.baselineId
   const message = stableMessage(finding)

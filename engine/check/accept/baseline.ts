@@ -1,4 +1,7 @@
-/** Matches the findings of a run with a baseline, and finds the entries that are no longer needed. */
+/**
+ * Matches the findings of a run against a baseline (a file of known findings that do not fail the check), and reports the entries that
+ * are no longer needed. The `Extent` says which paths and rules the run has examined.
+ */
 import type { Finding } from '../manifests/finding.ts'
 import { findingKey, levelOf } from '../results/findings.ts'
 import { type FileTree, isFile, requireAllowed } from '../sources/file-tree.ts'
@@ -42,7 +45,7 @@ export function acceptedKeys(baseline: Baseline, entries: ReadonlyMap<string, Ba
   return accepted
 }
 
-/** A lint is not stale if a scenario's finding has only taken its place. */
+/** Reports the entries whose finding no longer occurs. A lint's entry is kept if a simulation reported the same problem in its place. */
 export function staleEntries(
   baseline: LoadedBaseline,
   findings: readonly Finding[],

@@ -1,4 +1,7 @@
-/** How much of the repository a run has examined. An ignore or a baseline entry is unused only if its finding could have appeared. */
+/**
+ * Records which paths and rules a run of `kubefold check` has examined. An entry that suppresses a finding, in `ignore` of kubefold.yaml
+ * (the Config) or in a baseline file, is reported as unused only if its finding could have appeared in this run.
+ */
 import { matchesWildcard } from '../../std/wildcard.ts'
 import { isEnabled, lintNamed } from '../lints/lints.ts'
 import { REMOTE_ROOT } from '../remote/source.ts'
@@ -58,9 +61,12 @@ export function extentOf(files: FileTree, report: Report, options: RunOptions): 
   const isIncomplete = findings.some(
     (one) => one.gap || one.isInconclusive || (levelOf(one) === 'error' && !one.object),
   )
-  const seen = new Set(report.applications.flatMap(({ objects }) => objects.map(({ object }) => stableTitle(object))))
-  const wasSeen = (object: string): boolean =>
-    seen.has(object) || (object.includes('*') && [...seen].some((title) => matchesWildcard(title, object)))
+  const checkedObjects = new Set(
+    report.applications.flatMap(({ objects }) => objects.map(({ object }) => stableTitle(object))),
+  )
+  const wasChecked = (object: string): boolean =>
+    checkedObjects.has(object) ||
+    (object.includes('*') && [...checkedObjects].some((title) => matchesWildcard(title, object)))
   return {
     paths: paths.map((path) => relative(root, path) || '.').sort(),
     pathOf: (file) =>
@@ -68,6 +74,6 @@ export function extentOf(files: FileTree, report: Report, options: RunOptions): 
     covers: (wanted) =>
       !isNarrowed(options) && wanted.every((one) => paths.some((path) => isWithin(path, join(root, one)))),
     hasExamined: (rule, object) =>
-      hasRun(rule, report, options) && (!isIncomplete || (object !== undefined && wasSeen(object))),
+      hasRun(rule, report, options) && (!isIncomplete || (object !== undefined && wasChecked(object))),
   }
 }

@@ -1,4 +1,8 @@
-/** The entries of `ignore` in the Config and the `ignore.kubefold/RULE` annotations: which findings they cover, and which are unused. */
+/**
+ * Matches findings against the `ignore` entries in kubefold.yaml (the Config) and the `ignore.kubefold/RULE` annotations, and reports
+ * those that match nothing. A deployer is the Flux or Argo CD object that deploys a set of manifests (an application); its ignores apply
+ * to all of them.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { isMap, jsonAtPath } from '../../std/json-value.ts'
 import { matchesWildcard } from '../../std/wildcard.ts'
@@ -47,7 +51,10 @@ const manifestAt = (manifests: readonly Manifest[], { file, line }: Place): Mani
     .filter(({ place }) => place.file === file && place.line <= line)
     .sort((one, other) => other.place.line - one.place.line)[0]
 
-/** A scenario's finding names the workload, where the lint that predicts it may name a PodDisruptionBudget or an autoscaler. */
+/**
+ * Returns a function that finds the annotations which ignore a finding. If a lint warns of the same problem, an annotation for that lint
+ * on the object at fault, such as a PodDisruptionBudget, counts too.
+ */
 export function annotationFinder(
   manifests: readonly Manifest[],
   deployers: readonly Manifest[],
@@ -57,10 +64,10 @@ export function annotationFinder(
   return (finding) => {
     if (byTitle.size + inherited.length === 0) return []
     const culprit = finding.predictedBy && manifestAt(manifests, finding.place)
-    const own = byTitle.get(finding.object ?? '') ?? []
+    const onObject = byTitle.get(finding.object ?? '') ?? []
     const rules = rulesCovering(finding)
     return [
-      ...[...own, ...inherited].filter(({ rule }) => rules.includes(rule)),
+      ...[...onObject, ...inherited].filter(({ rule }) => rules.includes(rule)),
       ...(culprit ? annotationsOf(culprit).filter(({ rule }) => finding.predictedBy!.includes(rule)) : []),
     ]
   }

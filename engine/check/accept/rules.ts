@@ -1,4 +1,8 @@
-/** The names by which the Config, annotations and baselines refer to a kind of finding. */
+/**
+ * The rule names by which kubefold.yaml, ignore annotations and baseline files refer to a kind of finding. A lint is a best-practice
+ * rule, and a scenario is a simulated disruption such as a node drain. A Check is a test that the user writes in YAML, with expectations
+ * about the simulated cluster.
+ */
 import { LINTS, lintNamed } from '../lints/lints.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { SCENARIO_NAMES } from '../scenarios/result.ts'
@@ -121,7 +125,7 @@ export const isKnownRule = (name: string): boolean => RULE_NAMES.includes(canoni
 export const ruleNameOf = ({ lint, rule, object }: Finding): string =>
   canonicalRule(rule ?? lint ?? (object?.startsWith('Check ') ? 'check' : 'manifest'))
 
-/** Its own rule, then the lints that predict it. */
+/** The names under which a finding can be ignored: its rule, then the lints that warn of the same problem without a simulation. */
 export const rulesCovering = (finding: Finding): readonly string[] => [
   ruleNameOf(finding),
   ...(finding.predictedBy ?? []),

@@ -1,4 +1,7 @@
-/** The text of a finding without the parts that change while the problem stays the same. */
+/**
+ * Normalises the message of a finding (a reported problem), so that it can be matched between runs. It removes what changes while the
+ * problem stays the same, such as line numbers, durations and generated names.
+ */
 import type { Finding } from '../manifests/finding.ts'
 
 /** The suffixes of generated names: of Pods, ReplicaSets and the ConfigMaps of kustomize. */

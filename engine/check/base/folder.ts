@@ -1,4 +1,7 @@
-/** Shows the old revision of a folder, a file or a chart archive at the path of the new one. */
+/**
+ * Implements `--base FOLDER`: builds a virtual file system in which the old revision of a folder, a file or a chart archive (`before`)
+ * appears at the path of the new revision (`after`), so that both load with the same paths.
+ */
 import { catchTemplateOrLimitError, isTemplateError } from '../../lang/go-template/errors.ts'
 import type { SourceBase } from '../changes/base.ts'
 import { readArchive } from '../sources/chart-files.ts'
@@ -18,7 +21,7 @@ export const isArchive = (files: FileTree, path: string): boolean =>
 
 const isBelow = (path: string): boolean => !/^(\.\.(\/|$)|\/|[A-Za-z]:)/.test(path)
 
-/** The base stands for the one path that is checked, or else for the working directory: it may be a whole checkout. */
+/** Decides what `before` is the old revision of: the one checked path, or else the working directory, since it may be a whole checkout. */
 export function rootsOf(files: FileTree, before: string, paths: readonly string[]): Roots {
   const [path = '.'] = paths
   const holdsPath = isBelow(path) && files.stat(join(before, path)) && !files.stat(join(path, path))
@@ -57,7 +60,10 @@ function unpacked(files: FileTree, archive: string): FileTree {
   }
 }
 
-/** `disk` has the read gate. A path beside the new root, such as `../common`, leads beside the old root if that has it. */
+/**
+ * `disk` already refuses paths that may not be read. A sibling of the new root, such as `../common`, maps to the sibling of the old root
+ * if that exists.
+ */
 export function mountFolder(disk: FileTree, roots: Roots): Mounted {
   const old = isArchive(disk, roots.before) ? unpacked(disk, roots.before) : disk
   const [here, before, after] = [disk.realPath('.'), disk.realPath(roots.before), disk.realPath(roots.after)]

@@ -1,4 +1,7 @@
-/** Decides what the value of `--base` names, and opens it behind the read gate. */
+/**
+ * Opens the value of `kubefold check --base`, the old revision to compare with: a git ref, a folder, or a dump (the output of `kubectl
+ * get -o yaml`). The read gate is a wrapper around the file system that refuses paths which the user has not allowed.
+ */
 import type { DumpBase } from '../changes/base.ts'
 import type { BaseInfo } from '../changes/result.ts'
 import { placeText } from '../manifests/finding.ts'
@@ -15,7 +18,7 @@ export interface Revision {
   readonly commit: string
   /** The real path of the work tree. */
   readonly root: string
-  /** The disk, with the commit in place of the work tree. */
+  /** The file system, in which the work tree has the content of the commit. */
   readonly files: FileTree
 }
 
@@ -29,9 +32,9 @@ export interface Repository {
 
 export interface BaseRequest {
   readonly name: string
-  /** Without a read gate. */
+  /** The file system, without a read gate. */
   readonly disk: FileTree
-  /** `paths` is not empty. */
+  /** The paths that may be read. Its `paths` is not empty. */
   readonly access: Access
   /** Files in memory need no read gate. */
   readonly isInMemory?: boolean | undefined
@@ -119,7 +122,7 @@ export function locateBase(request: BaseRequest): LocatedBase {
   // A path may be a link into another repository, where git must not run.
   const checked = gate(request, disk, access)
   for (const one of access.paths) if (one !== '-' && leavesWorkTree(disk, one)) requireAllowed(checked, one)
-  // A change can add a file with the name of its base, so a path never takes the place of a revision.
+  // An untrusted change could add a file named like the git ref, so an ambiguous name is rejected.
   const ref = disk.stat(path) && repository?.refNamed(name)
   const isPath = disk.stat(path) !== undefined && ref !== name
   if (ref && isPath)

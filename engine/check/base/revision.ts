@@ -1,4 +1,7 @@
-/** Finds what to load from a commit or a folder: its Config, and its revision of the paths and values files. */
+/**
+ * Decides which paths, Helm values files and Config (the settings in kubefold.yaml) to load from the base. The base (`--base`) is the
+ * old revision that the input is compared with.
+ */
 import type { SourceBase } from '../changes/base.ts'
 import type { BaseInfo } from '../changes/result.ts'
 import type { Config } from '../config/config.ts'
@@ -28,7 +31,7 @@ export function baseConfigFile(files: FileTree, paths: readonly string[], named?
   return (paths.length > 0 ? paths : ['.']).flatMap((path) => nearestConfig(files, files.normalize(path)) ?? [])[0]
 }
 
-/** A base without a Config was deployed as the new Config says, as far as it has the files. */
+/** A base without a Config uses the new one, without the entries for files that the base lacks. */
 function borrowedConfig(files: FileTree, config: Config): Config {
   const exists = (path: string): boolean => files.stat(files.normalize(path)) !== undefined
   const sources = config.sources
@@ -41,7 +44,7 @@ function borrowedConfig(files: FileTree, config: Config): Config {
 /** @param config The Config of the base, if it has one. */
 export function sourceBase(base: Mounted & { readonly info: BaseInfo }, current: Current, config?: Config): SourceBase {
   const exists = (path: string): boolean => base.files.stat(path) !== undefined
-  // A new template stands for its chart, which the base may have.
+  // If the base lacks a checked file of a chart, such as a new template, the whole chart is loaded instead.
   const paths = current.paths
     .map((path) => clean(base.files.normalize(path)))
     .map((path) => (exists(path) ? path : (owningChart(current.files, path) ?? path)))

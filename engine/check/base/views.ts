@@ -1,4 +1,7 @@
-/** Small changes to what a file tree shows. */
+/**
+ * Wrappers around a `FileTree` (a read-only file system) that add or hide paths, so that the old revision (`--base`) and the new one can
+ * be loaded with the same paths.
+ */
 import { isRemotePath } from '../remote/source.ts'
 import type { FileTree } from '../sources/file-tree.ts'
 
@@ -19,7 +22,7 @@ export function withoutPath(files: FileTree, hidden: string): FileTree {
   return { ...files, stat: (path) => (files.realPath(path) === realPath ? undefined : files.stat(path)) }
 }
 
-/** The base finds its remote sources in the cache that is mounted in `files`. */
+/** Lets the old revision (`base`) read downloaded charts and repositories from the cache that is mounted in `files`. */
 export function withRemoteSources(base: FileTree, files: FileTree): FileTree {
   if (!files.locate) return base
   const treeOf = (path: string): FileTree => (isRemotePath(path) ? files : base)

@@ -1,5 +1,5 @@
 /**
- * Helm's rule that a release may only take over objects that are marked as its own.
+ * Checks Helm's rule that a release may take over an existing object only if its labels and annotations name that release.
  *
  * Upstream: helm.sh/helm/v4/pkg/action/validate.go
  */
@@ -11,7 +11,7 @@ import type { ReleaseOwner } from './delivery.ts'
 import { failureAt } from './rejections.ts'
 import { getLive, type Item, type Run } from './run.ts'
 
-/** That an object outside the input exists, and how it is labelled, is an assumption. Such an object only gives a warning. */
+/** Gives only a warning if the existing object is a placeholder, which kubefold made up because the old revision refers to it. */
 export function checkAdoption(run: Run, item: Item, owner: ReleaseOwner): readonly DeliveryFailure[] {
   const { manifest } = item
   const live = getLive(run, item)

@@ -1,5 +1,6 @@
 /**
- * How Argo CD syncs an Application: phase by phase and wave by wave, and each wave must be healthy before the next one starts.
+ * Lists the steps with which Argo CD syncs an Application (the `deployer`): phase by phase and wave by wave, and each wave must be
+ * healthy before the next one starts. The result is a `Delivery`, whose steps the checker performs on a simulated cluster.
  *
  * Upstream: github.com/argoproj/argo-cd/gitops-engine/pkg/sync/sync_context.go, controller/appcontroller.go
  * Left out: SyncFail, PreDelete and PostDelete hooks, retries, the delay between waves, and the sync options that `MODELLED` lacks.

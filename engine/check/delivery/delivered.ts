@@ -1,4 +1,7 @@
-/** What happened when the steps of a tool were performed. */
+/**
+ * The result of a simulated installation or upgrade by kubectl, Helm, Flux or Argo CD: what was applied, deleted and left behind, and
+ * why the tool failed. A `World` is a snapshot of the simulated cluster.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { History } from '../../cluster/history.ts'
 import type { World } from '../../cluster/world.ts'
@@ -17,9 +20,9 @@ export interface Observer {
 
 /** An object that the tool deleted. */
 export interface Deletion {
-  /** Of the old revision; of the new one if the object was created again. */
+  /** The manifest from the old revision, or from the new one if the object was created again. */
   readonly manifest: Manifest
-  /** As it was stored. */
+  /** The object as it was stored before the deletion. */
   readonly object: KubeObject
   readonly at: Millis
   readonly isRecreated: boolean

@@ -1,4 +1,7 @@
-/** How an application gets into a cluster. Each tool turns two revisions into steps, and `run-steps.ts` performs them. */
+/**
+ * The types that describe how a set of manifests (an application) gets into a cluster. A `Delivery` models one tool: it turns the old
+ * and the new revision of the manifests into steps, which `run-steps.ts` performs. A `World` is a snapshot of the simulated cluster.
+ */
 import type { World } from '../../cluster/world.ts'
 import type { RenderInput } from '../../helm/chart/render.ts'
 import type { Millis } from '../../std/time.ts'

@@ -1,5 +1,6 @@
 /**
- * How Flux applies a Kustomization: server-side, in stages that each start with a dry run. Then it prunes and checks health.
+ * Lists the steps with which Flux applies a Kustomization (the `deployer`): server-side apply in stages that each start with a dry run,
+ * then pruning and health checks. The result is a `Delivery`, whose steps the checker performs on a simulated cluster.
  *
  * Upstream: github.com/fluxcd/kustomize-controller/internal/controller, github.com/fluxcd/pkg/ssa
  * Left out: the fields in `NOT_MODELLED`, and taking over the fields that kubectl has written.
@@ -18,20 +19,20 @@ import { FLUX_MANAGER } from './tools.ts'
 
 const PREFIX = 'kustomize.toolkit.fluxcd.io/'
 
-type Mark = readonly [key: string, value: string]
+type LabelOrAnnotation = readonly [key: string, value: string]
 
 /** Flux reads labels as well as annotations, in any case. */
-const isMarked = ({ object }: Manifest, [key, value]: Mark): boolean =>
+const isMarked = ({ object }: Manifest, [key, value]: LabelOrAnnotation): boolean =>
   ['labels', 'annotations'].some(
     (field) => String(jsonAtPath(object, 'metadata', field, PREFIX + key)).toLowerCase() === value.toLowerCase(),
   )
 
-const NOT_APPLIED: readonly Mark[] = [
+const NOT_APPLIED: readonly LabelOrAnnotation[] = [
   ['reconcile', 'disabled'],
   ['ssa', 'Ignore'],
 ]
 
-const NOT_PRUNED: readonly Mark[] = [['prune', 'disabled'], ...NOT_APPLIED]
+const NOT_PRUNED: readonly LabelOrAnnotation[] = [['prune', 'disabled'], ...NOT_APPLIED]
 
 function protectionOf(manifest: Manifest): string | undefined {
   const mark = NOT_PRUNED.find((one) => isMarked(manifest, one))
@@ -89,13 +90,13 @@ const isHealthChecked = (deployer: Manifest, manifest: Manifest): boolean =>
       jsonAtPath(check, 'namespace') === namespaceOf(manifest),
   )
 
-const withoutPruning = (deployer: Manifest): string | undefined =>
+const reasonNotToPrune = (deployer: Manifest): string | undefined =>
   isSet(deployer, 'prune') ? undefined : `${titleOf(deployer)} does not set spec.prune to true`
 
 function orphaningReason(deployer: Manifest): string | undefined {
   const policy = textAt(deployer, 'spec', 'deletionPolicy') ?? 'MirrorPrune'
   if (isSet(deployer, 'suspend')) return `${titleOf(deployer)} is suspended`
-  if (policy === 'MirrorPrune') return withoutPruning(deployer)
+  if (policy === 'MirrorPrune') return reasonNotToPrune(deployer)
   return policy === 'Delete' || policy === 'WaitForTermination'
     ? undefined
     : `${titleOf(deployer)} has the deletionPolicy ${policy}`
@@ -129,7 +130,7 @@ export const fluxDelivery = (deployer: Manifest, manifests: readonly Manifest[])
     const applied = next.filter((one) => !NOT_APPLIED.some((mark) => isMarked(one, mark)))
     return withoutEmpty([
       ...applySteps(deployer, previous, applied),
-      ...pruningSteps(removedFrom(previous, next), (one) => withoutPruning(deployer) ?? protectionOf(one)),
+      ...pruningSteps(removedFrom(previous, next), (one) => reasonNotToPrune(deployer) ?? protectionOf(one)),
       {
         type: 'wait',
         manifests: applied.filter((one) => isHealthChecked(deployer, one)),

@@ -1,5 +1,6 @@
 /**
- * How Flux runs Helm for a HelmRelease.
+ * Translates the fields of a Flux HelmRelease (the `deployer`) into the options with which helm-controller installs, upgrades, rolls
+ * back and uninstalls the release.
  *
  * Upstream: github.com/fluxcd/helm-controller/internal/action
  */

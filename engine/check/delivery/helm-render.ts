@@ -1,4 +1,7 @@
-/** Renders a chart for an operation on a cluster, unless the result must be that of its first render. */
+/**
+ * Renders a Helm chart again for an upgrade or a rollback, with Helm's `lookup` function reading the simulated cluster (the `World`).
+ * The first render, made when the chart was loaded, is reused if the result cannot differ.
+ */
 import { joinGroupVersion } from '../../api/schema-table.ts'
 import { kindsIn } from '../../apiserver/resources.ts'
 import { readerFor } from '../../cluster/api-endpoint.ts'
@@ -30,7 +33,7 @@ export function readerOf(world: World, isHidden: (object: JsonObject) => boolean
   }
 }
 
-function isLikeFirst(
+function canReuseFirstRender(
   { name, observed: { inputs, lookups } }: RenderedRelease,
   revision: Revision,
   read: Reader,
@@ -62,10 +65,13 @@ function asRejection(failure: Finding, absent: LookupArguments | undefined): Fin
   }
 }
 
-/** The findings are only those that the first render did not have. There are no manifests if an error or a gap is among them. */
+/**
+ * Returns only the findings that the first render did not have. There are no manifests if rendering certainly failed or could not be
+ * done.
+ */
 export function renderRevision(release: RenderedRelease, revision: Revision, read: Reader): Loaded {
   const first = { manifests: release.first.manifests, findings: [], assumptions: [] }
-  if (isLikeFirst(release, revision, read)) return first
+  if (canReuseFirstRender(release, revision, read)) return first
   const absent: LookupArguments[] = []
   const { manifests, findings } = release.render({
     ...revision,
@@ -76,13 +82,13 @@ export function renderRevision(release: RenderedRelease, revision: Revision, rea
     },
   })
   if (manifests.length > 0 || findings.length === 0) return { ...first, manifests }
-  // The installation stands for a release that exists, whatever the simulated cluster lacks.
+  // The installation represents a release that already exists, so a failure to render it here is ignored.
   if (revision.number === 1) return first
   const failure = findings.find(isFailure)
   if (!failure) return { ...first, manifests, findings }
-  const isOwn = ([, kind, , name]: LookupArguments): boolean =>
+  const isInChart = ([, kind, , name]: LookupArguments): boolean =>
     first.manifests.some((one) => kindOf(one) === kind && nameOf(one) === name)
-  const unknown = absent.find((query) => !isOwn(query))
+  const unknown = absent.find((query) => !isInChart(query))
   return { ...first, ...(!unknown && { manifests: [] }), findings: [asRejection(failure, unknown)] }
 }
 

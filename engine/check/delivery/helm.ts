@@ -1,4 +1,8 @@
-/** Delivers a chart as a Helm release: with the `helm` command by default, or as another client of Helm's library does. */
+/**
+ * Describes how a chart is installed, upgraded and removed as a Helm release, by the `helm` command or by Flux's helm-controller. The
+ * result is a `Delivery`, whose steps the checker performs on a simulated cluster. An `Application` is the set of manifests of one
+ * revision, not an Argo CD object.
+ */
 
 import { hasKeepPolicy, MANAGER } from '../../helm/kube-client.ts'
 import { memoize } from '../../std/cache.ts'
@@ -64,7 +68,7 @@ export const HELM_COMMAND: HelmClient = {
 
 export interface ChartDelivery {
   readonly rendered: RenderedRelease
-  /** Does to a render what was done to the application's manifests, and keeps the hooks of all events. */
+  /** Post-processes newly rendered manifests in the same way as the first render, but keeps the hooks of all events. */
   readonly prepare: (loaded: Loaded) => Loaded
   readonly client: HelmClient
 }
@@ -87,7 +91,7 @@ interface Predecessor {
   readonly contentsOf: (previous: readonly Manifest[]) => Contents
 }
 
-/** The input may not name the release. Then it keeps the name that it has, even if the chart is renamed. */
+/** The release name for an upgrade from `before`. If the user gave no name, the release keeps its old one, even if the chart is renamed. */
 function nameAfter({ name, isNamed }: RenderedRelease, before: Application): string {
   if (isNamed) return name
   const old = before.delivery?.release

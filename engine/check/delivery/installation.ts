@@ -1,6 +1,7 @@
 /**
- * A first installation, in the order of the tool's hooks and waves. Unlike the tool it carries on after a failure, so that every
- * manifest is validated and judged, and it keeps the hooks that have succeeded until they have been judged.
+ * Simulates a first installation by Helm, Flux or Argo CD, in the order of its hooks and sync waves. Unlike the real tool, it continues
+ * after a failure and keeps succeeded hooks, so that every manifest is checked. A stall is a hook or workload that the tool waits for
+ * and that never finishes.
  */
 import type { History } from '../../cluster/history.ts'
 import type { World } from '../../cluster/world.ts'
@@ -32,7 +33,10 @@ const isWrite = ({ type }: Step): boolean => type === 'apply' || type === 'hook'
 export const hasOrder = (steps: readonly Step[]): boolean =>
   steps.some(({ type }, index) => type === 'hook' || (type === 'wait' && steps.slice(index).some(isWrite)))
 
-/** An application lists each object once, but a chart may also create one of its objects early, as a hook. */
+/**
+ * Finds the pre-install hooks that have the same identity as a regular object of the chart. `manifests` lists each object only once, so
+ * it lacks them.
+ */
 function repeatedHooks(delivery: Delivery, manifests: readonly Manifest[], world: World): readonly Manifest[] {
   const isEarly = ({ object }: Manifest): boolean => hookEvents(object).includes('pre-install')
   if (!manifests.some(isEarly)) return []
@@ -43,7 +47,7 @@ function repeatedHooks(delivery: Delivery, manifests: readonly Manifest[], world
 }
 
 /** After a stall, the remaining steps wait for nothing. Undefined for a step that an installation leaves out. */
-function adapted(step: Step, later: readonly Step[], hasStalled: boolean): Step | undefined {
+function stepForInstallation(step: Step, later: readonly Step[], hasStalled: boolean): Step | undefined {
   if (step.type === 'apply') return { ...step, isAtomic: false }
   if (step.type !== 'hook' && (step.type !== 'wait' || !later.some(isWrite))) return undefined
   return hasStalled ? { ...step, timeout: 0 } : step
@@ -70,7 +74,7 @@ function prematureIn(run: Run, step: Step, later: readonly Step[]): readonly Man
 function performAll(run: Run, steps: readonly Step[], strategy: Strategy, hasStalled: () => boolean): void {
   const postponed: Step[] = []
   const perform = (step: Step, later: readonly Step[]): void => {
-    const performed = adapted(step, later, hasStalled())
+    const performed = stepForInstallation(step, later, hasStalled())
     if (performed)
       run.session.findings.push(...performStep(run, performed, later, strategy).map(({ finding }) => finding))
   }
@@ -88,7 +92,7 @@ const distinct = (findings: readonly Finding[]): readonly Finding[] => [
   ...new Map(findings.map((one) => [`${one.object} ${placeText(one.place)} ${one.message}`, one])).values(),
 ]
 
-/** A repository of Flux or Argo CD describes a cluster that may have the object from an earlier revision. */
+/** With Flux or Argo CD the finding is only a warning, because the real cluster may have the needed object from an earlier revision. */
 function onFirstInstallation({ tool }: Pick<Delivery, 'tool'>, finding: Finding): Finding {
   if (tool === 'Helm') return { ...finding, rule: 'hook-failed' }
   const because = [...(finding.because ?? []), 'This affects a first installation, such as one in a new cluster.']
@@ -110,7 +114,7 @@ export function installInSteps(
   const strategy: Strategy = {
     write: (_run, write) => {
       written.add(write.manifest)
-      // What the tool cannot write is reported as by any other check.
+      // If the tool's write is rejected, a plain apply reports the problem in the usual words.
       if (!options.writesAsTool || writeObject(run, write).length > 0) applyOne(session, write.manifest, write.served)
       return []
     },

@@ -1,4 +1,7 @@
-/** Delivery with `kubectl apply`: a three-way merge on the client, which deletes nothing. */
+/**
+ * The steps with which `kubectl apply` deploys manifests: a three-way merge on the client, which deletes nothing. It is the default if
+ * no other tool deploys them.
+ */
 import { inApplyOrder } from '../manifests/apply.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Application } from '../sources/application.ts'

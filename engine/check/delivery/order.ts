@@ -1,4 +1,7 @@
-/** Finds what a workload needs and lacks because of the order of the steps: the tool creates it later, or has deleted it. */
+/**
+ * Finds workloads that cannot start because of the order in which Helm or Argo CD applies hooks and sync waves: an object that they
+ * need, such as a Secret, is created only later or has already been deleted.
+ */
 
 import { keyFor } from '../../api/object.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
@@ -25,7 +28,7 @@ function isInCluster({ server }: World, { kind, namespace, name }: Reference): b
 }
 
 /** Admission rejects a Pod that lacks one of these. Without the others, the Pod is created and does not start. */
-const ADMITTED = ['ServiceAccount', 'PriorityClass', 'RuntimeClass']
+const REQUIRED_BY_ADMISSION = ['ServiceAccount', 'PriorityClass', 'RuntimeClass']
 
 /** The references without which a workload cannot run a Pod. */
 function needsOf(manifest: Manifest): readonly Reference[] {
@@ -51,7 +54,7 @@ export function orderFailure(
     const provider = later.find((one) => titleOf(one) === needed)
     if (!provider) continue
     const subject = event ? `the ${event} hook` : 'the sync wave'
-    const effect = ADMITTED.includes(reference.kind) ? 'its Pod cannot be created' : 'its Pod cannot start'
+    const effect = REQUIRED_BY_ADMISSION.includes(reference.kind) ? 'its Pod cannot be created' : 'its Pod cannot start'
     return failureAt(event ? 'hook' : 'timeout', manifest, reference.path, {
       message: `${pathText(reference.path)}: ${needed} does not exist yet, so ${effect} and ${subject} never finishes`,
       because: [`${tool} creates ${needed} (${placeText(provider.place)}) only after ${subject} has finished.`],
@@ -73,7 +76,7 @@ export const hooksDeletedBy = (steps: readonly Step[]): readonly (readonly [Mani
 export function deletedHookFindings(steps: readonly Step[], tool: ToolName): readonly Finding[] {
   const deleted = new Map(hooksDeletedBy(steps).map(([hook, index]) => [titleOf(hook), index]))
   if (deleted.size === 0) return []
-  const about = (manifest: Manifest, index: number): readonly Finding[] =>
+  const findingsFor = (manifest: Manifest, index: number): readonly Finding[] =>
     needsOf(manifest).flatMap((reference) => {
       const isGone = (deleted.get(referenceKey(reference)) ?? index) < index
       const isOneOff = kindOf(manifest) === 'Job' || kindOf(manifest) === 'Pod'
@@ -85,6 +88,6 @@ export function deletedHookFindings(steps: readonly Step[], tool: ToolName): rea
       })
     })
   return steps.flatMap((step, index) =>
-    step.type === 'apply' ? step.manifests.flatMap((one) => about(one, index)) : [],
+    step.type === 'apply' ? step.manifests.flatMap((one) => findingsFor(one, index)) : [],
   )
 }

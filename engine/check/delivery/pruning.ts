@@ -1,4 +1,7 @@
-/** The steps for objects that a new revision lacks. */
+/**
+ * Builds the steps of an upgrade that delete (prune) or keep the objects which the old revision of the manifests has and the new one
+ * lacks.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { nameOf, objectIdOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'

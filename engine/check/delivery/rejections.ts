@@ -1,4 +1,7 @@
-/** Explains why the API server refused a tool's write: the field, the cause, and a fix that suits the tool. */
+/**
+ * Explains why the simulated API server refused a write by kubectl, Helm, Flux or Argo CD during an upgrade: the field, the cause, and a
+ * fix that suits the tool.
+ */
 import type { Status } from '../../api/status.ts'
 import type { HttpResponse } from '../../apiserver/http/message.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
@@ -27,7 +30,7 @@ const IMMUTABLE = /immutable|(?:may|can) ?not (?:be )?change|updates to .* are f
 
 type Cause = NonNullable<NonNullable<Status['details']>['causes']>[number]
 
-/** Without the rejected value, which can be a whole Pod template and hold secrets. */
+/** The message of a cause without the rejected value, which can be a whole Pod template and hold secrets. */
 const reasonOf = ({ message = '' }: Cause): string =>
   message.split('\n')[0]!.replace(/^Invalid value: (?:.*[}\]"]|\S+): |^Forbidden: /, '')
 
@@ -36,7 +39,7 @@ const immutableCauses = (response: HttpResponse): readonly Cause[] =>
 
 export const isImmutableError = (response: HttpResponse): boolean => immutableCauses(response).length > 0
 
-/** Where the API server names the whole spec: the fields in it that may change, or that the cluster fills in. */
+/** By kind, the fields that cannot have caused an immutability error, because they may change or the cluster fills them in. */
 const NOT_THE_CAUSE: ReadonlyMap<string, RegExp> = new Map([
   [
     'StatefulSet',
@@ -51,16 +54,18 @@ const NOT_THE_CAUSE: ReadonlyMap<string, RegExp> = new Map([
 ])
 
 /** Values are shown only for fields that hold no secrets. */
-const IS_PUBLIC =
+const NON_SECRET_FIELD =
   /[lL]abels\.|\.(?:image|storage|\w+(?:Name|Policy|Mode)|name|kind|clusterIP)$|accessModes|^type$|^provisioner$/
 
-function differenceText(path: FieldPath, old: JsonValue | undefined, now: JsonValue | undefined): string {
+function differenceText(path: FieldPath, old: JsonValue | undefined, updated: JsonValue | undefined): string {
   const isLabel = /^(?:labels|matchLabels)$/.test(String(path.at(-2)))
   const field = isLabel ? `the label "${path.at(-1)}" in ${pathText(path.slice(0, -1))}` : pathText(path)
-  if (old === undefined || now === undefined) return `${field} is ${old === undefined ? 'added' : 'removed'}`
+  if (old === undefined || updated === undefined) return `${field} is ${old === undefined ? 'added' : 'removed'}`
   const isShown =
-    typeof old !== 'object' && IS_PUBLIC.test(pathText(path)) && !/^(?:string|binary)?data$/i.test(String(path[0]))
-  return `${field} changes${isShown ? ` from ${JSON.stringify(old)} to ${JSON.stringify(now)}` : ''}`
+    typeof old !== 'object' &&
+    NON_SECRET_FIELD.test(pathText(path)) &&
+    !/^(?:string|binary)?data$/i.test(String(path[0]))
+  return `${field} changes${isShown ? ` from ${JSON.stringify(old)} to ${JSON.stringify(updated)}` : ''}`
 }
 
 /** The old and the new object with their defaults, so that only real changes differ. */
@@ -95,18 +100,18 @@ const MAX_DIFFERENCES = 3
 
 function immutableFailure(run: Run, write: Write, live: JsonObject, causes: readonly Cause[]): DeliveryFailure {
   const { manifest } = write
-  const [old, now] = versionsOf(run, write, live)
+  const [old, updated] = versionsOf(run, write, live)
   const fields = causes.map(({ field = '' }) => fieldPath(field))
-  const paths = differingPaths(old, now)
+  const paths = differingPaths(old, updated)
     .filter((path) => fields.some((field) => startsWith(path, field)))
     .filter((path) => !NOT_THE_CAUSE.get(kindOf(manifest))?.test(pathText(path)))
-  const texts = paths.map((path) => differenceText(path, jsonAtPath(old, ...path), jsonAtPath(now, ...path)))
+  const texts = paths.map((path) => differenceText(path, jsonAtPath(old, ...path), jsonAtPath(updated, ...path)))
   const [path = fields[0]!] = paths
   const answers = causes.map((cause) => `${cause.field}: ${reasonOf(cause)}`)
   const isSize = kindOf(manifest) === 'PersistentVolumeClaim' && path.at(-1) === 'storage'
   const field = pathText(isSize ? path : path.slice(0, Math.max(fields[0]!.length, path[0] === 'spec' ? 2 : 1)))
   const rule =
-    isSize && isSmaller(jsonAtPath(now, ...path), jsonAtPath(old, ...path)) ? 'cannot be decreased' : 'is immutable'
+    isSize && isSmaller(jsonAtPath(updated, ...path), jsonAtPath(old, ...path)) ? 'cannot be decreased' : 'is immutable'
   return failureAt('immutable', manifest, path, {
     message: texts[0] ? `${field} ${rule}, and ${texts[0].replace(`${field} `, 'it ')}` : answers[0]!,
     because: [

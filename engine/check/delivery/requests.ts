@@ -1,5 +1,6 @@
 /**
- * The requests with which a tool writes one object.
+ * Sends the API requests with which kubectl, Helm, Flux or Argo CD writes one object to the simulated cluster: create, replace,
+ * client-side apply or server-side apply. `live` is the object as the cluster has it now.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/{apply,replace}, helm.sh/helm/v4/pkg/kube/client.go
  */
@@ -70,7 +71,7 @@ function applyServerSide(run: Run, request: Request): HttpResponse {
     send(run.session, 'PATCH', `${pathOfItem(request)}${query}&force=${isForced}`, object)
   const response = apply(method.forcesConflicts === true)
   const conflicts = response.code === 409 ? (statusOf(response).details?.causes ?? []) : []
-  // Who manages the fields of an object that the checker created is unknown.
+  // kubefold created this object itself, so its real field managers are unknown and a conflict proves nothing.
   const isAssumed = conflicts.length > 0 && conflicts.every(({ message = '' }) => message.includes(`"${CHECKER}"`))
   return isAssumed ? apply(true) : response
 }
@@ -91,7 +92,8 @@ function applyClientSide(run: Run, request: Request): HttpResponse {
   if (owner && (previous || !live)) return patchThreeWay(run, request, previous?.object ?? {}, object)
   const last = live && lastAppliedOf(live)
   const response = patchThreeWay(run, request, last ?? {}, withAppliedConfiguration(object))
-  // An object that is too large for the annotation must be deployed in another way. Only for Argo CD is the method known.
+  // An object that is too large for the last-applied annotation is assumed to be applied server-side, unless Argo CD is known to apply
+  // it client-side.
   const isKnown = method.manager === ARGOCD_MANAGER && (!live || last !== undefined)
   if (!isTooLarge(response) || isKnown) return response
   return applyServerSide(run, { ...request, method: { ...method, forcesConflicts: true } })
@@ -103,7 +105,7 @@ function replace(run: Run, request: Request, live: JsonObject): HttpResponse {
   return send(run.session, 'PUT', pathOfItem(request) + request.query, object)
 }
 
-/** @param written The manifest's object or its substitute. */
+/** @param written The manifest's object, or the modified copy that the simulation runs in its place. */
 export function sendWrite(
   run: Run,
   write: Write,

@@ -1,4 +1,8 @@
-/** Performs the steps of a deployment tool against the simulated API server. Every request is a recorded fact. */
+/**
+ * Performs the steps of an installation or upgrade (apply, run hooks, wait, delete) against the simulated API server, as kubectl, Helm,
+ * Flux or Argo CD would. A stall is a hook or workload that the tool waits for and that never finishes. A `World` is a snapshot of the
+ * simulated cluster.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { History } from '../../cluster/history.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
@@ -51,7 +55,7 @@ const itemsOf = ({ session }: Run, manifests: readonly Manifest[]): readonly Ite
     return served ? [{ manifest, served }] : []
   })
 
-/** The API server's findings about unknown kinds end the delivery, as its rejections do. */
+/** Resolves the kind of a manifest. An unknown kind is added to `failures`, so it ends the upgrade as a rejection does. */
 function writableItem({ session }: Run, manifest: Manifest, failures: DeliveryFailure[]): Item | undefined {
   const [rejected, reported] = [session.rejected.length, session.findings.length]
   const served = kindToWrite(session, manifest)
@@ -194,7 +198,7 @@ function endUnlessDoubtful(run: Run, stall: Stall): Failures {
   return []
 }
 
-const AS_THE_TOOL: Strategy = { write: (run, write) => writeObject(run, write), onStall: endUnlessDoubtful }
+const STOP_ON_FAILURE: Strategy = { write: (run, write) => writeObject(run, write), onStall: endUnlessDoubtful }
 
 /** A hook can be written for several events. Its last version counts. */
 export const lastOfEach = (applied: readonly Applied[]): readonly Applied[] => [
@@ -204,7 +208,7 @@ export const lastOfEach = (applied: readonly Applied[]): readonly Applied[] => [
 export function runSteps(history: History, steps: readonly Step[], options: StepOptions = {}): Delivered {
   const run = newRun(history, options)
   for (const [index, step] of steps.entries()) {
-    run.failures.push(...performStep(run, step, steps.slice(index + 1), AS_THE_TOOL))
+    run.failures.push(...performStep(run, step, steps.slice(index + 1), STOP_ON_FAILURE))
     if (run.failures.length > 0) break
   }
   const { session, deletions, leftBehind, failures, log } = run

@@ -1,4 +1,7 @@
-/** The state of a delivery while its steps are performed, and the operations that all steps share. */
+/**
+ * The state of one simulated installation or upgrade by kubectl, Helm, Flux or Argo CD (a `Run`), and the operations that its steps
+ * share: reading and deleting objects, and advancing time. A `World` is a snapshot of the simulated cluster.
+ */
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
@@ -18,9 +21,12 @@ export interface StepOptions extends ApplyOptions {
   readonly observer?: Observer | undefined
   /** Limits a wait for which the tool has no timeout. By default 15 minutes. */
   readonly timeout?: Millis | undefined
-  /** What was made up for the cluster. A failure that may follow from it is no error. */
+  /**
+   * The placeholder objects that kubefold created for those that the manifests need and lack. A failure that they may cause is not an
+   * error.
+   */
   readonly planning?: Pick<Planning, 'placeholders' | 'usingPlaceholders'> | undefined
-  /** The checker chose the nodes, so a lack of room on them proves nothing. */
+  /** True if kubefold chose the size of the nodes. A Pod that does not fit is then not an error. */
   readonly hasInferredNodes?: boolean | undefined
 }
 
@@ -31,7 +37,7 @@ export interface Run {
   readonly leftBehind: Delivered['leftBehind'][number][]
   readonly failures: DeliveryFailure[]
   readonly log: Delivered['log'][number][]
-  /** By the key of a Job, the last moment that shows why its Pods fail. */
+  /** For each Job, the last snapshot of the cluster that shows why its Pods fail. */
   readonly jobEvidence: Map<string, World>
   /** The tool that made the last write. */
   tool: ToolName
@@ -71,7 +77,10 @@ function poll(start: World, until: Millis, isDone: (world: World) => boolean): W
   return world
 }
 
-/** Runs the cluster for at most `duration`, and tells whether `isDone` then holds. That may only read the store. */
+/**
+ * Runs the cluster until `isDone` or for `duration`, and returns `isDone`. Its result is cached by store revision, so it may read only
+ * stored objects.
+ */
 export function advance(run: Run, duration: Millis, isDone: (world: World) => boolean = () => false): boolean {
   let [revision, answer] = [-1, false]
   const cached = (world: World): boolean => {
@@ -87,7 +96,7 @@ export function advance(run: Run, duration: Millis, isDone: (world: World) => bo
 
 export const announceWrite = (run: Run): void => run.options.observer?.onWrite(worldOf(run))
 
-/** All four tools let the garbage collector remove the dependents afterwards. */
+/** Deletes with background propagation, as kubectl, Helm, Flux and Argo CD all do. */
 export function deleteItem(run: Run, item: Item): void {
   send(run.session, 'DELETE', pathOfItem(item), {
     kind: 'DeleteOptions',

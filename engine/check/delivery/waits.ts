@@ -1,5 +1,6 @@
 /**
- * Waits for a hook to succeed or a workload to roll out, and explains why it does not.
+ * Runs the simulated cluster (the `World`) until a hook succeeds or a workload rolls out, as Helm, Flux and Argo CD wait for them, and
+ * explains a failure. A stand-in is the generic program that the simulator runs for an image that it does not know.
  *
  * Left out: the health of other kinds, such as claims, Ingresses and custom resources. They count as ready.
  */
@@ -65,11 +66,11 @@ function hasFailed(world: World, item: Item): boolean {
 
 const imagesOf = (world: World): ImageSettings => world.imageSettings ?? { unknownImages: 'stand-in', rules: [] }
 
-/** A Job that gives up deletes its Pods, so it is explained by an earlier moment. */
+/** The snapshot of the cluster that explains a failure. A failed Job deletes its Pods, so it needs an earlier snapshot. */
 const evidenceOf = (run: Run, item: Item): World =>
   (kindOf(item.manifest) === 'Job' && run.jobEvidence.get(keyOfItem(item))) || worldOf(run)
 
-function whyOf(run: Run, item: Item): Explanation {
+function explainFailure(run: Run, item: Item): Explanation {
   const world = evidenceOf(run, item)
   const verdict = verdictOf(world, item)
   if (verdict.status === 'not ready') return verdict.explain()
@@ -92,13 +93,13 @@ function doubtAbout(run: Run, item: Item, { pods, because }: Explanation): strin
   if (hasCrashed && readsPlaceholder) return 'it reads a Secret or ConfigMap whose data is not in the input'
   if (hasInferredNodes && because.some((text) => /Insufficient |Too many pods/.test(text)))
     return 'the size of the nodes is not known'
-  const onlyStandsIn = (pod: Pod): boolean =>
+  const runsOnlyStandIns = (pod: Pod): boolean =>
     isPodReady(pod) &&
     pod.spec.containers.every((one) => classifyImage(one.image ?? '', imagesOf(world), one).type === 'stand-in')
-  return kindOf(item.manifest) === 'Pod' && pods.every(onlyStandsIn) ? 'its image is a stand-in' : undefined
+  return kindOf(item.manifest) === 'Pod' && pods.every(runsOnlyStandIns) ? 'its image is a stand-in' : undefined
 }
 
-/** Waiting longer changes nothing about these. */
+/** Matches the causes that more waiting cannot resolve. */
 const IS_PERMANENT =
   /violates PodSecurity|serviceaccount "[^"]*" not found|ImagePullBackOff|InvalidImageName|ErrImageNeverPull/
 
@@ -158,7 +159,7 @@ export function waitFor(run: Run, items: readonly Awaited[], timeout: Millis | u
     const world = worldOf(run)
     pending = pending.filter((item) => {
       if (isFinished(world, item)) return false
-      const why = whyOf(run, item)
+      const why = explainFailure(run, item)
       const doubt = doubtAbout(run, item, why)
       const isHopeless = item.event !== undefined && why.because.some((text) => IS_PERMANENT.test(text))
       if (doubt) stalls.push({ item, doubt })

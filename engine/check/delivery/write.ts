@@ -1,4 +1,8 @@
-/** Writes one object as a tool does. A rejection that only the simulation causes does not count. */
+/**
+ * Writes one object to the simulated API server as kubectl, Helm, Flux or Argo CD does, and ignores rejections that only the simulation
+ * causes. A substitute is a modified copy of a manifest that the simulation runs in its place; the original is still validated by a dry
+ * run.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { Job } from '../../api/types.generated.ts'
 import type { HttpResponse } from '../../apiserver/http/message.ts'
@@ -14,7 +18,10 @@ import { announceWrite, deleteAndWait, getLive, type Item, note, type Run, store
 
 const STORAGE: FieldPath = ['spec', 'resources', 'requests', 'storage']
 
-/** Only a bound claim can grow, and without nodes no claim is bound. */
+/**
+ * True if the write only enlarges a PersistentVolumeClaim in a cluster without nodes. No claim is bound there, so the API server rejects
+ * what a real cluster accepts.
+ */
 function onlyGrows(run: Run, { manifest, previous }: Write): boolean {
   if (!previous || !isBuiltIn(manifest, 'PersistentVolumeClaim') || worldOf(run).machines.size > 0) return false
   const [old, now] = [previous, manifest].map(({ object }) => jsonAtPath(object, ...STORAGE))
@@ -65,7 +72,7 @@ function hasExpired(run: Run, { manifest, previous = manifest }: Write, live: Js
   return isFinished || worldOf(run).machines.size === 0
 }
 
-/** Empty if the object is gone. */
+/** Deletes the object and waits. Returns a failure if it stays Terminating. */
 export function deleteToRecreate(run: Run, item: Item, isReported: boolean): readonly DeliveryFailure[] {
   const { manifest } = item
   const object = storedIn(worldOf(run), item)
@@ -116,7 +123,7 @@ function record(
   announceWrite(run)
 }
 
-/** `kubectl apply --force` then creates the old object again. With the other methods it stays deleted. */
+/** If creating the new object fails, `kubectl apply --force` restores the old one. With the other methods it stays deleted. */
 function afterFailedRecreation(run: Run, { manifest, served, method }: Write, old: JsonObject): void {
   if (method.type !== 'client-side') {
     run.deletions.push({ ...run.deletions.pop()!, isRecreated: false })
@@ -127,7 +134,7 @@ function afterFailedRecreation(run: Run, { manifest, served, method }: Write, ol
   announceWrite(run)
 }
 
-/** Empty if the API server accepted the object. */
+/** Returns the failures of the write: none if the API server accepted the object. */
 export function writeObject(run: Run, write: Write, isDryRun = false): readonly DeliveryFailure[] {
   const { manifest, method } = write
   const unnamed = checkName(run, write, isDryRun)

@@ -1,4 +1,8 @@
-/** Finds in the output of `kubectl get` what runs of each application today. */
+/**
+ * Reconstructs the running (old) revision of each application from a dump, so that an upgrade to the checked files can be simulated. A
+ * dump is the output of `kubectl get -o yaml` from a real cluster, given as `--base`. An application is one chart, kustomization or
+ * folder of manifests that is deployed as a unit.
+ */
 import { withOwner } from '../../helm/kube-client.ts'
 import type { DumpBase } from '../changes/base.ts'
 import type { Assumption } from '../manifests/assumption.ts'
@@ -25,7 +29,7 @@ interface Cluster {
 }
 
 /** The kinds of `kubectl get all`. Few other dumps have both Pods and Services. */
-const ALL =
+const GET_ALL_KINDS =
   /^(Pod|Service|ReplicationController|(Replica|Stateful|Daemon)Set|Deployment|(Cron)?Job|HorizontalPodAutoscaler)$/
 
 function clusterOf({ dump }: DumpBase): Cluster {
@@ -35,7 +39,7 @@ function clusterOf({ dump }: DumpBase): Cluster {
   return {
     objects: dump.filter(({ object }) => !isCreatedByCluster(object, find)),
     releases: releasesIn(dump),
-    shows: (one) => kinds.has(kindOf(one)) || (hasAll && ALL.test(kindOf(one))),
+    shows: (one) => kinds.has(kindOf(one)) || (hasAll && GET_ALL_KINDS.test(kindOf(one))),
   }
 }
 
@@ -56,7 +60,7 @@ const STORED = 'The dump has no object of this kind, so these were assumed to be
 const UNKNOWN_FIELDS =
   'The dump does not say which fields were applied, so kubefold guessed which ones the cluster set. Add --show-managed-fields to kubectl get.'
 
-const assumed = (manifest: Manifest, message: string): Assumption => ({
+const assumptionAbout = (manifest: Manifest, message: string): Assumption => ({
   topic: 'input',
   subject: titleOf(manifest),
   message,
@@ -79,7 +83,7 @@ function storedManifests({ releases }: Cluster, { delivery }: Application): read
 
 function fromLive(application: Application, live: Manifest, next?: Manifest, stored?: Manifest): Deployed {
   const titles = [titleOf(live), `${kindOf(live)} ${nameOf(live)}`]
-  // The new value is only a stand-in, so it cannot be compared with the real one.
+  // The new manifest is encrypted and its values are made up, so they cannot be compared with the live ones.
   if (next && application.assumptions.some(({ subject, message }) => message === ENCRYPTED && titles.includes(subject)))
     return { live, manifest: next }
   const applied = stored?.object ?? lastApplied(live)
@@ -93,32 +97,35 @@ function fromLive(application: Application, live: Manifest, next?: Manifest, sto
   return {
     live,
     manifest: withObject(live, object),
-    ...(next && !applied && { assumption: assumed(next, UNKNOWN_FIELDS) }),
+    ...(next && !applied && { assumption: assumptionAbout(next, UNKNOWN_FIELDS) }),
   }
 }
 
 /** A hook that runs to completion is recreated each time. */
-const isTask = (one: Manifest): boolean => hookEvents(one.object).length > 0 && /^(Job|Pod)$/.test(kindOf(one))
+const isJobOrPodHook = (one: Manifest): boolean => hookEvents(one.object).length > 0 && /^(Job|Pod)$/.test(kindOf(one))
 
 function deployedObjects(cluster: Cluster, application: Application): readonly Deployed[] {
-  const [wanted, stored] = [application.manifests.filter((one) => !isTask(one)), storedManifests(cluster, application)]
+  const [wanted, stored] = [
+    application.manifests.filter((one) => !isJobOrPodHook(one)),
+    storedManifests(cluster, application),
+  ]
   const [findWanted, findStored] = [finderIn(wanted), finderIn(stored)]
   const shown = cluster.objects
-    .filter((live) => findWanted(live) ?? (isMarkedFor(application, live) && !isTask(live)))
+    .filter((live) => findWanted(live) ?? (isMarkedFor(application, live) && !isJobOrPodHook(live)))
     .map((live) => fromLive(application, live, findWanted(live), findStored(live)))
   if (shown.length + stored.length === 0) return []
   const release = application.delivery?.release
   const isOfRelease = stored.length > 0 || shown.some(({ live }) => isMarkedFor(application, live!))
-  const unseen = (manifest: Manifest, message: string): Deployed => ({
+  const assumeDeployed = (manifest: Manifest, message: string): Deployed => ({
     manifest: release && isOfRelease ? withObject(manifest, withOwner(manifest.object, release)) : manifest,
-    assumption: assumed(manifest, message),
+    assumption: assumptionAbout(manifest, message),
   })
-  const isUnseen = (one: Manifest): boolean => !cluster.shows(one)
+  const isKindMissing = (one: Manifest): boolean => !cluster.shows(one)
   const guessed = wanted.filter((one) => stored.length === 0 || hookEvents(one.object).length > 0)
   return [
     ...shown,
-    ...stored.filter(isUnseen).map((one) => unseen(one, STORED)),
-    ...guessed.filter(isUnseen).map((one) => unseen(one, NOT_SHOWN)),
+    ...stored.filter(isKindMissing).map((one) => assumeDeployed(one, STORED)),
+    ...guessed.filter(isKindMissing).map((one) => assumeDeployed(one, NOT_SHOWN)),
   ]
 }
 
@@ -148,7 +155,7 @@ export interface Assigned {
   readonly before: readonly Application[]
   /** The applications, with what was assumed about the dump. */
   readonly after: readonly Application[]
-  /** Other objects of the dump that the applications can notice. */
+  /** The objects of the dump that belong to no application, but that the applications refer to or are affected by. */
   readonly existing: readonly Manifest[]
 }
 

@@ -1,4 +1,7 @@
-/** What a dump says about input that names no release or namespace. */
+/**
+ * Infers the default namespace and the Helm release names from a dump, for checked files that name neither. A dump is the output of
+ * `kubectl get -o yaml` from a real cluster, given as `--base`.
+ */
 import { builtInKindOf, namespaceOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Installed } from '../sources/context.ts'

@@ -1,4 +1,8 @@
-/** Creates the objects of a dump with the field managers that they have in the cluster, so that an upgrade merges with them truly. */
+/**
+ * Builds the steps that load the objects of a dump into the simulated cluster with the field managers that they have in the real one, so
+ * that a simulated upgrade merges fields in the same way. A dump is the output of `kubectl get -o yaml` from a real cluster, given as
+ * `--base`.
+ */
 import type { Delivery, Step, WriteMethod } from '../delivery/delivery.ts'
 import { deliveryOf, KUBECTL } from '../delivery/kubectl.ts'
 import { removedFrom } from '../delivery/pruning.ts'

@@ -1,6 +1,6 @@
 /**
- * Reduces a live object to the fields that an apply can change: those that the old or the new manifest sets. The others were set by
- * the cluster or by someone else, and stay as they are.
+ * Reduces a live object from `kubectl get -o yaml` to the fields that an apply can change: those that the old or the new manifest sets.
+ * The others were set by the cluster or by someone else. A mask is a JSON value whose keys select the fields to keep.
  */
 import { parsePlainJson } from '../../std/json.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'

@@ -1,4 +1,7 @@
-/** The objects of a dump that belong to no checked application. Those that an application can notice exist in its cluster. */
+/**
+ * Selects the objects of a dump that the checked manifests do not define, but refer to or are affected by. They are added to the
+ * simulated cluster. A dump is the output of `kubectl get -o yaml` from a real cluster, given as `--base`.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -6,11 +9,11 @@ import { lookupIn, withoutServerFields } from '../sources/dumps.ts'
 import { needsOf, providedBy } from '../sources/links.ts'
 import { withObject } from '../sources/positions.ts'
 
-/** These affect objects that do not name them. */
-const OF_NAMESPACE = /^(LimitRange|ResourceQuota|NetworkPolicy)$/
-const OF_CLUSTER = /^(StorageClass|IngressClass)$/
+/** Objects of these kinds affect others that do not refer to them: in one namespace, or in the whole cluster. */
+const NAMESPACE_WIDE_KINDS = /^(LimitRange|ResourceQuota|NetworkPolicy)$/
+const CLUSTER_WIDE_KINDS = /^(StorageClass|IngressClass)$/
 
-/** The simulated cluster has its own. */
+/** True for a system object, which the simulated cluster already has. */
 const isBuiltIn = (one: Manifest): boolean =>
   /^system[:-]/.test(nameOf(one) ?? '') ||
   (kindOf(one) === 'Namespace' ? /^(default|kube-.*)$/.test(nameOf(one) ?? '') : namespaceOf(one) === 'kube-system')
@@ -21,7 +24,7 @@ export function noticedBy(manifests: readonly Manifest[], others: readonly Manif
   const providers = groupBy(offers, ({ key }) => key)
   const namespaces = new Set(manifests.map(namespaceOf))
   const isAmbient = (one: Manifest): boolean =>
-    OF_CLUSTER.test(kindOf(one)) || (OF_NAMESPACE.test(kindOf(one)) && namespaces.has(namespaceOf(one)))
+    CLUSTER_WIDE_KINDS.test(kindOf(one)) || (NAMESPACE_WIDE_KINDS.test(kindOf(one)) && namespaces.has(namespaceOf(one)))
   const noticed = new Set(candidates.filter(isAmbient))
   for (let users = manifests; users.length > 0; ) {
     const { objects, hints } = needsOf(users.map(({ object }) => object))

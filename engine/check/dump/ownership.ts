@@ -1,4 +1,7 @@
-/** The labels and annotations with which Helm, Flux and Argo CD mark what they have deployed. */
+/**
+ * Tells from the labels and annotations of a live object (one read from a real cluster) which Helm release, Flux Kustomization or Argo
+ * CD Application has deployed it. An application is one chart, kustomization or folder of manifests that is deployed as a unit.
+ */
 import { isList, jsonAtPath } from '../../std/json-value.ts'
 import type { ReleaseOwner } from '../delivery/delivery.ts'
 import { kindOf, nameOf, namespaceOf } from '../manifests/identity.ts'
@@ -32,7 +35,10 @@ const isOfKustomization = (live: Manifest, deployer: Manifest): boolean =>
   labelOf(live, 'kustomize.toolkit.fluxcd.io/name') === nameOf(deployer) &&
   [namespaceOf(deployer), undefined].includes(labelOf(live, 'kustomize.toolkit.fluxcd.io/namespace'))
 
-/** A tracking id names its own object, so that a copy does not count. A chart may set the instance label of older versions too. */
+/**
+ * Argo CD's tracking id includes the kind and name of its object, so a copy on another object does not count. Older versions use an
+ * instance label, which Helm charts set too.
+ */
 function isOfArgoApplication(live: Manifest, deployer: Manifest): boolean {
   const names: readonly unknown[] = [nameOf(deployer), `${namespaceOf(deployer)}_${nameOf(deployer)}`]
   const id = annotationOf(live, 'argocd.argoproj.io/tracking-id')

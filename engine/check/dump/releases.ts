@@ -1,4 +1,7 @@
-/** The Helm releases of a dump. They say under which name and in which namespace a chart is installed. */
+/**
+ * Finds the Helm releases in a dump, which tell under which name and in which namespace a chart is installed. A dump is the output of
+ * `kubectl get -o yaml` from a real cluster, given as `--base`.
+ */
 import { decodeRelease } from '../../helm/storage.ts'
 import { catchTemplateOrLimitError, isTemplateError } from '../../lang/go-template/errors.ts'
 import { groupBy } from '../../std/group-by.ts'

@@ -1,4 +1,7 @@
-/** Finds the local copy of a remote source, or says why there is none. */
+/**
+ * Finds the downloaded copy of a remote source (a chart, a git repository, an OCI artifact or a URL), or returns a finding that says why
+ * there is none.
+ */
 import type { Finding, Place } from '../manifests/finding.ts'
 import { coverageGap, notChecked } from '../sources/application.ts'
 import type { FileTree } from '../sources/file-tree.ts'

@@ -1,4 +1,8 @@
-/** What a run validated and simulated, and what it left out. */
+/**
+ * Counts what a run of `kubefold check` validated and simulated, and lists its gaps: what it could not check, each with a reason and a
+ * remedy. A Check is a test that the user writes in YAML, with expectations about the simulated cluster. A scenario is a simulated
+ * disruption, and a search tries many Helm values on a chart.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import type { Finding, Gap } from '../manifests/finding.ts'
 import type { ApplicationResult, ObjectResult, Report } from '../report.ts'
@@ -51,10 +55,10 @@ export function gapOf({ gap, isInconclusive, rule = 'manifest', fix }: Finding):
   return { reason: `it could not be checked [${rule}]`, remedy: remedyFrom(fix) }
 }
 
-/** Reports count these instead of printing them. */
+/** True for a note that only describes a gap. Reports count these instead of printing them. */
 export const isGapNote = (finding: Finding): boolean => finding.gap !== undefined && levelOf(finding) === 'note'
 
-type Item = Omit<LeftOut, 'count'>
+type GapItem = Omit<LeftOut, 'count'>
 
 const UNBUILT_RULES = [
   'invalid-yaml',
@@ -65,11 +69,11 @@ const UNBUILT_RULES = [
   'missing-chart',
 ]
 
-/** A chart that fails only with the values of a search was built with the user's own. */
+/** True if a source could not be read or built. A failure under values that a search tried (`trigger`) does not count. */
 export const isUnbuilt = ({ rule = '', severity, trigger }: Finding): boolean =>
   severity === 'error' && !trigger && UNBUILT_RULES.includes(rule)
 
-function findingItem(finding: Finding): readonly Item[] {
+function findingItem(finding: Finding): readonly GapItem[] {
   const { rule } = finding
   const gap =
     gapOf(finding) ?? (isUnbuilt(finding) && { reason: 'it could not be read or built', remedy: 'correct its error' })
@@ -77,15 +81,15 @@ function findingItem(finding: Finding): readonly Item[] {
   return gap ? [{ reason: gap.reason, remedy: gap.remedy, unit }] : []
 }
 
-function scenarioItems({ scenarios, objects }: ApplicationResult): readonly Item[] {
+function scenarioItems({ scenarios, objects }: ApplicationResult): readonly GapItem[] {
   const isRelevant = objects.some(({ object }) => /^(Deployment|StatefulSet|DaemonSet) /.test(object))
-  return scenarios.flatMap(({ scenario, skipped, gap }): readonly Item[] => {
+  return scenarios.flatMap(({ scenario, skipped, gap }): readonly GapItem[] => {
     if (!skipped || !isRelevant || scenario === 'rollback') return []
     return [{ ...(gap ?? { reason: skipped, remedy: 'make the workloads ready' }), unit: 'scenario' }]
   })
 }
 
-function searchItem({ problem, unexamined }: ValuesSearch): readonly Item[] {
+function searchItem({ problem, unexamined }: ValuesSearch): readonly GapItem[] {
   const gap: Gap = problem
     ? { reason: `its values were not searched, because ${problem}`, remedy: 'supply values with which it renders' }
     : { reason: 'some failures of its search were not examined', remedy: 'fix the others, or raise --runs' }
@@ -100,27 +104,29 @@ function lacksSearch(report: Report): boolean {
   return searches !== undefined && !hasSearched(report) && (searches.length > 0 || !(base || allowsEmpty))
 }
 
-function itemsOf(report: Report, objects: readonly ObjectResult[]): readonly Item[] {
+function itemsOf(report: Report, objects: readonly ObjectResult[]): readonly GapItem[] {
   const open = report.checks.filter(({ expectations }) =>
     expectations.some(({ verdict }) => verdict === 'not reached' || verdict === 'undecided'),
   )
   return [
     ...allFindings(report).flatMap(findingItem),
-    ...objects.filter(({ isValidated }) => isValidated === false).map((): Item => ({ ...NO_SCHEMA, unit: 'object' })),
+    ...objects
+      .filter(({ isValidated }) => isValidated === false)
+      .map((): GapItem => ({ ...NO_SCHEMA, unit: 'object' })),
     ...objects
       .filter((one) => isWorkload(one) && one.verdict === 'unjudged')
-      .map((): Item => ({ ...NO_PODS, unit: 'workload' })),
+      .map((): GapItem => ({ ...NO_PODS, unit: 'workload' })),
     ...report.applications.flatMap(scenarioItems),
     ...(report.searches ?? []).flatMap(searchItem),
-    ...open.map(({ isWaived }): Item => ({ ...OPEN_CHECK, unit: 'Check', ...(isWaived && { accepted: true }) })),
+    ...open.map(({ isWaived }): GapItem => ({ ...OPEN_CHECK, unit: 'Check', ...(isWaived && { accepted: true }) })),
     ...allAccepted(report)
       .flatMap(findingItem)
-      .map((item): Item => ({ ...item, accepted: true })),
+      .map((item): GapItem => ({ ...item, accepted: true })),
   ]
 }
 
 /** If the remedies differ, such as commands that name a path, the first is an example. */
-function leftOutOf([first, ...others]: readonly Item[]): LeftOut {
+function leftOutOf([first, ...others]: readonly GapItem[]): LeftOut {
   const { remedy } = first!
   const isShared = others.every((one) => one.remedy === remedy)
   return { ...first!, remedy: isShared ? remedy : `for example: ${remedy}`, count: others.length + 1 }
@@ -140,14 +146,14 @@ export function coverageOf(report: Report): Coverage {
 }
 
 /** Objects that only say what to deploy, and where. */
-const DELIVERY =
+const GITOPS_KINDS =
   /^(HelmRelease|Kustomization|(Helm|OCI|Git)Repository|HelmChart|Bucket|Application|ApplicationSet|AppProject|Namespace) /
 
-/** A valid HelmRelease says nothing about a chart that was left out. */
+/** Whether anything that would be deployed was checked. A valid HelmRelease does not count if its chart was left out. */
 function hasJudged(report: Report, { leftOut }: Coverage): boolean {
   const lacksSources = leftOut.some(({ unit }) => unit === 'source')
   const counts = ({ object, isValidated }: Pick<ObjectResult, 'object' | 'isValidated'>): boolean =>
-    isValidated !== false && !(lacksSources && DELIVERY.test(object))
+    isValidated !== false && !(lacksSources && GITOPS_KINDS.test(object))
   const isRejection = ({ object, rule }: Finding): boolean => object !== undefined && rule === 'invalid-manifest'
   return (
     report.checks.length > 0 ||
@@ -162,7 +168,10 @@ const asksForOwnScenario = ({ scenarios = [] }: Report): boolean => scenarios.so
 
 const GAP_NOT_ALLOWED = 'something was left out, and --require-coverage was given'
 
-/** A changed application that was not rendered has an inconclusive finding of its own. A removal leaves nothing to validate. */
+/**
+ * `coverageProblem` for a run with `--base`, in which only changed applications are checked. A removed application leaves nothing to
+ * validate.
+ */
 function changeProblem(report: Report, coverage: Coverage): string | undefined {
   const { objects, objectsValidated, workloads, scenariosRun, leftOut } = coverage
   const isRemoval = report.applications.some(({ change }) => change?.status === 'removed')

@@ -1,4 +1,7 @@
-/** The applications of a Report, by environment and by outcome. */
+/**
+ * Computes the outcome of each application in the report of `kubefold check`, and groups the applications by environment (the cluster
+ * that they are deployed to). An application is one chart, kustomization or folder of manifests that is deployed as a unit.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import type { ApplicationResult, Report } from '../report.ts'
 import { gapOf } from './coverage.ts'

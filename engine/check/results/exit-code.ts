@@ -1,4 +1,7 @@
-/** The overall verdict of a Report, and the exit code of `kubefold check`. */
+/**
+ * Computes the overall outcome and the exit code of `kubefold check` from its report. A Check is a test that the user writes in YAML,
+ * with expectations about the simulated cluster. Each expectation of a Check has a verdict, such as `held` or `broken`.
+ */
 import type { Report } from '../report.ts'
 import { coverageProblem } from './coverage.ts'
 import { allFindings, levelOf } from './findings.ts'

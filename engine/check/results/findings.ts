@@ -1,4 +1,8 @@
-/** The findings of a Report: gathered from its parts, classified, and without repetitions. */
+/**
+ * Collects the findings (reported problems) and assumptions from all parts of the report of `kubefold check`, and removes duplicates. An
+ * application is one chart, kustomization or folder of manifests, an environment is its cluster, and a Check is a test that the user
+ * writes in YAML.
+ */
 
 import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
@@ -45,19 +49,19 @@ export interface ReportedFinding extends Finding {
   readonly environments?: readonly string[]
 }
 
-function gathered<One extends Finding>(
+function collectFindings<One extends Finding>(
   report: Report,
   pick: (part: Pick<Report, 'findings' | 'accepted'>) => readonly One[],
 ): readonly (One & ReportedFinding)[] {
   const names = uniqueNames(report.applications)
-  const sightings: readonly { finding: One; application?: string; environment?: string | undefined }[] = [
+  const occurrences: readonly { finding: One; application?: string; environment?: string | undefined }[] = [
     ...pick(report).map((finding) => ({ finding })),
     ...report.applications.flatMap((one, index) =>
       pick(one).map((finding) => ({ finding, application: names[index]!, environment: one.environment })),
     ),
     ...report.checks.flatMap(pick).map((finding) => ({ finding })),
   ]
-  return [...groupBy(sightings, ({ finding }) => findingKey(finding)).values()].map((same) => {
+  return [...groupBy(occurrences, ({ finding }) => findingKey(finding)).values()].map((same) => {
     const { finding, application } = same[0]!
     const environments = [...new Set(same.flatMap(({ environment }) => environment ?? []))]
     return {
@@ -70,11 +74,11 @@ function gathered<One extends Finding>(
 
 /** Each finding once, although overlays of one base, or a Check and its manifests, find the same. */
 export const allFindings = memoize((report: Report): readonly ReportedFinding[] =>
-  gathered(report, ({ findings }) => findings),
+  collectFindings(report, ({ findings }) => findings),
 )
 
 export const allAccepted = memoize((report: Report): readonly (AcceptedFinding & ReportedFinding)[] =>
-  gathered(report, ({ accepted = [] }) => accepted),
+  collectFindings(report, ({ accepted = [] }) => accepted),
 )
 
 export const allAssumptions = ({ applications, checks }: Report): readonly Assumption[] =>

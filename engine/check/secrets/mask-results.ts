@@ -1,4 +1,7 @@
-/** Masks the values of Secrets in results: once before they leave a thread or a shard, and once in the whole report. */
+/**
+ * Masks the values of Secrets in the results of `kubefold check`: once before they leave a worker thread or a CI shard, and once in the
+ * whole report.
+ */
 import { own } from '../../std/own.ts'
 import { baselineIdOf } from '../accept/baseline-file.ts'
 import type { Base } from '../changes/base.ts'
@@ -9,7 +12,10 @@ import type { Revision } from '../revision.ts'
 import { type Secrets, secretsOf } from './secrets.ts'
 import { maskToolError } from './tool-errors.ts'
 
-/** Those of the applications, of `cluster.existing`, beside Checks, and anywhere in a dump. */
+/**
+ * Collects the Secrets of all input: the checked manifests, `cluster.existing`, test files (Checks), and `kubectl get` output given as
+ * `--base`.
+ */
 export const secretsOfInput = (revisions: readonly Revision[], base: Base | undefined): Secrets =>
   secretsOf([
     ...revisions.flatMap(({ applications, environment, sources }) => [
@@ -22,7 +28,10 @@ export const secretsOfInput = (revisions: readonly Revision[], base: Base | unde
     ...(base && 'dump' in base ? base.dump : []),
   ])
 
-/** Fields that identify something, or that programs compare. `shared` must still replay its counterexample. */
+/**
+ * Fields that are never masked, because they identify something or programs read them. `shared` holds the data that replays a failed
+ * run.
+ */
 const VERBATIM: ReadonlySet<string> = new Set(
   `place file path config configFile linted outsideFiles base name environment deployedBy object workload rule lint predictedBy severity verdict
   type topic status tool action acceptedBy scenario shared baselineId`.split(/\s+/),
@@ -34,7 +43,7 @@ const KEYWORD = /^[a-z]{0,9}$/i
 const isFinding = (result: object): result is Finding =>
   'severity' in result && 'message' in result && 'place' in result
 
-/** A tool's error can quote a part of a Secret, and only the message is searched for such parts. */
+/** Drops the copy of Helm's error in `diagnosis`. It can quote a part of a Secret, and only the message is masked for that. */
 function withoutHelmError(finding: Finding): Finding {
   const { diagnosis } = finding
   return diagnosis && 'error' in diagnosis ? { ...finding, diagnosis: { type: diagnosis.type } } : finding

@@ -1,7 +1,7 @@
 /**
- * Finds the values of Secrets in any text and masks them. A value that cannot be an ordinary word is masked wherever it occurs. A short word
- * or number is masked only where it is a whole value, and a part of an object's name never: the mask would garble the report, and give
- * the value away. `credentials.ts` still hides those where they stand under a key such as `password`.
+ * Finds the values of Secrets in any text and masks them. A value that cannot be an ordinary word is masked wherever it occurs, and a
+ * short word or number only where it is a whole value. Text that is also part of an object's name is not masked, because that would
+ * garble the report and reveal the value; `credentials.ts` still hides it under a key such as `password`.
  */
 import { lazy } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
