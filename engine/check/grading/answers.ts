@@ -1,9 +1,12 @@
-/** Compares a user's answer with the expected one, and ignores differences that do not change its meaning. */
+/**
+ * Compares a learner's answer to a question of a course exercise with the expected answer. Differences that do not
+ * change the meaning, such as case, quotes and units, are ignored.
+ */
 import type { Check } from './exercise.ts'
 import type { CheckFailure } from './grade.ts'
 
 /** Removes full-width forms, extra spaces, surrounding quotes, an article and a final dot. */
-const trimmed = (text: string): string =>
+const normalizeAnswer = (text: string): string =>
   text
     .normalize('NFKC')
     .trim()
@@ -40,7 +43,7 @@ function amountOf(text: string, isCounted: boolean): number | undefined {
 }
 
 export function isSameAnswer(answer: string, expected: string): boolean {
-  const [given, wanted] = [trimmed(answer), trimmed(expected)]
+  const [given, wanted] = [normalizeAnswer(answer), normalizeAnswer(expected)]
   const [actual, correct] = [given.toLowerCase(), wanted.toLowerCase()]
   if (actual === '') return false
   // Case matters in a unit: 500M is not 500m.
@@ -66,7 +69,7 @@ export function isSameList(answer: string, expected: string, order: 'ordered' | 
 
 /** Options are concepts, so `Kubernetes scheduler`, `kube scheduler` and `scheduler` all name `kube-scheduler`. */
 const conceptOf = (text: string): string =>
-  trimmed(text)
+  normalizeAnswer(text)
     .toLowerCase()
     .replace(/^(kubernetes|k8s|kube)[ -]/, '')
     .replace(/[ _-]/g, '')

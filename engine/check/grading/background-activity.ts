@@ -1,6 +1,6 @@
 /**
- * Background activity during an exercise: client traffic and injected faults. Request results are recorded, so that a
- * check can grade availability.
+ * Runs client traffic and injects faults in the background of a course exercise, and grades availability from the
+ * recorded requests. A `World` is the state of the simulated cluster, and a `Fact` is an event that changes it.
  */
 import type { Fact } from '../../cluster/fact.ts'
 import { act, runUntil } from '../../cluster/run.ts'
@@ -28,10 +28,10 @@ function trafficCommand({ url, minutes, everySeconds }: BackgroundTraffic): stri
   return `for i in $(seq ${count}); do curl -fsm 1 ${url} > /dev/null && printf + || printf -; sleep ${everySeconds}; done > visits`
 }
 
-const withNewTerminal = (world: World, name: string): World => withTerminal(world, name, newTerminal())
+const addTerminal = (world: World, name: string): World => withTerminal(world, name, newTerminal())
 
 export const startTraffic = (world: World, traffic: BackgroundTraffic): World =>
-  act(withNewTerminal(world, TRAFFIC_TERMINAL), {
+  act(addTerminal(world, TRAFFIC_TERMINAL), {
     type: 'line/entered',
     terminal: TRAFFIC_TERMINAL,
     line: trafficCommand(traffic),
@@ -61,7 +61,7 @@ function resolveIncident(world: World, { fault, target, duration = 0 }: Extract<
 function scheduleFacts(world: World, at: Millis, terminal: string, facts: readonly Fact[]): World {
   return facts.reduce((next, fact) => {
     if (fact.type !== 'line/entered') return { ...next, agenda: schedule(next.agenda, at, fact) }
-    return { ...withNewTerminal(next, terminal), agenda: schedule(next.agenda, at, { ...fact, terminal }) }
+    return { ...addTerminal(next, terminal), agenda: schedule(next.agenda, at, { ...fact, terminal }) }
   }, world)
 }
 

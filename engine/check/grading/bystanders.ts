@@ -1,4 +1,7 @@
-/** Checks that the objects of the scene that no task is about were neither deleted nor damaged. */
+/**
+ * Checks that a learner has not deleted or damaged a bystander: an object that existed when the exercise began and that
+ * no task mentions. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback message.
+ */
 import { equalJson } from '../../api/equal.ts'
 import type { KubeObject } from '../../api/object.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
@@ -30,7 +33,10 @@ const PROTECTED: Readonly<Record<string, readonly string[]>> = {
   limitranges: ['spec'],
 }
 
-/** Upgrades and repairs rewrite the cluster's own objects, so in its namespaces these only have to exist. */
+/**
+ * Upgrades and repairs rewrite objects in the `kube-*` namespaces, so there only these resources are protected, and
+ * only from deletion.
+ */
 const PROTECTED_IN_SYSTEM = ['deployments.apps', 'daemonsets.apps', 'services']
 
 const isSystem = ({ metadata }: KubeObject): boolean => metadata.namespace?.startsWith('kube-') ?? false
@@ -52,7 +58,7 @@ function wordsIn(value: unknown): readonly string[] {
     .flatMap(([, inner]) => wordsIn(inner))
 }
 
-/** The subjects by which checks select objects with labels. */
+/** Returns the label selectors that occur anywhere in the checks of the tasks. */
 function selectorsIn(value: unknown): readonly Subject[] {
   if (typeof value !== 'object' || value === null) return []
   return 'labels' in value ? [value as Subject] : Object.values(value).flatMap(selectorsIn)

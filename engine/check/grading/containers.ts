@@ -1,4 +1,8 @@
-/** Checks the image and the command of a container, however they are spelled. */
+/**
+ * Grades the image and the command of a container in a course exercise. Equivalent spellings are accepted, such as `sh
+ * -c "sleep 5"` for `sleep 5`. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback
+ * message.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { Container } from '../../api/types.generated.ts'
 import type { Check } from './exercise.ts'
@@ -26,21 +30,21 @@ const wordsOf = (script: string): readonly string[] =>
   ).map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'))
 
 /** The command without the shell, `exec` or directory that it is wrapped in. */
-function canonical([first = '', ...args]: readonly string[]): string {
+function normalizeCommand([first = '', ...args]: readonly string[]): string {
   // Without a shell, a program name with a space is not split and cannot be started.
   if (/\s/.test(first)) return JSON.stringify(first)
   const program = withoutDirectory(first)
-  if (program === 'exec' || program === 'busybox') return canonical(args)
+  if (program === 'exec' || program === 'busybox') return normalizeCommand(args)
   const flags = args.findIndex((arg) => /^-[a-z]*c[a-z]*$/.test(arg))
   if (!/^(ba|a|da)?sh$/.test(program) || flags < 0) return [program, ...args].join(' ')
   const [script = '', ...rest] = args.slice(flags + 1).filter((arg) => arg !== '--')
   // The shell takes the words after the script as its own parameters, unless they are further commands of a script.
   const next = rest.findIndex((word) => /^[;&|]+$/.test(word))
-  return canonical([...wordsOf(script), ...(next < 0 ? [] : rest.slice(next))])
+  return normalizeCommand([...wordsOf(script), ...(next < 0 ? [] : rest.slice(next))])
 }
 
 export const isSameCommand = (argv: readonly string[], line: string): boolean =>
-  canonical(argv) === canonical(wordsOf(line))
+  normalizeCommand(argv) === normalizeCommand(wordsOf(line))
 
 const shortImage = (image: string): string => image.replace(/^(index\.)?docker\.io\//, '').replace(/^library\//, '')
 

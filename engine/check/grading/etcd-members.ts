@@ -1,6 +1,6 @@
 /**
- * Presents etcd members to checks as pseudo-objects of the resource `members.etcd`, selected by name or by the label
- * `role`.
+ * Presents the simulated etcd members as objects of the pseudo-resource `members.etcd`, so that the grader of a course
+ * exercise can select them by name or by the label `role`, as it selects API objects.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
@@ -12,8 +12,8 @@ export const MEMBERS = 'members.etcd'
 
 /** User-written keys, as stored on this member. */
 function keysOf({ controlPlane }: World, member: string): Readonly<Record<string, string>> {
-  const own = controlPlane?.keys && getSorted(controlPlane.keys, member)
-  return own ? Object.fromEntries(sortedEntries(own).map(([key, { value }]) => [key, value])) : {}
+  const memberKeys = controlPlane?.keys && getSorted(controlPlane.keys, member)
+  return memberKeys ? Object.fromEntries(sortedEntries(memberKeys).map(([key, { value }]) => [key, value])) : {}
 }
 
 function memberView(world: World, member: Member): KubeObject {

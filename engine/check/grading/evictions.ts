@@ -1,4 +1,8 @@
-/** Checks that Pods left their nodes through the Eviction API, with their PodDisruptionBudgets in place. */
+/**
+ * Checks that, in a course exercise, Pods left their nodes through the Eviction API, with their PodDisruptionBudgets in
+ * place. It reads the log of API writes since the `initial` state. A `CheckFailure` holds the key (`says`) and the
+ * arguments (`facts`) of the feedback message.
+ */
 import { equalJson } from '../../api/equal.ts'
 import { controllerOf, type KubeObject } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'

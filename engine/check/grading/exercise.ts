@@ -1,6 +1,7 @@
 /**
- * The format and parser of exercise.yaml: the initial world and the tasks with their checks. Messages are keys that
- * each locale translates.
+ * Defines and parses exercise.yaml, the file that describes a course exercise. Its scene is the setup (manifests,
+ * commands and faults) of the simulated cluster, called the world, and each task has a check that grades the learner's
+ * work. Messages are keys that each locale translates.
  *
  * Left out: per-user variables, forbidden commands, budgets.
  */

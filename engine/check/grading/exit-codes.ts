@@ -1,6 +1,7 @@
 /**
- * The rule for solutions, lessons and transcripts: every command exits with 0, unless a comment such as `# exit 1` ends
- * one of its lines. It covers each stage of a pipeline, substitutions, scripts, and the shells of `ssh` and `kubectl exec`.
+ * Verifies that every command in a solution, lesson or transcript of the course exits with 0, unless a comment such as
+ * `# exit 1` ends one of its lines. This covers each stage of a pipeline, substitutions, scripts, and the shells of
+ * `ssh` and `kubectl exec`. A `World` is the state of the simulated cluster and its terminals.
  */
 import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World, withMachine, withTerminal } from '../../cluster/world.ts'
@@ -41,7 +42,7 @@ const firstLine = (text: string): string => text.trim().split('\n', 1)[0]!
 
 export interface TypedCommand {
   readonly lines: readonly string[]
-  /** The world just before the command. It descends from `logFailures`. */
+  /** The state just before the command. `logFailures` must have been applied to it or to an earlier state. */
   readonly world: World
 }
 

@@ -1,4 +1,8 @@
-/** Checks an external HTTP request to the first Gateway or to the Ingress controller. */
+/**
+ * Grades a task of a course exercise by sending a simulated HTTP request from outside the cluster to the first Gateway
+ * or to the Ingress controller. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback
+ * message. `part` gives access to a module that is loaded separately.
+ */
 import { storeOf, type World } from '../../cluster/world.ts'
 import { GATEWAYS, type Gateway } from '../../controllers/gateway/objects.ts'
 import { listObjects } from '../../etcd/store.ts'
@@ -18,7 +22,7 @@ type RequestCheck = Extract<Check, { request: unknown }>
 const PORTS = { http: 30080, https: 30443 }
 
 /** The address and port that an external client connects to. */
-function entryPointOf(world: World, { port, isSecure }: Url): { readonly address: string; readonly port: number } {
+function externalAddressOf(world: World, { port, isSecure }: Url): { readonly address: string; readonly port: number } {
   const [gateway] = listObjects(storeOf(world), GATEWAYS) as readonly Gateway[]
   if (gateway) return { address: gateway.status?.addresses?.[0]?.value ?? '0.0.0.0', port }
   return { address: sortedValues(world.machines)[0]!.identity.address, port: isSecure ? PORTS.https : PORTS.http }
@@ -30,7 +34,7 @@ export function checkExternalRequest(
 ): CheckFailure | undefined {
   const url = parseUrl(target)!
   const { host, path, isSecure } = url
-  const { address, port } = entryPointOf(world, url)
+  const { address, port } = externalAddressOf(world, url)
   const request = {
     method: 'GET',
     path,

@@ -1,6 +1,7 @@
 /**
- * Grades an exercise. Each task's check runs against the current state, the change history, a simulated future or the
- * user's answer. A failure names objects from the user's cluster.
+ * Grades a course exercise: each task's check runs against the `World` (the state of the simulated cluster), the
+ * history of API writes, a simulated future or the learner's answer. A check returns undefined if it passes, and its
+ * `Subject` selects the objects that it examines. `part` gives access to a module that is loaded separately.
  *
  * Left out: checks over several seeds; history that the store has compacted.
  */
@@ -131,7 +132,7 @@ function checkSingle(
   return { says: 'not-yet', facts: {} }
 }
 
-/** Holds if one of the subject's objects passes. */
+/** Passes if at least one of the selected objects passes. */
 function checkSome(
   world: World,
   subject: Subject,
@@ -288,7 +289,10 @@ function checkTask(
   }
 }
 
-/** Damage to a bystander costs one task: the last one that is met, and preferably not a question. */
+/**
+ * A bystander is an object that no task is about. If one is damaged, the last completed task loses its points; a task
+ * that is not a question is preferred.
+ */
 export function withBystanders(
   exercise: Exercise,
   initial: World,
@@ -329,6 +333,6 @@ export function gradeWorld(exercise: Exercise, world: World, { initial, answers 
   return { tasks, score, done: exercise.tasks.every(isMet) }
 }
 
-/** Verifies the scene's `verify` checks and returns the first failure. */
+/** Runs the `verify` checks, which test the setup of the exercise, and returns the first failure. */
 export const verifyScene = (exercise: Exercise, world: World): CheckFailure | undefined =>
   exercise.verify.map((check) => checkNow(world, world, check)).find((failure) => failure !== undefined)

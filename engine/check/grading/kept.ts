@@ -1,4 +1,8 @@
-/** Checks that objects of the initial world were neither deleted nor changed where a task forbids it. */
+/**
+ * Checks the `keep` list of an exercise task: objects that the learner must not delete, and fields that the learner
+ * must not change. It compares the current state of the simulated cluster (`world`) with the state when the exercise
+ * began (`initial`).
+ */
 import { equalJson } from '../../api/equal.ts'
 import type { KubeObject } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'

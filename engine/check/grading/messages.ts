@@ -1,4 +1,7 @@
-/** The default messages of failed checks, by locale. An exercise can override a message under the same key. */
+/**
+ * The default feedback that a learner sees when a task of a course exercise is not met, by locale and message key. An
+ * exercise can override a message under the same key.
+ */
 export type Locale = 'en' | 'zh-cn'
 
 export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, string>>>> = {

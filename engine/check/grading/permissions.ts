@@ -1,4 +1,8 @@
-/** Compares the effective RBAC permissions of a user, group or ServiceAccount with those that a task allows. */
+/**
+ * Grades an RBAC task of a course exercise: it compares the effective permissions of a user, group or ServiceAccount
+ * with those that the task requires and allows. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of
+ * the feedback message.
+ */
 import { ensureBootstrapped } from '../../apiserver/bootstrap/on-demand.ts'
 import { groupsOf } from '../../apiserver/implicit-groups.ts'
 import {
@@ -57,8 +61,8 @@ function boundRules(store: Store, user: User): readonly BoundRules[] {
 const EVERYONE = ['system:authenticated', 'system:unauthenticated', 'system:serviceaccounts']
 
 /**
- * What everyone had at the start, through bindings that still apply to everyone. If the check is about everyone, only
- * the built-in bindings are exempt.
+ * Returns the rules that all users had when the exercise began, through bindings that still apply to all users. They do
+ * not count as excess permissions. If the task is about all users, only the built-in bindings are exempt.
  */
 function commonRules(initial: Store, current: Store, user: User, { group = '' }: Identity): readonly ScopedRules[] {
   const isAboutEveryone = EVERYONE.includes(group) || user.name === 'system:anonymous'
@@ -70,7 +74,7 @@ function commonRules(initial: Store, current: Store, user: User, { group = '' }:
     .filter(({ binding }) => !isAboutEveryone || /^(system|kubeadm):/.test(binding.metadata.name))
 }
 
-/** From `pods/log`, `deployments.apps/scale`, `*` or `/healthz`. */
+/** Builds a rule for a resource or path that is written as `pods/log`, `deployments.apps/scale`, `*` or `/healthz`. */
 function ruleFor(text: string, { verbs = [], names }: Access): PolicyRule {
   if (text.startsWith('/')) return { verbs, nonResourceURLs: [text] }
   const [, plural, group = text === '*' ? '*' : '', subresource = ''] = /^([^./]*)(?:\.([^/]*))?(.*)$/.exec(text)!
@@ -109,7 +113,7 @@ function isEffective(permission: Permission, namespace: string): boolean {
 const includes = (scoped: readonly ScopedRules[], namespace: string, permission: Permission, user: User): boolean =>
   scoped.some((one) => [ALL_NAMESPACES, namespace].includes(one.namespace) && isHeld(one.rules, user, permission))
 
-/** In the words of `kubectl auth can-i`. */
+/** Formats a permission as the arguments of `kubectl auth can-i`. */
 function permissionText(permission: Permission, namespace: string): string {
   const { verb, name, path } = permission
   if (path !== undefined) return `${verb} ${path}`

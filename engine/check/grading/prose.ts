@@ -1,4 +1,7 @@
-/** The text of an exercise in one language: the front matter of `en.mdx` or `zh-cn.mdx`, and the solution. */
+/**
+ * Reads the text of a course exercise: the title, tasks and hints in the front matter of `en.mdx` or `zh-cn.mdx`, and
+ * the commands of the solution script. The folder `scene/` holds the files that set up the exercise's cluster.
+ */
 import { parseYaml } from '../../std/yaml.ts'
 import type { Exercise } from './exercise.ts'
 

@@ -1,4 +1,7 @@
-/** Connectivity checks from a Pod, through the cluster's simulated DNS and network. */
+/**
+ * Grades a task of a course exercise by testing whether a Pod can connect to a host and port through the simulated DNS
+ * and network. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback message.
+ */
 import type { Pod, Service } from '../../api/types.generated.ts'
 import { isAddress, machinesOf, placeOfPod, resolveHost } from '../../cluster/network.ts'
 import { storeOf, type World } from '../../cluster/world.ts'

@@ -1,4 +1,7 @@
-/** Finds the objects that a check is about, and reads and matches their fields. */
+/**
+ * Finds the objects that the grader of a course exercise examines, and compares their fields with expected values. A
+ * `Subject` selects objects by resource, namespace, name or labels, and a `Where` maps field paths to expected values.
+ */
 
 import type { KubeObject } from '../../api/object.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
@@ -10,25 +13,29 @@ import { MEMBERS, membersOf } from './etcd-members.ts'
 import type { Subject, Where } from './exercise.ts'
 
 /** A key, an index, or the element of a list in which a field has a value. */
-type Step = string | number | { readonly field: string; readonly value: string }
+type PathSegment = string | number | { readonly field: string; readonly value: string }
 
-const STEP = /\["([^"]+)"\]|\[(\d+)\]|\[(\w+)=([^\]]+)\]|([^.[\]]+)/g
+const PATH_SEGMENT = /\["([^"]+)"\]|\[(\d+)\]|\[(\w+)=([^\]]+)\]|([^.[\]]+)/g
 
-/** `spec.containers[0].image`, `metadata.labels["app"]` and `status.conditions[type=Ready].status` as steps. */
-const stepsOf = (path: string): readonly Step[] =>
-  [...path.matchAll(STEP)].map(([, quoted, index, field, value, name]) => {
+/**
+ * Splits a path such as `spec.containers[0].image`, `metadata.labels["app"]` or `status.conditions[type=Ready].status`.
+ */
+const parsePath = (path: string): readonly PathSegment[] =>
+  [...path.matchAll(PATH_SEGMENT)].map(([, quoted, index, field, value, name]) => {
     if (field !== undefined) return { field, value: value! }
     return index === undefined ? (quoted ?? name)! : Number(index)
   })
 
 export function valueAt(object: KubeObject, path: string): unknown {
-  let here: unknown = object
-  for (const step of stepsOf(path)) {
-    if (typeof step !== 'object') here = jsonAtPath(here, step)
+  let current: unknown = object
+  for (const step of parsePath(path)) {
+    if (typeof step !== 'object') current = jsonAtPath(current, step)
     else
-      here = Array.isArray(here) ? here.find((item) => String(jsonAtPath(item, step.field)) === step.value) : undefined
+      current = Array.isArray(current)
+        ? current.find((item) => String(jsonAtPath(item, step.field)) === step.value)
+        : undefined
   }
-  return here
+  return current
 }
 
 function holdsAt(object: KubeObject, path: string, expected: string | number | boolean): boolean {

@@ -1,4 +1,7 @@
-/** Checks that a Service forwards to the ready Pods of one application, and to nothing else. */
+/**
+ * Grades a task of a course exercise: a Service must forward to all ready Pods that the task selects, and to nothing
+ * else. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of the feedback message.
+ */
 import type { EndpointSlice, Pod, Service } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import type { Check } from './exercise.ts'
@@ -29,14 +32,14 @@ export function checkRoutes(
       .filter(({ conditions }) => conditions?.ready !== false)
       .map((endpoint) => ({ ...endpoint, slice })),
   )
-  const isAt = (pod: Pod, { addresses }: (typeof endpoints)[number]): boolean =>
+  const isEndpointOf = (pod: Pod, { addresses }: (typeof endpoints)[number]): boolean =>
     addresses.includes(pod.status?.podIP ?? '')
   const facts = { object, what: subjectName(subject) }
-  const foreign = endpoints.find((endpoint) => !pods.some((pod) => isAt(pod, endpoint)))
+  const foreign = endpoints.find((endpoint) => !pods.some((pod) => isEndpointOf(pod, endpoint)))
   if (foreign)
     return { says: 'wrong-backend', facts: { ...facts, found: foreign.targetRef?.name ?? foreign.addresses.join() } }
   if (endpoints.length === 0) return { says: 'no-backend', facts }
-  const omitted = pods.find((pod) => isServing(pod) && !endpoints.some((endpoint) => isAt(pod, endpoint)))
+  const omitted = pods.find((pod) => isServing(pod) && !endpoints.some((endpoint) => isEndpointOf(pod, endpoint)))
   if (omitted) return { says: 'backend-omitted', facts: { ...facts, found: omitted.metadata.name } }
   if (targetPort === undefined) return undefined
   const targets = endpoints.map(({ slice }) =>

@@ -1,6 +1,7 @@
 /**
- * Gives the user's work time to take effect, then grades it. This is the final verdict on an exam question, and on a
- * script in the tests of an exercise. Worlds are immutable, so the user's own is unchanged.
+ * Advances simulated time so that the learner's work takes effect, and then grades it. This gives the final result of
+ * an exam question, and of a script in the tests of an exercise. A `World` (the state of the simulated cluster) is
+ * immutable, so the learner's cluster is unchanged.
  */
 import { act, run, runUntil, settle } from '../../cluster/run.ts'
 import { isReadyForLine } from '../../cluster/terminal/terminal.ts'
@@ -12,7 +13,9 @@ import type { Exercise, Task } from './exercise.ts'
 import { type GradeResult, gradeWorld, type TaskResult, withBystanders } from './grade.ts'
 import { gradingOf } from './setup.ts'
 
-/** A running command is interrupted after this time, or after this many facts if it is a busy loop. */
+/**
+ * A running command is interrupted after this time, or after this many simulation events (facts) if it is a busy loop.
+ */
 const COMMAND_TIMEOUT = minutes(5)
 const MAX_COMMAND_FACTS = 5000
 
@@ -47,7 +50,7 @@ function finishCommands(start: World): World {
 }
 
 /** Runs until `at`, and on until the cluster is idle. */
-function idleAt(world: World, at: Millis): World {
+function runUntilIdleAfter(world: World, at: Millis): World {
   const later = run(world, at)
   return settle(later, later.now + MAX_WAIT_FOR_IDLE)
 }
@@ -84,24 +87,24 @@ function resultOf(exercise: Exercise, tasks: readonly TaskResult[]): GradeResult
  * Lets running commands and the exercise's traffic end, and grades a minute later. A task that is met then keeps its
  * points. The others are graded again for as long as a back-off can last, if the cluster is still changing.
  */
-export function settleAndGrade(whole: Exercise, initial: World, left: World): GradeResult {
-  // Bystanders are checked at the end, so that damage costs one task however often the tasks are graded.
-  const { protect: _, ...exercise } = whole
-  const start = finishTraffic(finishCommands(left), exercise.traffic)
-  let world = idleAt(start, start.now + FIRST_GRADING)
+export function settleAndGrade(protectedExercise: Exercise, initial: World, submittedWorld: World): GradeResult {
+  // Bystanders (objects that no task is about) are checked once at the end, so that damage to them costs only one task.
+  const { protect: _, ...exercise } = protectedExercise
+  const start = finishTraffic(finishCommands(submittedWorld), exercise.traffic)
+  let world = runUntilIdleAfter(start, start.now + FIRST_GRADING)
   let { tasks } = gradeWorld(exercise, world, gradingOf(exercise, initial, world))
   for (const delay of laterGradings(exercise, tasks)) {
     if (!tasks.some(({ state }) => state === 'pending')) break
     const { revision } = storeOf(world)
-    world = idleAt(world, start.now + delay)
+    world = runUntilIdleAfter(world, start.now + delay)
     if (storeOf(world).revision === revision) continue
     const later = regrade(exercise, initial, world, tasks)
     if (later.filter(isMet).length === tasks.filter(isMet).length) {
       tasks = later
       continue
     }
-    world = idleAt(world, world.now + CONFIRMATION)
+    world = runUntilIdleAfter(world, world.now + CONFIRMATION)
     tasks = regrade(exercise, initial, world, tasks).map((task, at) => (isMet(task) ? later[at]! : task))
   }
-  return resultOf(exercise, withBystanders(whole, initial, world, tasks))
+  return resultOf(exercise, withBystanders(protectedExercise, initial, world, tasks))
 }

@@ -1,4 +1,7 @@
-/** Sets up an exercise: its cluster, its scene, and the revision from which the user's actions count. */
+/**
+ * Builds the simulated cluster (a `World`) in which a learner starts a course exercise, by applying the exercise's
+ * scene: its manifests and setup commands. `part` gives access to a module that is loaded separately.
+ */
 
 import { ADD_ONS, addOnLocation } from '../../cluster/presets/add-ons.ts'
 import { bareCloudCluster } from '../../cluster/presets/cloud.ts'
@@ -37,19 +40,19 @@ export function applyManifest(world: World, path: string): World {
 }
 
 /** A cluster with ready machines and no workloads. */
-function emptyWorld(exercise: Exercise, shape: Omit<ClusterOptions, 'machines'>): World {
+function emptyWorld(exercise: Exercise, clusterOptions: Omit<ClusterOptions, 'machines'>): World {
   const { cloud, controlPlanes, bare, version, nodes: workers } = exercise
-  if (bare) return kubeadm().bareMachines({ ...shape, workers, ...(controlPlanes && { controlPlanes }) })
+  if (bare) return kubeadm().bareMachines({ ...clusterOptions, workers, ...(controlPlanes && { controlPlanes }) })
   if (controlPlanes > 0)
     return kubeadm().stackedCluster({
-      ...shape,
+      ...clusterOptions,
       controlPlanes,
       workers,
       hasBuiltInNetwork: true,
       ...(version && { version }),
     })
   const make = cloud ? bareCloudCluster : newCluster
-  return settle(make({ ...shape, machines: nodes(workers) }), minutes(5))
+  return settle(make({ ...clusterOptions, machines: nodes(workers) }), minutes(5))
 }
 
 /**
@@ -67,8 +70,8 @@ export function beginExercise(
   const aged = exercise.elapsedDays ? run(ready, ready.now + hours(24 * exercise.elapsedDays)) : ready
   const prepared = runNodeCommands(aged, exercise)
   const configured = exercise.command === '' ? prepared : runInSeparateTerminal(prepared, exercise.command, hours(1))
-  const opened = exercise.traffic ? startTraffic(configured, exercise.traffic) : configured
-  return scheduleIncidents(opened, exercise.incidents)
+  const withTraffic = exercise.traffic ? startTraffic(configured, exercise.traffic) : configured
+  return scheduleIncidents(withTraffic, exercise.incidents)
 }
 
 /** Removes the commands of the setup and their output, so that the user starts with an empty terminal. */

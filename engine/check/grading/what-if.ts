@@ -1,6 +1,7 @@
 /**
- * Checks that run a command and advance time in a copy of the world, leaving the user's unchanged. They can test, for
- * example, whether a rollout causes downtime or an app survives a node failure.
+ * Grades tasks of a course exercise by running a command and advancing time in a copy of the simulated cluster (the
+ * `World`), for example to test whether a rollout causes downtime. The learner's cluster is unchanged. A `CheckFailure`
+ * holds the key (`says`) and the arguments (`facts`) of the feedback message.
  */
 
 import { act, run, runUntil } from '../../cluster/run.ts'
@@ -17,8 +18,8 @@ const TERMINAL = 'what-if'
 const KUBECONFIG = `${HOME}/.kube/config`
 
 /**
- * A separate terminal with the user's files. The user's own may be busy or use another namespace. It has the initial
- * kubeconfig, unless that has expired.
+ * Adds a separate terminal with the learner's files, because the learner's terminal may be busy or use another
+ * namespace. It gets the initial kubeconfig, unless that has expired.
  */
 function withOwnTerminal(world: World): World {
   const fresh = newTerminal()

@@ -1,4 +1,8 @@
-/** Turns the outages that a monitor recorded into a verdict and root causes. */
+/**
+ * Decides whether a workload stayed available during a scenario of `kubefold check` (a simulated disruption, such as a
+ * node drain), and finds the root cause of each outage. The `Baseline` is the healthy cluster before the disruption,
+ * and a `Track` is what the `Monitor` recorded about one workload.
+ */
 import { isDeleting } from '../../api/object.ts'
 import { dependenciesOf, probeKillCause, readinessCause, shutdownCause } from './container-causes.ts'
 import { type Baseline, type Cause, type Observation, type Problem, placeIn } from './experiment.ts'
@@ -16,11 +20,15 @@ type TimedSymptom = Outage['symptoms'][number]
 
 const lengthOf = ({ world }: Monitor, { from, until }: Outage): number => (until ?? world.now) - from
 
-const has = ({ symptoms }: Outage, type: TimedSymptom['type']): boolean => symptoms.some((one) => one.type === type)
+const hasSymptom = ({ symptoms }: Outage, type: TimedSymptom['type']): boolean =>
+  symptoms.some((one) => one.type === type)
 
-/** A shutdown that overlaps kube-proxy's update by a single tick is within the error of measurement. */
+/**
+ * A failure that lasts only one sampling interval (`TICK`) is within the error of measurement, and is ignored unless no
+ * replica was left.
+ */
 const isSignificant = (monitor: Monitor, outage: Outage): boolean =>
-  lengthOf(monitor, outage) > TICK || has(outage, 'no-replica')
+  lengthOf(monitor, outage) > TICK || hasSymptom(outage, 'no-replica')
 
 function causeOf(
   { baseline, monitor }: Experiment,
@@ -33,7 +41,9 @@ function causeOf(
   if (symptom.type === 'not-listening')
     return probeKillCause(baseline, monitor.world, track) ?? readinessCause(baseline, track.workload, port)
   // A preStop hook would not prevent an outage in which no replica is left.
-  return has(outage, 'no-replica') ? undefined : shutdownCause(baseline, track.workload, port, symptom.route.ingress)
+  return hasSymptom(outage, 'no-replica')
+    ? undefined
+    : shutdownCause(baseline, track.workload, port, symptom.route.ingress)
 }
 
 const unexplainedCause = ({ workload }: Track): Cause => ({
@@ -58,9 +68,11 @@ export function judgeAvailability(
   { whyNoReplica, isInvoluntary }: AvailabilityRules,
 ): Omit<Observation, 'finishes'> {
   const { baseline, monitor, trigger } = experiment
-  const outages = track.outages.filter((one) => (isInvoluntary ? has(one, 'no-replica') : isSignificant(monitor, one)))
-  const needs = dependenciesOf(baseline, track.workload)
-  const fallback = needs.length === 0 ? unexplainedCause(track) : undefined
+  const outages = track.outages.filter((one) =>
+    isInvoluntary ? hasSymptom(one, 'no-replica') : isSignificant(monitor, one),
+  )
+  const dependencies = dependenciesOf(baseline, track.workload)
+  const fallback = dependencies.length === 0 ? unexplainedCause(track) : undefined
   const problems = new Map<string, Problem>()
   for (const outage of outages)
     for (const symptom of outage.symptoms.filter(({ type }) => !isInvoluntary || type === 'no-replica')) {
@@ -70,7 +82,7 @@ export function judgeAvailability(
       const timeline = timelineOf(monitor, trigger, outageEntries(monitor, track, outage, symptom))
       problems.set(cause.id, { cause, timeline })
     }
-  const isCausedByDependency = outages.length > 0 && problems.size === 0 && needs.length > 0
+  const isCausedByDependency = outages.length > 0 && problems.size === 0 && dependencies.length > 0
   return {
     workload: track.workload,
     staysAvailable: outages.length === 0,
@@ -78,7 +90,7 @@ export function judgeAvailability(
     series: seriesOf(monitor, track, outages),
     problems: [...problems.values()],
     ...(outages.some(({ until }) => until === undefined) && { isOutageOngoing: true }),
-    ...(isCausedByDependency && { note: `not ready without ${needs.join(', ')}` }),
+    ...(isCausedByDependency && { note: `not ready without ${dependencies.join(', ')}` }),
   }
 }
 

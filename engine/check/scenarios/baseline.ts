@@ -1,4 +1,8 @@
-/** Lets a deployed application reach its steady state, and decides which workloads can be judged. */
+/**
+ * Runs the user's deployed manifests until they are steady, which gives the baseline for the scenarios of `kubefold
+ * check` (simulated disruptions, such as a node drain). Healthy workloads become the `subjects` of the scenarios, and
+ * the others are excluded. An image rule is the user's description of how an image behaves, such as its start-up time.
+ */
 
 import { run } from '../../cluster/run.ts'
 import type { World } from '../../cluster/world.ts'
@@ -39,7 +43,10 @@ const MAX_THROTTLING = 10
 
 const longestStartup = ({ images }: Deployed): Millis => Math.max(0, ...images.rules.map(({ startup = 0 }) => startup))
 
-/** The longest that one Pod's replacement may legitimately take beyond the usual. */
+/**
+ * The extra time that replacing one Pod may take, because of long grace periods, probe delays, minReadySeconds and
+ * start-up times.
+ */
 function longestDelay(deployed: Deployed, workloads: readonly Workload[]): Millis {
   const delays = workloads.map((workload) => {
     const { terminationGracePeriodSeconds = 0, containers } = workload.podSpec
@@ -57,8 +64,8 @@ export const stallTimeoutOf = (deployed: Deployed): Millis =>
 function readyAmong(world: World, workloads: readonly Workload[]): readonly Workload[] {
   const pods = podsByWorkload(world)
   return workloads.filter((workload) => {
-    const own = pods.get(workload.title) ?? []
-    return own.length === desiredReplicas(world, workload) && own.every(isReadyReplica)
+    const workloadPods = pods.get(workload.title) ?? []
+    return workloadPods.length === desiredReplicas(world, workload) && workloadPods.every(isReadyReplica)
   })
 }
 
@@ -72,7 +79,10 @@ function isWithinAutoscalerRange(world: World, workload: Workload): boolean {
   return replicas === 0 || (replicas >= minReplicas && replicas <= maxReplicas)
 }
 
-/** Ready is not yet steady: an autoscaler may still raise the replicas to its minimum, and a Pod without probes may still be starting. */
+/**
+ * Waits until the ready workloads are steady: an autoscaler may still raise the replicas to its minimum, and a Pod
+ * without probes may still be starting.
+ */
 function warmUp(deployed: Deployed, ready: readonly Workload[], stallTimeout: Millis, awaitedRoutes = routesOf): World {
   const scaled = pollUntil(deployed.world, AUTOSCALER_DELAY, (world) =>
     ready.every((workload) => isWithinAutoscalerRange(world, workload)),
@@ -107,18 +117,24 @@ export function establishBaseline(deployed: Deployed): { baseline: Baseline; exc
   const wasReady = new Set(workloads.filter(({ applied }) => deployed.verdicts.get(applied) === 'ready'))
   const stallTimeout = stallTimeoutOf(deployed)
   const world = warmUp(deployed, [...wasReady], stallTimeout)
-  const empty: Baseline = { deployed, world, subjects: [], stallTimeout, hasInferredNodes: deployed.hasInferredNodes }
+  const withoutSubjects: Baseline = {
+    deployed,
+    world,
+    subjects: [],
+    stallTimeout,
+    hasInferredNodes: deployed.hasInferredNodes,
+  }
 
   const isReady = new Set(readyAmong(world, workloads))
   const [subjects, excluded]: [Subject[], Excluded[]] = [[], []]
   const candidates = workloads.map((workload) => ({ workload, routes: routesOf(world, workload) }))
   for (const track of startMonitor(world, candidates).tracks) {
     const { workload, routes } = track
-    const cause = wasReady.has(workload) ? lateCause(empty, track, isReady.has(workload)) : undefined
+    const cause = wasReady.has(workload) ? lateCause(withoutSubjects, track, isReady.has(workload)) : undefined
     if (desiredReplicas(world, workload) === 0) excluded.push({ workload, reason: 'no replicas' })
     else if (cause) excluded.push({ workload, reason: cause.summary, cause })
     else if (!wasReady.has(workload)) excluded.push({ workload, reason: 'not ready to begin with' })
     else subjects.push({ workload, routes: routes.filter((route) => isWorking(world, route)) })
   }
-  return { baseline: { ...empty, subjects }, excluded }
+  return { baseline: { ...withoutSubjects, subjects }, excluded }
 }

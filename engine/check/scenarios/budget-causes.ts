@@ -1,4 +1,8 @@
-/** Root causes of an eviction that the API server keeps refusing. */
+/**
+ * Explains why the API server keeps refusing an eviction in a simulated node drain, and points at the
+ * PodDisruptionBudget field to fix. A `Stall` describes the stuck workload: its `track` has its Pods, and its
+ * `baseline` is the cluster before the drain. A `Place` is a position in the user's manifests.
+ */
 import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'

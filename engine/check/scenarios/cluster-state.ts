@@ -1,4 +1,7 @@
-/** Nodes, volumes and Events, as the diagnoses need them. */
+/**
+ * Reads Nodes, volumes and Events from the simulated cluster (the `World`), to diagnose why a workload failed during a
+ * scenario of `kubefold check` (a simulated disruption, such as a node drain).
+ */
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { Event, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
@@ -12,7 +15,7 @@ export const nodesOf = (world: World): readonly Node[] => listObjects(storeOf(wo
 
 export const zoneOf = ({ metadata }: KubeObject): string | undefined => metadata.labels?.[ZONE]
 
-const factsOf = ({ metadata }: Node) => ({ name: metadata.name, labels: metadata.labels ?? {} })
+const nameAndLabelsOf = ({ metadata }: Node) => ({ name: metadata.name, labels: metadata.labels ?? {} })
 
 const toleratesNode = ({ podSpec }: Workload, { spec }: Node): boolean =>
   (spec?.taints ?? []).every(
@@ -26,7 +29,7 @@ export const eligibleNodes = (world: World, workload: Workload): readonly Node[]
   nodesOf(world).filter((node) =>
     workload.podSpec.nodeName
       ? node.metadata.name === workload.podSpec.nodeName
-      : matchesRequiredNodeAffinity({ spec: workload.podSpec }, factsOf(node)) && toleratesNode(workload, node),
+      : matchesRequiredNodeAffinity({ spec: workload.podSpec }, nameAndLabelsOf(node)) && toleratesNode(workload, node),
   )
 
 /** A PersistentVolumeClaim that a Pod mounts. */
@@ -54,7 +57,7 @@ export const isExclusive = ({ claim, volume }: Mount): boolean =>
 
 export function isReachableFrom({ volume }: Mount, node: Node): boolean {
   const required = volume?.spec?.nodeAffinity?.required
-  return required === undefined || selectsNode(required, factsOf(node))
+  return required === undefined || selectsNode(required, nameAndLabelsOf(node))
 }
 
 /** The first Event about one of these objects whose message matches. */

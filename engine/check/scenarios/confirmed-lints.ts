@@ -1,4 +1,8 @@
-/** Several lints predict what a scenario can show. When it does, its finding replaces theirs, so that a root cause appears once. */
+/**
+ * Avoids reporting one problem twice. A lint is a static rule that predicts a problem, and a scenario is a simulated
+ * disruption, such as a node drain, that can demonstrate it. When a scenario does, its finding replaces that of the
+ * lint.
+ */
 import { own } from '../../std/own.ts'
 import { type Finding, type Place, placeText } from '../manifests/finding.ts'
 import type { Cause } from './experiment.ts'
@@ -10,7 +14,7 @@ export interface ConfirmedLint {
   readonly place: Place
 }
 
-/** By the id of the cause, up to its colon. */
+/** The lint that predicts each root cause. The key is the id of the cause, up to its colon. */
 const LINTS: Readonly<Record<string, string>> = {
   readiness: 'no-readiness-probe',
   'single-replica': 'single-replica',
@@ -22,7 +26,7 @@ const LINTS: Readonly<Record<string, string>> = {
   'replicas-with-autoscaler': 'replicas-and-autoscaler',
 }
 
-/** Optional lints that describe the same cause, but do not give way to the scenario. */
+/** Optional lints that describe the same cause, and whose findings are kept. */
 const RELATED_LINTS: Readonly<Record<string, string>> = {
   'single-replica': 'single-min-replica',
   'co-located': 'no-spreading',

@@ -1,4 +1,8 @@
-/** Root causes in a container's probes and lifecycle hooks. */
+/**
+ * Explains failed requests and restarts during a scenario of `kubefold check` (a simulated disruption, such as a node
+ * drain) by a container's probes and lifecycle hooks. Each `Cause` has a message, a fix and a position in the user's
+ * manifests. An `ImageRule` is the user's description of how an image behaves, such as its start-up time.
+ */
 import type { Container, Probe } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
@@ -11,7 +15,7 @@ import { durationText } from './timeline.ts'
 import type { Track } from './tracks.ts'
 import { POD_SPEC, type Workload } from './workload.ts'
 
-interface Located {
+interface ContainerInfo {
   readonly container: Container
   readonly path: readonly string[]
   readonly rule: ImageRule | undefined
@@ -26,7 +30,7 @@ function ruleOf({ deployed }: Baseline, { image = '', name }: Container): ImageR
 export const dependenciesOf = (baseline: Baseline, { podSpec }: Workload): readonly string[] =>
   podSpec.containers.flatMap((container) => ruleOf(baseline, container)?.needs ?? [])
 
-function containersOf(baseline: Baseline, { podSpec }: Workload): readonly Located[] {
+function containersOf(baseline: Baseline, { podSpec }: Workload): readonly ContainerInfo[] {
   return (['containers', 'initContainers'] as const).flatMap((field) =>
     (podSpec[field] ?? []).map((container, index) => ({
       container,
@@ -37,9 +41,9 @@ function containersOf(baseline: Baseline, { podSpec }: Workload): readonly Locat
 }
 
 /** The container that declares a port; the first one if none does. */
-function serverOf(baseline: Baseline, workload: Workload, port: number): Located {
+function containerForPort(baseline: Baseline, workload: Workload, port: number): ContainerInfo {
   const all = containersOf(baseline, workload)
-  const declares = ({ container, rule }: Located): boolean =>
+  const declares = ({ container, rule }: ContainerInfo): boolean =>
     rule?.listens?.includes(port) || (container.ports ?? []).some(({ containerPort }) => containerPort === port)
   return all.find(declares) ?? all[0]!
 }
@@ -61,14 +65,14 @@ function shortGracePeriod(workload: Workload, grace: number, proxy: string): Cau
 /** Why a terminating Pod stops listening before kube-proxy, or the controller of `ingress`, has removed it. */
 export function shutdownCause(baseline: Baseline, workload: Workload, port: number, ingress?: string): Cause {
   const proxy = ingress ? `the controller of Ingress "${ingress}"` : 'kube-proxy'
-  const { container, path, rule } = serverOf(baseline, workload, port)
+  const { container, path, rule } = containerForPort(baseline, workload, port)
   const hook = container.lifecycle?.preStop
   if (workload.podSpec.terminationGracePeriodSeconds === 0) return shortGracePeriod(workload, 0, proxy)
   const guess = `This assumes that ${container.image} stops listening as soon as it receives SIGTERM. If it keeps serving, set images[].onSigterm in kubefold.yaml.`
-  const shared = { id: 'shutdown', notes: rule?.onSigterm ? [] : [guess] }
+  const commonFields = { id: 'shutdown', notes: rule?.onSigterm ? [] : [guess] }
   if (!hook)
     return {
-      ...shared,
+      ...commonFields,
       summary: 'no preStop hook',
       severity: 'error',
       place: placeIn(workload, ...path, 'lifecycle'),
@@ -77,8 +81,8 @@ export function shutdownCause(baseline: Baseline, workload: Workload, port: numb
     }
   const opaque = 'How long this hook takes depends on the image, which kubefold does not run.'
   return {
-    ...shared,
-    ...(!hook.sleep && { notes: [opaque, ...shared.notes] }),
+    ...commonFields,
+    ...(!hook.sleep && { notes: [opaque, ...commonFields.notes] }),
     summary: 'preStop hook ends too early',
     severity: hook.sleep ? 'error' : 'warning',
     place: placeIn(workload, ...path, 'lifecycle', 'preStop'),
@@ -89,10 +93,10 @@ export function shutdownCause(baseline: Baseline, workload: Workload, port: numb
 
 /** Why a Pod is Ready before it listens. */
 export function readinessCause(baseline: Baseline, workload: Workload, port: number): Cause {
-  const { container, path, rule } = serverOf(baseline, workload, port)
+  const { container, path, rule } = containerForPort(baseline, workload, port)
   const startup = rule?.startup ? durationText(rule.startup) : undefined
   const when = startup ? `during the ${startup} that it needs to start` : 'before it has started'
-  const shared = {
+  const commonFields = {
     id: 'readiness',
     severity: 'error',
     place: placeIn(workload, ...path, 'readinessProbe'),
@@ -100,13 +104,13 @@ export function readinessCause(baseline: Baseline, workload: Workload, port: num
   } as const
   if (container.readinessProbe)
     return {
-      ...shared,
+      ...commonFields,
       summary: 'readinessProbe passes too early',
       message: `the readinessProbe of container "${container.name}" passes before port ${port} is open, so the Pod receives traffic ${when}`,
       fix: `Make the readinessProbe check port ${port}.`,
     }
   return {
-    ...shared,
+    ...commonFields,
     summary: 'no readinessProbe',
     message: `container "${container.name}" has no readinessProbe, so its Pod is Ready and receives traffic ${when}`,
     fix: `Add a readinessProbe that checks port ${port}.`,
@@ -114,7 +118,7 @@ export function readinessCause(baseline: Baseline, workload: Workload, port: num
 }
 
 /** When the last allowed failure of a probe occurs at the earliest. */
-const toleranceOf = ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }: Probe): number =>
+const timeUntilKill = ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }: Probe): number =>
   seconds(initialDelaySeconds + periodSeconds * (failureThreshold - 1))
 
 const PROBE_KILL = /^Container (\S+) failed (liveness|startup) probe/
@@ -131,7 +135,7 @@ export function probeKillCause(baseline: Baseline, world: World, { workload, uid
     summary: `${field} kills it during start-up`,
     severity: 'error',
     place: placeIn(workload, ...found.path, field),
-    message: `the ${field} of container "${name}" gives up after about ${durationText(toleranceOf(found.container[field]!))}, less than ${needs}, so the kubelet kills and restarts the container before it can serve`,
+    message: `the ${field} of container "${name}" gives up after about ${durationText(timeUntilKill(found.container[field]!))}, less than ${needs}, so the kubelet kills and restarts the container before it can serve`,
     fix:
       type === 'startup'
         ? 'Raise failureThreshold of the startupProbe until it covers the start-up time.'

@@ -1,11 +1,17 @@
-/** Chooses the nodes and zones that a scenario drains or fails. */
+/**
+ * Chooses the failure domains (nodes and zones) that `kubefold check` drains or powers off in a simulation. The
+ * `Baseline` is the healthy cluster before that, and its `subjects` are the workloads under test.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { nodesOf, zoneOf } from './cluster-state.ts'
 import type { Baseline } from './experiment.ts'
 import type { Domain } from './placement-causes.ts'
 import { nodeOf, podsByWorkload } from './workload.ts'
 
-/** Up to this many domains are all tried. Of more, each workload's worst case is. */
+/**
+ * If at most this many domains have Pods, all are tried. Otherwise, only the domain with the most Pods of each workload
+ * is tried.
+ */
 const MAX_EXHAUSTIVE = 6
 
 function select({ world, subjects }: Baseline, domains: readonly Domain[]): readonly Domain[] {
@@ -13,7 +19,7 @@ function select({ world, subjects }: Baseline, domains: readonly Domain[]): read
   const counts = subjects
     .filter(({ workload }) => workload.kind !== 'DaemonSet')
     .map(({ workload }) => pods.get(workload.title) ?? [])
-    .map((own) => domains.map(({ nodes }) => own.filter((pod) => nodes.includes(nodeOf(pod))).length))
+    .map((workloadPods) => domains.map(({ nodes }) => workloadPods.filter((pod) => nodes.includes(nodeOf(pod))).length))
   const used = domains.filter((_, index) => counts.some((row) => row[index]! > 0))
   if (used.length <= MAX_EXHAUSTIVE) return used
   const chosen = new Set<number>()

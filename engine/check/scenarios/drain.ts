@@ -1,5 +1,7 @@
 /**
- * The `drain` scenario: cordon a node, evict its Pods through the Eviction API until they are gone, and uncordon it.
+ * The `drain` scenario of `kubefold check`: it cordons a simulated node, evicts its Pods through the Eviction API until
+ * they are gone, and uncordons it. The `Baseline` is the healthy cluster before the disruption, and a `Track` records
+ * the Pods and outages of one workload.
  *
  * Upstream: k8s.io/kubectl/pkg/drain, with --ignore-daemonsets --delete-emptydir-data --force
  */
@@ -26,23 +28,26 @@ import {
 import { allPods, nodeOf } from './workload.ts'
 
 /** How long kubectl waits before it repeats a refused eviction. */
-const RETRY = seconds(5)
+const RETRY_INTERVAL = seconds(5)
 
 const isEvictable = (pod: Pod): boolean => !['DaemonSet', 'Node'].includes(controllerOf(pod)?.kind ?? '')
 
 /** The Pods that the drain found on the node and that are still there. */
-const remaining = ({ initialPods, pods }: Track, node: string): readonly Pod[] =>
+const podsLeftOnNode = ({ initialPods, pods }: Track, node: string): readonly Pod[] =>
   initialPods.filter(
     (pod) => nodeOf(pod) === node && isEvictable(pod) && pods.some(({ metadata }) => metadata.uid === pod.metadata.uid),
   )
 
-/** Evicts until the judged Pods are gone or stuck. Returns the API server's last refusal for each Pod, by uid. */
+/**
+ * Repeats the evictions until the Pods under test are gone or stuck. Returns the API server's last refusal for each
+ * Pod, by uid.
+ */
 function evictAll({ stallTimeout }: Baseline, monitor: Monitor, node: string): ReadonlyMap<string, string> {
   const targets = new Set(
     allPods(monitor.world).flatMap((pod) => (nodeOf(pod) === node && isEvictable(pod) ? pod.metadata.uid : [])),
   )
   const failures = new Map<string, string>()
-  const unfinished = (): readonly Track[] => monitor.tracks.filter((track) => remaining(track, node).length > 0)
+  const unfinished = (): readonly Track[] => monitor.tracks.filter((track) => podsLeftOnNode(track, node).length > 0)
   const deadline = monitor.world.now + stallTimeout * (targets.size + 1)
   const isProgressing = ({ progressAt }: Track): boolean => monitor.world.now - progressAt < stallTimeout
   while (unfinished().some(isProgressing) && monitor.world.now < deadline) {
@@ -53,7 +58,7 @@ function evictAll({ stallTimeout }: Baseline, monitor: Monitor, node: string): R
       if (reply.failure) failures.set(pod.metadata.uid, reply.failure.message ?? '')
     }
     intervene(monitor, world)
-    runMonitored(monitor, world.now + RETRY, () => unfinished().length === 0)
+    runMonitored(monitor, world.now + RETRY_INTERVAL, () => unfinished().length === 0)
   }
   return failures
 }
@@ -65,7 +70,7 @@ function blockedProblems(
   refusal: string | undefined,
 ): readonly Problem[] {
   const { baseline, monitor } = experiment
-  const pods = remaining(track, domain.name)
+  const pods = podsLeftOnNode(track, domain.name)
   const cause = blockedEvictionCause({ baseline, world: monitor.world, track, isRollout: false }, pods[0]!, domain)
   if (!cause) return []
   const text = `the eviction of Pod ${pods[0]!.metadata.name} is refused: ${refusal}`
@@ -81,12 +86,12 @@ function drainNode(baseline: Baseline, domain: Domain): readonly Observation[] {
   const failures = evictAll(baseline, monitor, node)
   const blocked = new Map(
     monitor.tracks.flatMap((track) => {
-      const [pod] = remaining(track, node)
+      const [pod] = podsLeftOnNode(track, node)
       return pod ? [[track, blockedProblems(experiment, track, domain, failures.get(pod.metadata.uid))] as const] : []
     }),
   )
   // Replacements that can run elsewhere are scheduled before the node returns.
-  runMonitored(monitor, monitor.world.now + RETRY)
+  runMonitored(monitor, monitor.world.now + RETRY_INTERVAL)
   intervene(monitor, setUnschedulable(monitor.world, node, false))
   runToCompletion(monitor, baseline.stallTimeout, (track) => isRecovered(monitor, track))
   return monitor.tracks.map((track) => {

@@ -1,4 +1,8 @@
-/** An experiment is one run of a scenario from the baseline: the drain of one node, the loss of one zone. */
+/**
+ * The types shared by the scenarios of `kubefold check` (simulated disruptions, such as a node drain). An experiment is
+ * one run of a scenario, such as the drain of one node, and starts from the baseline: the healthy simulated cluster. A
+ * `Place` is a position in the user's manifests.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
 import type { Millis } from '../../std/time.ts'
@@ -23,7 +27,7 @@ export interface Baseline {
 export interface Cause {
   /** Causes with the same id are reported once for each workload. */
   readonly id: string
-  /** For the table. */
+  /** A few words for the table of results in the report. */
   readonly summary: string
   readonly severity: Finding['severity']
   readonly place: Place
@@ -49,7 +53,7 @@ export interface Observation {
   readonly isOutageOngoing?: true
   readonly series?: ReplicaSeries
   readonly problems: readonly Problem[]
-  /** Explains in the table a result that is no finding. */
+  /** A remark for the table of results, about an outcome that is not reported as a problem. */
   readonly note?: string
 }
 

@@ -1,4 +1,8 @@
-/** The `node-loss` and `zone-loss` scenarios: nodes lose power without warning and do not return. */
+/**
+ * The `node-loss` and `zone-loss` scenarios of `kubefold check`: the simulated nodes of one failure domain lose power
+ * and do not return. The `Baseline` is the healthy cluster before the disruption, and a `Track` records the Pods and
+ * outages of one workload. A `Gap` tells the user why a scenario was skipped.
+ */
 
 import { act } from '../../cluster/run.ts'
 import { injectionFacts } from '../../search/faults/catalogue.ts'
@@ -26,12 +30,12 @@ const ONE_ZONE: Gap = {
 /** The node is marked NotReady after 50 s, and its Pods are evicted 5 minutes later. A volume is force-detached after 6 more. */
 const TIME_TO_REPLACE = minutes(5)
 
-const isHit = ({ initialPods }: Track, { nodes }: Domain): boolean =>
+const hadPodInDomain = ({ initialPods }: Track, { nodes }: Domain): boolean =>
   initialPods.some((pod) => nodes.includes(nodeOf(pod)))
 
 /** Kubernetes does not replace a StatefulSet's Pod until it knows that the old one has stopped. */
 const waitsForNode = (track: Track, domain: Domain): boolean =>
-  track.workload.kind === 'StatefulSet' && isHit(track, domain)
+  track.workload.kind === 'StatefulSet' && hadPodInDomain(track, domain)
 
 function judge(experiment: Experiment, track: Track, domain: Domain): Observation {
   const { baseline, monitor } = experiment
@@ -40,13 +44,16 @@ function judge(experiment: Experiment, track: Track, domain: Domain): Observatio
   if (waitsForNode(track, domain))
     return { note: 'its Pod is replaced only when the node returns or is deleted', ...verdict, finishes: undefined }
   if (isRecovered(monitor, track)) return { ...verdict, finishes: true }
-  if (!isHit(track, domain)) return { ...verdict, finishes: undefined }
+  if (!hadPodInDomain(track, domain)) return { ...verdict, finishes: undefined }
   if (verdict.problems.length > 0) return { ...verdict, finishes: false }
-  return { ...verdict, finishes: false, ...degraded(experiment, track) }
+  return { ...verdict, finishes: false, ...reportMissingReplicas(experiment, track) }
 }
 
-/** Running with fewer replicas until the node returns is no error, and with inferred nodes it is not even known. */
-function degraded(experiment: Experiment, track: Track): Partial<Observation> {
+/**
+ * Running with fewer replicas until the node returns is only a warning. If kubefold guessed the nodes, a Pending
+ * replacement is only a note.
+ */
+function reportMissingReplicas(experiment: Experiment, track: Track): Partial<Observation> {
   const { baseline, monitor } = experiment
   const { world } = monitor
   const cause = stallCause({ baseline, world, track, isRollout: false })
@@ -76,7 +83,7 @@ function simulate(baseline: Baseline, domain: Domain): Monitor {
 /** A zone with one node fails as that node does, so both scenarios can share the simulation. */
 const simulations = weakCache<Baseline, Map<string, Monitor>>()
 
-function lose(baseline: Baseline, domain: Domain, onProgress: Progress): readonly Observation[] {
+function runDomainLoss(baseline: Baseline, domain: Domain, onProgress: Progress): readonly Observation[] {
   onProgress(`${domain.type}-loss ${domain.name}`)
   const cached = simulations.get(baseline) ?? new Map<string, Monitor>()
   const monitor = cached.get(domain.nodes.join()) ?? simulate(baseline, domain)
@@ -88,10 +95,10 @@ function lose(baseline: Baseline, domain: Domain, onProgress: Progress): readonl
 
 export function nodeLoss(baseline: Baseline, onProgress: Progress): ScenarioRun {
   if (nodesOf(baseline.world).length < 2) return { skipped: ONE_NODE.reason, gap: ONE_NODE }
-  return nodeDomains(baseline).flatMap((domain) => lose(baseline, domain, onProgress))
+  return nodeDomains(baseline).flatMap((domain) => runDomainLoss(baseline, domain, onProgress))
 }
 
 export function zoneLoss(baseline: Baseline, onProgress: Progress): ScenarioRun {
   if (allZones(baseline).length < 2) return { skipped: `${ONE_ZONE.reason}; ${ONE_ZONE.remedy}`, gap: ONE_ZONE }
-  return zoneDomains(baseline).flatMap((domain) => lose(baseline, domain, onProgress))
+  return zoneDomains(baseline).flatMap((domain) => runDomainLoss(baseline, domain, onProgress))
 }

@@ -1,4 +1,8 @@
-/** Root causes in the number of replicas and in where they run. */
+/**
+ * Explains why the simulated drain or loss of a node or zone left a workload without replicas: it has only one, or all
+ * run in that failure domain. The `Baseline` is the healthy cluster before the disruption, and a `Track` records the
+ * Pods and outages of one workload.
+ */
 import type { Node, Pod, PodAffinityTerm } from '../../api/types.generated.ts'
 import { counted } from '../../std/plural.ts'
 import { eligibleNodes, isExclusive, isReachableFrom, mountsOf, nodesOf, zoneOf } from './cluster-state.ts'
@@ -130,14 +134,16 @@ function volumeConstraint({ world }: Baseline, [first, ...others]: readonly Pod[
 const whereText = ({ type, name }: Domain): string =>
   type === 'node' ? `on one node (${name})` : `in one zone (${name})`
 
-/** A zone that holds all replicas on one of its nodes shows a problem with that node. */
-function narrowed(domain: Domain, pods: readonly Pod[]): Domain {
+/**
+ * If all Pods run on one node, returns that node as the domain, because the problem is then the node and not its zone.
+ */
+function narrowToNode(domain: Domain, pods: readonly Pod[]): Domain {
   const nodes = [...new Set(pods.map(nodeOf))]
   return nodes.length === 1 ? { type: 'node', name: nodes[0]!, nodes } : domain
 }
 
 /** The zone of a node, as a failure domain. */
-function widened({ world }: Baseline, { nodes: [name] }: Domain): Domain | undefined {
+function zoneDomainOf({ world }: Baseline, { nodes: [name] }: Domain): Domain | undefined {
   const zone = zoneOf(nodesOf(world).find(({ metadata }) => metadata.name === name)!)
   const nodes = nodesOf(world).filter((node) => zoneOf(node) === zone)
   return zone === undefined
@@ -156,10 +162,10 @@ export function confinementCause(baseline: Baseline, track: Track, lost: Domain)
     nodeConstraint(baseline, workload, domain) ??
     affinityConstraint(workload, domain) ??
     volumeConstraint(baseline, pods, domain)
-  const domain = [narrowed(lost, pods), lost].find(constraintIn)
+  const domain = [narrowToNode(lost, pods), lost].find(constraintIn)
   if (!domain) return undefined
   const { path, reason, fix, dependsOnNodes } = constraintIn(domain)!
-  const isAloneInZone = domain.type === 'node' && widened(baseline, domain)?.nodes.length === 1
+  const isAloneInZone = domain.type === 'node' && zoneDomainOf(baseline, domain)?.nodes.length === 1
   const mayBeZonal = isAloneInZone && path[0] !== 'volumes' && !namesHost(workload)
   return {
     id: 'co-located',
@@ -173,8 +179,8 @@ export function confinementCause(baseline: Baseline, track: Track, lost: Domain)
 }
 
 /** No rule confines the replicas, but none keeps them apart either. Another scheduling order may give another result. */
-function chanceCause(baseline: Baseline, { workload, initialPods: pods }: Track, lost: Domain): Cause {
-  const domain = narrowed(lost, pods)
+function unspreadCause(baseline: Baseline, { workload, initialPods: pods }: Track, lost: Domain): Cause {
+  const domain = narrowToNode(lost, pods)
   const { topologySpreadConstraints = [], affinity } = workload.podSpec
   const hasPreference = JSON.stringify([topologySpreadConstraints, affinity?.podAntiAffinity]).includes(
     TOPOLOGY_KEYS[domain.type],
@@ -194,5 +200,5 @@ function chanceCause(baseline: Baseline, { workload, initialPods: pods }: Track,
 export function redundancyCause(baseline: Baseline, track: Track, domain: Domain): Cause | undefined {
   if (!track.initialPods.every((pod) => domain.nodes.includes(nodeOf(pod)))) return undefined
   if (track.initialPods.length === 1) return singleReplicaCause(baseline, track)
-  return confinementCause(baseline, track, domain) ?? chanceCause(baseline, track, domain)
+  return confinementCause(baseline, track, domain) ?? unspreadCause(baseline, track, domain)
 }

@@ -1,4 +1,8 @@
-/** The `re-apply` scenario: the unchanged manifests are applied again, as a GitOps tool does, after each autoscaler has scaled. */
+/**
+ * The `re-apply` scenario of `kubefold check`: after each autoscaler has scaled, the unchanged manifests are applied
+ * again, as a GitOps tool does, to see whether that resets the replicas. The `Baseline` is the healthy cluster before
+ * the disruption, and a `Track` records the Pods and outages of one workload.
+ */
 import type { World } from '../../cluster/world.ts'
 import { counted } from '../../std/plural.ts'
 import { minutes, seconds } from '../../std/time.ts'
@@ -10,7 +14,7 @@ import { intervene, isRecovered, type Monitor, runMonitored, startMonitor } from
 import { autoscalerOf, declaredReplicas, desiredReplicas, type Workload } from './workload.ts'
 
 /** Long enough for a controller to notice a change. */
-const REACTION = seconds(2)
+const REACTION_TIME = seconds(2)
 
 /** New replicas need not become ready for the verdict: the cluster may have no room for them. */
 const MAX_WAIT = minutes(2)
@@ -25,7 +29,7 @@ function scaledSize(world: World, workload: Workload): number | undefined {
 }
 
 function settle(monitor: Monitor): void {
-  runMonitored(monitor, monitor.world.now + REACTION)
+  runMonitored(monitor, monitor.world.now + REACTION_TIME)
   runMonitored(monitor, monitor.world.now + MAX_WAIT, () =>
     monitor.tracks.every((track) => isRecovered(monitor, track)),
   )

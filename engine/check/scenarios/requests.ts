@@ -1,4 +1,8 @@
-/** The API requests that an operator, or a GitOps tool, sends during a scenario. */
+/**
+ * Sends the API requests of an administrator or a GitOps tool to the simulated cluster during a scenario of `kubefold
+ * check` (a simulated disruption, such as a node drain). Each function returns the new state of the cluster (a
+ * `World`). `Applied` is a manifest together with the object that was created from it.
+ */
 import type { ServedKind } from '../../api/schema.ts'
 import type { Status } from '../../api/status.ts'
 import type { Pod } from '../../api/types.generated.ts'

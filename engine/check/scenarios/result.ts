@@ -1,4 +1,7 @@
-/** What a built-in scenario found out about each workload. */
+/**
+ * The result types of the scenarios of `kubefold check` (simulated disruptions, such as a node drain). They say for
+ * each workload whether it stayed available and whether the operation finished.
+ */
 
 import type { Millis } from '../../std/time.ts'
 import type { Gap } from '../manifests/finding.ts'
@@ -35,9 +38,12 @@ export interface ScenarioResult {
   readonly scenario: ScenarioName
   /** Why the scenario did not run. */
   readonly skipped?: string
-  /** The same for the coverage summary, if the remedy is not to make the workloads ready. */
+  /**
+   * Why it did not run and what the user can do, for the coverage summary. Unset if the remedy is only to make the
+   * workloads ready.
+   */
   readonly gap?: Gap
   readonly workloads: readonly WorkloadOutcome[]
-  /** For each workload, the experiment with its longest outage. */
+  /** For each workload, the replica counts from the run with its longest outage. */
   readonly availability?: readonly ReplicaSeries[]
 }

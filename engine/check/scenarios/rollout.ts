@@ -1,4 +1,8 @@
-/** The `rollout` scenario: `kubectl rollout restart` of every Deployment, StatefulSet and DaemonSet. */
+/**
+ * The `rollout` scenario of `kubefold check`: it simulates `kubectl rollout restart` of every Deployment, StatefulSet
+ * and DaemonSet, and reports downtime and stuck rollouts. The `Baseline` is the healthy cluster before the disruption,
+ * and a `Track` records the Pods and outages of one workload.
+ */
 import type { World } from '../../cluster/world.ts'
 import { maxUnavailable } from '../../controllers/deployment/deployment.ts'
 import { hookEvents } from '../sources/hooks.ts'
@@ -64,14 +68,14 @@ function judge(experiment: Experiment, track: Track, isDone: boolean): Observati
 
 function restartAll(
   baseline: Baseline,
-  begin: World,
+  startWorld: World,
   subjects: readonly Subject[],
   trigger: string,
 ): readonly Observation[] {
-  const monitor = startMonitor(begin, subjects)
+  const monitor = startMonitor(startWorld, subjects)
   intervene(
     monitor,
-    subjects.reduce((world, { workload }) => restart(world, workload).world, begin),
+    subjects.reduce((world, { workload }) => restart(world, workload).world, startWorld),
   )
   const isDone = (track: Track): boolean => isReplaced(track) && isRecovered(monitor, track)
   runToCompletion(monitor, baseline.stallTimeout, isDone)

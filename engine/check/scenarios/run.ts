@@ -1,4 +1,8 @@
-/** Runs the built-in scenarios against a deployed application, and reports each root cause once. */
+/**
+ * Runs the scenarios of `kubefold check` (simulated disruptions, such as a node drain) against the user's deployed
+ * manifests, and reports each root cause once. An `Observation` is the result of one experiment, such as the drain of
+ * one node, for one workload.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import type { Deployed } from '../cluster/deploy.ts'
 import type { Assumption } from '../manifests/assumption.ts'
@@ -28,9 +32,9 @@ export interface ScenarioReport {
 }
 
 /** A rollback needs a change, so `changes/findings/rollback.ts` runs it. */
-type OwnScenario = Exclude<ScenarioName, 'rollback'>
+type StandaloneScenario = Exclude<ScenarioName, 'rollback'>
 
-const SCENARIOS: Readonly<Record<OwnScenario, (baseline: Baseline, onProgress: Progress) => ScenarioRun>> = {
+const SCENARIOS: Readonly<Record<StandaloneScenario, (baseline: Baseline, onProgress: Progress) => ScenarioRun>> = {
   drain,
   rollout,
   'node-loss': nodeLoss,
@@ -114,7 +118,7 @@ function autoscalerAssumptions({ world, subjects }: Baseline): readonly Assumpti
     }))
 }
 
-function runOwn(deployed: Deployed, names: readonly OwnScenario[], onProgress: Progress): ScenarioReport {
+function runStandalone(deployed: Deployed, names: readonly StandaloneScenario[], onProgress: Progress): ScenarioReport {
   if (names.length === 0) return { results: [], findings: [], assumptions: [], confirmedLints: [] }
   const workloads = workloadsOf(deployed.applied)
   const { baseline, excluded } = establishBaseline(deployed)
@@ -144,13 +148,16 @@ const NO_BASE: ScenarioResult = {
   workloads: [],
 }
 
-/** `all` includes the rollback only if there is a base. */
+/**
+ * Runs the named scenarios. A rollback needs `--base`, so it is reported as skipped here, unless the user asked for all
+ * scenarios.
+ */
 export function runScenarios(
   deployed: Deployed,
   names: readonly ScenarioName[],
   onProgress: Progress = () => {},
 ): ScenarioReport {
-  const report = runOwn(
+  const report = runStandalone(
     deployed,
     names.filter((name) => name !== 'rollback'),
     onProgress,

@@ -1,4 +1,8 @@
-/** Root causes of a workload that cannot replace its Pods: a rollout that is stuck, or a replica that does not come back. */
+/**
+ * Explains why a workload cannot replace its Pods during a scenario of `kubefold check` (a simulated disruption, such
+ * as a node drain): its rollout is stuck, or a replica does not come back. The `Baseline` is the healthy cluster before
+ * the disruption, and a `Track` records the Pods and outages of one workload.
+ */
 import { isDeleting, keyFor } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
@@ -101,7 +105,9 @@ interface Obstacle {
   readonly fix: string
 }
 
-/** By the scheduler's message, the most specific first. */
+/**
+ * The reasons why a Pod cannot be scheduled, matched against the scheduler's message. The most specific comes first.
+ */
 const OBSTACLES: readonly Obstacle[] = [
   {
     pattern: /anti-affinity rules/,
@@ -160,21 +166,21 @@ function schedulingCause(stall: Stall): Cause | undefined {
   if (message.includes('ReadWriteOncePod')) return volumeCause(stall, pod, evidence)
   const { summary, path, reason, fix } = OBSTACLES.find(({ pattern }) => pattern.test(message))!
   const isGuessedSize = baseline.hasInferredNodes && summary === 'no spare capacity'
-  const shared = {
+  const commonFields = {
     severity: isGuessedSize ? 'warning' : 'error',
     place: placeIn(workload, ...POD_SPEC, ...path),
     notes: [evidence, ...nodesGuess(baseline)],
   } as const
   if (!needsSurge(stall))
     return {
-      ...shared,
+      ...commonFields,
       id: `replacement: ${summary}`,
       summary: `replacement is Pending: ${summary}`,
       message: `a new Pod stays Pending because ${reason}`,
       fix: `To let it start, ${fix}.`,
     }
   return {
-    ...shared,
+    ...commonFields,
     id: `surge: ${summary}`,
     summary: `surge Pod is Pending: ${summary}`,
     message: `the rollout never finishes: the new Pod stays Pending because ${reason}, and no old Pod is removed first because ${maxUnavailableText(world, workload)}`,

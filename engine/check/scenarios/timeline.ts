@@ -1,4 +1,8 @@
-/** The short causal timeline that a scenario's finding carries. */
+/**
+ * Formats the short timeline that explains an outage during a scenario of `kubefold check` (a simulated disruption,
+ * such as a node drain). A `Track` is what the `Monitor` recorded about one workload, and a `Symptom` is one way in
+ * which its requests failed.
+ */
 import { byTime } from '../../search/plan.ts'
 import { type Folding, foldEntries, formatTimeline } from '../../search/timeline.ts'
 import { formatDuration } from '../../std/duration.ts'

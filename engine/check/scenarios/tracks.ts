@@ -1,5 +1,7 @@
 /**
- * The observer of scenarios and changes. It records, for each workload, what happens to its Pods and when it is unavailable.
+ * The `Monitor` samples the simulated cluster (a `World`) during a disruption or an upgrade that `kubefold check`
+ * tests. For each workload it fills a `Track` with what happens to its Pods and when it is unavailable. A `Route` is a
+ * Service port that leads to the workload.
  *
  * Upstream: kube-proxy's minSyncPeriod, which bounds how late its rules follow an EndpointSlice
  * Left out: established connections, client retries, and the slower updates of cloud load balancers.
@@ -63,7 +65,10 @@ export interface Track extends Subject {
   progressAt: Millis
 }
 
-/** The states of the EndpointSlices, oldest first. A proxy works from the first. */
+/**
+ * Snapshots of the store that model a proxy's delay, oldest first. The proxy uses the EndpointSlices of the first, and
+ * the next replaces it when it is due.
+ */
 type SliceQueue = { readonly due: Millis; readonly store: Store }[]
 
 export interface Monitor extends Run {
@@ -210,7 +215,7 @@ function observe(monitor: Monitor): void {
   monitor.onObserve?.(world)
 }
 
-/** The replicas of a workload until now. `outages` are those that count as such. */
+/** Returns the replica counts of a workload until now, with the outages that the caller wants to report. */
 export function seriesOf(
   { world, startedAt }: Monitor,
   { workload, points }: Track,
@@ -252,7 +257,10 @@ export function isRecovered({ world, proxyQueue, ingressQueue }: Monitor, track:
   )
 }
 
-/** A controller that replaces Pods for ever makes progress in the sense below, and is stopped after this many times the stall timeout. */
+/**
+ * A controller that replaces Pods for ever always seems to make progress, so the run ends after this multiple of the
+ * stall timeout.
+ */
 const MAX_TIMEOUT_FACTOR = 50
 
 /** Runs until every track is done, or those that are not have neither gained nor lost a Pod for `stallTimeout`. */

@@ -1,4 +1,8 @@
-/** The workloads that scenarios judge, and read access to their current state. */
+/**
+ * Finds the workloads that the scenarios of `kubefold check` (simulated disruptions, such as a node drain) test, and
+ * reads their current state from the simulated cluster (the `World`). `Applied` is a manifest together with the object
+ * that was created from it.
+ */
 import { controllerOf, isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../../api/object.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
 import type { HorizontalPodAutoscaler, Pod, PodSpec } from '../../api/types.generated.ts'
