@@ -1,4 +1,7 @@
-/** A plan is what one run does: steps in the order of their times. What a step is, a fault or a command, is up to the front end. */
+/**
+ * Helpers for the plan of a simulated test run: a list of steps in the order of their times. The caller defines what a
+ * step is, such as a fault or a command.
+ */
 import type { Millis } from '../std/time.ts'
 
 export interface Timed {

@@ -1,4 +1,8 @@
-/** A run that checks properties: safety against the writes of each fact, and liveness when the faults have ended. */
+/**
+ * Runs a simulated cluster (a `World`) and checks properties: safety properties after each `Fact` (one simulation
+ * event), and liveness properties when the injected faults have ended. A property is exercised, or covered, if the run
+ * had a situation to which it applies.
+ */
 import type { Fact } from '../cluster/fact.ts'
 import { storeOf, type World } from '../cluster/world.ts'
 import { type LoggedChange, objectChangesSince } from '../etcd/store.ts'
@@ -33,7 +37,10 @@ const violationOf = (property: Property, violation: Violation, { now }: World): 
   at: now,
 })
 
-/** Stops the run. A property that is false had something to judge, whatever its `exercised` says. */
+/**
+ * Records a violation and stops the run. A violated property counts as covered, whatever its `exercised` function
+ * returns.
+ */
 export function reportViolation(run: PropertyRun, property: Property, violation: Violation): void {
   run.violations.push(violationOf(property, violation, run.world))
   run.covered.add(descriptionOfProperty(property))

@@ -1,6 +1,7 @@
 /**
- * The runner: advances a world through a plan, and lets an observer see each state. Checks, scenarios, `--base`,
- * exercises, `explore` and `verify` differ only in their observers and in what their steps do.
+ * Advances a simulated cluster through timed steps, and lets an observer see each state. A `World` is the state of the
+ * simulated cluster, and a `Fact` is an event that changes it. All of kubefold's test commands use this runner, and
+ * differ only in their observers and in what their steps do.
  */
 import type { Fact } from '../cluster/fact.ts'
 import { act, run as runTo, stepWithFact } from '../cluster/run.ts'
@@ -9,7 +10,7 @@ import { nextDue } from '../std/agenda.ts'
 import type { Millis } from '../std/time.ts'
 import type { Timed } from './plan.ts'
 
-/** Its functions may change the run, and may stop it. */
+/** The callbacks that watch a run. They may change the run, and may stop it. */
 export interface Observer<State> {
   /** Called before `advance` decides whether to go on. */
   beforeStep?(run: State): void
@@ -21,7 +22,7 @@ export interface Observer<State> {
   onPause?(run: State): void
 }
 
-/** The mutable state of one run. A front end extends it with what its observer records. */
+/** The mutable state of one run. A caller extends it with what its observer records. */
 export interface Run {
   world: World
   isStopped: boolean

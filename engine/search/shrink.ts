@@ -1,6 +1,6 @@
 /**
- * The shrinker: makes a failing input smaller for as long as it still fails. Each function takes a value that is known
- * to fail and returns one that fails too, so a front end chains the passes that fit its input.
+ * Makes the failing input of a test smaller for as long as it still fails. Each function takes a value that is known to
+ * fail and returns one that fails too, so a caller can chain the functions that fit its input.
  */
 import type { Millis } from '../std/time.ts'
 

@@ -1,4 +1,4 @@
-/** The timeline of a run: what happened when, folded and formatted for a report. */
+/** Formats the timeline of a simulated test run for a report, and folds similar entries into one. */
 import type { Millis } from '../std/time.ts'
 
 export interface TimelineEntry {

@@ -1,4 +1,8 @@
-/** The subject, the custom resource and the namespace that `can` names. If one never exists, the answer is false only because of a typo. */
+/**
+ * Detects typos in `can(subject, verb, resource)`, the CEL function with which a test asks about RBAC. Each `Reference`
+ * tests whether a name in the call (the subject, a custom resource or the namespace) exists in the simulated cluster,
+ * the `World`. If one never exists, `can` would be false only because of the typo.
+ */
 import {
   type BindingObject,
   CLUSTER_ROLE_BINDINGS,
@@ -23,7 +27,7 @@ const namesOf = ({ server }: World, resource: string): readonly string[] =>
     namespace ? `${namespace}/${name}` : name,
   )
 
-function toName(
+function nameReference(
   expected: string,
   namesIn: (world: World) => readonly string[],
   message: string,
@@ -36,7 +40,7 @@ function toName(
   }
 }
 
-const IMPLICIT = [
+const IMPLICIT_SUBJECTS = [
   'system:anonymous',
   'system:authenticated',
   'system:unauthenticated',
@@ -45,24 +49,29 @@ const IMPLICIT = [
 ]
 
 /** Users and groups are not objects, so only a binding shows how one is spelt. */
-function toSubject({ kind, namespace, name }: Subject): Reference {
+function subjectReference({ kind, namespace, name }: Subject): Reference {
   const key = `${namespace}/${name}`
   const accountsIn = (world: World) => [
     ...namesOf(world, 'serviceaccounts'),
     ...namesOf(world, 'namespaces').map((one) => `${one}/default`),
   ]
   if (kind === 'ServiceAccount')
-    return toName(key, accountsIn, `there is no ServiceAccount "${key}"`, 'Name a ServiceAccount of the manifests.')
+    return nameReference(
+      key,
+      accountsIn,
+      `there is no ServiceAccount "${key}"`,
+      'Name a ServiceAccount of the manifests.',
+    )
   const knownIn = (world: World): readonly string[] => [
     ...bindingsIn(policyOf(world)).flatMap(({ subjects = [] }) =>
       subjects.flatMap((one) => (one.kind === kind ? one.name : [])),
     ),
-    ...IMPLICIT,
+    ...IMPLICIT_SUBJECTS,
     ...namesOf(world, 'namespaces').map((one) => `system:serviceaccounts:${one}`),
     ...namesOf(world, 'nodes').map((one) => `system:node:${one}`),
   ]
   const fix = "To ask about anyone without a binding of their own, use 'group:system:authenticated'."
-  return toName(name, knownIn, `no binding names the ${kind.toLowerCase()} "${name}"`, fix)
+  return nameReference(name, knownIn, `no binding names the ${kind.toLowerCase()} "${name}"`, fix)
 }
 
 /** A role may grant a resource whose CRD is installed separately. */
@@ -78,7 +87,7 @@ function customResourcesIn(world: World): readonly string[] {
   return [...namesOf(world, CRD_RESOURCE), ...granted]
 }
 
-function toCustomResource(access: Access): Reference {
+function customResourceReference(access: Access): Reference {
   const [expected, any] = [resourceText(access), `*.${access.group}`]
   const knownIn = (world: World): readonly string[] => {
     const names = customResourcesIn(world)
@@ -91,7 +100,7 @@ function toCustomResource(access: Access): Reference {
       ? [expected]
       : names
   }
-  return toName(
+  return nameReference(
     expected,
     knownIn,
     `no CustomResourceDefinition and no role names the resource "${expected}"`,
@@ -101,15 +110,15 @@ function toCustomResource(access: Access): Reference {
 
 export function accessReferences(access: Access): readonly Reference[] {
   const { subject, group, namespace = '*' } = access
-  const toNamespace = toName(
+  const namespaceReference = nameReference(
     namespace,
     (world) => namesOf(world, 'namespaces'),
     `there is no namespace "${namespace}"`,
     "Name a namespace of the cluster, or '*' for all.",
   )
   return [
-    toSubject(subject),
-    ...(isBuiltInGroup(group) ? [] : [toCustomResource(access)]),
-    ...(namespace === '*' ? [] : [toNamespace]),
+    subjectReference(subject),
+    ...(isBuiltInGroup(group) ? [] : [customResourceReference(access)]),
+    ...(namespace === '*' ? [] : [namespaceReference]),
   ]
 }

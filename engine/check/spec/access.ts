@@ -1,4 +1,7 @@
-/** The question of `can(subject, verb, resource, options)`, and the answer of the API server's authorizer. */
+/**
+ * Implements `can(subject, verb, resource, options)`, the CEL function with which a test asks about RBAC. It parses the
+ * arguments into an `Access`, and asks the authorizer of the simulated API server.
+ */
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
 import { isAllowed } from '../../apiserver/authorizer.ts'
 import { ensureBootstrapped } from '../../apiserver/bootstrap/on-demand.ts'
@@ -55,11 +58,11 @@ const KUBELET_SUBRESOURCES = ['metrics', 'stats', 'log', 'checkpoint', 'configz'
 export const isBuiltInGroup = (name: string): boolean => name === '*' || allServed().some(({ group }) => group === name)
 
 function unknownResource(name: string, plural: string): Problem {
-  const meant = allServed().find((kind) =>
+  const intendedKind = allServed().find((kind) =>
     [kind.plural, kind.singular, ...(kind.shortNames ?? [])].includes(plural.toLowerCase()),
   )
-  const fix = meant
-    ? `Did you mean "${resourceNameOf(meant)}"?`
+  const fix = intendedKind
+    ? `Did you mean "${resourceNameOf(intendedKind)}"?`
     : didYouMean(
         plural,
         allServed().map((kind) => kind.plural),

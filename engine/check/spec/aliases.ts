@@ -1,4 +1,8 @@
-/** Earlier names of fields and fault kinds. They are still accepted, and replaced before a Check is validated. */
+/**
+ * Replaces deprecated names of fields and fault kinds in a Check with the current names, before it is validated. A
+ * Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and
+ * states expectations.
+ */
 
 import { FAULT_ALIASES } from '../../search/faults/catalogue.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
@@ -8,7 +12,10 @@ import { checkSchema } from './schema.ts'
 
 type Path = readonly string[]
 
-/** By the path of the mapping, without list indexes. YAML 1.1 reads the key `on` as `true`. */
+/**
+ * The current name for each deprecated field, by the path of its parent without list indexes. YAML 1.1 reads the key
+ * `on` as `true`.
+ */
 const FIELD_ALIASES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   spec: { lasts: 'duration' },
   'spec.steps': { on: 'target', true: 'target', lasts: 'duration' },

@@ -1,4 +1,7 @@
-/** Describes a write to the store for a timeline. Most writes, such as routine status updates, get no description. */
+/**
+ * Describes one write of an API object in a few words, for the timeline that explains a failed test. Most writes, such
+ * as routine status updates, get no description.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { ContainerStatus, Deployment, EndpointSlice, Node, Pod } from '../../api/types.generated.ts'
 import { nameOf, statusCondition } from './objects.ts'
@@ -60,7 +63,7 @@ function specChange(before: KubeObject, after: KubeObject): string | undefined {
   return isUpdated ? `${nameOf(after)} is updated` : undefined
 }
 
-/** They repeat what EndpointSlices and workloads show. */
+/** Writes of these kinds only repeat what EndpointSlices and workloads show. */
 const IGNORED_KINDS = ['Endpoints', 'Lease', 'ControllerRevision']
 
 export function describeChange(before: KubeObject | undefined, after: KubeObject | undefined): string | undefined {

@@ -1,4 +1,8 @@
-/** Reads `kind: Check`: validates it, fills in the defaults and compiles its conditions. */
+/**
+ * Parses a Check: validates it, fills in the defaults and compiles its CEL conditions. A Check is a YAML test (`kind:
+ * Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states expectations. An
+ * expectation's gate is the point of a run from which it applies, and the search repeats the run with generated faults.
+ */
 import { DEFAULT_PRESET } from '../../cluster/presets/presets.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { DEFAULT_FAULT_KINDS, type Fault, type FaultKind, hasDuration } from '../../search/faults/catalogue.ts'
@@ -35,7 +39,7 @@ export type Step = Action & {
 
 export interface FaultBudget {
   readonly kinds: readonly FaultKind[]
-  /** False if the Check leaves the kinds open. */
+  /** False if the Check lists no kinds, so that the default kinds are used. */
   readonly areKindsListed: boolean
   readonly max: number
   readonly minInterval: Millis

@@ -1,5 +1,6 @@
 /**
- * `kubefold check` at a terminal of the simulation. It starts clusters of its own, and leaves the one behind the terminal unchanged.
+ * Implements `kubefold check` in the simulated terminal of the course. It runs Checks (YAML tests of `kind: Check`) or
+ * checks plain manifests in new simulated clusters, so the learner's cluster is unchanged.
  *
  * Left out: report files, the choice of lints, and kubefold.yaml.
  */

@@ -1,4 +1,8 @@
-/** The shell scripts of steps: how they are entered at the terminal, and what their output means. */
+/**
+ * Prepares the shell scripts of a Check's steps for the simulated terminal, and turns their exit codes and output into
+ * problems to report. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps,
+ * injects faults and states expectations.
+ */
 import { terminalOf, type World } from '../../cluster/world.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { MAIN_TASK } from '../../shell/state.ts'
@@ -57,11 +61,11 @@ const transcript = (script: string, output: readonly string[]): readonly string[
 
 const titleOf = (step: Step): string => (step.name === undefined ? stepId(step) : `step "${step.name}"`)
 
-const about = (step: Step): Pick<Problem, 'path'> => (step.path ? { path: step.path } : {})
+const stepLocation = (step: Step): Pick<Problem, 'path'> => (step.path ? { path: step.path } : {})
 
 export function failedCommand(step: CommandStep, code: number, output: readonly string[]): Problem {
   return {
-    ...about(step),
+    ...stepLocation(step),
     message: `${titleOf(step)} failed with exit code ${code}`,
     details: transcript(step.run, output),
     fix: 'Correct the command, or set `mayFail: true` on the step if it is allowed to fail.',
@@ -79,7 +83,7 @@ export function failedJob(steps: readonly Step[], output: readonly string[]): Pr
 export function unmodelledCommand(step: CommandStep, output: readonly string[]): Problem | undefined {
   if (!output.some((line) => /\bnot modell?ed\b/.test(line))) return undefined
   return {
-    ...about(step),
+    ...stepLocation(step),
     message: `${titleOf(step)} uses something that is not modelled`,
     details: transcript(step.run, output),
     fix: 'Rewrite the step without it.',
@@ -93,18 +97,18 @@ export function unmatchedCommand(step: CommandStep, output: readonly string[]): 
   if (step.mayFail || !CHANGES_BY_SELECTOR.test(step.run)) return undefined
   if (!output.some((line) => line.startsWith('No resources found'))) return undefined
   return {
-    ...about(step),
+    ...stepLocation(step),
     message: `the selector of ${titleOf(step)} matched nothing`,
     details: transcript(step.run, output),
     fix: 'Correct the selector or the namespace, or set `mayFail: true` on the step.',
   }
 }
 
-const WAITED = `within ${formatDuration(COMMAND_TIMEOUT)} after the end of the run`
+const TIMEOUT_TEXT = `within ${formatDuration(COMMAND_TIMEOUT)} after the end of the run`
 
 export const unfinishedCommand = (step: CommandStep, output: readonly string[], blocked: number): Problem => ({
-  ...about(step),
-  message: `${titleOf(step)} did not finish ${WAITED}${blocked > 0 ? ', so the commands after it never ran' : ''}`,
+  ...stepLocation(step),
+  message: `${titleOf(step)} did not finish ${TIMEOUT_TEXT}${blocked > 0 ? ', so the commands after it never ran' : ''}`,
   details: transcript(step.run, output),
   fix: 'Give the command a timeout, or end it with "&" if it is meant to keep running.',
 })
@@ -117,7 +121,7 @@ export function runningDrain(world: World): string | undefined {
 }
 
 export const unfinishedDrain = (line: string, output: readonly string[]): Problem => ({
-  message: `a drain did not finish ${WAITED}`,
+  message: `a drain did not finish ${TIMEOUT_TEXT}`,
   details: transcript(line, output.slice(-2)),
   fix: 'A PodDisruptionBudget that allows no eviction blocks a drain. Add replicas or capacity, or relax the budget.',
 })

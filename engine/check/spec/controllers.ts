@@ -1,4 +1,8 @@
-/** The field `controllers` of a Check. It only names controllers: the caller decides which code may run. */
+/**
+ * Handles `spec.controllers` of a Check, which names extra controllers to run in the simulated cluster. A Check is a
+ * YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
+ * expectations. It can only name controllers: the caller decides which code may run.
+ */
 import type { Environment } from '../cluster/environment.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
@@ -31,6 +35,6 @@ export function controllerFailure(error: unknown, report: Reporter): Finding {
   return report('invalid-check', { message: error.message.replace(/\.$/, ''), path: PATH })
 }
 
-/** The browser has only the code of the bundled controllers. */
+/** Whether the run can be replayed in the browser, which has only the code of the bundled controllers. */
 export const isReplayable = (check: CheckFile, { controllers }: Environment): boolean =>
   (check.controllers ?? []).every((name) => controllers?.bundled.includes(name))

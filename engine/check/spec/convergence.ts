@@ -1,4 +1,7 @@
-/** Tells the writes of a cluster that has not converged from those that a healthy cluster makes for ever. */
+/**
+ * Finds API writes which show that a simulated cluster has not converged. The routine writes that a healthy cluster
+ * makes for ever, such as Lease renewals and the Jobs of a CronJob, are ignored.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject, type LoggedChange, objectChangesSince } from '../../etcd/store.ts'

@@ -1,4 +1,8 @@
-/** Turns a failed run into steps that reproduce it, and replays those for the timeline and the length of the outage. */
+/**
+ * Turns a failed run of a Check into a counterexample: the steps that reproduce it, a timeline, and the length of the
+ * outage. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects
+ * faults and states expectations. `Shared` is a recording of the run that a link can replay in the browser.
+ */
 import type { Shared } from '../../cluster/history.ts'
 import { hasDuration } from '../../search/faults/catalogue.ts'
 import { formatDuration } from '../../std/duration.ts'
@@ -32,7 +36,7 @@ export const stepsText = (steps: readonly Step[]): readonly string[] =>
     return `{${[after, ...name, actionText(step), ...(step.mayFail ? ['mayFail: true'] : [])].join(', ')}}`
   })
 
-/** The Check's own steps and those that the search added. */
+/** The steps in the Check's file, and the faults and start-up times that were generated for this run. */
 export const allStepsOf = ({ check, injected }: CheckRun): readonly Step[] => mergeSteps(check.steps, injected)
 
 interface Replay {
@@ -53,11 +57,11 @@ function outageOf(run: CheckRun, { monitor: { expectation }, snapshot }: Violati
 
 function timelineOf({ run: { initial, violation }, entries }: Replay): Counterexample['timeline'] {
   const { monitor, problem, snapshot } = violation!
-  const subjects = conditionsOf(monitor.expectation).flatMap((one) => [
+  const involvedObjects = conditionsOf(monitor.expectation).flatMap((one) => [
     ...one.subjects(initial),
     ...one.subjects(snapshot),
   ])
-  const causes = causalEntries(entries, monitor.changed ? [monitor.changed] : subjects, snapshot.world)
+  const causes = causalEntries(entries, monitor.changed ? [monitor.changed] : involvedObjects, snapshot.world)
   const at = snapshot.world.now - initial.world.now
   return [...causes, { at, actor: 'violation', message: problem.message, isViolation: true }]
 }
@@ -68,14 +72,18 @@ export interface Reproduced {
   readonly shared: Shared
 }
 
-/** More steps lengthen the default duration of a run, which can move a deadline. Only then is the duration part of the result. */
-export function reproduce({ seed, run: found }: FailedRun): Reproduced {
-  const check = { ...found.check, steps: allStepsOf(found), faults: undefined }
-  const duration = durationOf(found.check)
-  const withSteps = replay(check, found)
-  const isReproduced = withSteps.run.violation !== undefined && failureKey(withSteps.run) === failureKey(found)
-  const pinned = isReproduced ? withSteps : replay({ ...check, duration }, found)
-  const replayed = pinned.run.violation ? pinned : { run: found, entries: [] }
+/**
+ * Replays the failed run with its generated faults written as ordinary steps. A run lasts until some time after its
+ * last step, so the added steps can lengthen it and hide the violation. In that case it is replayed with the original
+ * duration, which the counterexample then states.
+ */
+export function reproduce({ seed, run: failedRun }: FailedRun): Reproduced {
+  const check = { ...failedRun.check, steps: allStepsOf(failedRun), faults: undefined }
+  const duration = durationOf(failedRun.check)
+  const withSteps = replay(check, failedRun)
+  const isReproduced = withSteps.run.violation !== undefined && failureKey(withSteps.run) === failureKey(failedRun)
+  const finalReplay = isReproduced ? withSteps : replay({ ...check, duration }, failedRun)
+  const replayed = finalReplay.run.violation ? finalReplay : { run: failedRun, entries: [] }
   const { run } = replayed
   const [violation, shared, timeline] = [run.violation!, sharedOf(run), timelineOf(replayed)]
   const outage = outageOf(run, violation)

@@ -1,4 +1,8 @@
-/** `--each`: runs Checks with other manifests in place of their own, to see which of them pass. */
+/**
+ * Implements `kubefold check --each`, which runs Checks with other manifests in place of their own, to see which
+ * manifests pass. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps,
+ * injects faults and states expectations.
+ */
 import { memoizeByString } from '../../std/cache.ts'
 import type { Environment } from '../cluster/deploy.ts'
 import { readManifests } from '../manifests/manifest.ts'
@@ -27,11 +31,15 @@ export interface EachResult {
 function summaryOf({ name, expectations, findings }: CheckResult): EachResult {
   const broken = expectations.find(({ verdict }) => verdict === 'broken')
   if (broken) return { check: name, is: 'broken', text: broken.because ?? broken.name ?? broken.says }
-  const open = expectations.find(({ verdict }) => verdict !== 'held')
-  if (expectations.length > 0 && !open) return { check: name, is: 'held', text: '' }
+  const undecidedExpectation = expectations.find(({ verdict }) => verdict !== 'held')
+  if (expectations.length > 0 && !undecidedExpectation) return { check: name, is: 'held', text: '' }
   const error = findings.find(({ severity }) => severity === 'error')
   const subject = error?.object && error.object !== `Check ${name}` ? `${error.object}: ` : ''
-  return { check: name, is: 'unknown', text: error ? `${subject}${error.message}` : (open?.reason ?? '') }
+  return {
+    check: name,
+    is: 'unknown',
+    text: error ? `${subject}${error.message}` : (undecidedExpectation?.reason ?? ''),
+  }
 }
 
 function runAll(

@@ -1,4 +1,9 @@
-/** Evaluates the expectations of a Check in each state of a run, feeds their monitors, and explains a violation. */
+/**
+ * Evaluates the expectations of a Check, such as `always` or `eventually` with a CEL condition, in each state
+ * (`Snapshot`) of a simulated run, and explains a violation. A Check is a YAML test (`kind: Check`) that deploys
+ * manifests in a simulated cluster, runs steps, injects faults and states expectations. A `Monitor` tracks the
+ * deadlines of one expectation, from its gate: the point of the run at which it starts to apply.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import { isActive, type Monitor, newMonitor, observe, type Requirement } from '../../search/monitor.ts'
 import { formatDuration } from '../../std/duration.ts'
@@ -42,26 +47,29 @@ function gateText({ gate }: Expectation): string {
   return gate === GATES.deployed ? 'the start' : `the step "${gate}"`
 }
 
-const late = (time: Millis, origin: string, problem: Problem): Problem => ({
+const withElapsedTime = (time: Millis, origin: string, problem: Problem): Problem => ({
   ...problem,
   message: `${formatDuration(time)} after ${origin}, ${problem.message}`,
 })
 
-/** A write interrupts the quiet time, and the next quiet time begins at the same instant. */
+/**
+ * Observes `converges`, which needs a period without API writes. A write ends that period, and the next one begins at
+ * the same instant.
+ */
 function observeConvergence(monitor: ExpectationMonitor, { world }: Snapshot): Problem | undefined {
   const { now } = world
   const changed = changedObject(world, monitor.revision ?? world.server.store.revision)
   monitor.revision = world.server.store.revision
   if (changed) monitor.changed = changed
   if (changed && observe(monitor, now, false))
-    return late(now - monitor.openedAt!, gateText(monitor.expectation), {
+    return withElapsedTime(now - monitor.openedAt!, gateText(monitor.expectation), {
       message: `${nameOf(changed)} is still changing`,
     })
   observe(monitor, now, true)
   return undefined
 }
 
-function withValue(extremes: readonly number[], value: number): readonly number[] {
+function updateExtremes(extremes: readonly number[], value: number): readonly number[] {
   const [previous, last] = [extremes.at(-2), extremes.at(-1)]
   if (value === last) return extremes
   const isSameDirection = previous !== undefined && last! > previous === value > last!
@@ -76,7 +84,7 @@ function observeSteadiness(
   snapshot: Snapshot,
 ): Problem | undefined {
   const { count, error } = evaluate(monitor, condition, snapshot)
-  if (count !== undefined) monitor.extremes = withValue(monitor.extremes ?? [], count)
+  if (count !== undefined) monitor.extremes = updateExtremes(monitor.extremes ?? [], count)
   const isSteady = count !== undefined && monitor.extremes!.length - 2 <= maxReversals
   if (!observe(monitor, snapshot.world.now, isSteady)) return undefined
   if (count === undefined) return { message: `${condition.text} cannot be evaluated: ${error}` }
@@ -114,6 +122,8 @@ export function observeExpectation(
   const goal = goalOf(expectation)
   if (!observe(monitor, now, isSatisfied(expectation, evaluate(monitor, goal, snapshot)), isSettled)) return undefined
   const problem = goal.explain(snapshot, expectation.is !== 'never')
-  if (expectation.is === 'when') return late(expectation.within, 'the "when" condition became true', problem)
-  return expectation.is === 'eventually' ? late(now - monitor.openedAt!, gateText(expectation), problem) : problem
+  if (expectation.is === 'when') return withElapsedTime(expectation.within, 'the "when" condition became true', problem)
+  return expectation.is === 'eventually'
+    ? withElapsedTime(now - monitor.openedAt!, gateText(expectation), problem)
+    : problem
 }

@@ -1,4 +1,7 @@
-/** Explains the answer of `can` with the bindings that grant the access, or with those that the subject has instead. */
+/**
+ * Explains the result of `can(subject, verb, resource)`, the CEL function with which a test asks about RBAC. It names
+ * the bindings that grant the access, or says why the subject's bindings do not.
+ */
 import { isAllowed } from '../../apiserver/authorizer.ts'
 import { type Attributes, type BindingObject, bindsUser, grantsFor, roleOf, ruleAllows } from '../../apiserver/rbac.ts'
 import type { World } from '../../cluster/world.ts'

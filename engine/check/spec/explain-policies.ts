@@ -1,4 +1,7 @@
-/** Names the NetworkPolicies that allow or deny a connection between running Pods. */
+/**
+ * Names the NetworkPolicies that allow or deny a connection between Pods of the simulated cluster (the `World`), for
+ * the message of a failed test.
+ */
 import { keyOf } from '../../api/object.ts'
 import type { NetworkPolicy, Pod, PolicyType } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
@@ -11,7 +14,7 @@ import { joinNames } from '../lints/wording.ts'
 import { nameOf } from './objects.ts'
 import type { Problem } from './problem.ts'
 
-function memberOf({ server: { store } }: World, pod: Pod | undefined): PodWithPolicies | undefined {
+function withPolicies({ server: { store } }: World, pod: Pod | undefined): PodWithPolicies | undefined {
   if (!pod || pod.spec.hostNetwork) return undefined
   const { namespace = '' } = pod.metadata
   const policies = listObjects(store, 'networkpolicies.networking.k8s.io', namespace) as readonly NetworkPolicy[]
@@ -19,17 +22,17 @@ function memberOf({ server: { store } }: World, pod: Pod | undefined): PodWithPo
   return { pod, namespaceLabels, policies: policies.filter((policy) => selectsPod(policy, pod)) }
 }
 
-const isolating = (member: PodWithPolicies | undefined, type: PolicyType): readonly NetworkPolicy[] =>
+const isolatingPolicies = (member: PodWithPolicies | undefined, type: PolicyType): readonly NetworkPolicy[] =>
   member?.policies.filter(({ spec }) => spec.policyTypes?.includes(type)) ?? []
 
 const titles = (policies: readonly NetworkPolicy[]): string => `NetworkPolicy ${joinNames(policies.map(keyOf))}`
 
 /** One entry for each end that a policy isolates. */
 function decisions(world: World, client: Pod | undefined, server: Pod | undefined, packet: Packet) {
-  const connection = { packet, source: memberOf(world, client), target: memberOf(world, server) }
+  const connection = { packet, source: withPolicies(world, client), target: withPolicies(world, server) }
   const ends = [['Egress', connection.source] as const, ['Ingress', connection.target] as const]
   return ends.flatMap(([type, member]) => {
-    const policies = isolating(member, type)
+    const policies = isolatingPolicies(member, type)
     const rules = policies.flatMap((policy) => {
       const index = allowingRuleIndex(policy, type, connection)
       return index < 0 ? [] : `spec.${type.toLowerCase()}[${index}] of ${titles([policy])}`
@@ -66,7 +69,7 @@ export function explainAdmission(
 }
 
 export function explainBlockedDns(world: World, client: Pod | undefined): Problem | undefined {
-  const policies = isolating(memberOf(world, client), 'Egress')
+  const policies = isolatingPolicies(withPolicies(world, client), 'Egress')
   if (policies.length === 0 || policies.some(allowsDns)) return undefined
   return {
     message: `no egress rule of ${titles(policies)} allows DNS`,

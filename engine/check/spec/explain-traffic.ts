@@ -1,4 +1,7 @@
-/** Explains why connections fail, and what would prevent it. */
+/**
+ * Explains why connections in the simulated cluster (the `World`) fail or succeed, and suggests a fix, for the message
+ * of a failed test. `Traffic` holds the results of the connections that the CEL function `answers` or `reaches` tried.
+ */
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
@@ -28,15 +31,20 @@ function podWithAddress(world: World, address: string): Pod | undefined {
 
 function diagnosePod(world: World, pod: Pod, { error }: Failure): Problem {
   const { metadata, spec, status } = pod
-  const to = (state: string) => `it is sent to ${nameOf(pod)}, ${state}`
+  const sentTo = (state: string) => `it is sent to ${nameOf(pod)}, ${state}`
   if (hasSorted(world.faults.down, spec.nodeName ?? ''))
-    return { message: to(`whose node ${spec.nodeName} is down`), fix: UNAVOIDABLE }
-  if (metadata.deletionTimestamp) return { message: to('which has shut down but is still an endpoint'), fix: PRE_STOP }
+    return { message: sentTo(`whose node ${spec.nodeName} is down`), fix: UNAVOIDABLE }
+  if (metadata.deletionTimestamp)
+    return { message: sentTo('which has shut down but is still an endpoint'), fix: PRE_STOP }
   if (world.faults.cutLinks.size > 0 && !error.includes('refused'))
-    return { message: to('on the other side of the network partition'), fix: UNAVOIDABLE }
+    return { message: sentTo('on the other side of the network partition'), fix: UNAVOIDABLE }
   const isNew = status?.containerStatuses?.every(({ restartCount }) => restartCount === 0)
   const lacksProbe = isNew && spec.containers.every(({ readinessProbe }) => !readinessProbe)
-  return { message: to('which is not listening'), reason: 'not-listening', ...(lacksProbe && { fix: READINESS_PROBE }) }
+  return {
+    message: sentTo('which is not listening'),
+    reason: 'not-listening',
+    ...(lacksProbe && { fix: READINESS_PROBE }),
+  }
 }
 
 function diagnose(world: World, failure: Failure): Problem | undefined {

@@ -1,4 +1,8 @@
-/** Explains why a condition has the wrong value: finds the subexpression that decides it, and describes that. */
+/**
+ * Explains why a CEL condition of a test has the wrong value in a `Snapshot` of the simulated cluster: it finds the
+ * subexpression that decides the value, and describes that. The `Library` provides kubefold's CEL functions, and a
+ * `walk` node is a macro such as `all` or `exists`.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import { type Activation, evaluate } from '../../lang/cel/interpreter.ts'
 import type { Call, Comprehension, Node } from '../../lang/cel/parser.ts'
@@ -83,7 +87,7 @@ function explainCall(call: Call, scope: Scope, actual: boolean): Problem | undef
 }
 
 /** The item for which `all` fails or `exists` succeeds. */
-function explainWalk(
+function explainComprehension(
   { name, names, range, steps: [body] }: Comprehension,
   scope: Scope,
   actual: boolean,
@@ -103,7 +107,7 @@ function explainWalk(
 function explainNode(node: Node, scope: Scope, actual: boolean): Problem {
   const fallback = { message: `${sourceOf(node)} is ${actual}` }
   if (node.kind === 'call') return explainCall(node, scope, actual) ?? fallback
-  if (node.kind === 'walk') return explainWalk(node, scope, actual) ?? fallback
+  if (node.kind === 'walk') return explainComprehension(node, scope, actual) ?? fallback
   return (node.kind === 'name' && node.name === 'ready' && explainReady(scope.snapshot)) || fallback
 }
 

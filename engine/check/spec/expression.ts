@@ -1,4 +1,9 @@
-/** The conditions of a Check: CEL expressions about a whole cluster, in which each kind is a list of its objects. */
+/**
+ * Compiles the conditions of a Check: CEL expressions about a `Snapshot` of the simulated cluster, in which a variable
+ * such as `pods` lists the objects of a kind. A Check is a YAML test (`kind: Check`) that deploys manifests in a
+ * simulated cluster, runs steps, injects faults and states expectations. A `Probe` tries the connections for the
+ * functions `answers` and `reaches`.
+ */
 import { jsonType } from '../../api/expressions/native-type.ts'
 import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
@@ -20,7 +25,10 @@ import { constantAccess, type Reference, referencesIn } from './references.ts'
 import { allNodes, freeNames, stringLiteral } from './syntax.ts'
 import { isSameList, type Probe, type Traffic } from './traffic.ts'
 
-/** Both are false if the evaluation fails. They differ only if some connections succeed and others do not. */
+/**
+ * `mustHold` and `mayHold` are both false if the evaluation fails. They differ only if some connections succeed and
+ * others do not.
+ */
 export interface Evaluation {
   /** The condition is true whichever endpoints the connections are sent to. */
   readonly mustHold: boolean
@@ -39,7 +47,7 @@ export interface Condition {
   readonly evaluate: (snapshot: Snapshot) => Evaluation
   /** Why the condition does not have the expected value. */
   readonly explain: (snapshot: Snapshot, expected: boolean) => Problem
-  /** What the condition names. It tests nothing unless each of these matches at some time. */
+  /** The selectors and names in the condition. It tests nothing unless each of them matches an object at some time. */
   readonly references: readonly Reference[]
   /** The objects that the condition is about. */
   readonly subjects: (snapshot: Snapshot) => readonly KubeObject[]
@@ -83,7 +91,10 @@ function inputsOf(root: Node, kinds: readonly ServedKind[]): (snapshot: Snapshot
   return ({ world }) => resources.map((resource) => collectionOf(world.server.store, resource))
 }
 
-/** A condition is evaluated after every fact, and most facts change nothing that it reads. */
+/**
+ * Caches the result, because a condition is evaluated after every simulation event, and most events change nothing that
+ * it reads.
+ */
 function cachedEvaluator(root: Node, library: Library, kinds: readonly ServedKind[]): Condition['evaluate'] {
   const readInputs = inputsOf(root, kinds)
   let cached: Cached | undefined

@@ -1,4 +1,8 @@
-/** Loads the inputs of a Check from a file tree: the disk, or the home directory of a simulated terminal. */
+/**
+ * Loads the manifests and files of a Check from a file tree: the disk, or the home directory of a simulated terminal. A
+ * Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and
+ * states expectations. An application is one chart, kustomization or set of plain manifests.
+ */
 import type { SourceConfig } from '../config/config.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { loadApplications, type SourceOptions } from '../sources/discover.ts'
@@ -14,7 +18,7 @@ export { stepFiles }
 const RELATIVE = 'The path is relative to the folder of the Check'
 
 /** An entry of `spec.manifests` with paths that `files` can read. */
-function resolved(files: FileTree, check: Manifest, source: SourceConfig, index: number): SourceConfig {
+function resolveSource(files: FileTree, check: Manifest, source: SourceConfig, index: number): SourceConfig {
   const { file, line } = check.placeOf(['spec', 'manifests', String(index)])
   const context = `${file}:${line}: spec.manifests[${index}]: `
   const resolve = (written: string): string => {
@@ -41,7 +45,7 @@ export function inputSource(
   const own = prepare({ manifests: withoutChecks(documents), findings: [], assumptions: [] }, preparation)
   const isOwnFile = (source: SourceConfig): boolean => files.realPath(pathOf(source)) === files.realPath(checkPath)
   const load = (written: readonly SourceConfig[]): LoadedManifests => {
-    const sources = written.map((source, index) => resolved(files, check, source, index))
+    const sources = written.map((source, index) => resolveSource(files, check, source, index))
     const applications = loadApplications(
       files,
       sources.filter((source) => !isOwnFile(source)),

@@ -1,4 +1,8 @@
-/** The inputs of a Check: its manifests, and the files that its steps use. */
+/**
+ * Collects the inputs of a Check: the manifests that it deploys, and the files that the shell commands of its steps
+ * use. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults
+ * and states expectations.
+ */
 import type { SourceConfig } from '../config/config.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -19,7 +23,7 @@ export interface LoadedManifests {
   /** Problems with reading them. */
   readonly findings: readonly Finding[]
   readonly assumptions?: readonly Assumption[]
-  /** The charts among them. */
+  /** The Helm charts from which some of the manifests were rendered. */
   readonly releases?: readonly Application[]
 }
 

@@ -1,4 +1,9 @@
-/** The variables and functions that conditions have in addition to those of Kubernetes' CEL. */
+/**
+ * Defines the CEL variables and functions, such as `ready`, `answers` and `can`, that the conditions of a Check have in
+ * addition to those of Kubernetes. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated
+ * cluster, runs steps, injects faults and states expectations. A `Probe` tries connections to a destination, and the
+ * status `unjudged` means that an object's readiness is not simulated.
+ */
 
 import { FUNCTIONS } from '../../api/expressions/cel-environment.ts'
 import { type KubeObject, keyOf } from '../../api/object.ts'
@@ -31,7 +36,7 @@ export const kindNamed = (name: string): ServedKind | undefined =>
   allServed().find(({ plural, verbs }) => plural === name && verbs.includes('list'))
 
 const values = weakCache<KubeObject, Value>()
-/** Saves converting a CEL value back to JSON. */
+/** The object that each CEL value was made from, which saves converting the value back to JSON. */
 const originals = weakCache<object, KubeObject>()
 
 function celValueOf(object: KubeObject): Value {
@@ -129,14 +134,20 @@ function isAnswered(context: Context, destination: string, probe: Probe): boolea
   return isPartial(traffic) ? context.partialTraffic : traffic.successes > 0
 }
 
-/** The only controllers of custom resources that run here are add-ons and scripts that call kubectl. */
+/**
+ * Lists the objects of a resource, and records a problem if the condition reads a status that nothing writes. In the
+ * simulation, only add-ons and scripts that call kubectl act on custom resources.
+ */
 function customObjects(context: Context, resource: string, readsStatus: boolean): readonly Value[] {
   const { world } = context.snapshot
   const isCustom = readsStatus && !servedKind(resource)
-  const unattended = isCustom && visibleObjects(world, resource).find((object) => !('status' in object))
-  if (unattended && !visibleObjects(world, 'pods').some((pod) => JSON.stringify((pod as Pod).spec).includes('kubectl')))
+  const withoutStatus = isCustom && visibleObjects(world, resource).find((object) => !('status' in object))
+  if (
+    withoutStatus &&
+    !visibleObjects(world, 'pods').some((pod) => JSON.stringify((pod as Pod).spec).includes('kubectl'))
+  )
     context.unmodelled ??= {
-      message: `the status of ${nameOf(unattended)} is not modelled: no controller in this cluster writes it`,
+      message: `the status of ${nameOf(withoutStatus)} is not modelled: no controller in this cluster writes it`,
       fix: 'State the expectation about its spec, or about Pods, workloads or traffic.',
     }
   return listOf(world, resource)

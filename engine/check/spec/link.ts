@@ -1,4 +1,7 @@
-/** The link that replays a counterexample in the playground. The steps are in the fragment, which is never sent to a server. */
+/**
+ * Builds the link that replays a failed test run in the playground, kubefold's simulator in the browser. `Shared` is
+ * the recording of the run. It is stored in the URL fragment, which is never sent to a server.
+ */
 import { deflateSync, strToU8 } from 'fflate'
 import type { Shared } from '../../cluster/history.ts'
 import { encodeBase64 } from '../../std/base64.ts'

@@ -1,4 +1,9 @@
-/** The objects of a cluster as conditions see them, and whether they are ready or rolled out. */
+/**
+ * Lists the objects of the simulated cluster (the `World`) for the CEL conditions of a Check, and decides whether they
+ * are ready or rolled out. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs
+ * steps, injects faults and states expectations. The status `unjudged` means that an object's readiness is not
+ * simulated.
+ */
 import { type KubeObject, keyOf, type ResourceName } from '../../api/object.ts'
 import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
 import type { DaemonSet, Deployment, StatefulSet } from '../../api/types.generated.ts'
@@ -69,7 +74,10 @@ export function readinessOf(world: World, object: KubeObject): Readiness {
 export const objectAt = (world: World, { resource, key }: ObjectRef): KubeObject | undefined =>
   getObject(world.server.store, resource, key)
 
-/** A Job had completed when the run started, and `ttlSecondsAfterFinished` may remove it since. */
+/**
+ * A missing Job counts as ready, because it had completed when the run started and `ttlSecondsAfterFinished` may have
+ * removed it since.
+ */
 export function readinessAt(world: World, ref: ObjectRef): Readiness {
   const object = objectAt(world, ref)
   if (object) return readinessOf(world, object)

@@ -1,4 +1,8 @@
-/** `spec.overload`: a node crashes when its containers use too much of its CPU for too long, and boots again later. */
+/**
+ * Implements `spec.overload` of a Check: a simulated node crashes when its containers use too much of its CPU for too
+ * long, and boots again later. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster,
+ * runs steps, injects faults and states expectations.
+ */
 import type { World } from '../../cluster/world.ts'
 import { recordsIn } from '../../node/kubelet/compact-pod.ts'
 import type { Machine } from '../../node/machine-state.ts'

@@ -1,4 +1,9 @@
-/** Generates and shrinks what the search varies between runs: the seed, the faults, and the start-up times of images. */
+/**
+ * Generates the plans for the repeated runs of a Check, and shrinks a failing plan to a minimal one. A Check is a YAML
+ * test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
+ * expectations. A plan is what varies between runs: the random seed, the injected faults, and the start-up times of
+ * images.
+ */
 
 import fc from 'fast-check'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
@@ -21,7 +26,10 @@ export interface PlannedFault {
 export interface Plan {
   readonly seed: number
   readonly faults: readonly PlannedFault[]
-  /** By the `match` of an image rule. Other images take their longest start-up time. */
+  /**
+   * Start-up times by image pattern (the `match` of an image rule in the configuration). Other images take their
+   * longest start-up time.
+   */
   readonly startups: Readonly<Record<string, Millis>>
 }
 
@@ -58,24 +66,29 @@ export interface SearchSpace {
   readonly writes: readonly Write[]
 }
 
-const single = (seed: number, fault: PlannedFault): Plan => ({ seed, faults: [fault], startups: {} })
+const singleFaultPlan = (seed: number, fault: PlannedFault): Plan => ({ seed, faults: [fault], startups: {} })
 
 /** Crashes each writer right after each of its writes, before it can make the next. */
 function crashPoints({ writes, seeds, initialState }: SearchSpace, fault: FaultKind): readonly Plan[] {
   const targets = new Map(seeds.map((seed) => [seed, targetsOf(initialState(seed).world, fault)]))
   return writes
     .filter(({ seed, writer }) => targets.get(seed)?.includes(writer))
-    .map(({ seed, at, writer }) => single(seed, { delay: at + 1, fault, target: writer, duration: MIN_DURATION }))
+    .map(({ seed, at, writer }) =>
+      singleFaultPlan(seed, { delay: at + 1, fault, target: writer, duration: MIN_DURATION }),
+    )
 }
 
 /** The longest fault on each target, at the time of the first step. */
-function eachTarget({ check, seeds: [seed], initialState }: SearchSpace, fault: FaultKind): readonly Plan[] {
+function plansPerTarget({ check, seeds: [seed], initialState }: SearchSpace, fault: FaultKind): readonly Plan[] {
   const [delay, duration] = [check.steps[0]?.at ?? 0, check.faults!.maxDuration]
   const targets = targetsOf(initialState(seed!).world, fault)
-  return targets.map((_name, target) => single(seed!, { delay, fault, target, duration }))
+  return targets.map((_name, target) => singleFaultPlan(seed!, { delay, fault, target, duration }))
 }
 
-/** The first target and then each other one. What a fault leaves behind, such as Pods on one node, often shows only with the next. */
+/**
+ * Plans with two faults: one on the first target, then one on each other target. The damage of a fault, such as all
+ * Pods moving to one node, often shows only with the next fault.
+ */
 function targetPairs({ check }: SearchSpace, [first, ...others]: readonly Plan[]): readonly Plan[] {
   if (!first || check.faults!.max < 2) return []
   const pairs = others.map(({ faults }) => ({ ...first, faults: [...first.faults, { ...faults[0]!, delay: 0 }] }))
@@ -93,7 +106,7 @@ function systematicPlans(space: SearchSpace, { kinds }: FaultBudget, count: numb
   const share = Math.max(1, Math.floor((count - (count >> 2)) / kinds.length))
   const plansOf = (kind: FaultKind) => {
     const points = interruptsWrites(kind) ? evenlySpaced(crashPoints(space, kind), share) : []
-    const singles = evenlySpaced(eachTarget(space, kind), share - points.length)
+    const singles = evenlySpaced(plansPerTarget(space, kind), share - points.length)
     return [...points, ...singles, ...targetPairs(space, singles)].slice(0, share)
   }
   return interleave(kinds.map(plansOf)).slice(0, count)
@@ -164,7 +177,7 @@ function shrinkStartup(plan: Plan, { match, minStartup, startup }: RangedRule, f
 /** Fewer faults, earlier and shorter ones, and the shortest start-up times that still fail. */
 export function shrinkPlan(check: CheckFile, initial: InitialState, failing: Plan, fails: Fails<Plan>): Plan {
   const failsWith = (faults: readonly PlannedFault[]): boolean => faults.length > 0 && fails({ ...failing, faults })
-  // The next fault keeps its time.
+  // When a fault is removed, its delay is added to the next fault, which therefore starts at the same time as before.
   const fewer = removeChunks(failing.faults, failsWith, 1, (faults, index) => {
     const { delay, duration, fault } = faults[index]!
     const gap = delay + (hasDuration(fault) ? duration : 0) + (check.faults?.minInterval ?? 0)

@@ -1,4 +1,8 @@
-/** Why an expectation is violated, a step failed, or a verdict cannot be trusted. It becomes a finding. */
+/**
+ * A problem to report about a Check: why an expectation is violated, a step failed, or a result cannot be trusted. A
+ * Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and
+ * states expectations.
+ */
 
 export interface Problem {
   readonly message: string

@@ -1,6 +1,7 @@
 /**
- * Finds the selectors, Services, resources and objects that a condition names. If one of them never matches in any run, the condition
- * holds vacuously, usually because of a typo.
+ * Finds the selectors, Services, resources and objects that a CEL condition of a test names, and makes a `Reference`
+ * for each, which tests whether it matches in a `Snapshot` of the simulated cluster. If one never matches in any run,
+ * the condition holds vacuously, usually because of a typo. A `walk` node is a CEL macro such as `all`.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { Service } from '../../api/types.generated.ts'
@@ -31,7 +32,7 @@ export interface Reference {
 
 type Find = (snapshot: Snapshot) => readonly KubeObject[]
 
-const toObjects = (find: Find, describe: Reference['describe']): Reference => ({
+const objectsReference = (find: Find, describe: Reference['describe']): Reference => ({
   matches: (snapshot) => find(snapshot).length > 0,
   describe,
   subjects: find,
@@ -48,9 +49,9 @@ function selectorFix(selector: string, candidates: readonly KubeObject[]): strin
   return didYouMean(unknown.trim(), labels) ?? fallback
 }
 
-function toSelector(selector: string, candidates: Find, what: string): Reference {
+function selectorReference(selector: string, candidates: Find, what: string): Reference {
   const matches = matcherFor(selector)
-  return toObjects(
+  return objectsReference(
     (snapshot) => (typeof matches === 'string' ? [] : candidates(snapshot).filter(matches)),
     (snapshot) => ({
       message: `the selector "${selector}" never matched ${what}`,
@@ -78,7 +79,7 @@ function unusableService(service: Service, port: number): Problem {
   return { message: `${nameOf(service)} has no port ${port}`, fix: `Use one of its ports: ${ports}.` }
 }
 
-function toService(destination: string, namespacesOf: (snapshot: Snapshot) => readonly string[]): Reference {
+function serviceReference(destination: string, namespacesOf: (snapshot: Snapshot) => readonly string[]): Reference {
   const { host, port } = parseDestination(destination)
   const find = (snapshot: Snapshot) =>
     namespacesOf(snapshot).flatMap((namespace) => serviceNamed(snapshot.world, namespace, host) ?? [])
@@ -95,14 +96,14 @@ function toService(destination: string, namespacesOf: (snapshot: Snapshot) => re
   }
 }
 
-function toConnection(selector: string, destination: string): readonly Reference[] {
-  const clients = toSelector(selector, ({ world }) => listObjects(world.server.store, 'pods'), 'a Pod')
+function connectionReferences(selector: string, destination: string): readonly Reference[] {
+  const clients = selectorReference(selector, ({ world }) => listObjects(world.server.store, 'pods'), 'a Pod')
   const namespaces = (snapshot: Snapshot) => clients.subjects!(snapshot).map(({ metadata }) => metadata.namespace!)
-  return [clients, toService(destination, namespaces)]
+  return [clients, serviceReference(destination, namespaces)]
 }
 
-const toResource = (resource: string): Reference =>
-  toObjects(
+const resourceReference = (resource: string): Reference =>
+  objectsReference(
     ({ world }) => visibleObjects(world, resource),
     ({ world }) => ({
       message: `there was never an object of the resource "${resource}"`,
@@ -114,9 +115,9 @@ const toResource = (resource: string): Reference =>
     }),
   )
 
-function toWorkloads(reference: string | undefined): Reference {
+function workloadsReference(reference: string | undefined): Reference {
   const namesIn = (world: World) => allWorkloads(world).map(({ kind, metadata }) => `${kind}/${metadata.name}`)
-  return toObjects(
+  return objectsReference(
     ({ world }) => workloadsFor(world, reference),
     ({ world }) => ({
       message: `there was never a workload${reference === undefined ? '' : ` "${reference}"`}`,
@@ -127,30 +128,30 @@ function toWorkloads(reference: string | undefined): Reference {
 
 type Evaluate = (node: Node, snapshot: Snapshot, names?: Readonly<Record<string, Value>>) => Value
 
-/** What a call of `can` asks. Valid arguments stand in for those that are not constants. */
+/** Parses the arguments of a call of `can`. Arguments that are not constants are replaced with valid placeholders. */
 export function constantAccess({ name, args }: Call, { functions }: Library): Access | Problem | undefined {
   if (name !== 'can') return undefined
   const isConstant = (node: Node): boolean => allNodes(node).every(({ kind: is }) => is === 'literal' || is === 'map')
-  const standIns = ['group:system:authenticated', 'get', '*']
+  const placeholders = ['group:system:authenticated', 'get', '*']
   return accessOf(
-    args.map((node, index) => (isConstant(node) ? answer(node, { names: {}, functions }) : standIns[index])),
+    args.map((node, index) => (isConstant(node) ? answer(node, { names: {}, functions }) : placeholders[index])),
   )
 }
 
 function callReferences({ name, target, args }: Call, evaluate: Evaluate): readonly Reference[] {
   const [first, second] = args.map(stringLiteral)
-  if (name === 'rolledOut' && (args.length === 0 || first !== undefined)) return [toWorkloads(first)]
+  if (name === 'rolledOut' && (args.length === 0 || first !== undefined)) return [workloadsReference(first)]
   if (first === undefined) return []
   if (name === 'labelled' && target)
-    return [toSelector(first, (snapshot) => objectsIn(evaluate(target, snapshot)), `any of ${sourceOf(target)}`)]
-  if (name === 'objects') return [toResource(first)]
-  if (name === 'answers') return [toService(first, () => ['default'])]
-  return name === 'reaches' && second !== undefined ? toConnection(first, second) : []
+    return [selectorReference(first, (snapshot) => objectsIn(evaluate(target, snapshot)), `any of ${sourceOf(target)}`)]
+  if (name === 'objects') return [resourceReference(first)]
+  if (name === 'answers') return [serviceReference(first, () => ['default'])]
+  return name === 'reaches' && second !== undefined ? connectionReferences(first, second) : []
 }
 
 const itemsOf = (value: Value): readonly Value[] => (isList(value) ? value : isMap(value) ? [...value.keys()] : [])
 
-const toItems = (range: Node, evaluate: Evaluate): Reference => ({
+const nonEmptyReference = (range: Node, evaluate: Evaluate): Reference => ({
   matches: (snapshot) => itemsOf(evaluate(range, snapshot)).length > 0,
   describe: () => ({
     message: `the list ${sourceOf(range)} was always empty`,
@@ -177,7 +178,11 @@ function guardsOf({ name, names, steps: [body] }: Comprehension): readonly Call[
   )
 }
 
-function toGuard({ range, names }: Comprehension, { args: [field, literal] }: Call, evaluate: Evaluate): Reference {
+function guardReference(
+  { range, names }: Comprehension,
+  { args: [field, literal] }: Call,
+  evaluate: Evaluate,
+): Reference {
   const expected = stringLiteral(literal)!
   const valuesIn = (snapshot: Snapshot): readonly string[] =>
     itemsOf(evaluate(range, snapshot))
@@ -195,10 +200,13 @@ function toGuard({ range, names }: Comprehension, { args: [field, literal] }: Ca
 function walkReferences(walk: Comprehension, evaluate: Evaluate): readonly Reference[] {
   const needsItems = walk.name === 'all' || (walk.name === 'exists' && walk.range.kind === 'name')
   const guards = walk.names.length === 1 ? guardsOf(walk) : []
-  return [...(needsItems ? [toItems(walk.range, evaluate)] : []), ...guards.map((one) => toGuard(walk, one, evaluate))]
+  return [
+    ...(needsItems ? [nonEmptyReference(walk.range, evaluate)] : []),
+    ...guards.map((one) => guardReference(walk, one, evaluate)),
+  ]
 }
 
-const TO_MANIFESTS: Reference = {
+const MANIFESTS_REFERENCE: Reference = {
   matches: ({ applied, unjudged }) => applied.length > 0 || unjudged !== undefined,
   describe: () => ({
     message: '"ready" covers the manifests of the Check, and it has none',
@@ -213,7 +221,7 @@ export function referencesIn(root: Node, library: Library): readonly Reference[]
   const variables = allNodes(root).flatMap((node) => (node.kind === 'walk' ? node.names : []))
   const isClosed = (node: Node) => !freeNames(node).some((name) => variables.includes(name))
   return allNodes(root).flatMap((node) => {
-    if (node.kind === 'name') return node.name === 'ready' ? [TO_MANIFESTS] : []
+    if (node.kind === 'name') return node.name === 'ready' ? [MANIFESTS_REFERENCE] : []
     const access = node.kind === 'call' && constantAccess(node, library)
     if (access && !('message' in access)) return accessReferences(access)
     if (node.kind === 'call') return isClosed(node) ? callReferences(node, evaluate) : []

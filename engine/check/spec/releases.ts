@@ -1,5 +1,8 @@
 /**
- * The charts in the `manifests` of a Check as Helm releases.
+ * Installs the charts that a Check lists in `manifests` as Helm releases in the simulated cluster. A Check is a YAML
+ * test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
+ * expectations. An `Application` is one rendered chart, and its `Delivery` gives the operations with which a tool
+ * (kubectl or Helm) installs it.
  *
  * Left out: the notes, templates and other files of a chart in its stored release.
  */
@@ -21,14 +24,14 @@ import { lazyManifest } from '../sources/positions.ts'
 export function deliveryOfAll(releases: readonly Application[]): Delivery {
   if (releases.length === 0) return KUBECTL
   const owners = new Map(releases.flatMap((one) => one.manifests.map((manifest) => [objectIdOf(manifest), one])))
-  const partOf = (manifests: readonly Manifest[], release: Application | undefined): readonly Manifest[] =>
+  const manifestsOfRelease = (manifests: readonly Manifest[], release: Application | undefined): readonly Manifest[] =>
     manifests.filter((manifest) => owners.get(objectIdOf(manifest)) === release)
   return {
     ...KUBECTL,
-    render: (...given) => merged(releases.map((one) => one.delivery!.render!(...given))),
+    render: (...renderArguments) => merged(releases.map((one) => one.delivery!.render!(...renderArguments))),
     steps: (operation, previous, next) =>
       [undefined, ...releases].flatMap((one) =>
-        (one?.delivery ?? KUBECTL).steps(operation, partOf(previous, one), partOf(next, one)),
+        (one?.delivery ?? KUBECTL).steps(operation, manifestsOfRelease(previous, one), manifestsOfRelease(next, one)),
       ),
   }
 }

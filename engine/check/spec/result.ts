@@ -1,4 +1,8 @@
-/** The result of one Check: a verdict for each expectation, the findings, and the counterexample if there is one. */
+/**
+ * The result of one Check: a verdict for each expectation, the findings to report, and the counterexample if there is
+ * one. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults
+ * and states expectations.
+ */
 import type { Shared } from '../../cluster/history.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Assumption } from '../manifests/assumption.ts'
@@ -58,7 +62,7 @@ export interface CheckResult {
   /** The files that the Check read outside the paths that were given. Absent if there are none. */
   readonly outsideFiles?: readonly string[]
   readonly counterexample?: Counterexample
-  /** Replays the counterexample in the browser. */
+  /** The recording of the failed run, which the browser can replay. */
   readonly shared?: Shared
 }
 

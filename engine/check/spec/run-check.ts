@@ -1,4 +1,9 @@
-/** Runs one Check: reads it, deploys its manifests, searches for a violation, and reports the result. */
+/**
+ * Runs one Check: parses it, deploys its manifests in a simulated cluster, searches for a run that violates an
+ * expectation, and reports the result. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated
+ * cluster, runs steps, injects faults and states expectations. An object is `unjudged` if its readiness is not
+ * simulated, and `shared` is a recording that the browser can replay.
+ */
 
 import { keyOf } from '../../api/object.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
@@ -84,7 +89,7 @@ function emptyManifests({ manifests }: CheckFile, inputs: LoadedInputs, report: 
 }
 
 /** The home directory of the terminal has sample files, which a step would use in place of a missing one. */
-function sampleFiles(check: CheckFile, { files }: LoadedInputs, report: Reporter): readonly Finding[] {
+function sampleFileWarnings(check: CheckFile, { files }: LoadedInputs, report: Reporter): readonly Finding[] {
   const isWritten = (path: string) => check.steps.some((step) => 'run' in step && step.run.includes(`> ${path}`))
   return [...new Set(pathsInSteps(check).map(({ path }) => path))]
     .filter((path) => Object.hasOwn(HOME_FILES, path) && !Object.hasOwn(files, path) && !isWritten(path))
@@ -115,7 +120,7 @@ const initialStateOf = memoize((deployed: WithReleases): InitialState => {
 
 const hasStarted = ({ readyAfter, findings }: Deployed): boolean => readyAfter !== undefined && !findings.some(isError)
 
-const undecided = ({ expect }: CheckFile, reason: string, findings: readonly Finding[]): Verdicts => ({
+const undecidedVerdicts = ({ expect }: CheckFile, reason: string, findings: readonly Finding[]): Verdicts => ({
   expectations: expect.map((expectation) => verdictOf(expectation, 'undecided', reason)),
   findings,
 })
@@ -126,7 +131,10 @@ function notStarted(check: CheckFile, deployed: Deployed, seed: string, report: 
   const [first] = causes
   const cause = first ? `${first.object ?? first.place.file}: ${first.message}` : 'its manifests did not become ready'
   const finding = report('check/not-started', { message: `could not start${seed}: ${cause}` })
-  return undecided(check, 'the Check could not start', [...causes, first ? { ...finding, severity: 'note' } : finding])
+  return undecidedVerdicts(check, 'the Check could not start', [
+    ...causes,
+    first ? { ...finding, severity: 'note' } : finding,
+  ])
 }
 
 function readinessAssumptions({ expect }: CheckFile, deployed: Deployed): readonly Assumption[] {
@@ -173,7 +181,8 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
   const { isVerdictsOnly = false } = options
   const deployWith = deployer(check, inputs, options)
   const deployed = deployWith(seed)
-  const initialState = (of: number) => (hasStarted(deployWith(of)) ? initialStateOf(deployWith(of)) : undefined)
+  const initialState = (runSeed: number) =>
+    hasStarted(deployWith(runSeed)) ? initialStateOf(deployWith(runSeed)) : undefined
   const result = search({
     ...options.scheduling,
     check,
@@ -206,8 +215,8 @@ function environmentOf({ nodes, images = [] }: CheckFile, environment = DEFAULT_
   return { ...environment, config: { ...config, ...(nodes && { nodes }), images: [...images, ...config.images] } }
 }
 
-function runValidCheck(check: CheckFile, given: CheckOptions): Outcome {
-  const options = { ...given, environment: environmentOf(check, given.environment) }
+function runValidCheck(check: CheckFile, baseOptions: CheckOptions): Outcome {
+  const options = { ...baseOptions, environment: environmentOf(check, baseOptions.environment) }
   const report = reporterFor(options.manifest)
   const inputs = options.inputsOf(check)
   const findings = [
@@ -215,17 +224,20 @@ function runValidCheck(check: CheckFile, given: CheckOptions): Outcome {
     ...(inputs.problems ?? []).map((problem) => report('invalid-check', problem)),
     ...emptyManifests(check, inputs, report),
     ...unknownImages(check, options.environment, report),
-    ...sampleFiles(check, inputs, report),
+    ...sampleFileWarnings(check, inputs, report),
     ...missingControllers(check, options.environment, report),
   ]
   if (findings.some((finding) => isError(finding) || finding.isInconclusive))
-    return { ...NOT_RUN, ...undecided(check, 'its inputs could not be read', findings) }
+    return { ...NOT_RUN, ...undecidedVerdicts(check, 'its inputs could not be read', findings) }
   try {
     const { shared, ...outcome } = deployAndSearch(check, inputs, options)
     const replay = shared && isReplayable(check, options.environment) && { shared }
     return { ...outcome, ...replay, findings: [...findings, ...outcome.findings] }
   } catch (error) {
-    return { ...NOT_RUN, ...undecided(check, 'a controller failed', [...findings, controllerFailure(error, report)]) }
+    return {
+      ...NOT_RUN,
+      ...undecidedVerdicts(check, 'a controller failed', [...findings, controllerFailure(error, report)]),
+    }
   }
 }
 

@@ -1,4 +1,8 @@
-/** Runs the Checks (`kind: Check`) in a set of files. */
+/**
+ * Finds and runs the Checks in a set of files, and adds a link that replays each failure in the browser. A Check is a
+ * YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
+ * expectations. An `Executor` can spread the work over threads or shards.
+ */
 
 import type { Millis } from '../../std/time.ts'
 import type { Environment } from '../cluster/deploy.ts'
@@ -82,7 +86,7 @@ function runOne(files: FileTree, found: FoundCheck, flags: CheckFlags, schedulin
     scheduling,
     ...(environment && { environment }),
     ...(runs !== undefined && { runs }),
-    onRun: (done, of) => onProgress?.(`${file}: ${done <= of ? `run ${done} of ${of}` : 'shrinking'}…`),
+    onRun: (done, total) => onProgress?.(`${file}: ${done <= total ? `run ${done} of ${total}` : 'shrinking'}…`),
   })
 }
 

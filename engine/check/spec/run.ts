@@ -1,6 +1,8 @@
 /**
- * One run of a Check. It performs the steps, injects the faults, and evaluates every expectation after every fact. When all steps and
- * faults have ended, it goes on until the expectations with deadlines are decided.
+ * Performs one run of a Check (a YAML test of `kind: Check`): it executes the steps, injects the faults, and evaluates
+ * every expectation after every `Fact`, which is one event of the simulated cluster (the `World`). An expectation
+ * starts to apply when its gate opens, such as at the end of a named step. After the last step and fault, the run goes
+ * on until the expectations with deadlines are decided.
  */
 import type { Fact } from '../../cluster/fact.ts'
 import type { Shared, UserAction } from '../../cluster/history.ts'
@@ -48,7 +50,10 @@ export interface InitialState extends Snapshot {
   readonly images: ImageSettings
 }
 
-/** A step that the search adds. If a fault has `pick`, that number selects its target when it is injected. */
+/**
+ * A step that is generated for one run and is not in the Check's file. If a fault has `pick`, that number selects its
+ * target when it is injected.
+ */
 export type SearchedStep = Step & { readonly pick?: number }
 
 export interface RunListener {
@@ -312,7 +317,7 @@ export function continueRun(run: CheckRun, limit: Millis, stopWhen: (snapshot: S
   return run.isStopped
 }
 
-/** The run so far, as the site can replay it. */
+/** Returns a recording of the run so far, which the browser can replay. */
 export const sharedOf = ({ initial: { shared }, actions, world }: CheckRun): Shared => ({
   ...shared,
   actions: [...shared.actions, ...actions],

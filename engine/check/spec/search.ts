@@ -1,4 +1,9 @@
-/** All runs of a Check: first without faults in a few clusters, then with faults. It stops at the first failure and shrinks it. */
+/**
+ * Searches for a failing run of a Check: first without faults under a few random seeds, then with generated faults. A
+ * Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and
+ * states expectations. The search stops at the first failure and shrinks its `Plan` (the seed, faults and start-up
+ * times) to a minimal one.
+ */
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
@@ -10,10 +15,10 @@ import type { Problem } from './problem.ts'
 import type { Reference } from './references.ts'
 import { type CheckRun, type InitialState, type RunListener, runOnce, type StepProblem } from './run.ts'
 
-/** Who does the runs with faults, and when they end. */
+/** How the runs with faults are spread over threads or shards, and when they stop. */
 export interface Scheduling {
   readonly executor?: Executor
-  /** The id of their batch. */
+  /** Identifies this batch of runs to the executor. */
   readonly id?: number
   readonly timeShares?: number
   /** Ends the search after this many runs. Unlike a lower `runs`, it does not change which runs these are. */
@@ -110,7 +115,7 @@ function execute(task: SearchTask, result: SearchResult, plan: Plan, writes?: Wr
   return run
 }
 
-function shrunk(task: SearchTask, result: SearchResult, plan: Plan, first: CheckRun): SearchResult {
+function shrinkFailure(task: SearchTask, result: SearchResult, plan: Plan, first: CheckRun): SearchResult {
   const fails = (candidate: Plan): boolean => failureKey(execute(task, result, candidate)) === failureKey(first)
   const smallest = shrinkPlan(task.check, first.initial, plan, fails)
   const run = smallest === plan ? first : runOnce(task.check, first.initial, stepsOf(task.check, smallest))
@@ -161,7 +166,10 @@ function addSummary(check: CheckFile, result: SearchResult, summary: RunSummary)
   for (const reference of result.unmatched) if (!unmatched.has(reference)) result.unmatched.delete(reference)
 }
 
-/** A run that the report describes is repeated here if another thread or shard did it. */
+/**
+ * Performs the runs with faults. Other threads and shards return only summaries, so a run that the report must describe
+ * is repeated here.
+ */
 function searchWithFaults(task: SearchTask, result: SearchResult, plans: Plans): SearchResult {
   const { check, executor = IN_ORDER, id = BATCH_IDS.firstSearch, timeShares = 1, stopAfter = task.runs } = task
   let latest: { readonly index: number; readonly run: CheckRun; readonly observed: SearchResult } | undefined
@@ -182,7 +190,7 @@ function searchWithFaults(task: SearchTask, result: SearchResult, plans: Plans):
     addSummary(check, result, summary)
     countRun(task, result)
     if (summary.isIncomplete) result.incomplete ??= runAt(index).observed.incomplete!
-    if (summary.hasFailed) return shrunk(task, result, plans.at(index)!, runAt(index).run)
+    if (summary.hasFailed) return shrinkFailure(task, result, plans.at(index)!, runAt(index).run)
   }
   return result
 }
@@ -201,7 +209,7 @@ export function search(task: SearchTask): SearchResult {
     const plan = { seed, faults: [], startups: {} }
     const run = execute(task, result, plan, kinds.some(interruptsWrites) ? writes : undefined)
     if (lacksTarget(run)) withoutTarget ??= { seed, run }
-    else if (failureKey(run)) return shrunk(task, result, plan, run)
+    else if (failureKey(run)) return shrinkFailure(task, result, plan, run)
     else seeds.push(seed)
   }
   if (seeds.length === 0) return { ...result, failure: withoutTarget! }

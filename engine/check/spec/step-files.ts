@@ -1,4 +1,8 @@
-/** Reads the files that the steps of a Check use, so that they can be copied into the simulated terminal. */
+/**
+ * Reads the files that the shell commands in the steps of a Check use, so that they can be copied into the simulated
+ * terminal. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects
+ * faults and states expectations.
+ */
 import { HOME_FILES } from '../../cluster/presets/presets.ts'
 import { catchTemplateOrLimitError, isTemplateError } from '../../lang/go-template/errors.ts'
 import { textOfUtf8 } from '../../std/base64.ts'
@@ -22,7 +26,7 @@ const MAX_ENTRIES = 5000
 const NEVER_COPIED = ['.git', '.kube', 'node_modules']
 
 /** Paths are relative to `folder`, which holds the Check. */
-interface Copy {
+interface CopyState {
   readonly tree: FileTree
   readonly folder: string
   /** A step builds the dependencies of charts, which therefore are not added to them. */
@@ -32,16 +36,16 @@ interface Copy {
   readonly visited: Set<string>
 }
 
-const sourceOf = ({ folder }: Copy, path: string): string => join(folder, path)
+const sourceOf = ({ folder }: CopyState, path: string): string => join(folder, path)
 
-function copyFile(copy: Copy, path: string, size: number): void {
+function copyFile(copy: CopyState, path: string, size: number): void {
   if (size > MAX_FILE_BYTES) return void copy.tooLarge.add(path)
   const bytes = copy.tree.read(sourceOf(copy, path))
   copy.files.set(path, (isGzip(bytes) ? undefined : decodeText(bytes)) ?? textOfUtf8(bytes))
 }
 
 /** The chart with its dependencies unpacked in `charts/`. False if it is damaged, which Helm then reports in the step. */
-function copyBuiltChart(copy: Copy, path: string): boolean {
+function copyBuiltChart(copy: CopyState, path: string): boolean {
   const chart = catchTemplateOrLimitError(() => readChart(copy.tree, sourceOf(copy, path)))
   if (isTemplateError(chart)) return false
   for (const [name, { text }] of chart) if (!name.startsWith('.kube/')) copy.files.set(join(path, name), text)
@@ -49,7 +53,7 @@ function copyBuiltChart(copy: Copy, path: string): boolean {
 }
 
 /** The paths outside a folder that its Chart.yaml or kustomization refers to, and the hidden files inside it. */
-function referencesOf(copy: Copy, path: string): readonly string[] {
+function referencesOf(copy: CopyState, path: string): readonly string[] {
   const source = sourceOf(copy, path)
   const targets = isChart(copy.tree, source)
     ? localDependencies(copy.tree, source)
@@ -57,16 +61,16 @@ function referencesOf(copy: Copy, path: string): readonly string[] {
   return targets.map((target) => join(path, relative(source, target) || '.'))
 }
 
-/** `above` has the real paths of the folders that led here, to stop at a link to one of them. */
-function copyPath(copy: Copy, path: string, use: NamedPath['use'], above: readonly string[] = []): void {
+/** `ancestors` has the real paths of the folders that led here, to stop at a symbolic link to one of them. */
+function copyPath(copy: CopyState, path: string, use: NamedPath['use'], ancestors: readonly string[] = []): void {
   const { tree, visited } = copy
   const source = sourceOf(copy, path)
   const info = tree.stat(source)
   if (!info || info.isSpecial || visited.size > MAX_ENTRIES || visited.size === visited.add(`${use} ${path}`).size)
     return
   if (!info.isFolder) return copyFile(copy, path, info.size)
-  if (above.includes(tree.realPath(source))) return
-  const chain = [...above, tree.realPath(source)]
+  if (ancestors.includes(tree.realPath(source))) return
+  const chain = [...ancestors, tree.realPath(source)]
   if (use === 'chart' && !copy.buildsDependencies && isChart(tree, source) && copyBuiltChart(copy, path)) return
   // kubectl does not read a file such as .env, and the link to a counterexample would disclose it.
   const isUnread = (name: string): boolean => use === 'manifests' && name.startsWith('.') && !MANIFEST_NAME.test(name)
@@ -75,12 +79,12 @@ function copyPath(copy: Copy, path: string, use: NamedPath['use'], above: readon
   for (const target of referencesOf(copy, path)) copyPath(copy, target, use, chain)
 }
 
-const isChartAt = (copy: Copy, path: string): boolean =>
+const isChartAt = (copy: CopyState, path: string): boolean =>
   isChart(copy.tree, sourceOf(copy, path)) || (path.endsWith('.tgz') && isFile(copy.tree, sourceOf(copy, path)))
 
 const atStep = ({ step }: NamedPath): Pick<Problem, 'path'> => ({ path: [...(step.path ?? []), 'run'] })
 
-function missingProblems(copy: Copy, named: NamedPath): readonly Problem[] {
+function missingProblems(copy: CopyState, named: NamedPath): readonly Problem[] {
   const { tree } = copy
   const source = sourceOf(copy, named.path)
   const refusal = tree.refusal?.(source)
@@ -94,7 +98,7 @@ function missingProblems(copy: Copy, named: NamedPath): readonly Problem[] {
 }
 
 /** Within a folder, a large file of another type is left out, since neither kubectl nor Helm needs it. */
-function copyNamed(copy: Copy, named: NamedPath): readonly Problem[] {
+function copyNamed(copy: CopyState, named: NamedPath): readonly Problem[] {
   if (named.use === 'chart' && !named.isRequired && !isChartAt(copy, named.path)) return []
   const wasFull = copy.visited.size > MAX_ENTRIES
   copy.tooLarge.clear()
@@ -117,7 +121,14 @@ const BUILDS_DEPENDENCIES = /\bhelm\b.*\s(dep\w*\s+(build|up|update)|--dependenc
 
 function findFiles(tree: FileTree, folder: string, check: CheckFile): StepFiles {
   const buildsDependencies = commandsOf(check).some(({ run }) => BUILDS_DEPENDENCIES.test(run))
-  const copy: Copy = { tree, folder, buildsDependencies, files: new Map(), tooLarge: new Set(), visited: new Set() }
+  const copy: CopyState = {
+    tree,
+    folder,
+    buildsDependencies,
+    files: new Map(),
+    tooLarge: new Set(),
+    visited: new Set(),
+  }
   const named = pathsInSteps(check)
   const problems = named.flatMap((one) => copyNamed(copy, one))
   const charts = named.flatMap(({ path, release }) => {

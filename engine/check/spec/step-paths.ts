@@ -1,4 +1,8 @@
-/** Finds the files and folders that the scripts of steps name, without running them. */
+/**
+ * Finds the files and folders that the shell scripts in the steps of a Check name, without running the scripts. A Check
+ * is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
+ * expectations.
+ */
 import { parseScript } from '../../shell/parse.ts'
 import type { Node, Redirect, Word } from '../../shell/syntax.ts'
 import { clean, isWithin, join } from '../sources/paths.ts'
@@ -14,7 +18,7 @@ export interface ReleaseArguments {
 
 interface Argument {
   readonly path: string
-  /** `manifests`: kubectl reads it. `chart`: it counts only if it is one. */
+  /** `manifests`: kubectl reads the path. `chart`: the path is used only if it is a Helm chart. */
   readonly use: 'manifests' | 'chart' | 'any'
   /** The command fails without it. */
   readonly isRequired: boolean
@@ -41,7 +45,7 @@ const flagValues = (args: readonly string[], ...names: readonly string[]): reado
     return name ? argument.slice(name.length).replace(/^=/, '') : []
   })
 
-const listed = (values: readonly string[]): readonly string[] => values.flatMap((value) => value.split(','))
+const splitCommas = (values: readonly string[]): readonly string[] => values.flatMap((value) => value.split(','))
 
 const withoutKey = (value: string): string => value.slice(value.indexOf('=') + 1)
 
@@ -55,10 +59,10 @@ function kubectlArguments(all: readonly string[]): readonly Argument[] {
   const built = args[0] === 'kustomize' ? [args[1] ?? '.'] : []
   return [
     ...required(
-      [...listed(flagValues(args, '-f', '--filename')), ...flagValues(args, '-k', '--kustomize'), ...built],
+      [...splitCommas(flagValues(args, '-f', '--filename')), ...flagValues(args, '-k', '--kustomize'), ...built],
       'manifests',
     ),
-    ...required(listed(flagValues(args, '--from-file', '--from-env-file')).map(withoutKey)),
+    ...required(splitCommas(flagValues(args, '--from-file', '--from-env-file')).map(withoutKey)),
     ...required(flagValues(args, '--patch-file', '--cert', '--key')),
   ]
 }
@@ -68,7 +72,7 @@ const READS_CHART = /^(install|upgrade|template|lint|package|show|inspect|dep|de
 function helmArguments(args: readonly string[]): readonly Argument[] {
   const command = args.findIndex((argument) => READS_CHART.test(argument))
   if (command < 0) return []
-  const values = listed(flagValues(args, '-f', '--values'))
+  const values = splitCommas(flagValues(args, '-f', '--values'))
   const operands = args.filter(
     (argument, index) => index > command && !argument.startsWith('-') && !values.includes(argument),
   )
@@ -79,7 +83,7 @@ function helmArguments(args: readonly string[]): readonly Argument[] {
     // Anything else may be the name of a release, or of a chart in a repository.
     return { path, use: 'chart', isRequired: deploys && /^\.\.?\/|^[^=]*\.tgz$/.test(path), ...release }
   })
-  return [...charts, ...required([...values, ...listed(flagValues(args, '--set-file')).map(withoutKey)])]
+  return [...charts, ...required([...values, ...splitCommas(flagValues(args, '--set-file')).map(withoutKey)])]
 }
 
 /** Commands that neither read nor create a file, except through a redirection. */
@@ -130,7 +134,10 @@ function argumentsIn(node: Node, argv: readonly string[]): readonly Argument[] {
   return [...argumentsOf(argv), ...required(inputs), ...[...assigned, ...looped].map(optional)]
 }
 
-/** A pattern or a variable can stand for anything in the folder before it. */
+/**
+ * Replaces a path that has a glob or a variable with the folder before it. Returns undefined for what is not a relative
+ * path of the user.
+ */
 function withKnownPath(argument: Argument): Argument | undefined {
   const { path } = argument
   if (/^$|^[-~/]|^add-ons\/|:\/\/|\n/.test(path)) return undefined

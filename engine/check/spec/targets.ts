@@ -1,4 +1,7 @@
-/** Explains why the `target` of a fault step does not exist. */
+/**
+ * Explains why a test cannot inject a fault: the node, Pod or controller that its `target` names does not exist in the
+ * simulated cluster (the `World`).
+ */
 import type { World } from '../../cluster/world.ts'
 import { type Fault, targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'

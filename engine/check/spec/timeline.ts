@@ -1,4 +1,8 @@
-/** Records what happens in a run, and selects the entries that lead to its violation. */
+/**
+ * Records the steps, faults and API writes of a simulated test run, and selects those that explain a violated
+ * expectation. A `World` is the state of the simulated cluster, and a `Fact` is an event that changes it. The subjects
+ * are the objects that the expectation is about.
+ */
 
 import type { KubeObject } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'

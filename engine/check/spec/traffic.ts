@@ -1,6 +1,7 @@
 /**
- * Connections from nodes or Pods to a destination, traced through the routes, proxy rules and NetworkPolicies of the cluster.
- * Each client tries every endpoint that its proxy could choose, so the result does not depend on chance.
+ * Traces connections from nodes or Pods to a destination through the routes, proxy rules and NetworkPolicies of the
+ * simulated cluster (the `World`), for the CEL functions `answers` and `reaches`. Each client tries every endpoint that
+ * its proxy could choose, so the result does not depend on chance.
  */
 import { keyOf } from '../../api/object.ts'
 import type { EndpointSlice, Pod, Service } from '../../api/types.generated.ts'
@@ -178,12 +179,12 @@ function send(machines: NetworkTopology, clients: readonly Client[], port: numbe
   let firstSuccess: Success | undefined
   const failures: Failure[] = []
   const denials: Packet[] = []
-  const judge: NetworkTopology['checkPolicies'] = (node, hook, packet) => {
+  const recordDenials: NetworkTopology['checkPolicies'] = (node, hook, packet) => {
     const decision = machines.checkPolicies!(node, hook, packet)
     if (decision?.allowed === false) denials.push(packet)
     return decision
   }
-  const watched = machines.checkPolicies ? { ...machines, checkPolicies: judge } : machines
+  const watched = machines.checkPolicies ? { ...machines, checkPolicies: recordDenials } : machines
   for (const { name, place, addresses, lookupError, isLookupTimeout, pod } of clients) {
     if (lookupError || addresses.length === 0)
       failures.push({ client: name, pod, isLookupTimeout, error: lookupError ?? 'the name has no address' })
@@ -231,8 +232,8 @@ function serviceState(world: World, host: string): readonly unknown[] | undefine
     const { pods: _pods, lastReserved: _lastReserved, nextIndex: _nextIndex, hostPorts, ...settings } = network
     return [...Object.values(settings), ...hostPorts, ...addresses.map((address) => podAt(network, address))]
   })
-  const seen = [getObject(proxies, 'services', keyOf(service)), collectionOf(proxies, 'nodes'), ...slices]
-  return [world.seed, world.faults, service, ...seen, ...networks]
+  const proxyInputs = [getObject(proxies, 'services', keyOf(service)), collectionOf(proxies, 'nodes'), ...slices]
+  return [world.seed, world.faults, service, ...proxyInputs, ...networks]
 }
 
 export const isSameList = (one: readonly unknown[], other: readonly unknown[]): boolean =>
@@ -278,8 +279,9 @@ const isSameNetwork = (one: World, other: World): boolean =>
 export type Probe = (world: World) => Traffic
 
 /**
- * The clients are the Pods that `isClient` accepts, or without it every node that is up. Tracing is the most expensive part of a run,
- * so ever finer comparisons decide whether it is needed.
+ * Creates a probe whose clients are the Pods that `isClient` accepts, or without it every node that is up. Tracing is
+ * the most expensive part of a run, so the last result is reused unless the routing state or the listening processes
+ * have changed.
  */
 export function createProbe(destination: string, isClient?: (pod: Pod) => boolean): Probe {
   const { host, port } = parseDestination(destination)

@@ -1,4 +1,8 @@
-/** Turns the result of a search into verdicts and findings. An expectation holds only if the runs have really tested it. */
+/**
+ * Turns the result of all runs of a Check (the search) into a verdict for each expectation, and into findings to
+ * report. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects
+ * faults and states expectations. An expectation holds only if the runs have really tested it.
+ */
 
 import { targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -31,7 +35,7 @@ export function verdictOf({ name, text, because }: Expectation, verdict: Verdict
 
 const titleOf = ({ name }: Expectation): string => (name === undefined ? 'expectation' : `expectation "${name}"`)
 
-/** The faults and start-up times that a problem of a step depends on. */
+/** Adds to the problem of a step the generated faults and start-up times that reproduce it. */
 const withReproduction = (problem: Problem, { seed, run }: FailedRun): Problem => ({
   ...problem,
   details: [
@@ -138,8 +142,8 @@ function inconclusive({ report }: VerdictContext, prefix: string, problem: Probl
 function judgeWithoutFailure(context: VerdictContext): Verdicts {
   const { check, result } = context
   const incomplete = result.incomplete && withReproduction(result.incomplete.problem, result.incomplete)
-  const general = [incomplete ?? [], missingFaults(context) ?? []].flat()
-  const findings = general.map((problem) => inconclusive(context, '', problem))
+  const generalProblems = [incomplete ?? [], missingFaults(context) ?? []].flat()
+  const findings = generalProblems.map((problem) => inconclusive(context, '', problem))
   const expectations = check.expect.map((expectation) => {
     const unmodelled = result.unmodelled.get(expectation)
     const mistake = unmatchedReference(context, expectation, true)
@@ -148,19 +152,20 @@ function judgeWithoutFailure(context: VerdictContext): Verdicts {
       findings.push(context.report('invalid-check', { ...mistake, message, path: expectation.path }))
       return verdictOf(expectation, 'not reached', mistake.message)
     }
-    const isUnreached = !result.reached.has(expectation) && general.length === 0
-    const own =
+    const isUnreached = !result.reached.has(expectation) && generalProblems.length === 0
+    const untestedReason =
       unmodelled ??
       unmatchedReference(context, expectation) ??
       (isUnreached ? neverReached(context, expectation) : undefined)
-    if (!own) return verdictOf(expectation, general[0] ? 'undecided' : 'held', general[0]?.message)
+    if (!untestedReason)
+      return verdictOf(expectation, generalProblems[0] ? 'undecided' : 'held', generalProblems[0]?.message)
     findings.push(
       inconclusive(context, `${titleOf(expectation)} ${unmodelled ? 'cannot be decided' : 'was not tested'}: `, {
-        ...own,
+        ...untestedReason,
         path: expectation.path,
       }),
     )
-    return verdictOf(expectation, unmodelled ? 'undecided' : 'not reached', own.message)
+    return verdictOf(expectation, unmodelled ? 'undecided' : 'not reached', untestedReason.message)
   })
   return { expectations, findings }
 }

@@ -1,4 +1,6 @@
-/** The names of the faults, and a fault that is ready to be injected. */
+/**
+ * The types of the faults that can be injected into a simulated cluster, such as a node crash or a network partition.
+ */
 import type { Millis } from '../../std/time.ts'
 
 /** The name of a fault, which is the same in Checks, exercises, the library and `kubefold ctl`. */

@@ -1,4 +1,7 @@
-/** Resolves the target of a fault, as a user writes it, in the current state of the cluster. */
+/**
+ * Resolves the target of an injected fault, which a user writes as a name or a label selector, to a node, Pod or
+ * controller of the simulated cluster (the `World`).
+ */
 import { keyOf } from '../../api/object.ts'
 import { matchesLabels } from '../../api/selector.ts'
 import { isSelectorError, parseSelector } from '../../api/selector-parser.ts'
@@ -29,7 +32,7 @@ function findNodePair(world: World, target: string): string | undefined {
 /** A shared informer has a watch, but makes no writes of its own. */
 const SHARED_INFORMER_FAULTS: readonly FaultKind[] = ['ControllerCrash', 'WatchDelay', 'WatchDrop']
 
-/** The name that the fault's facts need, or undefined if there is no such target. */
+/** Returns the full name of the target, or undefined if there is no such target. */
 export function findTarget(world: World, { fault, target }: Pick<Fault, 'fault' | 'target'>): string | undefined {
   const type = targetTypeOf(fault)
   if (type === 'Pod') return findPod(world, fault, target)

@@ -1,7 +1,8 @@
 /**
- * Lists the candidates that `kubefold check --search-values` tries for one chart, the most promising first. A candidate
- * is a set of changes to the user's Helm values, like a few `--set` flags. A goal is a template branch to reach or a
- * value to try, and a pack is one candidate that meets many goals.
+ * Lists the candidates that `kubefold check --search-values` tries for one chart; a candidate is a set of settings
+ * (changed Helm values), like a few `--set` flags. A goal is a template branch to reach or a value to try, its guards
+ * are the `if` conditions around it, and a pack is one candidate that meets many goals. A masking setting would hide
+ * the effect of the others, because it stops the chart from rendering or renames every object, so packs leave it out.
  */
 import { groupBy } from '../../../std/group-by.ts'
 import type { Candidate, Setting } from '../candidate.ts'
@@ -26,14 +27,18 @@ type Settings = readonly Setting[]
 /** Helm allows 53 characters. */
 const LONG_RELEASE_NAME = 'a-release-with-the-longest-name-that-helm-will-accept'
 const MAX_CHART_PACKS = 24
-/** Large random candidates try most pairs of values long before the list of pairs is reached. */
+/**
+ * The number of random candidates that are tried early, because they cover most pairs of values long before the list of
+ * pairs is reached.
+ */
 const EARLY_RANDOM = 40
 const MIN_MASKED_GOALS = 10
 const MAX_PAIRS = 1000
 
 /** Whether the goal fills in a value that is empty by default. */
-const isFill = ({ setting, node }: TemplateGoal): boolean => setting?.origin !== 'switch' && !isSet(node?.current)
-const isSwitchOn = ({ setting }: TemplateGoal): boolean => setting?.value === true
+const fillsEmptyValue = ({ setting, node }: TemplateGoal): boolean =>
+  setting?.origin !== 'switch' && !isSet(node?.current)
+const enablesBoolean = ({ setting }: TemplateGoal): boolean => setting?.value === true
 
 /**
  * Packs the most deeply nested goals first, so that a goal which disables a component does not exclude all goals inside
@@ -41,12 +46,12 @@ const isSwitchOn = ({ setting }: TemplateGoal): boolean => setting?.value === tr
  */
 function chartPacks(space: SearchSpace): readonly Settings[] {
   const goals = [...space.settings, ...space.branches].sort((a, b) => b.guards.length - a.guards.length)
-  return pack(space, goals, MAX_CHART_PACKS, space.settings.filter(isFill))
+  return pack(space, goals, MAX_CHART_PACKS, space.settings.filter(fillsEmptyValue))
 }
 
 /**
- * A masking setting stops the chart from rendering in a large candidate, perhaps only because it conflicts with another
- * setting. The goals that need it therefore get separate packs.
+ * Builds separate packs for the goals that need a masking setting. Such a setting may have stopped the chart from
+ * rendering only because it conflicted with another one.
  */
 function maskedPacks(space: SearchSpace): readonly Settings[] {
   const { root, masking } = space
@@ -74,7 +79,7 @@ const byTemplate = (goals: readonly TemplateGoal[]): readonly (readonly Template
   ...groupBy(goals, ({ template }) => template).values(),
 ]
 
-/** Each setting once, at the first place where it is used. */
+/** Keeps one goal for each setting: that of the first place where a template uses it. */
 const oncePerSetting = (goals: readonly TemplateGoal[]): readonly TemplateGoal[] =>
   goals.filter(({ setting }, index) => setting !== goals[index - 1]?.setting)
 
@@ -92,10 +97,10 @@ const overridesOf = (root: ValueNode): Settings =>
     .filter((node) => /^(name|fullname|namespace)Override$/.test(nameOf(node)) && !isSet(node.current))
     .flatMap((node) => choicesOf(node).slice(0, 1))
 
-/** Returns candidates with another name or namespace, both for the defaults and for the large candidates. */
-function renamed(space: SearchSpace, overrides: Settings, large: readonly Settings[]): readonly Candidate[] {
+/** Returns candidates with another name or namespace, both for the default values and for each of `packs`. */
+function renamingCandidates(space: SearchSpace, overrides: Settings, packs: readonly Settings[]): readonly Candidate[] {
   const outermost = overrides.filter(({ path }) => path.length === 1 || path[0] === 'global')
-  return [[], ...large].flatMap((settings) => [
+  return [[], ...packs].flatMap((settings) => [
     ...outermost.map((override) => candidateOf(space, [...settings, override])),
     { ...candidateOf(space, settings), releaseName: LONG_RELEASE_NAME },
   ])
@@ -115,33 +120,36 @@ export function candidatesOf(renderer: ChartRenderer, seed: number): Candidates 
   const { uses, branches } = analyzeChart(renderer.chart)
   const root = treeOf(renderer.chart, renderer.values, uses)
   const overrides = overridesOf(root)
-  const start: SearchSpace = { ...goalsOf(root, branches), root, masking: new Set(overrides), apiVersions: [] }
-  const switchedOn = (space: SearchSpace) => pack(space, space.settings.filter(isSwitchOn), 2)
-  const { space, failing } = probe(renderer, start, (one) => [...switchedOn(one), ...chartPacks(one)])
-  const alone = (goals: readonly TemplateGoal[]) => settingsForGoals(root, goals)
-  const singles = oncePerSetting(space.settings)
-  const switches = singles.filter((goal) => !isFill(goal))
+  const initialSpace: SearchSpace = { ...goalsOf(root, branches), root, masking: new Set(overrides), apiVersions: [] }
+  const packEnabledBooleans = (space: SearchSpace) => pack(space, space.settings.filter(enablesBoolean), 2)
+  // Trial renders find the masking settings, and the lists of settings with which a template fails.
+  const { space, failing } = probe(renderer, initialSpace, (one) => [...packEnabledBooleans(one), ...chartPacks(one)])
+  const settingsFor = (goals: readonly TemplateGoal[]) => settingsForGoals(root, goals)
+  const settingGoals = oncePerSetting(space.settings)
+  const changeGoals = settingGoals.filter((goal) => !fillsEmptyValue(goal))
   const random = randomCandidates(space, seed)
-  const inTemplates = byTemplate([...space.settings, ...space.branches])
-  const [switched, packs] = [switchedOn(space), chartPacks(space)]
-  const large = [...switched, ...failing, ...packs, ...maskedPacks(space)]
-  const small = [
-    ...singles.filter(({ setting }) => space.masking.has(setting!)).map((goal) => alone([goal])),
+  const goalsByTemplate = byTemplate([...space.settings, ...space.branches])
+  const [booleanPacks, packs] = [packEnabledBooleans(space), chartPacks(space)]
+  const combinedSettings = [...booleanPacks, ...failing, ...packs, ...maskedPacks(space)]
+  const focusedSettings = [
+    ...settingGoals.filter(({ setting }) => space.masking.has(setting!)).map((goal) => settingsFor([goal])),
     ...interleaved([
-      interleaved(byTemplate(switches)).map((goal) => alone([goal])),
+      interleaved(byTemplate(changeGoals)).map((goal) => settingsFor([goal])),
       interleaved(
-        inTemplates.map((goals) => pack({ ...space, masking: start.masking }, goals, 3, goals.filter(isFill))),
+        goalsByTemplate.map((goals) =>
+          pack({ ...space, masking: initialSpace.masking }, goals, 3, goals.filter(fillsEmptyValue)),
+        ),
       ),
     ]),
-    ...interleaved(byTemplate(switches).map(pairsOf)).slice(0, MAX_PAIRS).map(alone),
-    ...singles.filter(isFill).map((goal) => alone([goal])),
+    ...interleaved(byTemplate(changeGoals).map(pairsOf)).slice(0, MAX_PAIRS).map(settingsFor),
+    ...settingGoals.filter(fillsEmptyValue).map((goal) => settingsFor([goal])),
   ]
   const systematic = withoutRepeats([
-    ...large.map((settings) => candidateOf(space, settings)),
-    ...renamed(space, overrides, [...switched.slice(0, 1), ...packs.slice(0, 1)]),
+    ...combinedSettings.map((settings) => candidateOf(space, settings)),
+    ...renamingCandidates(space, overrides, [...booleanPacks.slice(0, 1), ...packs.slice(0, 1)]),
     ...Array.from({ length: EARLY_RANDOM }, (_, index) => random(-1 - index)),
     ...suspectCandidates(renderer),
-    ...small.map((settings) => candidateOf(space, settings)),
+    ...focusedSettings.map((settings) => candidateOf(space, settings)),
   ])
   return { systematic, random }
 }

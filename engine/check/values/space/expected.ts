@@ -33,13 +33,13 @@ const SCALAR_TYPES: Partial<Record<Scalar, readonly string[]>> = {
   any: [],
 }
 
-function ofApiType(type: FieldType): ExpectedType {
+function expectedFromApiType(type: FieldType): ExpectedType {
   if ('scalar' in type) return { ...ANYTHING, types: SCALAR_TYPES[type.scalar] ?? ['string'], allowed: type.enum ?? [] }
-  if ('list' in type) return { ...ANYTHING, types: ['array'], below: () => ofApiType(type.list) }
-  if ('map' in type) return { ...ANYTHING, types: ['object'], below: () => ofApiType(type.map) }
+  if ('list' in type) return { ...ANYTHING, types: ['array'], below: () => expectedFromApiType(type.list) }
+  if ('map' in type) return { ...ANYTHING, types: ['object'], below: () => expectedFromApiType(type.map) }
   const { fields } = typeOf(type.type)
   const names = Object.keys(fields)
-  const below = (key: string) => (own(fields, key) ? ofApiType(fields[key]!.fieldType) : undefined)
+  const below = (key: string) => (own(fields, key) ? expectedFromApiType(fields[key]!.fieldType) : undefined)
   return {
     types: ['object'],
     allowed: [],
@@ -69,7 +69,7 @@ export function ofSchema(schema: JsonObject, isClosed = schema.additionalPropert
 /** The types that a document can have. Without a literal kind it is usually one of two workloads. */
 function typesOfKind(kind = 'StatefulSet'): readonly ExpectedType[] {
   const served = allServed().filter((one) => one.kind === kind)
-  if (served.length > 0) return served.map(({ type }) => ofApiType({ type }))
+  if (served.length > 0) return served.map(({ type }) => expectedFromApiType({ type }))
   const bundled = bundledKinds().filter((one) => one.kind === kind)
   return bundled.map(({ schema }) => ofSchema(schema() as JsonObject, true))
 }

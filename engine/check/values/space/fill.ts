@@ -124,7 +124,7 @@ const MAX_PATH = 16
 const MAX_ITEMS = 12
 
 /** A small value of an API type: its required fields, or else one well-known field. */
-function ofType(expected: ExpectedType | undefined, name: string, id: number, depth = 0): JsonValue | undefined {
+function sampleOfType(expected: ExpectedType | undefined, name: string, id: number, depth = 0): JsonValue | undefined {
   if (!expected || depth > MAX_DEPTH) return undefined
   const { types, allowed, fields, required, below } = expected
   const shape = fieldSamplesFor(name, id).find((form) => fits(expected, form))
@@ -134,13 +134,13 @@ function ofType(expected: ExpectedType | undefined, name: string, id: number, de
   if (types.includes('string')) return `extra-${id}`
   if (fields.length === 0) {
     const items = itemIds(id)
-      .map((one) => ofType(below(ANY), '', one, depth + 1))
+      .map((one) => sampleOfType(below(ANY), '', one, depth + 1))
       .filter((one) => one !== undefined)
-    return items.length === 0 ? undefined : types.includes('array') ? items : keyed(id, items)
+    return items.length === 0 ? undefined : types.includes('array') ? items : asMap(id, items)
   }
   const isWellKnown = (field: string) => samplesFor(field, id).some((form) => fits(below(field), form))
   const chosen = required.length > 0 ? required : fields.filter(isWellKnown).slice(0, 1)
-  const entries = chosen.map((field) => [field, ofType(below(field), field, id, depth + 1)] as const)
+  const entries = chosen.map((field) => [field, sampleOfType(below(field), field, id, depth + 1)] as const)
   const isComplete = entries.length > 0 && entries.every(([, value]) => value !== undefined)
   return isComplete ? (Object.fromEntries(entries) as JsonValue) : undefined
 }
@@ -148,7 +148,7 @@ function ofType(expected: ExpectedType | undefined, name: string, id: number, de
 /** Numbers for two items, which differ from those of other values. */
 const itemIds = (id: number): readonly number[] => [10_000 + 2 * (id % 4000), 10_001 + 2 * (id % 4000)]
 
-const keyed = (id: number, items: readonly JsonValue[]): JsonValue =>
+const asMap = (id: number, items: readonly JsonValue[]): JsonValue =>
   Object.fromEntries(items.map((item, index) => [`extra-${id}${'ab'[index]}`, item]))
 
 /** The names are those of the volumes in `shapes.ts`, so that mounts find their volumes. */
@@ -184,7 +184,7 @@ export function buildFromUses(node: ValueNode, id: number, detail: Detail): Json
     })
     if (!items.every((one) => one !== undefined)) return undefined
     const isRepeated = isSet(items[0]) && jsonEquals(items[0], items[1])
-    return (model === undefined ? isKeyed : isMap(model)) ? keyed(id, items) : isRepeated ? items.slice(1) : items
+    return (model === undefined ? isKeyed : isMap(model)) ? asMap(id, items) : isRepeated ? items.slice(1) : items
   }
   if (node.children.size === 0) return undefined
   const wanted = [...node.children].filter(([, child]) => detail === 'full' || !isDispensable(child))
@@ -228,7 +228,7 @@ function guesses(node: ValueNode, id: number): readonly JsonValue[] {
     return []
   const words = [`extra-${id}a`, `extra-${id}b`]
   const isFreeForm = isOnlyTested(node) || (expected !== undefined && !isCollection(expected))
-  const collections = isFreeForm || passesThrough(node, TAKES_LIST) ? [words, keyed(id, words)] : []
+  const collections = isFreeForm || passesThrough(node, TAKES_LIST) ? [words, asMap(id, words)] : []
   const isPrinted = node.uses.every(({ usage }) => usage.type !== 'whole')
   const isBlock = passesThrough(node, /^n?indent$/)
   if (isBlock && !isFreeForm) return collections
@@ -249,7 +249,7 @@ export function plausibleValues(node: ValueNode, id: number, detail: Detail): re
     : [...byName, ...samplesFor(name, id)]
   // Fields that are added to a whole spec could repeat those of the template.
   const isMerged = name === 'spec' || (name === ANY && !isItem && isCollection(expected))
-  const typed = isMerged ? [] : [ofType(expected, name, id)].filter((one) => one !== undefined)
+  const typed = isMerged ? [] : [sampleOfType(expected, name, id)].filter((one) => one !== undefined)
   const built = [buildFromUses(node, id, detail)].filter((one) => one !== undefined)
   const isCopied = node.uses.some(({ usage }) => usage.type === 'whole')
   const enums = node.schemas.flatMap((schema) => itemsOf(schema.enum)).filter(isSet)

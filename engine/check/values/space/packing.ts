@@ -18,7 +18,10 @@ import type { ValueNode } from './tree.ts'
 
 export interface SearchSpace extends Goals {
   readonly root: ValueNode
-  /** Settings that stay out of large candidates, because they would hide the rest. */
+  /**
+   * Settings that are left out of combined candidates, because they stop the chart from rendering or rename every
+   * object.
+   */
   readonly masking: ReadonlySet<Setting>
   /** The custom APIs that templates ask for. */
   readonly apiVersions: readonly string[]

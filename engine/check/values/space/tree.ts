@@ -97,8 +97,8 @@ export function treeOf(chart: Chart, values: ValueMap, uses: readonly ValueUse[]
     const key = path.at(-1)
     const { description = '', examples = [] } = documentation.get(JSON.stringify(path)) ?? {}
     const schemas = level.schemas.map(({ node }) => node)
-    const outer = parent ? [...parent.examples, ...(isList(parent.current) ? [parent.current] : [])] : []
-    const inherited = outer.flatMap((one) => (key === ANY ? itemsOf(one) : [jsonAtPath(one, key!) ?? null]))
+    const parentExamples = parent ? [...parent.examples, ...(isList(parent.current) ? [parent.current] : [])] : []
+    const inherited = parentExamples.flatMap((one) => (key === ANY ? itemsOf(one) : [jsonAtPath(one, key!) ?? null]))
     const all = [...examples, ...schemas.flatMap((one) => itemsOf(one.examples)), ...inherited]
     const known = { description, examples: all.filter((one) => one !== null), schemas }
     const node: ValueNode = { id: levels.size, path, parent, current, ...known, uses: [], children: new Map() }
