@@ -1,6 +1,7 @@
 /**
- * Starts a simulated kubelet for a Node that a client created with an annotation, and stops it when the Node or the
- * annotation is removed. The Node keeps its capacity, labels and taints.
+ * Starts a simulated kubelet for a Node that a client created with kubefold's annotation ("adopts" the Node), and stops
+ * it when the Node or the annotation is removed. The Node keeps its capacity, labels and taints. Its machine is assumed
+ * to provide whatever Pods need from a host (`isStandIn`), and runs unknown images as a generic program (`stand-in`).
  *
  * Upstream: kubernetes-sigs/kwok (--manage-nodes-with-annotation-selector)
  * Left out: KWOK's Stages; changes to the capacity after adoption, which only the scheduler sees.
@@ -69,11 +70,11 @@ function specificationOf({ metadata, status }: Node, address: string): MachineSp
 /** Writes what a kubelet sets when it creates its Node. */
 function completeNode(world: World, node: Node, machine: Machine): World {
   const { conditions: _conditions, capacity, allocatable, ...rest } = nodeStatus(machine, world.now)
-  const given = node.status ?? {}
+  const clientStatus = node.status ?? {}
   const status = {
     ...rest,
-    capacity: { ...capacity, ...given.allocatable, ...given.capacity },
-    allocatable: { ...allocatable, ...given.capacity, ...given.allocatable },
+    capacity: { ...capacity, ...clientStatus.allocatable, ...clientStatus.capacity },
+    allocatable: { ...allocatable, ...clientStatus.capacity, ...clientStatus.allocatable },
   }
   const labels = { ...defaultLabels(machine.name), ...node.metadata.labels }
   const labelled = mergeIntoNode(world, machine.name, { metadata: { labels } })

@@ -1,6 +1,7 @@
 /**
- * The API server's HTTP entry point for external clients such as a real kubectl or a test. Each request is a fact, so
- * it can be saved, shared and replayed.
+ * The API server's HTTP entry point for external clients such as a real kubectl or a test. Each request is a fact (an
+ * input event of the simulation), so it can be saved, shared and replayed. The World is the simulation's immutable
+ * state, and "the host" is the real process that runs the simulation.
  */
 
 import type { DescribeColumn } from '../api/table.ts'
@@ -160,7 +161,7 @@ export function onHttpFact(world: World, fact: HttpFact): World {
   return 'world' in attempted ? attempted.world : world
 }
 
-const asFact = (world: World, [after, response]: Served): Served =>
+const commitFact = (world: World, [after, response]: Served): Served =>
   after === world
     ? [world, response]
     : [dispatchWatchEvents(world, { ...after, factCount: world.factCount + 1 }), response]
@@ -172,12 +173,12 @@ export function answerHttp(
   call?: ServerContext['call'],
   describeColumn?: DescribeColumn,
 ): Served {
-  return asFact(world, serve(world, fact, call, describeColumn))
+  return commitFact(world, serve(world, fact, call, describeColumn))
 }
 
 /** Like `answerHttp`, and the API server also calls the webhooks and aggregated APIs that run in the cluster. */
 export function answerHttpWithWebhooks(world: World, fact: HttpFact): Served {
-  const respond = (start: World): Served => asFact(start, serveWithCallouts(start, fact))
+  const respond = (start: World): Served => commitFact(start, serveWithCallouts(start, fact))
   return world.hostWebhooks ? withoutHostCalls(world, respond) : respond(world)
 }
 
@@ -191,7 +192,8 @@ export function attemptHttp(
   callKubelet: ServerContext['call'],
   describeColumn?: DescribeColumn,
 ): Attempted<HttpResponse> {
-  const respond = (start: World): Served => asFact(start, serveWithCallouts(start, fact, callKubelet, describeColumn))
+  const respond = (start: World): Served =>
+    commitFact(start, serveWithCallouts(start, fact, callKubelet, describeColumn))
   if (fact.webhooks) return attemptWith(world, fact.webhooks, respond)
   const [after, result] = respond(world)
   const attempt = after.hostWebhooks?.attempt

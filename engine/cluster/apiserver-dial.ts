@@ -33,11 +33,12 @@ export function apiServerLocation({ controlPlane, faults }: World): NetworkLocat
 /** `node` is the machine that has the address, if the caller knows it. */
 export function connectFromApiServer(world: World, address: string, port: number, node?: string): Connection {
   const { checkPolicies, ...network } = forLongLivedConnections(world)
-  // The address of the control plane behind a stand-in node is unknown, so no ipBlock could be said to exclude it.
-  const isPoliced = node === undefined || !getSorted(world.machines, node)?.isStandIn
+  // A machine with `isStandIn` represents a node of the user's real cluster. The address of that cluster's API server
+  // is unknown, so NetworkPolicies are not applied to its connections.
+  const appliesPolicies = node === undefined || !getSorted(world.machines, node)?.isStandIn
   const topology = {
     ...network,
-    ...(checkPolicies && isPoliced && { checkPolicies }),
+    ...(checkPolicies && appliesPolicies && { checkPolicies }),
     ...(node && { outsideRoute: () => node }),
   }
   const options = { fromAddress: SERVER_HOST, attempt: world.factCount }

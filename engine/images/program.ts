@@ -94,7 +94,10 @@ export interface ProgramOutput {
   readonly exit?: number
   /** Sets the process's timer. If omitted, a pending timer stays set. */
   readonly wakeAt?: Millis
-  /** The work that a user's script did for this input. A process that works too much between its sleeps is slowed. */
+  /**
+   * The number of interpreter steps that a user's script ran for this input. A process that runs too many steps between
+   * its sleeps is throttled.
+   */
   readonly steps?: number
   /** The ports that the process listens on; unchanged if omitted. */
   readonly listens?: readonly number[]
@@ -103,7 +106,10 @@ export interface ProgramOutput {
   readonly memory?: number
   /** CPU usage in millicores; unchanged if omitted. */
   readonly milliCpu?: number
-  /** The dependency that the process cannot reach, or '' if there is none; unchanged if omitted. */
+  /**
+   * A message that names a network dependency that the process cannot reach, which makes its container unready. It is
+   * '' if all dependencies are reachable, and unchanged if omitted.
+   */
   readonly unmetNeed?: string
 }
 

@@ -20,7 +20,10 @@ const DAEMON_PORTS: readonly DaemonPort[] = [
   { daemon: 'kube-proxy', address: '::', port: 10_256 },
 ]
 
-/** In a kubeadm cluster kube-proxy runs as a Pod, so it is not listed. */
+/**
+ * The ports that the daemons listen on. On a `bare` machine, which the user sets up with kubeadm, kube-proxy runs as a
+ * Pod and is not listed.
+ */
 export const daemonPortsOn = ({ kubelet, bare }: Machine): readonly DaemonPort[] =>
   kubelet.running || kubelet.disconnected ? DAEMON_PORTS.filter(({ daemon }) => daemon === 'kubelet' || !bare) : []
 

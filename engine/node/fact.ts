@@ -1,6 +1,7 @@
 /**
- * The facts that a machine handles. Each identifies its Pod by UID and its container by ID, so a stale fact (the Pod is
- * gone, or the container was replaced) has no effect.
+ * The facts that a machine handles. A fact is an input event of the simulation, such as an expired timer or a user's
+ * action. Each identifies its Pod by UID and its container by ID, so a stale fact (the Pod is gone, or the container
+ * was replaced) has no effect.
  */
 
 import type { SignalName } from '../images/program.ts'

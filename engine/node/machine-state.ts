@@ -71,7 +71,7 @@ export interface Machine {
   readonly pulls: readonly ImagePull[]
   /** Images available to this machine in addition to the public ones. */
   readonly mirror: readonly RegistryImage[]
-  /** Set by the fact `images/configured`, and the same on all machines. A machine that is added later copies it. */
+  /** The user's settings for how images behave. They are the same on all machines, including those added later. */
   readonly imageSettings?: ImageSettings
   /** By uid; see `recordIn`. */
   readonly pods: Sorted<StoredPod>
@@ -93,11 +93,12 @@ export interface Machine {
   readonly staticPods?: readonly Pod[]
   readonly network: MachineNetwork
   /**
-   * It stands in for a node of the user's cluster, whose set-up is unknown. It provides what Pods need from a host (paths,
-   * volume plugins, runtime handlers, seccomp profiles, sysctls) and enforces NetworkPolicies without an agent.
+   * Set if the machine represents a node of the user's real cluster, whose configuration is unknown. It is assumed to
+   * provide whatever Pods need from a host (paths, volume plugins, runtime handlers, seccomp profiles, sysctls), and it
+   * enforces NetworkPolicies without an agent.
    */
   readonly isStandIn?: true
-  /** The user described this stand-in's size, so it can run out of memory and disk. */
+  /** Set if the user specified the size of a machine with `isStandIn`. Only then can it run out of memory and disk. */
   readonly hasKnownSize?: true
   /** Present while the machine is more than half full, under pressure, or has its own resource settings. */
   readonly eviction?: EvictionState

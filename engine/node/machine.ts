@@ -1,6 +1,7 @@
 /**
- * The reducer of a machine, and the kubelet's sync loop. It dispatches each fact to its handler and returns the new
- * state and the effects: API requests, Events and timers.
+ * The reducer of a machine (the host of a Node), and the kubelet's sync loop. It dispatches each fact, which is an
+ * input event of the simulation, to its handler. It returns the new state and the effects: API requests, Events and
+ * timers.
  *
  * Upstream: pkg/kubelet/kubelet.go (syncLoop)
  */

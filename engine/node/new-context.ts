@@ -1,4 +1,8 @@
-/** Creates the context for one fact, and connects the kubelet to the pod worker's steps, the programs and the host. */
+/**
+ * Creates the context in which a machine handles one simulation event, and supplies the kubelet's dependencies: the pod
+ * worker, the simulated programs, the host's operating system and the eviction manager. `part()` returns an accessor
+ * for a module that is bundled separately and loaded on demand.
+ */
 
 import { part } from '../std/part.ts'
 import { host } from './host-part.ts'

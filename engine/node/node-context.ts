@@ -1,6 +1,6 @@
 /**
- * The mutable context for handling one fact on a machine: its state, the time, and the effects so far. It lives for one
- * call of the reducer and is never stored.
+ * The mutable context in which a machine handles one fact (an input event of the simulation): the machine's state, the
+ * time, and the effects so far. It lives for one call of the reducer and is never stored.
  */
 
 import type { KubeObject } from '../api/object.ts'
@@ -154,5 +154,8 @@ export function randomLatency({ at }: NodeContext, middle: Millis, ...purpose: r
   return Math.ceil(end / quantum) * quantum - at.now
 }
 
-/** Finds the code of an image by the `match` of its rule. It is not saved. */
+/**
+ * Finds the program that a user wrote to simulate an image, by the `match` pattern of the image's rule. Such programs
+ * are not part of the saved state.
+ */
 export type DefinedImages = (match: string) => Program<unknown, never> | undefined

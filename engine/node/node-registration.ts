@@ -152,7 +152,10 @@ function withoutUnstarted(record: PodRecord): PodRecord {
   return isUnchanged ? record : { ...record, runtime: { ...record.runtime, containers } }
 }
 
-/** The request for its final status or its deletion may have been lost, or its deletion may have begun since. */
+/**
+ * Sends the final status of a finished Pod again if a request may have been lost in the kubelet's restart, or if the
+ * Pod is being deleted.
+ */
 function resumeFinishedPod(ctx: NodeContext, record: PodRecord, pod: Pod): void {
   if (!record.isStatusInFlight && pod.metadata.deletionTimestamp === undefined) return
   storeRecord(ctx, retryStatusUpdate(ctx, { ...withUpdatedPod(ctx, record, pod), reportedStatus: pod.status ?? {} }))

@@ -1,4 +1,7 @@
-/** Exports the images beyond the core set, pull errors and image resolution. */
+/**
+ * Re-exports the less common images, the pull errors and image resolution, so that registry.ts can load them on demand
+ * as one module.
+ */
 export { publicImages } from './public-images.ts'
 export { notFound, unauthorized, unknownRepository } from './pull-errors.ts'
 export { resolveImage } from './resolve-image.ts'

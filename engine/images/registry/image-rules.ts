@@ -1,4 +1,7 @@
-/** Finds the `ImageRule` that applies to an image reference. */
+/**
+ * Finds the `ImageRule` that applies to an image reference. A rule is a user's setting for how the images that match a
+ * glob pattern behave in the simulation.
+ */
 import { memoizeByString } from '../../std/cache.ts'
 import type { ImageReference } from './image-reference.ts'
 import type { ImageRule, ImageSettings } from './image-settings.ts'

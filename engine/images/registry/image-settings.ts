@@ -1,9 +1,11 @@
 /**
- * How the user configures the behaviour of container images: the one thing that manifests do not specify.
+ * The user's settings for how container images behave, which manifests do not specify. kubefold does not run real
+ * images: a container runs either a built-in model of its image, such as nginx, or a stand-in. A stand-in is a generic
+ * program that starts, listens on ports and passes probes.
  */
 import type { Millis } from '../../std/time.ts'
 
-/** Describes the images whose reference matches a pattern. Such an image runs as a stand-in. */
+/** Configures the images whose reference matches a pattern. A matching image runs as a stand-in with these settings. */
 export interface ImageRule {
   /** An image reference in which `*` matches any characters: `ghcr.io/acme/web:*`. */
   readonly match: string
@@ -12,7 +14,9 @@ export interface ImageRule {
   readonly pull?: 'fails'
   /** Time until the container listens and its probes pass. */
   readonly startup?: Millis
-  /** If set, the start-up time lies between this and `startup`, and a search varies it. */
+  /**
+   * If set, the start-up time lies between this and `startup`. A search for failing runs tries values in that range.
+   */
   readonly minStartup?: Millis
   /** TCP ports. The default is the ports that the Pod, its probes and its Services name. */
   readonly listens?: readonly number[]
@@ -21,7 +25,9 @@ export interface ImageRule {
   readonly milliCpu?: { readonly startup?: number; readonly idle?: number }
   /** `host:port` addresses. The container is not ready while it cannot reach one of them. */
   readonly needs?: readonly string[]
-  /** The image runs a user's model, which also provides these executables. */
+  /**
+   * Set if the user has written a program that simulates the image. `commands` lists the executables that it provides.
+   */
   readonly defined?: { readonly commands: readonly string[] }
 }
 
@@ -29,7 +35,10 @@ export interface ImageRule {
 export interface ImageSettings {
   /** What happens to an image that kubefold has no model of and no rule matches. */
   readonly unknownImages: 'stand-in' | 'fail'
-  /** A bare name that is no Docker Official Image, such as `controller`, is a stand-in too, and not a misspelling. */
+  /**
+   * If set, a name without a registry or an owner, such as `controller`, runs as a stand-in even if it is not a Docker
+   * Official Image. Otherwise it is treated as a misspelling, and the pull fails.
+   */
   readonly allowsBareNames?: true
   /** The first rule that matches applies. */
   readonly rules: readonly ImageRule[]

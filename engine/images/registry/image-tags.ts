@@ -19,6 +19,7 @@ const NEWEST = /^(latest|stable|mainline|lts|current)$/
 const VARIANT =
   /^(alpine[\d.]*|slim|trixie|bookworm|bullseye|buster|stretch|jessie|sid|resolute|noble|jammy|focal|bionic|xenial|trusty|\d{8}|glibc|musl|uclibc|perl|otel|apache|fpm|cli|zts|php[\d.]+|management|(jdk|jre)\d*|temurin|corretto|openjdk|ubi\d*|oracle|oraclelinux\d|ubuntu|debian|community|enterprise|standalone)$/
 
+/** A release series and its last patch number. In a version list, `1.27:5` stands for 1.27.0 to 1.27.5. */
 type Series = readonly [name: string, last?: string]
 
 function parseSeries(text: string): Series {

@@ -1,6 +1,7 @@
 /**
- * The Docker Official Images and a few other popular ones, in every released version, with Debian and Alpine variants.
- * Servers that are not modeled still run and accept connections.
+ * Defines the Docker Official Images and a few other popular images, in every released version, with Debian and Alpine
+ * variants. A server that kubefold has no model of runs as a stand-in: a generic program that accepts connections on
+ * the server's port.
  *
  * Upstream: github.com/docker-library/official-images
  * Left out: differences between versions, except for nginx and Ubuntu's accounts.

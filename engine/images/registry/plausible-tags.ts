@@ -1,5 +1,6 @@
 /**
- * Decides whether a tag of a Docker Official Image may exist. The table of versions ages, so only tags far from every known one are refused.
+ * Decides whether a tag of a Docker Official Image may exist. kubefold's table of released versions becomes outdated,
+ * so a tag is rejected only if it contains an unknown word or its version is far beyond the known ones.
  *
  * Upstream: github.com/docker-library/official-images
  */
@@ -28,9 +29,9 @@ function isPlausibleVersion(requested: readonly number[], versions: string): boo
   let known = versions.split(' ').map(numbersOf)
   for (const [position, headroom] of HEADROOM.entries()) {
     const number = requested[position]
-    const seen = known.flatMap((version) => version[position] ?? [])
-    if (number === undefined || seen.length === 0) return true
-    if (number > Math.max(...seen) + headroom) return false
+    const knownNumbers = known.flatMap((version) => version[position] ?? [])
+    if (number === undefined || knownNumbers.length === 0) return true
+    if (number > Math.max(...knownNumbers) + headroom) return false
     known = known.filter((version) => version[position] === number)
   }
   return true

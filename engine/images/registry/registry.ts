@@ -1,6 +1,7 @@
 /**
- * The simulated container registries: resolves an image reference to an image or a pull error. Images that kubefold
- * does not know do not exist.
+ * The simulated container registries, which resolve an image reference to an image or a pull error. `fetchImage` finds
+ * only the images that kubefold has a definition of. `fetchConfigured` applies the user's image settings, which can
+ * provide other images or make a pull fail.
  *
  * Upstream: the OCI distribution API
  * Left out: layers shared between images, rate limits, platforms other than linux/amd64.
@@ -15,7 +16,8 @@ import type { ImageReference } from './image-reference.ts'
 import type { ImageSettings } from './image-settings.ts'
 import type { ImageUse } from './resolve-image.ts'
 
-const extended = part<typeof import('./extended-images.ts')>('programs')
+/** Returns the module with the less common images and the pull errors. It is bundled separately and loaded on demand. */
+const extendedImages = part<typeof import('./extended-images.ts')>('programs')
 
 /** Pulls run at 60 MB/s, plus a fixed time for the registry round trips. */
 const BYTES_PER_MILLI = 60_000
@@ -49,7 +51,7 @@ const findImage = (images: readonly RegistryImage[] | undefined, reference: Imag
 const lookupPublic = memoize((reference: ImageReference): Lookup => {
   const core = findImage(coreImages(reference.repository), reference)
   if (core.image) return core
-  const { isRepository, image } = findImage(extended().publicImages(reference), reference)
+  const { isRepository, image } = findImage(extendedImages().publicImages(reference), reference)
   return { isRepository: core.isRepository || isRepository, image }
 })
 
@@ -61,7 +63,10 @@ function lookupImage(reference: ImageReference, mirror: readonly RegistryImage[]
 const isAuthorized = ({ account }: RegistryImage, credentials: Credentials | undefined): boolean =>
   !account || (account.username === credentials?.username && account.password === credentials.password)
 
-/** Pulls from the registry that the reference names. */
+/**
+ * Pulls from the registry that the reference names. `mirror` lists additional images that are available to the machine.
+ * They replace the public repository of the same name.
+ */
 export function fetchImage(
   reference: ImageReference,
   mirror: readonly RegistryImage[],
@@ -70,19 +75,24 @@ export function fetchImage(
 ): PullResult {
   const { isRepository, image } = lookupImage(reference, mirror)
   if (image && isAuthorized(image, credentials)) return { image }
-  if (image) return extended().unauthorized(reference, credentials)
-  return isRepository ? extended().notFound(reference) : extended().unknownRepository(reference, nameserver)
+  if (image) return extendedImages().unauthorized(reference, credentials)
+  return isRepository ? extendedImages().notFound(reference) : extendedImages().unknownRepository(reference, nameserver)
 }
 
-/** Applies the image settings to a pull. Returns undefined if the registries decide. */
+/**
+ * Returns the result that the user's image settings prescribe for a pull, or undefined if the caller must fall back to
+ * `fetchImage`. A rule of the settings that matches the image (kind `described`) takes precedence over `mirror`, and a
+ * rule with `pull: 'fails'` (cause `rule`) makes the image not found.
+ */
 export function fetchConfigured(
   reference: ImageReference,
   { mirror, imageSettings }: { readonly mirror: readonly RegistryImage[]; readonly imageSettings?: ImageSettings },
-  use: ImageUse | undefined,
+  container: ImageUse | undefined,
 ): PullResult | undefined {
   if (!imageSettings) return undefined
-  const resolved = extended().resolveImage(reference, imageSettings, use)
-  if (resolved.kind === 'unavailable') return resolved.cause === 'rule' ? extended().notFound(reference) : undefined
+  const resolved = extendedImages().resolveImage(reference, imageSettings, container)
+  if (resolved.kind === 'unavailable')
+    return resolved.cause === 'rule' ? extendedImages().notFound(reference) : undefined
   const isMirrored = mirror.some(({ repository }) => repository === reference.repository)
   return isMirrored && resolved.kind !== 'described' ? undefined : { image: resolved.image }
 }

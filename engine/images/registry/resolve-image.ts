@@ -1,4 +1,8 @@
-/** Decides what an image reference stands for under `ImageSettings`: a model, a stand-in, or nothing that can be pulled. */
+/**
+ * Resolves an image reference under the user's image settings. The result is a built-in simulation of the image
+ * (`modelled`), a generic program that runs in its place (`stand-in`), a stand-in that one of the user's rules
+ * configures (`described`), or an image that cannot be pulled (`unavailable`).
+ */
 import { memoize } from '../../std/cache.ts'
 import { coreImages, type ImageDefinition, imageOf } from './core-images.ts'
 import type { RegistryImage } from './image-content.ts'
@@ -16,7 +20,7 @@ export type ResolvedImage =
   | { readonly kind: 'described'; readonly image: RegistryImage; readonly rule: ImageRule }
   | { readonly kind: 'unavailable'; readonly cause: Unavailability; readonly rule?: ImageRule }
 
-/** The shell and the tools are for `kubectl exec`. */
+/** The image of a stand-in. It has a shell and tools so that `kubectl exec` works. */
 const STAND_IN: Omit<ImageDefinition, 'tags'> = {
   entrypoint: ['/entrypoint'],
   otherwise: 'stand-in',
@@ -31,10 +35,11 @@ function standInImage({ repository, tag = 'latest', digest }: ImageReference): R
   return digest === undefined ? image : { ...image, digest }
 }
 
-function catalogued(reference: ImageReference): RegistryImage | undefined {
+function findInCatalog(reference: ImageReference): RegistryImage | undefined {
   const { repository, tag = 'latest', digest } = reference
-  const isMeant = (image: RegistryImage) => (digest === undefined ? image.tags.includes(tag) : image.digest === digest)
-  return coreImages(repository)?.find(isMeant) ?? publicImages(reference)?.find(isMeant)
+  const matchesReference = (image: RegistryImage) =>
+    digest === undefined ? image.tags.includes(tag) : image.digest === digest
+  return coreImages(repository)?.find(matchesReference) ?? publicImages(reference)?.find(matchesReference)
 }
 
 /** `redis` for `docker.io/library/redis`; undefined for an image that has an owner or another registry. */
@@ -44,7 +49,7 @@ export const bareNameOf = ({ repository }: ImageReference): string | undefined =
 /** The model of the closest known tag, under the tag and digest that were requested. */
 function closestModel(reference: ImageReference): RegistryImage | undefined {
   const { tag = 'latest', digest } = reference
-  const tagged = (one: string) => catalogued({ ...reference, tag: one, digest: undefined })
+  const tagged = (one: string) => findInCatalog({ ...reference, tag: one, digest: undefined })
   const model = tagged(tag) ?? tagged(tag.includes('alpine') ? 'alpine' : 'latest')
   return model && { ...model, tags: [tag], digest: digest ?? standInImage(reference).digest }
 }
@@ -58,42 +63,46 @@ function isPlaceholder({ repository, executables, otherwise }: RegistryImage): b
 }
 
 /** Repositories of which every tag is known. */
-const COMPLETE = /^docker\.io\/kubefold\/|\/(?:hello-app|kubernetes-bootcamp)$/
+const REPOSITORIES_WITH_ALL_TAGS = /^docker\.io\/kubefold\/|\/(?:hello-app|kubernetes-bootcamp)$/
 
-const classified = (image: RegistryImage): ResolvedImage => ({
+const classifyImage = (image: RegistryImage): ResolvedImage => ({
   kind: isPlaceholder(image) ? 'stand-in' : 'modelled',
   image,
 })
 
-const withStandIns = memoize((reference: ImageReference): ResolvedImage => {
-  const known = catalogued(reference)
-  if (known) return classified(known)
+const resolveAllowingStandIns = memoize((reference: ImageReference): ResolvedImage => {
+  const known = findInCatalog(reference)
+  if (known) return classifyImage(known)
   const { repository, tag, digest } = reference
   const name = bareNameOf(reference)
   if (name === undefined)
-    return digest === undefined && COMPLETE.test(repository) && publicImages(reference)
+    return digest === undefined && REPOSITORIES_WITH_ALL_TAGS.test(repository) && publicImages(reference)
       ? { kind: 'unavailable', cause: 'unknown-tag' }
       : { kind: 'stand-in', image: standInImage(reference) }
   if (!OFFICIAL_NAMES.includes(name)) return { kind: 'unavailable', cause: 'unknown-name' }
   if (digest === undefined && !isPlausibleTag(name, tag!)) return { kind: 'unavailable', cause: 'unknown-tag' }
-  return classified(closestModel(reference) ?? standInImage(reference))
+  return classifyImage(closestModel(reference) ?? standInImage(reference))
 })
 
 const fallbackImage = memoize(standInImage)
 
+/** The fields of a container that affect how its image is resolved. */
 export interface ImageUse {
   readonly name?: string
   readonly imagePullPolicy?: string
 }
 
-/** With `imagePullPolicy: Never` the image is taken to be on the node already, whatever its name. */
+/**
+ * Applies the first matching rule, and otherwise the `unknownImages` setting. If that is `stand-in`, an image with
+ * `imagePullPolicy: Never` is assumed to be on the node already, whatever its name.
+ */
 export function resolveImage(reference: ImageReference, settings: ImageSettings, use: ImageUse = {}): ResolvedImage {
   const rule = ruleFor(settings, reference, use.name)
   if (rule?.pull === 'fails') return { kind: 'unavailable', cause: 'rule', rule }
-  const resolved = withStandIns(reference)
+  const resolved = resolveAllowingStandIns(reference)
   if (rule) return { kind: 'described', rule, image: 'image' in resolved ? resolved.image : fallbackImage(reference) }
   if (settings.unknownImages === 'fail') {
-    const image = catalogued(reference)
+    const image = findInCatalog(reference)
     if (image) return { kind: 'modelled', image }
     return resolved.kind === 'unavailable' ? resolved : { kind: 'unavailable', cause: 'not-modelled' }
   }

@@ -1,6 +1,6 @@
 /**
- * Third-party images that installation guides use. Every repository and tag of these publishers exists and runs as a
- * stand-in.
+ * Defines the third-party images that installation guides use. Every repository and tag of these publishers can be
+ * pulled. Most run as a stand-in: a generic program that listens on the container's ports and passes its probes.
  *
  * Upstream: the publishers' registries
  * Left out: the actual lists of repositories and versions.

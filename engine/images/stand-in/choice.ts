@@ -1,19 +1,23 @@
-/** Decides whether a container runs as the generic stand-in or as the model of its image. */
+/**
+ * Decides whether a container runs the model of its image, which is a built-in simulation of a program such as nginx,
+ * or a stand-in. A stand-in is a generic program that listens on ports and passes probes. It runs if the image has no
+ * model, if the model cannot run the container's command, or if one of the user's image rules matches (`described`).
+ */
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { isInvalidReference, parseImage } from '../registry/image-reference.ts'
 import type { ImageSettings, StandIn } from '../registry/image-settings.ts'
 import { resolveImage } from '../registry/resolve-image.ts'
 import { modelLimitOf } from './model-limits.ts'
 
-const UNDESCRIBED: StandIn = {}
+const STAND_IN_WITHOUT_RULE: StandIn = {}
 
-/** Undefined if the model runs. */
+/** Returns the container's stand-in, or undefined if the container runs the model of its image. */
 export function standInFor(settings: ImageSettings, _pod: Pod, container: Container): StandIn | undefined {
   const reference = parseImage(container.image ?? '')
   if (isInvalidReference(reference)) return undefined
   const resolved = resolveImage(reference, settings, container)
   if (resolved.kind === 'described') return { rule: resolved.rule }
-  const isBeyondModel =
+  const isUnsupportedByModel =
     resolved.kind === 'modelled' && settings.unknownImages === 'stand-in' && modelLimitOf(container, resolved.image)
-  return resolved.kind === 'stand-in' || isBeyondModel ? UNDESCRIBED : undefined
+  return resolved.kind === 'stand-in' || isUnsupportedByModel ? STAND_IN_WITHOUT_RULE : undefined
 }

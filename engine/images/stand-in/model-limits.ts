@@ -1,4 +1,8 @@
-/** Uses of a modelled image that its model cannot follow, as far as the container's spec shows. */
+/**
+ * Detects from a container's spec that the model of its image (kubefold's built-in simulation of it) cannot run the
+ * container, for example because it runs application code or uses a custom configuration. Such a container runs as a
+ * stand-in: a generic program that listens on ports and passes probes.
+ */
 import type { Container } from '../../api/types.generated.ts'
 import { baseName } from '../file-tree.ts'
 import { type ImageContent, resolveCommandLine } from '../registry/image-content.ts'
@@ -43,14 +47,14 @@ const CONFIGURATION_OPTION =
 const CONFIGURATION_WRITE =
   /(?:>|\b(?:cp|mv|ln|tee|sed -i)\b[^;&|\n]{0,200} ) *["']?(\/etc\/nginx|\/usr\/local\/apache2\/conf)\b/
 
-function unreadConfiguration(argv: readonly string[], { executables = [] }: ImageContent): string | undefined {
+function unsupportedConfigPath(argv: readonly string[], { executables = [] }: ImageContent): string | undefined {
   if (!executables.some(({ program }) => /^(?:nginx|httpd)\b/.test(program))) return undefined
   const line = argv.join(' ')
   const path = CONFIGURATION_OPTION.exec(line)?.[1]
   return path && path !== '/etc/nginx/nginx.conf' ? path : CONFIGURATION_WRITE.exec(line)?.[1]
 }
 
-/** Why the container runs as a stand-in, as a clause; undefined if the model can run it. */
+/** Returns a clause that explains why the model cannot run the container, or undefined if it can. */
 export function modelLimitOf(container: Container, image: ImageContent): string | undefined {
   const [first = '', ...args] = commandLineOf(container, image)
   const name = baseName(first)
@@ -58,9 +62,9 @@ export function modelLimitOf(container: Container, image: ImageContent): string 
   const runner = program === 'python' && isPythonApp(args, container) ? name : codeRunnerIn([name, ...args], image)
   if (runner) return `the code that ${runner} runs is not modelled`
   const configuration = container.volumeMounts?.find(({ mountPath }) => CONFIGURATION_PATHS[program]?.test(mountPath))
-  const unread = configuration?.mountPath ?? unreadConfiguration([first, ...args], image)
-  if (unread) return `its configuration in ${unread} is not modelled`
-  const hasOwnPort = args.some((arg) => PORT_OPTION.test(arg)) || container.env?.some((one) => one.name === 'PGPORT')
+  const configPath = configuration?.mountPath ?? unsupportedConfigPath([first, ...args], image)
+  if (configPath) return `its configuration in ${configPath} is not modelled`
+  const hasCustomPort = args.some((arg) => PORT_OPTION.test(arg)) || container.env?.some((one) => one.name === 'PGPORT')
   const isDatabase = program === 'postgres' || program === 'mysql'
-  return isDatabase && hasOwnPort ? 'a database on another port is not modelled' : undefined
+  return isDatabase && hasCustomPort ? 'a database on another port is not modelled' : undefined
 }

@@ -46,7 +46,11 @@ const handlerOf = ({ at }: NodeContext, { spec }: Pod): string =>
 const typeFor = (ctx: NodeContext, pod: Pod): string | undefined =>
   own(ctx.machine.services?.containerd.runtimes, handlerOf(ctx, pod))
 
-/** Returns containerd's error if the Pod's runtime handler is unconfigured or not installed. */
+/**
+ * Returns containerd's error if the Pod's runtime handler is not configured or not installed. A machine with
+ * `isStandIn` represents a node of the user's real cluster, whose configuration is unknown. It is assumed to have every
+ * handler.
+ */
 export function runtimeHandlerError(ctx: NodeContext, pod: Pod, attempt: number): string | undefined {
   const handler = handlerOf(ctx, pod)
   if (handler === 'runc' || ctx.machine.isStandIn) return undefined

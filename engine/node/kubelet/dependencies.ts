@@ -37,7 +37,10 @@ export interface PodWorker<Context> {
 export interface ProgramRegistry {
   /** Throws for an unknown name. Every program is a `NodeProgram`, whose type depends on the context. */
   readonly get: (name: string) => Program<unknown, never>
-  /** The stand-in for a container's image, or undefined if the container runs the image's built-in model. */
+  /**
+   * Returns the container's stand-in (a generic program that runs in place of its image), or undefined if the container
+   * runs kubefold's built-in model of the image.
+   */
   readonly standInOf: (settings: ImageSettings | undefined, pod: Pod, container: Container) => StandIn | undefined
 }
 

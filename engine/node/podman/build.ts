@@ -179,7 +179,8 @@ const run: InstructionHandler = (ctx, image, { rest }, { variables, given }) => 
 }
 
 /**
- * Matches package managers and compilers. Their output is unknown, so the image then accepts any command as a stand-in.
+ * Matches package managers and compilers. kubefold cannot know which files they produce, so after such a step any
+ * unknown command in the image runs a generic placeholder program (`stand-in`).
  */
 const BUILD_TOOLS =
   /\b(?:npm|npx|yarn|pnpm|pip3?|poetry|uv|go|mvnw?|gradlew?|bundle|gem|composer|cargo|dotnet|make|gcc|javac) +\w/

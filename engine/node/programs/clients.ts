@@ -1,6 +1,7 @@
 /**
  * Database clients and language interpreters that ship with images. Most support only the health check commands used in
- * probes, and report anything else as unsupported.
+ * probes, and report anything else as unsupported. `anyProgram` is the generic server that listens on the container's
+ * ports in place of code that kubefold cannot run.
  *
  * Left out: language runtimes, except for a small subset of Python.
  */

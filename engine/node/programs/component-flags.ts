@@ -17,6 +17,7 @@ import { EPOCH } from '../../std/time.ts'
 import { recordEvent } from '../node-context.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
+/** Returns the module that lists the flags of the real programs. It is bundled separately and loaded on demand. */
 const knownFlags = part<typeof import('./known-flags.ts')>('control-plane')
 
 const DELEGATED_AUTH = `authentication-kubeconfig authorization-kubeconfig bind-address=127.0.0.1 kubeconfig

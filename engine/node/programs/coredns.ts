@@ -1,6 +1,7 @@
 /**
- * The CoreDNS process. With kubeadm's Corefile it only opens its ports; any other configuration is loaded by
- * dns/coredns-process.ts, which is not in the browser's first download. cluster/coredns-server.ts answers its queries.
+ * The CoreDNS process. With kubeadm's Corefile it only opens its ports, and cluster/coredns-server.ts answers the
+ * queries. Any other configuration is handled by dns/coredns-process.ts, which `part()` provides as a separately loaded
+ * bundle.
  *
  * Left out: the `lameduck` delay at shutdown.
  */
@@ -10,7 +11,7 @@ import type { CorednsState } from '../dns/coredns-process.ts'
 import { DEFAULT_COREFILE } from '../kubeadm/coredns.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
-const configurable = part<typeof import('../dns/coredns-process.ts')>('programs')
+const customConfigModule = part<typeof import('../dns/coredns-process.ts')>('programs')
 
 function hasDefaultConfiguration(host: NodeHost): boolean {
   const { read } = host.files()
@@ -25,8 +26,8 @@ export const coredns: NodeProgram<CorednsState> = {
   watchesFiles: true,
   run: (saved, input, host) => {
     const state = saved ?? 'default'
-    if (input.type === 'start' && !hasDefaultConfiguration(host)) return configurable().startCoredns(host)
-    if (input.type === 'timer' && state !== 'up') return configurable().reloadCoredns(state, host)
+    if (input.type === 'start' && !hasDefaultConfiguration(host)) return customConfigModule().startCoredns(host)
+    if (input.type === 'timer' && state !== 'up') return customConfigModule().reloadCoredns(state, host)
     return [state, corednsServer.run(undefined, input, host)[1]]
   },
 }

@@ -11,7 +11,8 @@ import { pathOf } from '../../std/http.ts'
 import { part } from '../../std/part.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
-const extended = part<typeof import('./programs.ts')>('programs')
+/** Returns the module with nginx's less common behavior. It is bundled separately and loaded on demand. */
+const lazyPrograms = part<typeof import('./programs.ts')>('programs')
 
 const DOCUMENT_ROOT = '/usr/share/nginx/html'
 
@@ -27,7 +28,9 @@ function pageFor(request: HttpRequest, host: NodeHost): HttpResponse {
   const path = pathOf(request)
   const file = path.endsWith('/') ? `${path}index.html` : path
   const text = (host.user.uid === 0 ? host.files().as(WORKER) : host.files()).read(`${DOCUMENT_ROOT}${file}`)
-  return typeof text === 'string' ? htmlResponse(text) : extended().nginxError(text.problem === 'EACCES' ? 403 : 404)
+  return typeof text === 'string'
+    ? htmlResponse(text)
+    : lazyPrograms().nginxError(text.problem === 'EACCES' ? 403 : 404)
 }
 
 const bannerOf = (name: string): string =>
@@ -41,8 +44,8 @@ export function nginx(version: string): NodeProgram<string> {
     ports: [80],
     banner: bannerOf(name),
     handle: (request, host) => answer(request, host, name),
-    log: (...access) => extended().formatAccessLogLine(...access),
-    runInstead: (host) => extended().nginxEarlyExit(host, name),
+    log: (...access) => lazyPrograms().formatAccessLogLine(...access),
+    runInstead: (host) => lazyPrograms().nginxEarlyExit(host, name),
   })
   const isConfigured = (host: NodeHost) => host.files().mounts.some(({ at }) => at.startsWith(CONFIG_DIR))
   return {
@@ -50,7 +53,7 @@ export function nginx(version: string): NodeProgram<string> {
     configDir: CONFIG_DIR,
     run: (state, input, host) =>
       isConfigured(host) && !isControlCommand(host.argv)
-        ? extended().configuredNginx(name)(state, input, host)
+        ? lazyPrograms().configuredNginx(name)(state, input, host)
         : defaultServer.run(state, input, host),
   }
 }

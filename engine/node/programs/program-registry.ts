@@ -1,4 +1,7 @@
-/** The registry of simulated programs, keyed by the name that image definitions use. */
+/**
+ * The registry of the simulated programs that containers run, keyed by the name that image definitions use. A stand-in
+ * is a generic program that runs in place of an image that kubefold has no model of.
+ */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { pause } from '../../images/pause.ts'
@@ -11,7 +14,8 @@ import { coredns } from './coredns.ts'
 import { nginx } from './nginx.ts'
 import type { NodeProgram } from './node-host.ts'
 
-const extended = part<typeof import('./programs.ts')>('programs')
+/** Returns the module with the less common programs. It is bundled separately and loaded on demand. */
+const lazyPrograms = part<typeof import('./programs.ts')>('programs')
 
 /** A name may carry a parameter: a version in `nginx 1.27.5`, a port in `stand-in 8080`. */
 function createProgram(name: string): NodeProgram {
@@ -20,7 +24,7 @@ function createProgram(name: string): NodeProgram {
   const [program, rest = ''] = name.split(' ')
   if (program === 'nginx') return nginx(rest) as NodeProgram
   const found =
-    program === 'stand-in' ? (extended().standIn(Number(rest)) as NodeProgram) : own(extended().PROGRAMS, name)
+    program === 'stand-in' ? (lazyPrograms().standIn(Number(rest)) as NodeProgram) : own(lazyPrograms().PROGRAMS, name)
   if (!found) throw new Error(`unknown program ${name}`)
   return found
 }
@@ -32,6 +36,6 @@ const getProgram = memoizeByString(createProgram)
  * without image settings.
  */
 export const standInOf = (settings: ImageSettings | undefined, pod: Pod, container: Container): StandIn | undefined =>
-  settings && extended().standInFor(settings, pod, container)
+  settings && lazyPrograms().standInFor(settings, pod, container)
 
 export const PROGRAM_REGISTRY: ProgramRegistry = { get: getProgram, standInOf }

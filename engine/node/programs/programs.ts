@@ -1,4 +1,8 @@
-/** All simulated programs except pause, CoreDNS and nginx, keyed by the name that image definitions use. */
+/**
+ * All simulated programs except pause, CoreDNS and nginx, keyed by the name that image definitions use. The
+ * `stand-in-*` programs run in place of images that kubefold has no model of, and `defined` runs a model that the user
+ * wrote.
+ */
 
 import { busyboxHttpd } from '../../images/busybox-httpd.ts'
 import { echoBasic } from '../../images/echo-basic.ts'

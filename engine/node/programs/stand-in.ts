@@ -1,7 +1,7 @@
 /**
- * The stand-in for images that kubefold does not model. It listens on the container's ports, passes probes, and exits
- * successfully where completion is expected, so that third-party manifests become Ready. Its logs and responses state
- * that it is a stand-in.
+ * The stand-in: a generic program that runs in place of an image that kubefold has no model of. It listens on the
+ * container's ports, passes probes, and exits successfully where completion is expected, so that third-party manifests
+ * become Ready. Its logs and responses state that it is a stand-in.
  *
  * Left out: the behavior of the real program.
  */
@@ -42,9 +42,10 @@ const DEFAULT_PORTS = [80, 8080]
 function listenPorts({ kernel, isListening }: NodeHost): readonly number[] {
   const { container, pod, running, ctx } = kernel()
   const exposed = imageOf(ctx.machine.images, running.imageDigest)?.content.exposes ?? []
-  const own = [...new Set([...portsOf(container), ...exposed])]
-  const others = containersOf(pod.pod).flatMap(portsOf)
-  const candidates = own.length > 0 ? own : DEFAULT_PORTS.filter((port) => !others.includes(port))
+  const containerPorts = [...new Set([...portsOf(container), ...exposed])]
+  const podPorts = containersOf(pod.pod).flatMap(portsOf)
+  const candidates =
+    containerPorts.length > 0 ? containerPorts : DEFAULT_PORTS.filter((port) => !podPorts.includes(port))
   return candidates.filter((port) => !isListening(port))
 }
 

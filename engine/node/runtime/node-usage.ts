@@ -1,6 +1,7 @@
 /**
- * The memory and disk that a machine uses. The eviction manager, the metrics, `df` and `free` all read them here. Images,
- * writable layers, logs, emptyDir volumes and host files share one disk.
+ * The memory and disk that a machine uses. The eviction manager, the metrics, `df` and `free` all read them here.
+ * Images, writable layers, logs, emptyDir volumes and host files share one disk. A machine with `isStandIn` represents
+ * a node of the user's real cluster, whose configuration is unknown.
  *
  * Left out: inodes, PIDs, a separate image filesystem, blocks reserved for root, layers that images share.
  */
@@ -16,13 +17,16 @@ import type { PodRecord } from '../kubelet/pod-record.ts'
 import type { Machine } from '../machine-state.ts'
 import { podMemory, sumOf } from './usage.ts'
 
-/** The checker guesses the size of an inferred node, so such a node never runs out of anything. */
+/** Whether the machine can run out of memory and disk. One with `isStandIn` can only if the user specified its size. */
 export const hasLimitedCapacity = ({ isStandIn, hasKnownSize }: Machine): boolean => !isStandIn || hasKnownSize === true
 
 /** The CPU usage of the operating system, the kubelet and the container runtime. */
 export const SYSTEM_MILLI_CPU = 42
 
-/** Their memory usage. A very small machine runs a smaller system, and a stand-in's size is all for Pods. */
+/**
+ * The memory usage of the operating system, the kubelet and the container runtime: at most a third of the machine's
+ * memory. It is 0 with `isStandIn`, where all memory is available to Pods.
+ */
 export const systemMemory = ({ capacity, isStandIn }: Machine): number =>
   isStandIn ? 0 : Math.min(610 * MEBIBYTE, Math.floor(capacity.memoryBytes / 3 / MEBIBYTE) * MEBIBYTE)
 

@@ -45,7 +45,9 @@ export interface Process {
   readonly memory: number
   /** CPU use without requests, if the program reports it. */
   readonly milliCpu?: number
-  /** Why a stand-in is not ready: the dependency that it cannot reach. */
+  /**
+   * A message that names the network dependency that the process cannot reach. Its container is not ready meanwhile.
+   */
   readonly unmetNeed?: string
   /** The output so far. For the main process, this is the container log. */
   readonly output: Output
@@ -69,4 +71,5 @@ export interface RequestCounts {
 /** The writable layers of containers, by container ID. */
 export type Layers = Readonly<Record<string, Files>>
 
+/** Whether the process is the generic program that runs in place of an image that kubefold has no model of. */
 export const isStandIn = ({ program }: Process): boolean => program === 'stand-in-main'

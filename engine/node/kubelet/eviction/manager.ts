@@ -85,11 +85,14 @@ function nextMeasurement(ctx: NodeContext, state: EvictionState, observations: O
   )
 }
 
-/** On a machine that is more than half full, small changes count too. */
+/**
+ * Whether more than half of the memory or disk is used. The manager then keeps its state, so that usage is checked
+ * after every event on the machine.
+ */
 const isHalfFull = (observations: Observations): boolean =>
   Object.values(observations).some(({ available, capacity }) => available < capacity / 2)
 
-/** Runs after a fact that may have changed the machine's usage. */
+/** Schedules the next measurement. It runs after any simulation event that may have changed the machine's usage. */
 export function checkUsage(ctx: NodeContext): void {
   runOomKiller(ctx)
   if (!hasLimitedCapacity(ctx.machine)) return
@@ -166,7 +169,10 @@ export function pressureFailure(machine: Machine, pod: Pod): Failure | undefined
   return { reason: 'Evicted', message: `The node had condition: [${types}]. ` }
 }
 
-/** containerd's error if the disk has no room for an image. */
+/**
+ * Returns containerd's error if the disk has no room for an image. Image sizes are ignored on a machine with
+ * `isStandIn`, which represents a node of the user's real cluster.
+ */
 export function pullSpaceError(machine: Machine, image: RegistryImage, name: string): string | undefined {
   if (
     machine.isStandIn ||

@@ -34,12 +34,12 @@ const NO_PRESSURE: readonly Pressure[] = []
 export const pressureOn = ({ eviction, kubelet }: Machine): readonly Pressure[] =>
   eviction?.startedAt === kubelet.startedAt ? eviction.conditions : NO_PRESSURE
 
-/** Makes the eviction manager compare the machine's usage with its thresholds after the current fact. */
+/** Makes the eviction manager compare the machine's usage with its thresholds after the current simulation event. */
 export function requestUsageCheck(ctx: NodeContext): void {
   ctx.hasUsageGrown = true
 }
 
-/** Ordinary Pods are too small to fill a node, so starting one costs no measurement. */
+/** Requests a usage check only for a program that uses at least 100 MiB. Smaller ones are unlikely to fill a node. */
 export function checkUsageAfterStart(ctx: NodeContext, program: string): void {
   if (usageProfileOf(program).mebibytes >= 100) requestUsageCheck(ctx)
 }
@@ -47,7 +47,10 @@ export function checkUsageAfterStart(ctx: NodeContext, program: string): void {
 /** An image takes its compressed size plus its unpacked snapshot. */
 export const UNPACKED_RATIO = 2.5
 
-/** On a stand-in node, the sizes of images are guesses and do not count. */
+/**
+ * The disk space that images use. It is 0 on a machine with `isStandIn`, which represents a node of the user's real
+ * cluster, because the sizes of the user's images are unknown.
+ */
 export const imageBytes = ({ images, isStandIn }: Machine): number =>
   isStandIn ? 0 : sortedValues(images).reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) * UNPACKED_RATIO
 

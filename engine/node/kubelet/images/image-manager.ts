@@ -47,7 +47,7 @@ export function ensureImage(ctx: NodeContext, record: PodRecord, container: Cont
     return { kind: 'failed', record, failure: { reason: 'InvalidImageName', message } }
   }
   const policy = container.imagePullPolicy ?? 'IfNotPresent'
-  if (policy === 'Never') preload(ctx, record.pod, reference, container)
+  if (policy === 'Never') preloadLocalImage(ctx, record.pod, reference, container)
   const present = imageOnDisk(ctx.machine.images, reference)
   if (present && policy !== 'Always') {
     emit('Normal', 'Pulled', alreadyPresentMessage(image))
@@ -61,8 +61,12 @@ export function ensureImage(ctx: NodeContext, record: PodRecord, container: Cont
   return pull(ctx, record, container, image, emit)
 }
 
-/** With stand-ins, an image that must not be pulled is taken to be on the node. */
-function preload(ctx: NodeContext, pod: Pod, reference: ImageReference, container: Container): void {
+/**
+ * Puts the image of a container with `imagePullPolicy: Never` on the node, as the user would have done beforehand. This
+ * applies only if the user's image settings enable stand-ins, which are generic programs that run in place of images
+ * that kubefold has no model of.
+ */
+function preloadLocalImage(ctx: NodeContext, pod: Pod, reference: ImageReference, container: Container): void {
   const { machine } = ctx
   if (
     machine.imageSettings?.unknownImages !== 'stand-in' &&
@@ -110,6 +114,7 @@ const CACHED_PULL_TIME: Millis = 20
 const credentialsOf = (ctx: NodeContext, requester: PodRecord | undefined, reference: ImageReference) =>
   requester?.pod.spec.imagePullSecrets && pullCredentials(ctx, requester.pod, reference)
 
+/** Returns the result of a pull: the one that the user's image settings prescribe, or else the registry's. */
 export function fetchFromRegistry(
   ctx: NodeContext,
   requester: PodRecord | undefined,
@@ -133,13 +138,13 @@ export function startNextPull(ctx: NodeContext, record?: PodRecord): void {
   const reference = parseImage(nextPull.image) as ImageReference
   const { images } = ctx.machine
   const fetched = fetchFromRegistry(ctx, requester, nextPull)
-  const purpose = ['pull', nextPull.image, nextPull.pod, ctx.at.now] as const
+  const randomKey = ['pull', nextPull.image, nextPull.pod, ctx.at.now] as const
   if ('problem' in fetched) {
-    const delay = randomLatency(ctx, REJECTED_PULL_TIME, ...purpose)
+    const delay = randomLatency(ctx, REJECTED_PULL_TIME, ...randomKey)
     scheduleAfter(ctx, delay, { type: 'image/pullFailed', image: nextPull.image, message: fetched.problem })
   } else {
     const isPresent = imageOnDisk(images, { ...reference, digest: fetched.image.digest }) !== undefined
     const time = isPresent ? CACHED_PULL_TIME : pullTime(fetched.image)
-    scheduleAfter(ctx, randomLatency(ctx, time, ...purpose), { type: 'image/pulled', image: nextPull.image })
+    scheduleAfter(ctx, randomLatency(ctx, time, ...randomKey), { type: 'image/pulled', image: nextPull.image })
   }
 }

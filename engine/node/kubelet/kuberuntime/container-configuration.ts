@@ -59,7 +59,10 @@ function validateSubPaths(
   return undefined
 }
 
-/** With stand-ins, only the users of the modelled Docker Official Images are trusted. */
+/**
+ * Whether kubefold knows the USER of the real image. It does not for a stand-in, which is a generic program that runs
+ * in place of an image. If the settings enable stand-ins, only the USER of a Docker Official Image counts as known.
+ */
 function isUserKnown(ctx: NodeContext, { pod }: PodRecord, container: Container, image: ImageOnDisk): boolean {
   const settings = ctx.machine.imageSettings
   if (ctx.deps.programs.standInOf(settings, pod, container)) return false

@@ -1,6 +1,7 @@
 /**
- * Container and process lifecycle: create, start, deliver input, signal and exit. All effects of a program (output,
- * file changes, timers, exit) are applied here.
+ * The lifecycle of containers and processes: create, start, deliver input, signal and exit. A process runs a simulated
+ * program, and all its effects (output, file changes, timers, exit) are applied here. A stand-in is a generic program
+ * that runs in place of an image that kubefold has no model of.
  *
  * Upstream: containerd, runc (messages of 2.4 and 1.1)
  * Left out: cgroup enforcement other than the memory limit. PIDs and PID namespaces are not stored; tools such as `ps`
@@ -185,7 +186,10 @@ export function startFromCache(context: ContainerContext): PodRecord | undefined
   return resumeProbes(ctx, markRunning(context, withProcess(record.processes, mainProcess)))
 }
 
-/** A stand-in's ports are guesses, so they never keep a modelled server from binding. */
+/**
+ * Whether a process of the Pod listens on the port. Stand-ins are ignored, because their ports are guesses and must not
+ * cause a conflict with another server.
+ */
 const isBound = ({ processes }: PodRecord, port: number): boolean =>
   processes.some((other) => other.ports.includes(port) && !isStandIn(other))
 
@@ -288,8 +292,8 @@ export function deliverWithOutput(
 }
 
 /**
- * An exception while handling an HTTP request becomes a 500 response, and the program continues, except in a user's model.
- * At other times, a limit or unreadable data ends the process.
+ * Runs the program on one input. An exception during an HTTP request becomes a 500 response, unless it comes from an
+ * image model that the user wrote. For other inputs, an exceeded limit or unreadable data ends the process.
  */
 function runProgram(
   program: NodeProgram,

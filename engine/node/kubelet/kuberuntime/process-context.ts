@@ -69,8 +69,8 @@ function computeInitialEnvironment({ ctx, record, container, running }: Containe
   const services = linkedServices(ctx, record.pod)
   if (!container.env && !container.envFrom) return ofServicesOnly(services)
   const podIp = readySandbox(record.runtime)?.ip || ctx.machine.identity.address
-  const own = containerEnvironment(ctx, container, fieldContextFor(ctx, record.pod, podIp))
-  return isMissing(own) ? ofServicesOnly(services) : { fromSpec: [...own], services }
+  const specEnvironment = containerEnvironment(ctx, container, fieldContextFor(ctx, record.pod, podIp))
+  return isMissing(specEnvironment) ? ofServicesOnly(services) : { fromSpec: [...specEnvironment], services }
 }
 
 /** The initial environment from the spec and the Services, fixed when the container started. */
@@ -120,16 +120,21 @@ function imageArguments(content: ImageContent): readonly string[] {
 export function argumentsOf(context: ContainerContext): readonly string[] {
   const { container, content } = context
   if (!container.command && !container.args) return imageArguments(content)
-  const own = (list: readonly string[] | undefined) =>
+  const expandAll = (list: readonly string[] | undefined) =>
     list?.map((text) => (mentionsVariable(text) ? expand(text, variablesIn(context)) : text))
-  const command = own(container.command)
-  const args = own(container.args)
+  const command = expandAll(container.command)
+  const args = expandAll(container.args)
   if (command) return [...command, ...(args ?? [])]
   if (args && content.handsOver && !args[0]?.startsWith('-')) return args
   return [...(content.entrypoint ?? []), ...(args ?? content.command ?? [])]
 }
 
-/** In a stand-in container, only `kubectl exec` runs the requested command. A user's model runs what it defines. */
+/**
+ * Chooses the simulated program for a command line. A stand-in is a generic program that runs in place of an image that
+ * kubefold has no model of. In such a container, only `kubectl exec` (purpose `session`) runs the requested command. If
+ * the user has written a model of the image (`defined`), that model runs the main process and the commands that it
+ * lists.
+ */
 export function programFor(
   context: ContainerContext,
   argv: readonly string[],

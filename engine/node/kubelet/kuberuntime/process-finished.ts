@@ -24,7 +24,10 @@ export function onExecFinished(ctx: NodeContext, record: PodRecord, instance: Pr
   return reaped
 }
 
-/** The Pod's status is computed again when a stand-in gains or loses a dependency. */
+/**
+ * Delivers the timer to the process. If one of its network dependencies has become unreachable or reachable again
+ * (`unmetNeed`), the container's readiness changes, so the Pod is synced.
+ */
 function resumeProcess(ctx: NodeContext, record: PodRecord, { id, unmetNeed }: Process): PodRecord {
   const next = deliverInput(ctx, record, id, { type: 'timer' })
   const hasChanged = !unmetNeed !== !processById(next.processes, id)?.unmetNeed

@@ -58,6 +58,7 @@ export const unsafeSysctlOf = (
       !allowed.some((pattern) => (pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern)),
   )
 
+/** A machine with `isStandIn` represents a node of the user's real cluster, and is assumed to allow every sysctl. */
 export function sysctlFailure({ machine }: NodeContext, { spec }: Pod): Failure | undefined {
   const unsafe = machine.isStandIn ? undefined : unsafeSysctlOf(spec, machine.kubelet.settings?.allowedUnsafeSysctls)
   return unsafe && { reason: 'SysctlForbidden', message: `forbidden sysctl: "${unsafe.name}" not allowlisted` }

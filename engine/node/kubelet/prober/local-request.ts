@@ -9,7 +9,10 @@ import { containerById, readySandbox } from '../../runtime/cri.ts'
 import { isStandIn, type Process } from '../../runtime/process.ts'
 import type { PodRecord } from '../pod-record.ts'
 
-/** The process of a pod that serves a port. A modelled server takes precedence over a stand-in. */
+/**
+ * Returns the process of a Pod that listens on the port. A stand-in (a generic program that runs in place of an unknown
+ * image) only guesses its ports, so any other process takes precedence.
+ */
 export function listenerOn(record: PodRecord, port: number): Process | undefined {
   let standIn: Process | undefined
   for (const instance of record.processes) {

@@ -86,8 +86,9 @@ function runProbe(ctx: NodeContext, record: PodRecord, container: Container, kin
   const running = latestContainer(record.runtime, container.name)
   // The status is not updated while the Pod's containers stop, so those that have exited are still probed.
   if (!running || (running.state !== 'running' && record.worker.step?.kind !== 'killingPod')) return record
-  const unmetNeed = kind === 'readiness' && unmetNeedOf(record, container.name)
-  if (unmetNeed) return handleProbeResult(ctx, record, container, kind, failureResult(unmetNeed), false)
+  const unreachableDependency = kind === 'readiness' && unmetNeedOf(record, container.name)
+  if (unreachableDependency)
+    return handleProbeResult(ctx, record, container, kind, failureResult(unreachableDependency), false)
   const runNetworkProbe = probe.httpGet ? runHttpProbe : runSocketProbe
   const attempt = probe.exec
     ? runExecProbe(ctx, record, running, kind, probe)

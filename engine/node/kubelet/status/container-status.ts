@@ -206,7 +206,10 @@ function firstRunStatus(container: Container, latest: ContainerRecord): Containe
   return status
 }
 
-/** With a readiness probe, an unmet need fails the probe instead, so that its thresholds apply. */
+/**
+ * Whether the container is unready because it cannot reach an address that the user's image settings list under
+ * `needs`. If the container has a readiness probe, that probe fails instead, so that its thresholds apply.
+ */
 const hasUnmetDependency = (record: PodRecord, { name, readinessProbe }: Container): boolean =>
   !readinessProbe && unmetNeedOf(record, name) !== ''
 

@@ -1,5 +1,6 @@
 /**
- * hostPath volumes: type checks, creation of missing paths, and writing changes back to the host.
+ * hostPath volumes: type checks, creation of missing paths, and writing changes back to the host. The type check is
+ * skipped on a machine with `isStandIn`, which represents a node of the user's real cluster whose files are unknown.
  *
  * Upstream: pkg/volume/hostpath
  * Left out: sockets and devices.

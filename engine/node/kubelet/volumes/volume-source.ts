@@ -1,4 +1,8 @@
-/** Resolves a volume of a Pod to the source that the kubelet mounts. */
+/**
+ * Resolves a volume of a Pod to the source that the kubelet mounts. A machine with `isStandIn` represents a node of the
+ * user's real cluster, whose configuration is unknown. On such a machine an emptyDir replaces a source that kubefold
+ * does not simulate, so that the Pod can start.
+ */
 
 import type { Pod, Volume } from '../../../api/types.generated.ts'
 import { claimNameOf } from '../../../kinds/core/persistentvolumeclaim/claim-name.ts'

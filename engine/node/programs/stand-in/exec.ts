@@ -1,4 +1,7 @@
-/** Exec probes and lifecycle hooks in a stand-in container. */
+/**
+ * Simulates exec probes and lifecycle hooks in a container that runs a stand-in: a generic program in place of an image
+ * that kubefold has no model of. The real commands cannot run there, so their results are assumed.
+ */
 
 import { getEnv } from '../../../images/program.ts'
 import type { Millis } from '../../../std/time.ts'

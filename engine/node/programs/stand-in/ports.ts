@@ -1,4 +1,8 @@
-/** The ports on which a stand-in listens. */
+/**
+ * Chooses the ports on which a stand-in listens. A stand-in is a generic program that runs in place of an image that
+ * kubefold has no model of. Unless the user's rule for the image lists the ports, they are inferred from the Pod's
+ * spec, its Services and the image.
+ */
 
 import type { Container, Pod, Service } from '../../../api/types.generated.ts'
 import type { View } from '../../../client/controller.ts'
@@ -59,7 +63,7 @@ function targetPortsOf(view: View, { metadata: { namespace, labels = {} } }: Pod
     .flatMap(({ port, targetPort = port }) => (typeof targetPort === 'number' ? targetPort : []))
 }
 
-/** For a Pod that names no port at all. */
+/** The ports that are used if neither the Pod, its Services nor its image name a port. */
 const COMMON_PORTS = [80, 8080]
 
 const SERVER_PORTS: Readonly<Record<string, number>> = {

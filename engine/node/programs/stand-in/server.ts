@@ -1,5 +1,7 @@
 /**
- * The main process of a stand-in container. It starts up, listens, checks its dependencies and shuts down as its `ImageRule` says.
+ * The main process of a stand-in: a generic program that runs in place of an image that kubefold has no model of. It
+ * starts up, listens, checks its network dependencies (`needs`) and shuts down as the user's `ImageRule` for the image
+ * specifies. `host.kernel()` gives it the kubelet's state of its container, Pod and machine.
  *
  * Left out: every protocol except that HTTP and gRPC health requests succeed; files that the real program would write.
  */
@@ -41,7 +43,7 @@ function runsToCompletion({ metadata, spec }: Pod, container: Container): boolea
   return isOfJob || (portsNamedBy(container).length === 0 && !container.readinessProbe)
 }
 
-/** A CPU limit below what start-up uses stretches it in proportion. */
+/** The start-up time. If the CPU limit is below the CPU usage during start-up, the time grows in proportion. */
 function startupTime({ startup = 0, milliCpu }: ImageRule, { resources }: Container): Millis {
   const limit = milliOf((resources?.limits?.cpu as string | undefined) ?? '0')
   const startupMilliCpu = milliCpu?.startup ?? 0
@@ -56,7 +58,7 @@ const CAUSES: Readonly<Record<FetchFailure['error'], string>> = {
 }
 
 /** The first dependency that cannot be reached, with the cause; '' if all can. */
-function unmetNeed({ ctx, pod }: Kernel, needs: readonly string[]): string {
+function findUnreachableDependency({ ctx, pod }: Kernel, needs: readonly string[]): string {
   const from = { machine: ctx.machine.name, pod: pod.pod.metadata.uid }
   for (const address of needs) {
     const colon = address.lastIndexOf(':')
@@ -67,30 +69,30 @@ function unmetNeed({ ctx, pod }: Kernel, needs: readonly string[]): string {
     }
     const failure = ctx.at.outside?.().connect(from, host, port)
     if (!failure) continue
-    const isDnsSilent = failure.error === 'no-such-host' && failure.after
-    return `cannot reach ${address}: ${isDnsSilent ? 'the DNS lookup timed out' : CAUSES[failure.error]}`
+    const isDnsTimeout = failure.error === 'no-such-host' && failure.after
+    return `cannot reach ${address}: ${isDnsTimeout ? 'the DNS lookup timed out' : CAUSES[failure.error]}`
   }
   return ''
 }
 
-const NEEDS_PERIOD: Millis = seconds(2)
+const DEPENDENCY_CHECK_PERIOD: Millis = seconds(2)
 
 /** Checks the dependencies, and plans the next check or the exit. */
-function watching(state: State, host: NodeHost): ProgramOutput {
+function checkDependencies(state: State, host: NodeHost): ProgramOutput {
   const kernel = host.kernel()
   const { needs = [] } = ruleOf(kernel)
   if (needs.length === 0) return state.exitsAt === undefined ? {} : { wakeAt: state.exitsAt }
-  const wakeAt = Math.min(host.now() + NEEDS_PERIOD, state.exitsAt ?? Number.POSITIVE_INFINITY)
-  return { wakeAt, unmetNeed: unmetNeed(kernel, needs) }
+  const wakeAt = Math.min(host.now() + DEPENDENCY_CHECK_PERIOD, state.exitsAt ?? Number.POSITIVE_INFINITY)
+  return { wakeAt, unmetNeed: findUnreachableDependency(kernel, needs) }
 }
 
 function finishStartup({ startsAt: _, ...state }: State, host: NodeHost): Step {
   const kernel = host.kernel()
   const { milliCpu } = ruleOf(kernel)
-  if (runsToCompletion(kernel.pod.pod, kernel.container)) return whenNeedsAreMet(state, host)
+  if (runsToCompletion(kernel.pod.pod, kernel.container)) return exitIfDependenciesReachable(state, host)
   const listens = standInPorts(kernel)
-  const use = milliCpu && { milliCpu: milliCpu.idle ?? 1 }
-  return [state, { listens, stdout: standInBanner(listens), ...use, ...watching(state, host) }]
+  const cpuUsage = milliCpu && { milliCpu: milliCpu.idle ?? 1 }
+  return [state, { listens, stdout: standInBanner(listens), ...cpuUsage, ...checkDependencies(state, host) }]
 }
 
 const COMPLETED: ProgramOutput = {
@@ -98,8 +100,8 @@ const COMPLETED: ProgramOutput = {
   exit: 0,
 }
 
-function whenNeedsAreMet(state: State, host: NodeHost): Step {
-  const output = watching(state, host)
+function exitIfDependenciesReachable(state: State, host: NodeHost): Step {
+  const output = checkDependencies(state, host)
   return [state, output.unmetNeed ? output : COMPLETED]
 }
 
@@ -122,7 +124,9 @@ function wake(state: State, host: NodeHost): Step {
   if (exitsAt !== undefined && host.now() >= exitsAt) return [state, { exit: 0 }]
   if (startsAt !== undefined) return finishStartup(state, host)
   const { pod, container } = host.kernel()
-  return runsToCompletion(pod.pod, container) ? whenNeedsAreMet(state, host) : [state, watching(state, host)]
+  return runsToCompletion(pod.pod, container)
+    ? exitIfDependenciesReachable(state, host)
+    : [state, checkDependencies(state, host)]
 }
 
 function terminate(state: State, host: NodeHost): Step {
@@ -132,7 +136,10 @@ function terminate(state: State, host: NodeHost): Step {
   if (!onSigterm?.exitAfter) return [state, { exit: runsToCompletion(kernel.pod.pod, kernel.container) ? 143 : 0 }]
   const exitsAt = host.now() + onSigterm.exitAfter
   const next = { ...state, exitsAt }
-  return [next, state.startsAt === undefined ? watching(next, host) : { wakeAt: Math.min(exitsAt, state.startsAt) }]
+  return [
+    next,
+    state.startsAt === undefined ? checkDependencies(next, host) : { wakeAt: Math.min(exitsAt, state.startsAt) },
+  ]
 }
 
 /** Clients get 503 while a dependency is down. The kubelet fails the readiness probe itself, so that liveness is unaffected. */

@@ -1,5 +1,7 @@
 /**
  * The diagnostic and administration commands, by name. ../registry/image-files.ts decides which of them an image has.
+ * The imported `host()` returns the module that simulates a machine's operating system. It and kubectl are loaded on
+ * demand.
  */
 
 import { type Command, type CommandHost, type CommandResult, simpleCommand } from '../../../shell/command.ts'
