@@ -1,4 +1,7 @@
-/** Outbound requests from the API server: proxying to Pods, and calling webhooks. */
+/**
+ * Outbound requests from the API server: proxying to Pods, and calling webhooks. A webhook whose URL is outside the
+ * simulated cluster is called "on the host", by the real process that runs the simulation.
+ */
 
 import type { ResourceName } from '../api/object.ts'
 import { failure, type Status } from '../api/status.ts'
@@ -68,11 +71,11 @@ const webhookFailure = (problem: FetchFailure, port: number): WebhookResult => (
   after: problem.error === 'timeout' ? Number.POSITIVE_INFINITY : (problem.after ?? 0),
 })
 
-const ADDRESSED: readonly ResourceName[] = ['pods', 'services', 'nodes']
+const RESOURCES_WITH_ADDRESSES: readonly ResourceName[] = ['pods', 'services', 'nodes']
 
-type Addressed = Partial<Pick<Service, 'spec'>> & { readonly status?: PodStatus & NodeStatus & ServiceStatus }
+type ObjectWithAddresses = Partial<Pick<Service, 'spec'>> & { readonly status?: PodStatus & NodeStatus & ServiceStatus }
 
-const addressesOf = ({ spec, status }: Addressed): readonly (string | undefined)[] => [
+const addressesOf = ({ spec, status }: ObjectWithAddresses): readonly (string | undefined)[] => [
   status?.podIP,
   spec?.clusterIP,
   ...(status?.addresses ?? []).map(({ address }) => address),
@@ -83,8 +86,10 @@ const addressesOf = ({ spec, status }: Addressed): readonly (string | undefined)
 const isInCluster = (world: World, host: string): boolean =>
   isAddress(host) &&
   !host.startsWith('127.') &&
-  ADDRESSED.some((resource) =>
-    listObjects(world.server.store, resource).some((object) => addressesOf(object as Addressed).includes(host)),
+  RESOURCES_WITH_ADDRESSES.some((resource) =>
+    listObjects(world.server.store, resource).some((object) =>
+      addressesOf(object as ObjectWithAddresses).includes(host),
+    ),
   )
 
 /** Calls a webhook through its Service, by IP address or on the host. Returns undefined if it cannot be called. */

@@ -65,7 +65,9 @@ function deleteInstance(world: World, cloud: Cloud, name: string): World {
   return requeueCloudNode({ ...deleted, cloud: { ...cloud, machines: deleteSorted(cloud.machines, name) } }, name)
 }
 
-/** Does nothing without a cloud provider or for an unknown instance. */
+/**
+ * Applies an operation to the simulation's state. It does nothing without a cloud provider or for an unknown instance.
+ */
 export function applyCloudOperation(world: World, operation: CloudOperation): World {
   const { cloud } = world
   if (!cloud) return world

@@ -1,4 +1,8 @@
-/** Delivers facts, watch events and API responses to the scheduler and the machines, and executes their requests. */
+/**
+ * Delivers facts (the simulation's input events), watch events and API responses to the scheduler and the machines, and
+ * executes their API requests. The World is the immutable state of the whole simulation. `part()` returns an accessor
+ * for a module that is bundled separately and loaded on demand.
+ */
 
 import { isStatus } from '../api/status.ts'
 import type { Response } from '../apiserver/request.ts'
@@ -26,15 +30,15 @@ import { newClusterContext } from './routes.ts'
 import { sendAs } from './send.ts'
 import { atOf, machineOf, sharedInformerOf, storeOf, type World, withMachine, withSharedInformer } from './world.ts'
 
-const configured = part<typeof import('./control-plane/configured-scheduler.ts')>('control-plane')
-const adoption = part<typeof import('./adopted-nodes.ts')>('control-plane')
+const configuredSchedulerModule = part<typeof import('./control-plane/configured-scheduler.ts')>('control-plane')
+const adoptedNodesModule = part<typeof import('./adopted-nodes.ts')>('control-plane')
 
 /** Skips the lookup in the common case that nothing is down. */
 const isDown = ({ faults: { down } }: World, name: string): boolean => down.size > 0 && hasSorted(down, name)
 
 export function onSchedulerFact(world: World, fact: SchedulerFact | ClientFact): World {
   if (isDown(world, 'kube-scheduler')) return world
-  if (world.scheduler.configuration) return configured().onConfiguredScheduler(world, fact)
+  if (world.scheduler.configuration) return configuredSchedulerModule().onConfiguredScheduler(world, fact)
   const at = atOf(world)
   const view = viewOf(sharedInformerOf(world, 'kube-scheduler').seen, at)
   const result = scheduler(world.scheduler, fact, { now: at.now, draw: at.draw, view })
@@ -62,9 +66,9 @@ export function onRequestArrived(world: World, fact: RequestFact): World {
 function handleRequestWithFaults(world: World, { from, request, tag }: RequestFact): World {
   if (hasSorted(world.faults.down, from) || isCrashing(world, from)) return world
   const lost = loseRequest(world, from)
-  if (lost && !lost.responseOnly) return deliverResponse(lost.world, from, tag, LOST)
+  if (lost && !lost.responseOnly) return deliverResponse(lost.world, from, tag, LOST_REQUEST_STATUS)
   const [result, response] = executeRequest(lost?.world ?? world, from, request)
-  return deliverResponse(countWriteTowardCrash(result, from), from, tag, lost ? LOST : response.body)
+  return deliverResponse(countWriteTowardCrash(result, from), from, tag, lost ? LOST_REQUEST_STATUS : response.body)
 }
 
 /**
@@ -79,7 +83,7 @@ function executeRequest(world: World, from: string, request: ApiRequest): readon
     : result
 }
 
-const LOST = {
+const LOST_REQUEST_STATUS = {
   kind: 'Status',
   apiVersion: 'v1',
   metadata: {},
@@ -96,7 +100,7 @@ function deliverResponse(world: World, from: string, tag: string | undefined, bo
   return from === 'kube-scheduler' ? onSchedulerFact(world, fact) : onMachineFact(world, from, fact)
 }
 
-type OnNode = { readonly spec?: { readonly nodeName?: string } }
+type PodWithNodeName = { readonly spec?: { readonly nodeName?: string } }
 
 const NO_MACHINES: readonly string[] = []
 
@@ -107,8 +111,8 @@ function machinesFor(change: LoggedChange, store: Store): readonly string[] {
   if (change.resource === 'configmaps' || change.resource === 'secrets') return machinesUsing(change, store)
   if (change.resource !== 'pods' || !isRelevantToKubelets(change)) return NO_MACHINES
   // After a relist, one change can replace a Pod with another of the same name, on another node or on none.
-  const from = (change.before as OnNode | undefined)?.spec?.nodeName
-  const to = (change.after as OnNode | undefined)?.spec?.nodeName
+  const from = (change.before as PodWithNodeName | undefined)?.spec?.nodeName
+  const to = (change.after as PodWithNodeName | undefined)?.spec?.nodeName
   return from && to && from !== to ? [from, to] : [(to || from)!]
 }
 
@@ -116,7 +120,9 @@ function machinesFor(change: LoggedChange, store: Store): readonly string[] {
 function machinesUsing({ resource, key }: LoggedChange, store: Store): readonly string[] {
   const pods = keysByIndex(store, 'pods', 'uses', `${resource}/${key}`)
   const objects = getSorted(store.collections, 'pods')?.objects
-  const names = pods.map((pod) => (objects && (getSorted(objects, pod) as OnNode | undefined))?.spec?.nodeName ?? '')
+  const names = pods.map(
+    (pod) => (objects && (getSorted(objects, pod) as PodWithNodeName | undefined))?.spec?.nodeName ?? '',
+  )
   return [...new Set(names.filter((name) => name !== ''))].sort()
 }
 
@@ -140,17 +146,17 @@ export function onSharedInformerDelivery(world: World, name: string): World {
   const synced = { seen: withoutChangeLog(store), delivering: false }
   if (name === 'kube-proxies')
     return withSharedInformer(world, name, { ...synced, nextSyncAt: world.now + PROXY_MIN_SYNC_PERIOD })
-  const moved = withSharedInformer(world, name, synced)
-  if (name === 'coredns') return moved
+  const withSyncedCache = withSharedInformer(world, name, synced)
+  if (name === 'coredns') return withSyncedCache
   const events = watchEventsFor(informer.seen, store)
   if (name === 'kube-scheduler')
     return events.some(isSchedulerEvent)
-      ? onSchedulerFact(moved, { type: 'changes/delivered', changes: events })
-      : moved
-  let next = moved
+      ? onSchedulerFact(withSyncedCache, { type: 'changes/delivered', changes: events })
+      : withSyncedCache
+  let next = withSyncedCache
   for (const change of events)
     if (change.resource === 'nodes' && (requestsKubelet(change.after) || requestsKubelet(change.before)))
-      next = adoption().onAnnotatedNodeChange(next, change)
+      next = adoptedNodesModule().onAnnotatedNodeChange(next, change)
   for (const [machineName, changes] of changesByMachine(events, world))
     next = onMachineFact(next, machineName, { type: 'changes/delivered', changes })
   return next

@@ -1,4 +1,7 @@
-/** Handles `images/configured`. Containers that are already running keep their behavior until they restart. */
+/**
+ * Stores the user's settings for how container images behave on every machine. While there is no machine, the
+ * simulation's state (the World) holds them itself. Running containers keep their behavior until they restart.
+ */
 import type { ImageSettings } from '../images/registry/image-settings.ts'
 import { firstSorted, sortedValues } from '../std/sorted.ts'
 import { type World, withMachine } from './world.ts'

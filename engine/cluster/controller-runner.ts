@@ -1,6 +1,8 @@
 /**
  * Runs controllers: delivers watch events, lets workers take keys from the workqueue and compute plans, and sends each
- * plan's requests in order. Other facts, including a crash, can occur between any two steps.
+ * plan's requests in order. A plan is the list of commands (API requests, Events, requeues) that one reconcile returns,
+ * and `client` is the controller's name. Each step is a fact (an event of the simulation), so other facts, including a
+ * crash, can occur between any two steps.
  */
 
 import type { Key, KubeObject } from '../api/object.ts'
@@ -199,17 +201,17 @@ function executeRequest(
   command: RequestCommand,
   latencies: Millis[],
 ): readonly [World, Status | undefined] {
-  if (isCrashing(world, client)) return [world, LOST]
+  if (isCrashing(world, client)) return [world, CONNECTION_LOST]
   const clientIdentity = identityForCommand(client, command)
   const lost = loseRequest(world, client)
-  if (lost && !lost.responseOnly) return [lost.world, LOST]
+  if (lost && !lost.responseOnly) return [lost.world, CONNECTION_LOST]
   const start = lost?.world ?? world
   const [responded, response]: readonly [World, Response] = command.toCloudProvider
     ? network().callCloudProvider(start, command.request)
     : sendAs(start, clientIdentity, command.request)
   if (response.after) latencies.push(response.after)
   const counted = countWriteTowardCrash(responded, client)
-  if (lost) return [sendWatchEvents(counted, client, storeOf(start)), LOST]
+  if (lost) return [sendWatchEvents(counted, client, storeOf(start)), CONNECTION_LOST]
   const error = untoleratedErrorOf(command, response.body)
   if (isFailure(response.body)) {
     const event = error && command.onError && withEventArgument(command.onError, error.message ?? '')
@@ -224,7 +226,7 @@ function executeRequest(
 const nameIn = ({ body }: Response): string => ('metadata' in body && (body as KubeObject).metadata.name) || ''
 
 /** The error that a client sees when no response arrives. */
-const LOST: Status = {
+const CONNECTION_LOST: Status = {
   kind: 'Status',
   apiVersion: 'v1',
   metadata: {},
@@ -241,23 +243,26 @@ function planAfterError(world: World, command: RequestCommand, { message = '' }:
   return command.fallback && { commands: substitute(command.fallback, message), next: 0 }
 }
 
-/** Requests that wait for webhooks have no effect now. They arrive again when that time has passed. */
+/**
+ * Executes the plan's next requests. If one must wait for a slow webhook, their effects are discarded and they are
+ * scheduled again for the end of that wait.
+ */
 function onRequestsArrived(world: World, fact: RequestArrived): World {
   const { client, key, count } = fact
   const plan = getSorted(controllerStateOf(world, client).plans, key)
   if (!plan) return world
   const [step, rest] = nextStep(plan, count)
   let state = step.events.reduce(
-    (reached, event) => recordEvent(reached, identityForCommand(client, event), event),
+    (nextWorld, event) => recordEvent(nextWorld, identityForCommand(client, event), event),
     world,
   )
   if (step.requeueAfter !== undefined) state = requeueAfter(state, client, key, step.requeueAfter)
   let next: Plan | undefined = rest
   const latencies: Millis[] = []
   for (const command of step.requests) {
-    const [reached, error] = executeRequest(state, client, command, latencies)
+    const [nextWorld, error] = executeRequest(state, client, command, latencies)
     if (latencies.length > 0 && !fact.hasWaited) return scheduleFact(world, latencies[0]!, { ...fact, hasWaited: true })
-    state = reached
+    state = nextWorld
     if (error && next === rest) next = planAfterError(state, command, error, rest)
   }
   return next

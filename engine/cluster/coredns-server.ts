@@ -1,6 +1,7 @@
 /**
  * Answers a DNS query that has reached a CoreDNS Pod, from the configuration that its process has loaded. A lookup does
- * not change the world; the log lines and cache entries that it causes follow as a fact.
+ * not change the simulation's state (the World). The log lines and cache entries that it causes are applied later, by a
+ * `dns/answered` event (a fact).
  */
 
 import type { Pod } from '../api/types.generated.ts'
@@ -22,12 +23,18 @@ import type { DnsFact } from './fact.ts'
 import type { Server } from './routes.ts'
 import { atOf, machineOf, sharedInformerOf, storeOf, type World, withMachine } from './world.ts'
 
-/** Receives the facts of a lookup. Lookups that only observe the cluster have none. */
+/**
+ * Receives the event with a lookup's log lines and cache entries. Callers that only observe the cluster pass no
+ * recorder.
+ */
 export type DnsRecorder = (fact: DnsFact) => void
 
 type WithData = { readonly data?: Readonly<Record<string, string>> }
 
-/** A process that has loaded no Corefile, such as a stand-in, follows the ConfigMap. */
+/**
+ * The Corefile in effect. In the state `up`, the process has loaded none, for example because it is not the simulated
+ * CoreDNS program, so the `coredns` ConfigMap is used.
+ */
 function corefileOf(world: World, state: CorednsState): DnsServer['corefile'] {
   if (state !== 'up') return state === 'default' ? DEFAULT_COREFILE : state.blocks
   const map = getObject(sharedInformerOf(world, 'coredns').seen, 'configmaps', 'kube-system/coredns') as

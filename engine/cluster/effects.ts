@@ -1,4 +1,8 @@
-/** The identities and environment of the scheduler and the kubelets, and how their effects are applied to the world. */
+/**
+ * Defines the identities and the environment of the scheduler and the kubelets, and applies their effects: Events,
+ * timers and API requests. Timers and requests become facts (input events of the simulation) on the agenda, which is
+ * the queue of scheduled facts.
+ */
 
 import type { User } from '../apiserver/request.ts'
 import type { Effect } from '../client/component.ts'

@@ -83,7 +83,7 @@ export type CloudOperation =
   /** Clears `fail` and `slowDown`. */
   | { readonly do: 'recover' }
 
-/** An API server with a stale watch cache, as the kubelet of `node` meets it. */
+/** The steps of a fault in which the kubelet of `node` uses an API server with a stale watch cache. */
 export type StaleApiServerFact =
   | { readonly type: 'apiserver/stalled'; readonly node: string }
   /** The kubelet restarts and lists its Pods from that API server. */
@@ -138,7 +138,7 @@ export interface HttpFact {
   /** The user that a static token on the connection identifies. */
   readonly user?: User
   readonly certificate?: string
-  /** The answers of the webhooks on the host that the request has waited for. */
+  /** The responses of the webhooks outside the simulation that the request has waited for. */
   readonly webhooks?: WebhookProgress
 }
 
@@ -152,7 +152,9 @@ export interface DnsFact {
   readonly cached: readonly CacheEntry[]
 }
 
-/** The host application has made the calls that the work with this id waits for. */
+/**
+ * The real process that runs the simulation has called the external webhooks that the request with this ID waits for.
+ */
 export interface WebhookFact {
   readonly type: 'webhook/answered'
   readonly id: string

@@ -1,6 +1,7 @@
 /**
- * The slow path for requests from built-in components. It is used when admission webhooks may be called, which can
- * change the state of their Pods, or when the API server runs in a Pod and may be unavailable.
+ * The slow ("guarded") path for requests from built-in components. It is used when admission webhooks may be called,
+ * which can change the state of their Pods, or when the API server runs in a Pod and may be unavailable. A host webhook
+ * runs outside the simulation, so a request that needs one is held and attempted again when the response has arrived.
  */
 
 import { applyAuditAndEncryption } from '../apiserver/audit-and-encryption.ts'
@@ -28,7 +29,7 @@ function sendNow(routes: Routes, world: World, request: Request): readonly [Worl
   const at = { ...apiServerAtOf(world), call, timer: newRequestTimer() }
   const [server, response] = applyAuditAndEncryption(world.server, handle(world.server, request, at), request, at)
   const after = server === ctx.world.server ? ctx.world : { ...ctx.world, server }
-  // The time that a webhook on the host takes has already passed.
+  // A request that was held for a host webhook has already waited, so it gets no further delay.
   return [after, after.hostWebhooks?.attempt ? response : withDelay(response, at.timer)]
 }
 
@@ -40,7 +41,7 @@ export function sendGuarded(routes: Routes, world: World, request: Request): rea
   return [withAttempt(after, world.hostWebhooks.attempt), response]
 }
 
-/** Attempts the work again that waited for these answers. */
+/** Retries the held simulation event or Event write that waited for these webhook responses. */
 export const resumeAfterWebhooks = (
   routes: Routes,
   world: World,

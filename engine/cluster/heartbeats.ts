@@ -1,5 +1,6 @@
 /**
- * Computes Node heartbeats and Lease renewals when the object is read, instead of writing them periodically.
+ * Computes Node heartbeats and Lease renewals when the object is read, instead of writing them periodically. It also
+ * provides the other hooks through which the API server reads the simulation's state (the World).
  *
  * Upstream: pkg/kubelet/nodelease, which writes the Lease every ten seconds
  * Left out: watch events for renewals; they are visible only on the next read.

@@ -1,7 +1,7 @@
 /**
- * A world with its history of user actions and checkpoints, for undo, scrubbing, branching and sharing. The same
- * preset, seed and actions always give the same world. Checkpoints share most of their structure, so a few hundred are
- * cheap; states between them are replayed.
+ * The history of a simulation, for undo, seeking, branching and share links: its state (the World), the user's actions
+ * and checkpoints. The same preset (a named initial cluster), seed and actions always give the same World, so states
+ * between checkpoints are replayed. A fact is an input event of the simulation.
  */
 
 import {
@@ -56,10 +56,10 @@ function checkpoint(history: History): History {
   return { ...history, checkpoints: more.size > MAX_CHECKPOINTS ? thinCheckpoints(more) : more }
 }
 
-function thinCheckpoints(kept: Sorted<World, Millis>): Sorted<World, Millis> {
-  return sortedKeys(kept)
+function thinCheckpoints(checkpointsByTime: Sorted<World, Millis>): Sorted<World, Millis> {
+  return sortedKeys(checkpointsByTime)
     .filter((_instant, index) => index % 2 === 1)
-    .reduce((rest, instant) => deleteSorted(rest, instant), kept)
+    .reduce((rest, instant) => deleteSorted(rest, instant), checkpointsByTime)
 }
 
 /** Advances the simulation to `until`, running at most `facts` facts. */
@@ -76,10 +76,10 @@ export const recordAction = (history: History, fact: Fact, after: World): Histor
 export const applyAction = (history: History, fact: Fact): History =>
   recordAction(history, fact, act(history.world, fact))
 
-function latestCheckpoint(kept: Sorted<World, Millis>, instant: Millis): World {
-  const instants = sortedKeys(kept)
+function latestCheckpoint(checkpointsByTime: Sorted<World, Millis>, instant: Millis): World {
+  const instants = sortedKeys(checkpointsByTime)
   const found = instants.findLast((at) => at <= instant) ?? instants[0]!
-  return getSorted(kept, found)!
+  return getSorted(checkpointsByTime, found)!
 }
 
 /** Replays actions up to `until`. */
@@ -120,7 +120,7 @@ export interface Shared {
   readonly version: 5
   readonly preset: string
   readonly seed: number
-  /** The controllers of a Check. They start before the first action. */
+  /** The names of the user-defined controllers that a test (a Check) runs. They start before the first action. */
   readonly controllers?: readonly string[]
   readonly until: Millis
   readonly actions: readonly UserAction[]
@@ -135,7 +135,7 @@ export const sharedFrom = ({ preset, seed, world, actions }: History): Shared =>
   actions,
 })
 
-/** Why a record cannot be replayed: it is truncated, from another version, or malformed. */
+/** Why a share link cannot be replayed: it is truncated (`cut`), from another version, or malformed (`edited`). */
 export type Unreadable = 'cut' | 'other-version' | 'edited'
 
 /** Limits the duration of a record, so that a replay always ends. */

@@ -1,4 +1,7 @@
-/** Gives a world the keys of the host application that serves it. */
+/**
+ * Installs the signing keys of the real process that serves the simulated cluster (the host) in the simulation's state
+ * (the World). ServiceAccount tokens that were signed with other keys are then issued again.
+ */
 import type { Draft } from '../api/object.ts'
 import type { Pod, Secret } from '../api/types.generated.ts'
 import { claimsOf, legacyToken, unverifiedClaims } from '../apiserver/service-account-claims.ts'
@@ -17,7 +20,7 @@ const AS_TOKENS_CONTROLLER = {
 }
 
 /** A Secret that cannot be updated, such as an immutable one, keeps its token. */
-function reissue(world: World, secret: Secret): World {
+function reissueToken(world: World, secret: Secret): World {
   const { namespace = '', name, annotations = {} } = secret.metadata
   const [token, at] = [textOfBase64(secret.data?.token ?? ''), atOf(world)]
   const claimed = unverifiedClaims(token)?.['kubernetes.io']
@@ -36,9 +39,12 @@ function reissue(world: World, secret: Secret): World {
 export const withCurrentTokens = (world: World): World =>
   (listObjects(storeOf(world), 'secrets') as readonly Secret[])
     .filter(({ type }) => type === 'kubernetes.io/service-account-token')
-    .reduce(reissue, world)
+    .reduce(reissueToken, world)
 
-/** Whether the Pod has a token volume of its own. The default one is signed whenever it is read. */
+/**
+ * Whether a running Pod has a projected token volume besides the default one. The default token is signed whenever it
+ * is read, so it needs no renewal.
+ */
 const storesToken = ({ spec, status }: Pod): boolean =>
   status?.phase === 'Running' &&
   (spec.volumes ?? []).some(

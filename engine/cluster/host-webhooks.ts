@@ -1,7 +1,8 @@
 /**
- * Webhooks that run on the host, outside the simulation. The reducer never calls them. It attempts the request, and if
- * that needs an answer that it lacks, the attempt is discarded. The host application makes the calls, and the request is
- * attempted again, on the world of that moment, with the answers in the fact. Other facts go on in between.
+ * Supports admission and conversion webhooks that run outside the simulation, which only the real process that runs it
+ * (the host) can call. The simulation is synchronous, so it attempts a request, and discards the attempt if a webhook's
+ * response (an answer) is missing. The host makes the calls, and the request is attempted again on the state (the
+ * World) of that moment, with the answers attached.
  */
 
 import type { WebhookCall, WebhookResult } from '../apiserver/admission/policies/webhooks.ts'
@@ -17,7 +18,10 @@ import { atOf, scheduleFact, type World } from './world.ts'
 export const withHostWebhooks = (world: World): World =>
   world.hostWebhooks ? world : { ...world, hostWebhooks: { waiting: emptySorted() } }
 
-/** For a world that is no longer served. Held facts are due again, and held Events are dropped. */
+/**
+ * Turns host webhooks off. Simulation events (facts) that waited for an answer are scheduled again, and waiting Event
+ * writes are dropped.
+ */
 export function withoutHostWebhooks(served: World): World {
   const { hostWebhooks, ...world } = served
   if (!hostWebhooks) return served
@@ -41,7 +45,7 @@ export function withoutHostCalls<Result>(
   return [hostWebhooks ? { ...after, hostWebhooks } : after, result]
 }
 
-/** The calls that an attempt lacked, or its outcome if it lacked none. */
+/** The webhook calls that the host must still make, or the attempt's result if there are none. */
 export type Attempted<Result> =
   | { readonly calls: readonly HostCall[] }
   | { readonly world: World; readonly result: Result }
@@ -60,7 +64,10 @@ export function attemptWith<Result>(
   return { world: withAttempt(restored, undefined), result }
 }
 
-/** The API server's clock and draws, which are the same in every attempt of a request. */
+/**
+ * The API server's clock and random number source. The time, generated names and UIDs are the same in every attempt of
+ * a request.
+ */
 export function apiServerAtOf(world: World): At {
   const at = atOf(world)
   const progress = world.hostWebhooks?.attempt?.progress
@@ -78,7 +85,7 @@ const MAX_OUTDATED_ANSWERS = 100
 const WAITING: WebhookResult = { problem: 'the answer has not arrived yet' }
 
 /** Only validating webhooks run in parallel. Any other call depends on the answers before it. */
-const canJoin = (missing: readonly HostCall[], { phase }: HostCall): boolean =>
+const canCallInParallel = (missing: readonly HostCall[], { phase }: HostCall): boolean =>
   missing.length === 0 || (phase === 'validating' && missing[0]!.phase === 'validating')
 
 /** Returns the answer to a call, or notes that the attempt lacks it. */
@@ -106,7 +113,7 @@ export function callOnHost(world: World, call: WebhookCall): readonly [World, We
     ...(externalName && { externalName }),
   }
   return [
-    withAttempt(world, { ...attempt, used, missing: canJoin(missing, next) ? [...missing, next] : missing }),
+    withAttempt(world, { ...attempt, used, missing: canCallInParallel(missing, next) ? [...missing, next] : missing }),
     WAITING,
   ]
 }

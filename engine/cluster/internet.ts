@@ -1,7 +1,7 @@
 /**
- * Internet access from the terminal, mainly for manifest URLs. The reducer never fetches. In a world that is online, it
- * throws when it needs a response that the world lacks. The host application fetches the URL, adds the response to the
- * world and applies the fact again, so a replay needs no network.
+ * Internet access from the terminal, mainly for manifest URLs. The simulation is synchronous and never fetches: if it
+ * is online and lacks a response, it throws with `missing()`. The real process that runs it (the host application) then
+ * fetches the URL, adds the response to the state (the World) and repeats the step, so a replay needs no network.
  *
  * Left out: methods other than GET, and binary content. Pods can reach only the URLs bundled with the engine.
  */
@@ -21,7 +21,7 @@ export const withInternet = (world: World): World => ({ ...world, isOnline: true
 
 export const withoutInternet = ({ isOnline: _, ...world }: World): World => world
 
-/** Returns the URL if the missing dependency is a web page. */
+/** Returns the URL if `part`, the name that `missing()` reported, refers to a web page. */
 export const urlToFetch = (part: string): string | undefined =>
   part.startsWith(URL_PREFIX) ? part.slice(URL_PREFIX.length) : undefined
 

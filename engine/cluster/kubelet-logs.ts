@@ -33,6 +33,7 @@ export function kubeletDialError(world: World, query: KubeletRequest): Status | 
   return cause === undefined ? undefined : kubeletUnreachableError(query, machine?.identity.address ?? node, cause)
 }
 
+/** Returns the module for connections from the API server. It is bundled separately and loaded on demand. */
 const network = part<typeof import('./apiserver-dial.ts')>('network')
 
 export function uidOf(world: World, { namespace, pod }: KubeletRequest): string {

@@ -1,6 +1,6 @@
 /**
  * Latency between a client and the API server, in milliseconds. Code may rely only on it being above zero. Jitter keeps
- * clients from running in lockstep.
+ * clients from running in lockstep. `at.draw` returns a deterministic random number between 0 and 1 for the given key.
  */
 import type { At } from '../std/at.ts'
 import { type Millis, seconds } from '../std/time.ts'

@@ -1,4 +1,8 @@
-/** The routes for code outside the lazy part "network". The part is needed only once a route is used. */
+/**
+ * Implements `Routes`, the functions through which simulated components call each other, without importing the network
+ * code. That code is a separate bundle that is loaded on demand, and `networkPart()` accesses it only when a route is
+ * called.
+ */
 import { part } from '../std/part.ts'
 import type { Routes } from './routes.ts'
 import { send } from './send.ts'

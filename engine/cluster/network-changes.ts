@@ -1,10 +1,13 @@
-/** Finds the machines whose connectivity a fact has changed, without looking at the others. */
+/**
+ * Finds the machines whose connectivity was changed by one fact (an input event of the simulation): their kernel
+ * network settings, or their links to other machines. It compares the simulation's state before and after the fact.
+ */
 import { getSorted } from '../std/sorted.ts'
 import { visitDifferences } from '../std/sorted-differences.ts'
 import type { Fact } from './fact.ts'
 import type { World } from './world.ts'
 
-/** Only a command can change kernel settings, and only a reboot resets them. */
+/** The facts that can run a command, which may change kernel settings, or reboot a machine, which resets them. */
 const MAY_CHANGE_KERNEL: ReadonlySet<Fact['type']> = new Set([
   'process/timerFired',
   'container/started',

@@ -29,7 +29,10 @@ const POLICIES = 'networkpolicies.networking.k8s.io'
 
 const AGENT = 'kube-network-policies'
 
-/** Whether the agent runs on a machine, in a hostNetwork Pod. */
+/**
+ * Whether a machine enforces policies: the agent runs there in a hostNetwork Pod, or the machine represents a node of
+ * the user's real cluster (`isStandIn`), which is assumed to enforce them.
+ */
 const isEnforcing = (machine: Machine): boolean => machine.isStandIn || runsAgent(machine, AGENT)
 
 interface PodOnNode extends PodWithPolicies {

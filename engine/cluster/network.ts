@@ -95,8 +95,9 @@ const hasPolicies = (world: World): boolean =>
 const NO_SERVICES: ProxyView = { services: [], endpointSlices: [] }
 
 /**
- * The settings and the Services behind a machine's rules. Without a kube-proxy Pod, they are what the last one left.
- * A machine that is not bare and never had one has kube-proxy built in.
+ * The kube-proxy settings and the Services from which a machine's rules are built. If its kube-proxy Pod has stopped,
+ * they are those that it last programmed. A machine that never had such a Pod has kube-proxy built in, unless the user
+ * sets it up with kubeadm (`bare`).
  */
 function programmedOn(world: World, machine: Machine): readonly [ProxyConfig, ProxyView] {
   const running = world.controlPlane && runningProxyOf(machine)
@@ -168,7 +169,10 @@ const PRIVATE_ADDRESS = /^(?:10|127|169\.254|172\.(?:1[6-9]|2\d|3[01])|192\.168)
 /** Ends a forwarding loop that no `loop` plugin has detected. */
 const MAX_FORWARDS = 3
 
-/** Receives what a program's traffic leaves behind. A trace without a recorder has no effects. */
+/**
+ * Records the side effects of a program's traffic, such as DNS logs and captured packets. Without a recorder, tracing a
+ * packet changes nothing.
+ */
 export interface TrafficRecorder {
   readonly dnsLog: DnsRecorder
   readonly dnsQuery: (connection: Connection, query: Query, response?: DnsResponse) => void
@@ -235,7 +239,7 @@ const DNS_TIMEOUT: Millis = seconds(10)
 /** The kernel sends seven SYNs with exponential backoff. */
 const CONNECT_TIMEOUT: Millis = seconds(131)
 
-type Found = { readonly address: string } | FetchFailure
+type HostResolution = { readonly address: string } | FetchFailure
 
 /** /etc/hosts takes precedence over DNS. */
 function addressInHosts(hosts: string, name: string): string | undefined {
@@ -253,7 +257,7 @@ export function resolveHost(
   from: { readonly machine: string; readonly pod: string },
   host: string,
   recorder?: TrafficRecorder,
-): Found {
+): HostResolution {
   if (IPV4.test(host)) return { address: host }
   const machine = getSorted(world.machines, from.machine)!
   const record = recordIn(machine, from.pod) ?? (from.pod === HOST ? FIRST_LOGIN : undefined)

@@ -1,6 +1,7 @@
 /**
- * Stores each machine's packet log. The logs are kept beside the machines, because traffic also passes through a
- * machine that is in the middle of handling a fact.
+ * Stores each machine's packet log: the record of its traffic that tools such as conntrack and tcpdump show. The logs
+ * are kept outside the machines' state, because traffic can pass through a machine whose state is being updated. A
+ * trace is the computed path of a connection's packets.
  */
 
 import { emptyPacketLog, type PacketLog, recordTrace } from '../node/network/packet-log.ts'

@@ -1,5 +1,7 @@
 /**
- * Delivers requests from processes in Pods, and from external clients, to servers anywhere in the cluster.
+ * Delivers requests from processes in Pods, and from external clients, to servers anywhere in the cluster. `ctx.turns`
+ * holds the contexts of the machines whose state is being updated, so that a request that returns to one of them uses
+ * its latest state.
  *
  * Upstream: no counterpart; the network does this.
  */

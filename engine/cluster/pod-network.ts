@@ -1,6 +1,6 @@
 /**
- * What the CNI agents of a machine learn from the rest of the cluster. It is computed when a network is read, so a new
- * node costs the other nodes no facts.
+ * Computes what the CNI agents of a machine (Flannel or Calico) learn from the rest of the cluster, such as routes to
+ * other nodes. This happens whenever the machine's network is read, so adding a node causes no work on the other nodes.
  *
  * Left out: BGP's timers. A firewall ends a session at once, and the routes of a node that is down are never withdrawn.
  */

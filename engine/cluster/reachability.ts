@@ -24,7 +24,10 @@ import { machineOf, scheduleFact, storeOf, type World, withMachine } from './wor
 const controlPlaneNodes = ({ controlPlane }: World): readonly string[] =>
   controlPlane ? sortedKeys(controlPlane.etcd) : []
 
-/** Behind a load balancer, any API server will do. Servers that are powered off are an outage and not a network fault. */
+/**
+ * The addresses at which a kubelet may reach an API server. Behind a load balancer, any one is sufficient. Powered-off
+ * servers are omitted, because that is an outage and not a network fault.
+ */
 function apiServerAddresses(world: World): readonly string[] {
   if (!world.controlPlane) return [SERVER_HOST]
   const nodes = controlPlaneNodes(world).filter((name) => !hasSorted(world.faults.down, name))
@@ -33,7 +36,7 @@ function apiServerAddresses(world: World): readonly string[] {
 }
 
 /** The kubelet's error if the network keeps it from every API server. */
-function cutOffError(world: World, node: string): string | undefined {
+function apiServerConnectionError(world: World, node: string): string | undefined {
   if (hasSorted(world.faults.down, node) || controlPlaneNodes(world).includes(node)) return undefined
   const network = forLongLivedConnections(world)
   let error: string | undefined
@@ -72,7 +75,7 @@ function reconnect(world: World, node: string): World {
 }
 
 function syncKubelet(world: World, node: string): World {
-  const error = cutOffError(world, node)
+  const error = apiServerConnectionError(world, node)
   if (error === machineOf(world, node).kubelet.disconnected?.error) return world
   return error === undefined ? reconnect(world, node) : disconnect(world, node, error)
 }

@@ -1,6 +1,7 @@
 /**
- * The simulation's reducer: takes a world and a fact and returns the next world. After every fact, it dispatches watch
- * events for the writes that the fact caused.
+ * The simulation's reducer: takes the state (the World) and an input event (a fact), and returns the next state. After
+ * every fact, it dispatches watch events for the writes that the fact caused. `part()` returns an accessor for a module
+ * that is bundled separately and loaded on demand.
  */
 
 import { part } from '../std/part.ts'
@@ -75,6 +76,7 @@ export function reduce(before: World, fact: Fact): World {
   const world = withoutExpired(before)
   if (fact.type === 'webhook/answered') return network().resumeAfterWebhooks(network().ROUTES, world, fact, reduce)
   const applied = applyFact(world, fact)
+  // The fact needs a response from a webhook outside the simulation, so its result is discarded and it is retried.
   if (applied.hostWebhooks?.attempt && !world.hostWebhooks?.attempt) return network().holdFact(world, fact, reduce)
   const changed = changedNetworks(world, applied, fact)
   const synced = changed ? network().syncReachability(applied, changed) : applied

@@ -30,13 +30,16 @@ export interface Routes {
 }
 
 /**
- * Holds the current world while a machine handles a fact. Its programs can call programs on other machines and change
- * their state.
+ * Holds the simulation's current state while a machine handles an event (a fact). The machine's programs can call
+ * programs on other machines and change their state.
  */
 export interface ClusterContext {
   readonly routes: Routes
   world: World
-  /** The machines that are handling a fact. Requests that come back to one of them join its context. */
+  /**
+   * The contexts of the machines that are handling a fact, by name. A request that returns to one of them is served in
+   * that context.
+   */
   turns: Map<string, NodeContext> | undefined
   /** The number of connections opened so far; each can be routed to a different endpoint. */
   dialled: number

@@ -1,6 +1,7 @@
 /**
- * Saves a world as JSON and loads it again. Versions of the store share most of their structure, so every object that occurs more
- * than once is written once and referred to by number. The envelope names the format, and older formats are migrated on loading.
+ * Saves the simulation's state (the World) as JSON and loads it again. Versions of the object store share most of their
+ * structure, so each object or array (a "node" of the graph, not a Kubernetes Node) is written once and referred to by
+ * number. The envelope names the format, and older formats are migrated on loading.
  */
 
 import { memoize } from '../std/cache.ts'
@@ -56,10 +57,10 @@ export function collect(root: Node, numbers: NodeNumbers = new Map(), first = 0)
   const visit = (node: Node): number => {
     const cached = numbers.get(node)
     if (cached !== undefined) return cached
-    const part = (value: unknown) => (isNode(value) ? [visit(value)] : value)
+    const convertChild = (value: unknown) => (isNode(value) ? [visit(value)] : value)
     const written = Array.isArray(node)
-      ? node.map(part)
-      : Object.fromEntries(Object.entries(node).map(([name, value]) => [name, part(value)]))
+      ? node.map(convertChild)
+      : Object.fromEntries(Object.entries(node).map(([name, value]) => [name, convertChild(value)]))
     const number = first + nodes.push(written) - 1
     numbers.set(node, number)
     return number
@@ -86,13 +87,13 @@ const digestOf = (text: string): string => hexOf(text) + hexOf(`~${text}`)
 
 /** Memoized, so shared nodes are hashed once. */
 const nodeDigest: (node: Node) => string = memoize((node: Node): string => {
-  const part = (value: unknown) => (isNode(value) ? nodeDigest(value) : JSON.stringify(value ?? null))
+  const convertChild = (value: unknown) => (isNode(value) ? nodeDigest(value) : JSON.stringify(value ?? null))
   return digestOf(
     Array.isArray(node)
-      ? `[${node.map(part).join()}]`
+      ? `[${node.map(convertChild).join()}]`
       : `{${Object.entries(node)
           .filter(([, value]) => value !== undefined && typeof value !== 'function')
-          .map(([name, value]) => `${JSON.stringify(name)}:${part(value)}`)
+          .map(([name, value]) => `${JSON.stringify(name)}:${convertChild(value)}`)
           .join()}}`,
   )
 })
@@ -102,12 +103,12 @@ export const hashWorld = (world: World): string => nodeDigest(world)
 
 function restore(nodes: readonly unknown[]): unknown {
   const built: unknown[] = []
-  const part = (value: unknown) => (Array.isArray(value) ? built[value[0] as number] : value)
+  const convertChild = (value: unknown) => (Array.isArray(value) ? built[value[0] as number] : value)
   for (const node of nodes)
     built.push(
       Array.isArray(node)
-        ? node.map(part)
-        : Object.fromEntries(Object.entries(node as object).map(([name, value]) => [name, part(value)])),
+        ? node.map(convertChild)
+        : Object.fromEntries(Object.entries(node as object).map(([name, value]) => [name, convertChild(value)])),
     )
   return built.at(-1)
 }

@@ -1,4 +1,8 @@
-/** Sends requests from built-in components to the API server under a client identity. */
+/**
+ * Sends requests from built-in components to the API server under a client identity. `isGuarded` is true if a request
+ * may call admission webhooks or find the API server unavailable. It then takes a slower path in the network module,
+ * which `part()` provides as a separately loaded bundle.
+ */
 
 import type { Request, Response } from '../apiserver/request.ts'
 import type { ApiRequest, EventSpec } from '../client/controller.ts'

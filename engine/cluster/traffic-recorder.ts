@@ -1,7 +1,8 @@
 /**
- * Puts a request and its response on the network: finds out whether their packets fit the path, and records them on the
- * machines that they pass. The packets after the first are traced only where they can be dropped or seen: on a machine
- * whose network settings were changed, or on which tcpdump runs.
+ * Simulates the packets of a request and its response: determines whether they get through, and records them in the
+ * packet logs of the machines that they pass. A `Connection` is the traced path of the first packet. Later packets are
+ * traced only if they can be dropped or observed: on a machine whose network settings were changed, or on which tcpdump
+ * runs.
  */
 
 import type { DnsResponse, Query } from '../images/dns/message.ts'
@@ -16,13 +17,13 @@ import { machinesOf, type TrafficRecorder } from './network.ts'
 import { machinesIn, packetLogOn, withTrace } from './packet-logs.ts'
 import { machineOf, scheduleFact, type World } from './world.ts'
 
-const isInspected = (world: World, connection: Connection): boolean =>
+const needsFullTrace = (world: World, connection: Connection): boolean =>
   machinesIn(connection).some(
     (name) => machineOf(world, name).network.kernel !== undefined || isCapturing(packetLogOn(world, name), world.now),
   )
 
 const traceWith = (world: World, connection: Connection, payload: () => Payload): Trace =>
-  isInspected(world, connection) ? trace(machinesOf(world), { ...connection.query, payload: payload() }) : connection
+  needsFullTrace(world, connection) ? trace(machinesOf(world), { ...connection.query, payload: payload() }) : connection
 
 const DNS_HEADER = 12
 

@@ -1,4 +1,7 @@
-/** Entry points of the lazy part "network": everything that answers a request, whether to a Pod, a webhook or the API server over HTTP. */
+/**
+ * Exports the contents of the `network` bundle, which is loaded on demand: the code that answers requests to Pods, to
+ * webhooks, and to the API server over HTTP.
+ */
 
 export { onHttpFact, ROUTES, readerFor, serveProgramRequest } from './api-endpoint.ts'
 export { performEgressCall } from './apiserver-egress.ts'

@@ -1,4 +1,8 @@
-/** Holds back the requests of simulated components until the webhooks on the host have answered. */
+/**
+ * Holds back work that needs a response from a webhook outside the simulation, which only the real process that runs it
+ * (the host) can call. The work is a fact (an input event of the simulation) or the write of a Kubernetes Event. It is
+ * attempted again when the responses (`answers`) arrive.
+ */
 
 import type { Request } from '../apiserver/request.ts'
 import { deleteSorted, getSorted, setSorted } from '../std/sorted.ts'
@@ -25,7 +29,7 @@ const newProgress = ({ factCount, now, hostWebhooks }: World): WebhookProgress =
   answers: {},
 })
 
-/** For terminal and session input, the caller expects the output in the returned world. */
+/** Terminal and session input cannot be held back, because its caller expects the output in the returned state. */
 const canWait = (fact: Fact): boolean => !('terminal' in fact || 'session' in fact)
 
 /** Holds back a fact that needs an answer from the host. */

@@ -113,8 +113,8 @@ function sendToSharedInformer(world: World, client: string): World {
 }
 
 /**
- * Schedules delivery of the watch events since `known`. Does nothing if a delivery is pending or the client is
- * unreachable.
+ * Schedules delivery of the watch events since the store version `cached`. Does nothing if a delivery is pending or the
+ * client is unreachable.
  */
 export function sendWatchEvents(world: World, client: string, cached = storeOf(world)): World {
   const state = getNamed(world.controllers, client)
@@ -156,7 +156,10 @@ function dispatchChange(
   return next
 }
 
-/** Dispatches watch events for all writes between two worlds. The writer has already seen its own writes. */
+/**
+ * Dispatches watch events for all writes between two states of the simulation. The writer has already seen its own
+ * writes.
+ */
 export function dispatchWatchEvents(before: World, after: World, writer?: string): World {
   const cached = storeOf(before)
   const store = storeOf(after)

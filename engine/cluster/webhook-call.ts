@@ -1,4 +1,7 @@
-/** The calls to webhooks on the host that a request needs, and their answers. */
+/**
+ * The types for calls to webhooks outside the simulation, which the real process that runs it (the host application)
+ * makes. An API request that needs such calls is attempted repeatedly, until all their responses (answers) are known.
+ */
 
 import type { WebhookCall, WebhookResult } from '../apiserver/admission/policies/webhooks.ts'
 import type { Millis } from '../std/time.ts'
@@ -14,7 +17,7 @@ export type WebhookAnswers = Readonly<Record<string, WebhookResult>>
 
 /** What all attempts of one request share. */
 export interface WebhookProgress {
-  /** Unique to the request. Generated names and UIDs are drawn from it, so that every attempt has the same. */
+  /** Unique to the request. It seeds generated names and UIDs, so that they are the same in every attempt. */
   readonly id: string
   /** The time in the request's timestamps. */
   readonly startedAt: Millis

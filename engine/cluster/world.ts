@@ -1,6 +1,7 @@
 /**
- * The world is the complete simulation state, as plain data. It can be saved as JSON at any time, and the same seed and
- * facts always give the same bytes. Each component owns one slice; only the cluster layer combines them.
+ * The World is the complete simulation state, as plain data. It can be saved as JSON at any time, and the same seed and
+ * facts (input events) always give the same bytes. The "host application" is the real process that runs the simulation,
+ * such as the CLI or the browser page.
  */
 import type { Pod } from '../api/types.generated.ts'
 import type { ApiServer } from '../apiserver/server.ts'
@@ -29,6 +30,7 @@ import type { HostWebhooks } from './webhook-state.ts'
 
 /** An informer cache shared by all clients of one type, such as all kubelets. */
 export interface SharedInformer {
+  /** The cached version of the API server's store. */
   readonly seen: Store
   readonly delivering: boolean
   /** The earliest next delivery. Models kube-proxy's `minSyncPeriod`. */
@@ -72,11 +74,12 @@ export interface UserControllers {
 
 export interface World {
   readonly seed: number
-  /** Replaces the draws of the seed, to replay the names in a recording. It is not saved. */
+  /** Replaces the seed's random number source, to reproduce the generated names in a recording. It is not saved. */
   readonly recordedDraw?: Draw
   readonly now: Millis
   /** The number of facts reduced so far. */
   readonly factCount: number
+  /** The scheduled facts, ordered by time. */
   readonly agenda: Agenda<Fact>
   readonly server: ApiServer
   readonly controllers: Sorted<ControllerState>
@@ -99,7 +102,7 @@ export interface World {
   readonly workstationImages?: readonly LocalImage[]
   /** The contents of disks that are not on any machine. */
   readonly detachedDisks?: Files
-  /** What traffic has left behind on each machine. */
+  /** The record of each machine's network traffic, by machine name. */
   readonly packetLogs?: Sorted<PacketLog>
   /** Responses fetched from the internet and not yet consumed, by URL. */
   readonly fetchedResponses?: Readonly<Record<string, FetchedResponse | readonly FetchedResponse[]>>
@@ -122,6 +125,7 @@ export const NO_FAULTS: Faults = {
 export const linkName = ([one, other]: readonly [string, string]): string =>
   one < other ? `${one} ${other}` : `${other} ${one}`
 
+/** The context for a step of the simulation: the time, the random number source and the signing keys. */
 export const atOf = (world: World): At => ({
   now: world.now,
   draw: world.recordedDraw ?? drawForSeed(world.seed),

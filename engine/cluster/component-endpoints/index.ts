@@ -1,6 +1,6 @@
 /**
- * The health, metrics and debug endpoints of cluster components. Responses are computed from the world on request; no
- * component keeps counters.
+ * Serves the health, metrics and debug endpoints of cluster components. Each response is computed on request from the
+ * simulation's state (the World), so no component keeps counters.
  */
 
 import type { AggregatedResponse, ComponentRequest } from '../../apiserver/server.ts'

@@ -16,8 +16,8 @@ import { type EndpointHandler, type EndpointRequest, json, metrics, pageNotFound
 
 function serveMetrics({ world, machine }: EndpointRequest) {
   const { mode, view, node } = proxyingOn(world, machine)
-  const own = kubeProxyMetrics(iptablesRules(view, node), mode)
-  return metrics([...componentMetrics(machineOf(world, machine).kubelet.startedAt), ...own])
+  const proxyMetrics = kubeProxyMetrics(iptablesRules(view, node), mode)
+  return metrics([...componentMetrics(machineOf(world, machine).kubelet.startedAt), ...proxyMetrics])
 }
 
 const TO_BE_DELETED_TAINT = 'ToBeDeletedByClusterAutoscaler'

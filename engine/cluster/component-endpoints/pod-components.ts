@@ -1,5 +1,6 @@
 /**
  * The `/metrics` endpoints of components that run in Pods: kube-controller-manager, kube-scheduler, etcd and CoreDNS.
+ * `part()` returns an accessor for a module that is bundled separately and loaded on demand.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'

@@ -1,6 +1,7 @@
 /**
  * Decides whether a request to an API server on a machine can be served: the server must be listening and etcd must
- * respond. Otherwise a read times out after a minute and a write after 34 seconds.
+ * respond. Its health is `well` if both hold, `refused` if it is not listening, and `silent` if etcd does not respond.
+ * In that last case a read times out after a minute and a write after 34 seconds.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/filters/timeout.go, pkg/endpoints/handlers/finisher
  */
@@ -149,8 +150,8 @@ export function interceptUserRequest(
     return request.method === 'GET'
       ? { code: 504, body: '', after: minutes(1) }
       : writeWithoutQuorum(ctx, user, request)
-  const front = endpointMachineOf(world)
-  if (front === undefined && controlPlaneOf(world).etcd.size > 0) return { code: 0, body: 'EOF', after: 0 }
-  const isPoweredOff = front !== undefined && hasSorted(world.faults.down, front)
+  const endpointMachine = endpointMachineOf(world)
+  if (endpointMachine === undefined && controlPlaneOf(world).etcd.size > 0) return { code: 0, body: 'EOF', after: 0 }
+  const isPoweredOff = endpointMachine !== undefined && hasSorted(world.faults.down, endpointMachine)
   return isPoweredOff ? { code: 0, body: NO_ROUTE, after: seconds(3) } : { code: 0, body: REFUSED, after: 0 }
 }

@@ -61,7 +61,7 @@ function withEncryption(world: World, machine: Machine): World {
   return { ...world, controlPlane: { ...plane, encryption: [...encryption, period] } }
 }
 
-function rulesOn(machine: Machine): readonly AuditPolicyRule[] {
+function auditRulesOn(machine: Machine): readonly AuditPolicyRule[] {
   const text = flagOf(machine, 'audit-log-path') === undefined ? undefined : readFlagFile(machine, 'audit-policy-file')
   const read = text === undefined ? undefined : parseAuditPolicy(text)
   return read && 'found' in read ? read.found : []
@@ -86,7 +86,7 @@ export function onApiServerStarted(before: World, name: string): World {
   const machine = getSorted(before.machines, name)!
   const world = withEncryption(withAdmissionPlugins(before, machine), machine)
   const { auditAndEncryption: _, ...server } = world.server
-  const rules = rulesOn(machine)
+  const rules = auditRulesOn(machine)
   const encryptedSince = controlPlaneOf(world).encryption?.at(-1)?.since ?? 0
   if (rules.length === 0 && encryptedSince === 0) return world.server.auditAndEncryption ? { ...world, server } : world
   return { ...world, server: { ...server, auditAndEncryption: { rules, auditLog: [], encryptedSince } } }
@@ -128,7 +128,7 @@ const matchesResource = (resource: string, patterns: readonly string[]): boolean
   return patterns.some((pattern) => pattern === resource || pattern === `*${group}` || pattern === '*.*')
 }
 
-/** A deterministic stand-in for ciphertext. This is not real encryption. */
+/** A deterministic placeholder for ciphertext. This is not real encryption. */
 const scramble = (text: string): string =>
   textOfUtf8(Array.from(text, (char, at) => ((char.charCodeAt(0) * 31 + at * 17) % CHAR_RANGE) + 0x80))
 

@@ -1,7 +1,7 @@
 /**
- * The expiry of the control plane's certificates. The API server and etcd reload their certificate files, so those are
- * read at each request. The controller manager and the scheduler read their kubeconfig only at startup. No fact is
- * scheduled: the first fact after an expiry notices it.
+ * Simulates the expiry of the control plane's certificates. The API server and etcd reload their certificate files, so
+ * those are read at each request, while the controller manager and the scheduler read their kubeconfig only at startup.
+ * No timer is set: an expiry is noticed at the next event of the simulation.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/dynamiccertificates, pkg/authentication/request/x509
  * Left out: the expiry of etcd's peer certificates and of front-proxy-client.crt. Kubelets, controllers and Pods keep
@@ -69,8 +69,8 @@ export const canAuthenticate = (world: World, machine: string, component: Electe
   world.now <= loadedExpiry(world, machine, component)
 
 /**
- * Reads a component's kubeconfig in `asOf`, and logs its failure to get the Lease if the server's address is wrong or
- * the certificate has expired.
+ * Loads a component's kubeconfig from the machine's files in the state `asOf`. Logs a failure to get the Lease if the
+ * server's address is wrong or the certificate has expired.
  */
 export function loadCredentials(world: World, name: string, component: ElectedComponent, asOf = world): World {
   const [machine, files] = [machineOf(world, name), machineOf(asOf, name)]

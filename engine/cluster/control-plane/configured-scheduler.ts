@@ -33,13 +33,13 @@ import { recordEvent } from '../send.ts'
 import { atOf, sharedInformerOf, type World, withMachine } from '../world.ts'
 import { podOf, readFlagFile } from './apiserver-options.ts'
 
-const LEASE = 'kube-scheduler'
+const SCHEDULER_NAME = 'kube-scheduler'
 
 const machineOfLeader = ({ controlPlane, machines }: World): string | undefined =>
-  controlPlane?.leaders[LEASE].holder?.machine ?? sortedKeys(machines)[0]
+  controlPlane?.leaders[SCHEDULER_NAME].holder?.machine ?? sortedKeys(machines)[0]
 
 function configurationOn(machine: Machine): Configuration | undefined {
-  const text = readFlagFile(machine, 'config', LEASE)
+  const text = readFlagFile(machine, 'config', SCHEDULER_NAME)
   const read = text === undefined ? undefined : parseSchedulerConfig(text)
   return read && 'found' in read ? (toPlainJson(read.found) as Configuration) : undefined
 }
@@ -50,10 +50,10 @@ export function onSchedulerStarted(world: World): World {
   const configuration = machine && configurationOn(machine)
   const started = { ...world, scheduler: newScheduler(configuration) }
   const warnings = configuration ? unsupported(configuration) : []
-  const pod = machine && podOf(machine, LEASE)
+  const pod = machine && podOf(machine, SCHEDULER_NAME)
   if (!pod || warnings.length === 0) return started
   const lines = warnings.map((message) => klogLine('W', EPOCH + world.now, 'kubefold', message)).join('')
-  return withMachine(started, machine.name, withOutput(machine, pod.metadata.uid, LEASE, lines, world.now))
+  return withMachine(started, machine.name, withOutput(machine, pod.metadata.uid, SCHEDULER_NAME, lines, world.now))
 }
 
 const CLIENT_TIMEOUT = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
@@ -64,7 +64,7 @@ function callExtender(ctx: { world: World }, { url, timeout, body }: ExtenderReq
   const name = machineOfLeader(world) ?? ''
   const machine = getSorted(world.machines, name)
   const { host, port, path, isSecure } = parseUrl(url)!
-  const from = { machine: name, pod: (machine && podOf(machine, LEASE)?.metadata.uid) ?? HOST }
+  const from = { machine: name, pod: (machine && podOf(machine, SCHEDULER_NAME)?.metadata.uid) ?? HOST }
   const to = destinationOf(world, from, host, port, { protocol: 'tcp', attempt: `${world.factCount} ${url}` })
   if ('error' in to) {
     if ((to.after ?? 0) > timeout) return { problem: CLIENT_TIMEOUT }
@@ -89,14 +89,14 @@ function recordFrom(world: World, effect: Effects[number]): World {
 
 export function onConfiguredScheduler(world: World, fact: SchedulerFact | ClientFact): World {
   const ctx = { world }
-  const call = (question: ExtenderRequest): ExtenderResponse => callExtender(ctx, question)
-  const at = { ...atOf(world), view: viewOf(sharedInformerOf(world, LEASE).seen, atOf(world)) }
+  const call = (extenderRequest: ExtenderRequest): ExtenderResponse => callExtender(ctx, extenderRequest)
+  const at = { ...atOf(world), view: viewOf(sharedInformerOf(world, SCHEDULER_NAME).seen, atOf(world)) }
   const [slice, effects] = applyExtenderBindings(configuredScheduler(world.scheduler, fact, at, call), at, call)
   const recorded = effects.reduce(recordFrom, { ...ctx.world, scheduler: slice })
   return applyEffects(
     LAZY_ROUTES,
     recorded,
-    LEASE,
+    SCHEDULER_NAME,
     effects.filter((effect) => effect.kind !== 'record'),
   )
 }

@@ -1,6 +1,7 @@
 /**
  * A control plane that runs as static Pods. The machines determine which components run, etcd determines whether the
- * API server can respond, and Leases determine the leaders.
+ * API server can respond, and Leases determine the leaders. The World is the immutable state of the whole simulation,
+ * and a fact is an event that changes it.
  *
  * Upstream: kubeadm's stacked control plane
  * Left out: stale reads; every API server sees the latest state, even if its etcd member lags. A kubelet whose local
@@ -84,7 +85,7 @@ function syncRunningComponents(world: World, name: string): World {
 }
 
 /** Creates the cluster when its first etcd member starts. */
-function firstMember(world: World): World {
+function initClusterIfEtcdStarted(world: World): World {
   const first = sortedValues(world.machines).find((machine) => machine.staticPods && runningOn(machine).etcd)
   return first ? initCluster(world, first.name) : world
 }
@@ -97,7 +98,7 @@ function appendEtcdLog(world: World, name: string, text: string): World {
   return written === machine ? world : withMachine(world, name, written)
 }
 
-const withMembers = (world: World, [etcd, effects]: readonly [Members, readonly MemberEffect[]]): World =>
+const applyRaftStep = (world: World, [etcd, effects]: readonly [Members, readonly MemberEffect[]]): World =>
   etcd === controlPlaneOf(world).etcd
     ? applyRaftEffects(world, effects)
     : applyRaftEffects(withControlPlane(world, { etcd }), effects)
@@ -139,15 +140,18 @@ const wakeProbers = (before: World, after: World): World =>
 /** Updates the control plane after a fact has been handled. */
 export function syncControlPlane(before: World, reduced: World): World {
   const after = stopExpiredLeaders(before, syncStoppedProxies(before, flushAuditLog(reduced)))
-  const started = controlPlaneOf(after).etcd.size === 0 ? firstMember(after) : after
+  const started = controlPlaneOf(after).etcd.size === 0 ? initClusterIfEtcdStarted(after) : after
   let world = controlPlaneOf(started).loggedRevision < storeOf(started).revision ? logWrites(started) : started
   for (const name of sortedKeys(controlPlaneOf(world).etcd)) {
     const isTouched = getSorted(before.machines, name) !== getSorted(world.machines, name)
     if (isTouched || before.faults !== world.faults || !before.controlPlane) world = syncRunningComponents(world, name)
   }
   if (before.controlPlane === world.controlPlane && before.faults.cutLinks === world.faults.cutLinks) return world
-  const listened = withMembers(world, checkConnectivity(controlPlaneOf(world).etcd, raftNetworkOf(world)))
-  const probed = before.controlPlane ? wakeProbers(before, listened) : listened
+  const withConnectivityChecked = applyRaftStep(
+    world,
+    checkConnectivity(controlPlaneOf(world).etcd, raftNetworkOf(world)),
+  )
+  const probed = before.controlPlane ? wakeProbers(before, withConnectivityChecked) : withConnectivityChecked
   return tryAcquireExpiredLeases(
     checkLeaseRenewals(before.controlPlane ? before : probed, scheduleEndpointSync(probed)),
   )
@@ -158,7 +162,7 @@ export function onControlPlaneEvent(world: World, event: ControlPlaneEvent): Wor
     case 'kubeadm/finished':
       return newControlPlane(world, event.machines)
     case 'etcd/raftEvent':
-      return withMembers(
+      return applyRaftStep(
         world,
         dispatchToMember(controlPlaneOf(world).etcd, event.member, event.fact, raftNetworkOf(world)),
       )

@@ -34,9 +34,9 @@ const withDue = (world: World, endpointsDue: Millis): World => ({
 
 export function scheduleEndpointSync(world: World): World {
   const { endpoints, endpointsDue } = controlPlaneOf(world)
-  const now = addresses(world)
-  if (endpointsDue >= world.now || now.length === 0 || isSame(now, endpoints)) return world
-  const isGone = endpoints.some((address) => !now.includes(address))
+  const runningAddresses = addresses(world)
+  if (endpointsDue >= world.now || runningAddresses.length === 0 || isSame(runningAddresses, endpoints)) return world
+  const isGone = endpoints.some((address) => !runningAddresses.includes(address))
   const delay = isGone ? LEASE_TTL : seconds(1)
   const due = scheduleFact(world, delay, { type: 'control-plane/event', event: { type: 'endpoints/due' } })
   return withDue(due, world.now + delay)
@@ -44,14 +44,14 @@ export function scheduleEndpointSync(world: World): World {
 
 export function onEndpointsDue(world: World): World {
   const due = withDue(world, -1)
-  const now = addresses(world)
-  if (isSame(now, controlPlaneOf(world).endpoints) || healthFor(world, API_SERVER) !== 'well')
+  const runningAddresses = addresses(world)
+  if (isSame(runningAddresses, controlPlaneOf(world).endpoints) || healthFor(world, API_SERVER) !== 'well')
     return scheduleEndpointSync(due)
   const ports = [{ name: 'https', port: SERVER_PORT, protocol: 'TCP' }]
   const patch = { verb: 'patch', patchType: 'merge', namespace: 'default', name: 'kubernetes' } as const
-  const subsets = [{ addresses: now.map((ip) => ({ ip })), ports }]
-  const endpoints = now.map((address) => ({ addresses: [address], conditions: { ready: true } }))
+  const subsets = [{ addresses: runningAddresses.map((ip) => ({ ip })), ports }]
+  const endpoints = runningAddresses.map((address) => ({ addresses: [address], conditions: { ready: true } }))
   const [old] = sendAs(due, API_SERVER, { ...patch, resource: 'endpoints', body: { subsets } })
   const [next] = sendAs(old, API_SERVER, { ...patch, resource: 'endpointslices.discovery.k8s.io', body: { endpoints } })
-  return { ...next, controlPlane: { ...controlPlaneOf(next), endpoints: now } }
+  return { ...next, controlPlane: { ...controlPlaneOf(next), endpoints: runningAddresses } }
 }

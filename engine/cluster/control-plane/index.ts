@@ -1,6 +1,7 @@
 /**
- * What the rest of the cluster asks of a control plane that runs on machines. Nothing here sends a request or starts a
- * component; that is left to control-plane.ts and configured-scheduler.ts, which the same lazy part provides.
+ * Exports the queries and request handlers of a control plane that runs as static Pods on the simulated machines. Code
+ * that sends requests or starts components is in control-plane.ts and configured-scheduler.ts. All three modules are in
+ * one bundle that is loaded on demand.
  */
 
 export {

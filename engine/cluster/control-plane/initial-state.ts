@@ -1,6 +1,6 @@
 /**
- * The initial state of a control plane on machines: either created when the first etcd starts, or preset as if kubeadm
- * had already run.
+ * Creates the initial state of a control plane that runs as static Pods. This happens either when the first etcd member
+ * starts, or when a predefined cluster (a preset) is built as if kubeadm had already run.
  */
 
 import { SERVER_HOST } from '../../apiserver/address.ts'
@@ -70,7 +70,10 @@ export function initCluster(world: World, name: string): World {
   return newControlPlane(bootstrap({ ...written, server: first }, false, range && nth(parseCidr(range), 1)), [name])
 }
 
-/** Hands control to the machines, once the preset has done kubeadm's work for them. */
+/**
+ * Creates the control plane state for the given machines. From then on, their static Pods determine which components
+ * run.
+ */
 export function newControlPlane(world: World, machines: readonly string[]): World {
   const { revision } = storeOf(world)
   const free: Leadership = { freeSince: world.now }

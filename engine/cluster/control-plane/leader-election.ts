@@ -32,7 +32,7 @@ const withLeadership = (world: World, lease: ElectedComponent, leadership: Leade
 
 /**
  * Stops each leader whose client certificate has expired. Upstream it exits and is restarted, so it reads its
- * kubeconfig again, and continues if that was renewed before the current fact.
+ * kubeconfig again. It continues if the kubeconfig had already been renewed in `before`, the previous state.
  */
 export function stopExpiredLeaders(before: World, world: World): World {
   let next = world

@@ -1,4 +1,7 @@
-/** Reads the state of leader election: which clients may run, and when a leader last renewed its Lease. */
+/**
+ * Reads the state of leader election: which clients may run, and when a leader last renewed its Lease. A client is the
+ * scheduler or one controller of kube-controller-manager.
+ */
 
 import type { Lease } from '../../api/types.generated.ts'
 import { controllers } from '../../controllers/index.ts'

@@ -1,6 +1,7 @@
 /**
- * Faults that are aimed at a member of the control plane. Without a machine they hit the current leader, which a plan
- * cannot know in advance. Each ends by itself: the kubelet restarts the process, and the partition heals.
+ * Injects faults into one member of the control plane: it kills a component's process, or partitions its machine. A
+ * fault that names no machine affects the current leader, which a test cannot know in advance. Each fault ends by
+ * itself: the kubelet restarts the process, and the partition heals.
  *
  * Upstream: no counterpart; compare the failpoints of etcd's robustness tests.
  */
@@ -19,7 +20,9 @@ const etcdLeaderOf = (world: World): string | undefined =>
     .filter(({ name, role }) => role === 'leader' && instanceIdOf(world, name, 'etcd') !== undefined)
     .sort((one, other) => other.term - one.term)[0]?.name
 
-/** API servers elect no leader, so the one next to etcd's leader stands for it. */
+/**
+ * The machine of a component's leader. API servers elect no leader, so the machine of etcd's leader is used for them.
+ */
 const leaderOf = (world: World, component: Component): string | undefined =>
   component === 'etcd' || component === 'kube-apiserver'
     ? etcdLeaderOf(world)

@@ -1,4 +1,7 @@
-/** Applies the effects of etcd's Raft members to the world: timers, messages, committed entries and log lines. */
+/**
+ * Applies the effects of etcd's Raft members to the simulation's state (the World): timers, messages, committed entries
+ * and log lines. An effect's `by` field names the member that produced it.
+ */
 
 import type { MemberEffect } from '../../etcd/raft/group.ts'
 import type { Millis } from '../../std/time.ts'

@@ -1,6 +1,7 @@
 /**
- * A kubelet that restarts and lists its Pods with `resourceVersion=0` from an API server whose watch cache has stopped. It starts the
- * Pods that have been deleted since, and stops them again when that API server catches up.
+ * Simulates a fault: a kubelet restarts and lists its Pods with `resourceVersion=0` from an API server whose watch
+ * cache is stale. The kubelet starts Pods that have already been deleted, and stops them again when that API server
+ * catches up.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/cache/reflector.go (relistResourceVersion), used if WatchListClient is off
  * Left out: stale versions of Pods that still exist; stopping the Pods that were created since.

@@ -67,7 +67,7 @@ export interface StoppedProxy {
   readonly bootId: string
 }
 
-/** A completed operation of a register client. */
+/** A completed read or write of a `RegisterClient`. */
 export interface ClientOperation {
   readonly verb: 'read' | 'write'
   /** The etcd member that the client called; absent if it called the API server. */
@@ -116,7 +116,7 @@ export type MemberFault = { readonly component: Component; readonly machine?: st
   | { readonly type: 'member/isolated'; readonly duration: Millis; readonly client?: RegisterClient }
 )
 
-/** A client that writes and reads one value, with one operation per interval. */
+/** A test client that writes and reads one value for a linearizability check, with one operation per interval. */
 export interface RegisterClient {
   readonly type: 'client/called'
   /** The etcd members among which it chooses for each operation; absent if it calls the API server. */
@@ -128,7 +128,7 @@ export interface RegisterClient {
 export type ControlPlaneEvent =
   | MemberFault
   | RegisterClient
-  /** The preset is complete and the machines take over. */
+  /** The predefined cluster has been set up, and the static Pods on these machines now run the control plane. */
   | { readonly type: 'kubeadm/finished'; readonly machines: readonly string[] }
   | { readonly type: 'etcd/raftEvent'; readonly member: string; readonly fact: RaftFact }
   /** A member wrote to its container log. */

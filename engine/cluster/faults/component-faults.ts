@@ -1,5 +1,7 @@
 /**
- * Faults in cluster components: crashes, stalled or dropped watches and lost requests, and recovery from all of them.
+ * Injects faults into cluster components (crashes, stalled or dropped watches, lost requests), and recovers from them.
+ * A `client` is the name of a controller, the scheduler, a shared informer, or the machine of a kubelet. `part()`
+ * returns an accessor for a module that is bundled separately and loaded on demand.
  *
  * Upstream: no counterpart; these are the failures that its components are designed to tolerate.
  */
@@ -26,7 +28,7 @@ import {
 import { boot, cancelPendingCrash, cancelScheduledFacts, withFaults } from './machine-faults.ts'
 
 const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
-const configured = part<typeof import('../control-plane/configured-scheduler.ts')>('control-plane')
+const configuredSchedulerModule = part<typeof import('../control-plane/configured-scheduler.ts')>('control-plane')
 const staleApiServer = part<typeof import('../control-plane/stale-api-server.ts')>('control-plane')
 
 type Crash = Extract<FaultFact, { type: 'component/crashed' }>
@@ -58,7 +60,9 @@ export function startComponent(world: World, client: string): World {
   const fresh = withSharedInformer(running, client, { seen: emptyStore(), delivering: false })
   if (client !== 'kube-scheduler') return sendWatchEvents(fresh, client)
   return sendWatchEvents(
-    world.controlPlane ? configured().onSchedulerStarted(fresh) : { ...fresh, scheduler: newScheduler() },
+    world.controlPlane
+      ? configuredSchedulerModule().onSchedulerStarted(fresh)
+      : { ...fresh, scheduler: newScheduler() },
     client,
   )
 }
@@ -94,7 +98,7 @@ function dropWatch(world: World, client: string): World {
   )
 }
 
-/** Clears all faults. A check does this before it tests that the cluster recovers. */
+/** Clears all faults. `kubefold check` does this before it tests that the cluster recovers. */
 function healAllFaults(world: World): World {
   const { down, stalledWatches } = world.faults
   let next = withFaults(world.cloud ? { ...world, cloud: withoutCloudFaults(world.cloud) } : world, {

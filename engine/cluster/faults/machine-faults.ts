@@ -1,4 +1,7 @@
-/** Crashes and boots machines, and drops the work that a crashed client had scheduled. */
+/**
+ * Crashes and boots machines, and cancels the scheduled facts (simulation events) of a crashed machine or component.
+ * The agenda is the queue of those facts.
+ */
 
 import { bootMachine, crashMachine } from '../../node/boot.ts'
 import { leaseRenewTime } from '../../node/heartbeat.ts'
@@ -37,13 +40,13 @@ export const cancelPendingCrash = (world: World, client: string): World =>
 export function crash(world: World, name: string): World {
   if (hasSorted(world.faults.down, name)) return world
   const stopped = cancelPendingCrash(cancelScheduledFacts(world, name), name)
-  const silent = sendAs(
+  const withLastRenewal = sendAs(
     stopped,
     kubeletIdentity(name),
     leasePatch(name, leaseRenewTime(machineOf(world, name), world.now)),
   )[0]
-  const dark = withMachine(silent, name, crashMachine(machineOf(world, name), atOf(world)))
-  return withFaults(dark, { down: setSorted(world.faults.down, name, true as const) })
+  const poweredOff = withMachine(withLastRenewal, name, crashMachine(machineOf(world, name), atOf(world)))
+  return withFaults(poweredOff, { down: setSorted(world.faults.down, name, true as const) })
 }
 
 /** The time from power-on until the kubelet starts. */
@@ -53,7 +56,7 @@ const BOOT_TIME: Millis = seconds(15)
 export function boot(world: World, name: string): World {
   if (getSorted(world.faults.down, name) !== true) return world
   const powered = withFaults(world, { down: deleteSorted(world.faults.down, name) })
-  const found = { ...atOf(world), now: world.now + BOOT_TIME }
-  const booted = withMachine(powered, name, bootMachine(machineOf(world, name), found))
+  const contextAfterBoot = { ...atOf(world), now: world.now + BOOT_TIME }
+  const booted = withMachine(powered, name, bootMachine(machineOf(world, name), contextAfterBoot))
   return scheduleFact(booted, BOOT_TIME, { type: 'kubelet/started', machine: name })
 }

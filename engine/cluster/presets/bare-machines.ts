@@ -33,10 +33,10 @@ export function bareMachines({ workers, controlPlanes = 1, files, ...options }: 
   const controlPlaneNames = Array.from({ length: controlPlanes }, (_, at) => `cp-${at + 1}`)
   const machines = machineSpecsFor(controlPlaneNames, workers).map((machine) => ({ ...machine, bare: true as const }))
   const empty = emptyWorld({ ...options, machines, files: { ...files, 'add-ons/kube-flannel.yaml': FLANNEL } })
-  const idle = Object.values(LEADER_CLIENTS).flat().reduce(killComponent, empty)
+  const withoutControllers = Object.values(LEADER_CLIENTS).flat().reduce(killComponent, empty)
   const starting = machines.reduce<World>(
     (world, { name }) => scheduleFact(world, 0, { type: 'kubelet/started', machine: name }),
-    withoutKubeconfig({ ...idle, controlPlane: NO_CONTROL_PLANE }),
+    withoutKubeconfig({ ...withoutControllers, controlPlane: NO_CONTROL_PLANE }),
   )
   return run(starting, empty.now + minutes(1))
 }

@@ -1,4 +1,7 @@
-/** Clusters on cloud instances. */
+/**
+ * Builds simulated clusters whose nodes are instances of the simulated cloud provider. `settle` runs the simulation
+ * until it is idle, and `act` applies a user's action, here a command line.
+ */
 
 import { newCloud } from '../../controllers/cloud/provider.ts'
 import { drawForSeed } from '../../std/draw.ts'

@@ -79,15 +79,15 @@ export interface Components {
   readonly scheduler?: boolean | undefined
 }
 
-type Row = (typeof CONTROLLERS)[number]
+type ControllerEntry = (typeof CONTROLLERS)[number]
 
 const withoutMinus = (item: string): string => item.replace(/^-/, '')
 
-const isNamed = ([name, alias]: Row, text: string): boolean =>
+const isNamed = ([name, alias]: ControllerEntry, text: string): boolean =>
   text === `${name}-controller` || (alias !== '' && text === alias)
 
 /** The first item that names the controller decides. */
-function isEnabled(row: Row, items: readonly string[]): boolean {
+function isEnabled(row: ControllerEntry, items: readonly string[]): boolean {
   const item = items.find((one) => isNamed(row, withoutMinus(one)))
   if (item !== undefined) return !item.startsWith('-')
   return items.includes('*') && !DISABLED_BY_DEFAULT.includes(row[0])
@@ -116,7 +116,10 @@ export function controllerWarnings(items: readonly string[]): readonly string[] 
   })
 }
 
-/** The clients that never start. The controllers of add-ons, such as Ingress, are not part of kube-controller-manager. */
+/**
+ * The names of the components that never start. The controllers of add-ons, such as Ingress, are not part of
+ * kube-controller-manager.
+ */
 export function disabledComponents({ apiOnly, controllers: items, scheduler = true }: Components): readonly string[] {
   if (apiOnly)
     return [

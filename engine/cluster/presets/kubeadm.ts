@@ -104,26 +104,26 @@ function initialWorld({
   hasBuiltInNetwork,
   ...options
 }: StackedClusterOptions): World {
-  const specs = machineSpecsFor(controlPlaneNames(controlPlanes), workers).map((place) => ({
-    ...place,
+  const specs = machineSpecsFor(controlPlaneNames(controlPlanes), workers).map((machineSpec) => ({
+    ...machineSpec,
     ...(version && { files: installedTexts(version) }),
   }))
   const controlPlaneNodes = specs.slice(0, controlPlanes)
   const endpoint = `${SERVER_HOST}:${SERVER_PORT}`
   const config = { podSubnet: POD_SUBNET, ...(version && { version }), ...(controlPlanes > 1 && { endpoint }) }
-  const machines = specs.map((place, i) =>
+  const machines = specs.map((machineSpec, i) =>
     i < controlPlanes
       ? {
-          ...place,
+          ...machineSpec,
           labels: LABELS,
           taints: [{ key: ROLE, effect: 'NoSchedule' }],
           files: {
-            ...place.files,
-            ...manifestsFor(place, controlPlaneNodes.slice(0, i), config),
-            ...pkiFor(place, options.now ?? 0),
+            ...machineSpec.files,
+            ...manifestsFor(machineSpec, controlPlaneNodes.slice(0, i), config),
+            ...pkiFor(machineSpec, options.now ?? 0),
           },
         }
-      : place,
+      : machineSpec,
   )
   const cluster = newCluster({ ...options, machines })
   const empty = version ? withKubelets(cluster, version) : cluster
@@ -133,10 +133,10 @@ function initialWorld({
     ...(version || !hasBuiltInNetwork ? kubeProxy(config, `https://${endpoint}`) : []),
     ...(hasBuiltInNetwork ? [] : flannelObjects()),
   ]
-  const filled = objects.reduce(
+  const withObjects = objects.reduce(
     (world, { object, resource, namespace }) => create(world, object, resource, namespace),
     empty,
   )
   const event = { type: 'kubeadm/finished', machines: controlPlaneNodes.map(({ name }) => name) } as const
-  return scheduleFact(dispatchWatchEvents(empty, filled), STARTUP_TIME, { type: 'control-plane/event', event })
+  return scheduleFact(dispatchWatchEvents(empty, withObjects), STARTUP_TIME, { type: 'control-plane/event', event })
 }

@@ -1,6 +1,7 @@
 /**
- * The named cluster presets that links, the CLI and lessons refer to. The same name and seed always give the same
- * world.
+ * The presets: named, predefined clusters that share links, the CLI and lessons refer to. The same name and seed always
+ * give the same initial simulation state (a World). `part()` returns an accessor for a module that is bundled
+ * separately and loaded on demand.
  */
 
 import type { RuntimeName } from '../../node/runtime/runtimes.ts'

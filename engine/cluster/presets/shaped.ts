@@ -1,4 +1,7 @@
-/** Builds a cluster from a description of its nodes and of the control plane components that run. */
+/**
+ * Builds a simulated cluster from a `Shape`: a description of its nodes and of the control plane components that run.
+ * `settle` runs the simulation until it is idle.
+ */
 import type { Machine, MachineSpecification } from '../../node/machine-state.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { type Millis, minutes } from '../../std/time.ts'
@@ -18,22 +21,22 @@ export interface Shape extends Components {
   readonly files?: Readonly<Record<string, string>>
 }
 
-const COREDNS_NEEDS = ['kube-scheduler', 'deployment-controller', 'replicaset-controller']
+const COMPONENTS_REQUIRED_BY_COREDNS = ['kube-scheduler', 'deployment-controller', 'replicaset-controller']
 
-const withOwnTaints = (world: World, { name, taints }: Machine): World =>
+const resetToConfiguredTaints = (world: World, { name, taints }: Machine): World =>
   mergeIntoNode(world, name, { spec: { taints } })
 
-/** What makes the initial nodes usable if the controller that would do it is disabled. */
+/** For each of these controllers, the step that sets up the initial nodes in its place if it is disabled. */
 const NODE_SETUP: readonly (readonly [string, (world: World, machine: Machine) => World])[] = [
   ['node-ipam-controller', withOwnPodCidr],
-  ['node-lifecycle-controller', withOwnTaints],
+  ['node-lifecycle-controller', resetToConfiguredTaints],
 ]
 
 /** CoreDNS is installed only if its Pods can run. The clock ends a few seconds after `now`, when the nodes are Ready. */
 export function shapedWorld(shape: Shape): World {
   const { seed = 1, now = 0, files = {}, machines = nodes(shape.apiOnly ? 0 : 3) } = shape
   const disabled = disabledComponents(shape)
-  const addons = machines.length > 0 && !COREDNS_NEEDS.some((name) => disabled.includes(name))
+  const addons = machines.length > 0 && !COMPONENTS_REQUIRED_BY_COREDNS.some((name) => disabled.includes(name))
   const started = settle(newCluster({ seed, now, files, machines, disabled, addons }), now + minutes(5))
   const steps = NODE_SETUP.flatMap(([controller, step]) => (disabled.includes(controller) ? step : []))
   if (steps.length === 0 || machines.length === 0) return started

@@ -1,4 +1,8 @@
-/** Registers kubectl and helm as commands of the user's terminal. */
+/**
+ * Registers kubectl and helm as commands of the user's terminal. `LastStart` records when the user last started one of
+ * them, so that consecutive commands can be spaced in simulated time. `part()` returns an accessor for a module that is
+ * bundled separately and loaded on demand.
+ */
 
 import { kubectl, resumeKubectl } from '../../kubectl/kubectl.ts'
 import { type LastStart, type Program, type Send, toShellCommand } from '../../kubectl/shell-command.ts'

@@ -1,6 +1,6 @@
 /**
- * Tab completion. Command and file names are looked up directly. kubectl arguments come from running `kubectl
- * __complete` in a discarded copy of the world.
+ * Tab completion in the simulated terminal. Command and file names are looked up directly. kubectl arguments come from
+ * running `kubectl __complete` in a copy of the simulation's state (the World), which is then discarded.
  */
 
 import { isFileError } from '../../images/file-tree.ts'
@@ -110,10 +110,10 @@ function candidatesFor(world: World, words: readonly string[]): Candidates {
 }
 
 /** Returns the completions for the end of the line. */
-export function complete(present: World, line: string, name: string = TERMINAL): Completions {
-  const terminal = name === SECOND_TERMINAL ? secondTerminalOf(present) : terminalOf(present, name)
+export function complete(currentWorld: World, line: string, name: string = TERMINAL): Completions {
+  const terminal = name === SECOND_TERMINAL ? secondTerminalOf(currentWorld) : terminalOf(currentWorld, name)
   // In the discarded copy, the completing shell takes the place of the main one.
-  const world = withTerminal(present, TERMINAL, { ...terminal, wakeAt: 0 })
+  const world = withTerminal(currentWorld, TERMINAL, { ...terminal, wakeAt: 0 })
   const { words, from } = wordsAt(line)
   if (!isIdle(terminalOf(world, TERMINAL).shell)) return { from, candidates: [], open: false }
   const candidates = candidatesFor(world, words)

@@ -1,10 +1,13 @@
-/** Paces a caller that runs the simulation until a command ends, so that the clock never passes that moment. */
+/**
+ * Helps a caller run the simulation until a terminal command ends, without advancing the simulated clock past that
+ * moment. The agenda is the queue of scheduled simulation events.
+ */
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
 import { terminalOf, type World } from '../world.ts'
 import { readyForLineAt } from './terminal.ts'
 
-/** The next time at which the terminal may become ready for a line, and at most `limit`. */
+/** The next time at which the terminal may become ready for another command line, but no later than `limit`. */
 export const nextStop = (world: World, terminal: string, limit: Millis): Millis =>
   Math.max(world.now, Math.min(nextDue(world.agenda) ?? limit, readyForLineAt(terminalOf(world, terminal)), limit))
 

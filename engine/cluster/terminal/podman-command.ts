@@ -1,4 +1,7 @@
-/** `podman` and `docker` on the user's workstation. Every node can pull the images that they push. */
+/**
+ * `podman` and `docker` on the user's workstation. Every node can pull the images that they push. Pushed images are
+ * stored in each machine's `mirror`, its list of images in addition to the public ones.
+ */
 
 import type { ImageStore, PodmanState } from '../../node/podman/podman.ts'
 import { podman } from '../../node/podman/podman.ts'

@@ -1,5 +1,7 @@
 /**
- * The local ports that a running `kubectl port-forward` or `kubectl proxy` opens on the user's computer.
+ * The local ports that a running `kubectl port-forward` or `kubectl proxy` opens on the user's computer. They are found
+ * in the state of the commands that run in the simulated shells, each of which is a `Frame` on the stack of a shell
+ * task.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/proxy/proxy_server.go
  */
@@ -28,16 +30,16 @@ interface OpenPorts {
   readonly apiPort?: ApiProxy
 }
 
-const openedBy = (frame: Frame): OpenPorts =>
+const portsOpenedBy = (frame: Frame): OpenPorts =>
   (frame.kind === 'program' &&
     (frame.state as { readonly running?: { readonly progress: OpenPorts } })?.running?.progress) ||
   {}
 
 /** The ports opened by running commands in all terminals. */
-function openedIn(world: World): readonly OpenPorts[] {
+function allOpenPorts(world: World): readonly OpenPorts[] {
   const shells = sortedEntries(world.terminals).map(([, { shell }]) => shell)
   const running = shells.flatMap(({ tasks }) => Object.values(tasks)).filter(({ code }) => code === null)
-  return running.flatMap(({ frames }) => frames.map(openedBy))
+  return running.flatMap(({ frames }) => frames.map(portsOpenedBy))
 }
 
 type Result = readonly [World, HttpResponse | FetchFailure]
@@ -74,7 +76,7 @@ function sendViaPortForward(world: World, { namespace, pod: name, port }: PortFo
 
 /** Sends a request to a local port. */
 export function sendToLocalPort(world: World, port: number, request: HttpRequest): Result {
-  const opened = openedIn(world)
+  const opened = allOpenPorts(world)
   const apiPort = opened.find((one) => one.apiPort?.local === port)?.apiPort
   if (apiPort) return sendViaProxy(world, apiPort, request)
   const forward = opened.flatMap(({ forwards = [] }) => forwards).find(({ local }) => local === port)

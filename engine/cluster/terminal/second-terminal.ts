@@ -1,6 +1,6 @@
 /**
- * A second shell on the user's workstation. It exists from its first input on. The workstation's files are stored once,
- * in the main terminal, and the second one holds them only while it handles a fact.
+ * A second shell on the user's workstation, which is created at its first input. Both shells share one file system,
+ * which is stored in the main terminal. The second terminal gets the files only while it handles an input.
  */
 import { emptySorted, getSorted } from '../../std/sorted.ts'
 import { terminalOf, type World, withTerminal } from '../world.ts'

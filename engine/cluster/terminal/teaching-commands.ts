@@ -56,7 +56,10 @@ const answer: Command = simpleCommand(({ argv, files }) => {
   return failed ? { err: `answer: ${failed.failure}\n`, code: 1 } : { out: `answer to task "${task}" saved\n` }
 }, 'Submit the answer to an exercise task: answer TASK VALUE…')
 
-/** The check runner depends on this module, so only its type is known here. */
+/**
+ * Returns the module of `kubefold check`, which is loaded on demand. It imports this file, so its type is written out
+ * here instead of imported.
+ */
 const checks = part<{ readonly kubefold: Command }>('checks')
 
 const kubefold: Command = {

@@ -135,13 +135,16 @@ export const waitsForLine = (terminal: Terminal, now: Millis): boolean =>
 export const isReadyForLine = (terminal: Terminal, now: Millis): boolean =>
   isAtPrompt(terminal, now) || waitsForLine(terminal, now)
 
-/** When `isReadyForLine` becomes true if no fact intervenes. A caller that waits for it must stop the clock there. */
+/**
+ * When `isReadyForLine` becomes true if nothing else happens. A caller that waits for it must stop the simulated clock
+ * there.
+ */
 export function readyForLineAt(terminal: Terminal): Millis {
   if (isIdle(terminal.shell)) return terminal.lastStart ?? 0
   return readsInput(terminal.shell) ? silenceEnd(terminal) : Number.POSITIVE_INFINITY
 }
 
-/** Matches a transcript line that was typed at such a prompt. */
+/** Matches a transcript line that was typed at the prompt of a program in a container, and captures the typed text. */
 export const TYPED_INSIDE = /^(?:(?:\/\S* |[\w-]+@[\w-]+:[~/]\S*)[#$]|(?:[\w.-]+:\d+|mysql| {4}-)>|\w+[=-]#) (.*)$/s
 
 /** The shell prompt, such as `~$ `. */

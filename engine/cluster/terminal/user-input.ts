@@ -1,6 +1,8 @@
 /**
  * Handles user input at a terminal: entered lines, interrupts and saved files. The shell runs until all its tasks
- * block. kubectl's requests reach the API server synchronously, with the user's credentials.
+ * block. kubectl's requests reach the API server synchronously, with the user's credentials. The World is the immutable
+ * state of the whole simulation, and a fact is an event that changes it. `part()` returns an accessor for a module that
+ * is bundled separately and loaded on demand.
  */
 
 import { isStatus } from '../../api/status.ts'
@@ -171,8 +173,8 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): Shel
   // A cached response never reaches the server, so it is read from a copy of the context and has no latency.
   const send: Send = (request) =>
     request.isCached ? { ...sendTo({ ...ctx }, request), after: 0 } : sendTo(ctx, request)
-  const person = terminal.inPause ? undefined : ctx
-  const kubectl = kubectlCommand(send, person)
+  const startTimeTracker = terminal.inPause ? undefined : ctx
+  const kubectl = kubectlCommand(send, startTimeTracker)
   const known: Readonly<Record<string, Command>> = {
     ...COMMANDS,
     ...EDITORS,
@@ -187,7 +189,7 @@ function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): Shel
       ...archives().tar({ files: () => tree }),
       description: 'Create or extract an archive.',
     })),
-    helm: helmCommand(send, person),
+    helm: helmCommand(send, startTimeTracker),
     kubectl,
     k: kubectl,
   }

@@ -66,7 +66,7 @@ export function workstationCommands(
   terminal: Terminal,
   others: Readonly<Record<string, Command>>,
 ): Readonly<Record<string, Command>> {
-  const own: Record<string, Command> = {
+  const localCommands: Record<string, Command> = {
     cfssl: lazyTool('cfssl'),
     cfssljson: lazyTool('cfssljson'),
     clear: simpleCommand(() => ({ out: CLEAR }), 'Clear the screen.'),
@@ -80,8 +80,8 @@ export function workstationCommands(
     whoami: identityCommand('Print the user name.', whoami),
   }
   return {
-    ...own,
-    help: simpleCommand(() => ({ out: helpText({ ...others, ...own }) }), 'List the available commands.'),
+    ...localCommands,
+    help: simpleCommand(() => ({ out: helpText({ ...others, ...localCommands }) }), 'List the available commands.'),
   }
 }
 
