@@ -153,9 +153,7 @@ function functionsOf(path: string): Measured[] {
 const MAX_LINES = 70
 
 test('functions are short: the median under six lines, none over seventy', () => {
-  const all = ['engine', 'cli', 'scripts', 'lessons', 'tests', 'exercises'].flatMap((folder) =>
-    files(folder, isSource),
-  )
+  const all = ['engine', 'cli', 'scripts', 'lessons', 'tests', 'exercises'].flatMap((folder) => files(folder, isSource))
   const functions = all.flatMap(functionsOf)
   const lengths = functions.map(({ lines }) => lines).sort((a, b) => a - b)
   console.log(
