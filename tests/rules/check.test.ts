@@ -1,6 +1,8 @@
 /** Rules of `kubefold check`. */
 import { expect, test } from 'vitest'
-import { check } from '../../engine/index.ts'
+import { configTemplate } from '../../engine/check/config/template.ts'
+import { gradeWorld } from '../../engine/check/grading/grade.ts'
+import { check, cluster } from '../../engine/index.ts'
 import { object, pod, workload } from './fixtures.ts'
 
 const lint = (name, objects) =>
@@ -51,4 +53,32 @@ test('an object that moves from a chart to plain manifests is not handed over', 
     ['new/plain', 'create'],
     ['new/c', 'leave'],
   ])
+})
+
+test('a new Config file lists a chart under "chart", and other sources under "path"', () => {
+  const applications = [
+    { type: 'helm', path: 'web' },
+    { type: 'kustomize', path: 'db' },
+  ]
+  const text = configTemplate({ applications, images: [], nodes: [], missing: [], variables: [] })
+  expect(text).toMatch('- chart: web')
+  expect(text).toMatch('- path: db')
+})
+
+test('an answer about an object is right if it equals the field', () => {
+  const { apply, world } = cluster({ apiOnly: true })
+  apply(object('v1', 'ConfigMap', 'c', { data: { color: 'blue' } }))
+  const equals = { resource: 'configmaps', namespace: 'default', name: 'c' }
+  const task = { id: 't', mode: 'answer', weight: 1, needs: [], keep: [], check: { equals, path: 'data.color' } }
+  const isRight = (t) => gradeWorld({ tasks: [task] }, world(), { initial: world(), answers: { t } }).done
+  expect(['blue', 'red'].filter(isRight)).toEqual(['blue'])
+})
+
+test('the argument of a string method in an expectation is not taken for a label selector', () => {
+  const spec = { runs: 1, expect: [{ always: "pods[0].metadata.name.startsWith('web')" }] }
+  const { findings } = check([pod('web'), object('kubefold/v1', 'Check', 'c', { spec })], {
+    lints: { all: false },
+    scenarios: [],
+  })
+  expect(findings).toEqual([])
 })

@@ -1,6 +1,7 @@
 /** Rules of the built-in controllers. */
 import { describe, expect, test } from 'vitest'
 import { ADD_ONS } from '../../engine/cluster/presets/add-ons.ts'
+import { updateHistory } from '../../engine/controllers/podautoscaler/behavior.ts'
 import { cluster as newCluster } from '../../engine/index.ts'
 import { object, output, pod, podTemplate, script, twoZones, workload } from './fixtures.ts'
 
@@ -315,4 +316,18 @@ test("an endpoint's zone follows the label of its node", () => {
   cluster.advance('2s')
   const [{ endpoints }] = cluster.list('endpointslices', { labelSelector: 'kubernetes.io/service-name=web' })
   expect(endpoints.map(({ zone }) => zone)).toEqual(['c'])
+})
+
+test('the Endpoints of a Service without a selector are mirrored to an EndpointSlice', () => {
+  const ports = [{ port: 80 }]
+  const endpoints = object('v1', 'Endpoints', 'db', { subsets: [{ addresses: [{ ip: '10.9.9.9' }], ports }] })
+  const cluster = runFor('5s', oneNode(), object('v1', 'Service', 'db', { spec: { ports } }), endpoints)
+  const slices = cluster.list('endpointslices').filter(({ metadata }) => metadata.name.startsWith('db-'))
+  expect(slices.map((slice) => slice.endpoints[0].addresses)).toEqual([['10.9.9.9']])
+})
+
+test('an autoscaler remembers its scale events for the longest policy period, 30 minutes', () => {
+  const minutes = (count) => ({ at: count * 60_000 })
+  const history = { recommendations: [], scaleEvents: [minutes(9), minutes(11)] }
+  expect(updateHistory({}, history, minutes(40).at, {}).scaleEvents).toEqual([minutes(11)])
 })

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { readinessOf } from '../../engine/helm/readiness.ts'
 import { cluster } from '../../engine/index.ts'
 import { output, pod, script } from './fixtures.ts'
 
@@ -79,4 +80,22 @@ test('undeclared subcharts count against the limit at every depth', () => {
     ),
   })
   expect(chart.run('helm template r ./c').err).toMatch('subcharts of a Helm chart')
+})
+
+test('a template is rendered anew when only a named template that it includes has changed', () => {
+  const helper = (value) => `{{ define "v" }}${value}{{ end }}`
+  const chart = withChart({ 'templates/_v.tpl': helper('old'), 'templates/a.yaml': 'v: {{ include "v" . }}' })
+  for (const value of ['old', 'old', 'new', 'new', 'old'])
+    expect(output(chart, `echo '${helper(value)}' > c/templates/_v.tpl; helm template r ./c`)).toMatch(`v: ${value}`)
+})
+
+test('a running Pod without container statuses is not ready yet', () => {
+  expect(readinessOf({ ...pod('p'), status: { phase: 'Running' } }, 0).message).toBe('Pod is running but is not Ready')
+})
+
+test('a package holds templates, then other files, then subcharts', () => {
+  const chart = withChart({ 'charts/s/Chart.yaml': chartYaml('s'), 'extra.txt': 'x', 'templates/a.yaml': '' })
+  output(chart, 'helm package ./c')
+  const paths = ['c/Chart.yaml', 'c/templates/a.yaml', 'c/extra.txt', 'c/charts/s/Chart.yaml']
+  expect(output(chart, 'tar tzf c-1.0.0.tgz').split('\n')).toEqual(paths)
 })

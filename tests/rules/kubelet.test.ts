@@ -1,6 +1,8 @@
 /** Rules of the kubelet. */
 import { expect, test } from 'vitest'
 import { defineImage, cluster as newCluster } from '../../engine/index.ts'
+import { shouldRestart } from '../../engine/node/kubelet/kuberuntime/container-kind.ts'
+import { isStarted } from '../../engine/node/kubelet/prober/worker.ts'
 import { object, output, PAUSE, pod, script } from './fixtures.ts'
 
 const oneNode = () => newCluster({ nodes: 1 })
@@ -299,4 +301,81 @@ test('a kubelet without a staticPodPath runs no static Pods', () => {
   output(cluster, "ssh node-1 'sed -i /staticPodPath/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'")
   cluster.advance('1m')
   expect(cluster.list('pods', 'default')).toEqual([])
+})
+
+test('Pods of one image keep their own commands', () => {
+  const sleeping = (seconds) => ({ container: { image: 'busybox:1.37', command: ['sleep', seconds] } })
+  const cluster = started(sleeping('1111'), pod('q', { restartPolicy: 'Never', ...sleeping('2222') }))
+  expect(output(cluster, 'kubectl exec p -- ps')).toMatch('sleep 1111')
+  expect(output(cluster, 'kubectl exec q -- ps')).toMatch('sleep 2222')
+})
+
+test('lastTransitionTime moves only for the conditions whose status changes', () => {
+  const cluster = started({ container: script('sleep 20') })
+  const timeOf = (type) => cluster.get('pod', 'p').status.conditions.find((one) => one.type === type).lastTransitionTime
+  const [ready, initialized] = [timeOf('Ready'), timeOf('Initialized')]
+  cluster.advance('20s')
+  expect(Date.parse(timeOf('Ready'))).toBeGreaterThan(Date.parse(ready))
+  expect(timeOf('Initialized')).toBe(initialized)
+})
+
+test('a container that was created but never started is started, even with restartPolicy: Never', () => {
+  const never = pod('p', { restartPolicy: 'Never' })
+  const startsFrom = (state) =>
+    shouldRestart(never, never.spec.containers[0], { containers: [{ name: 'main', state }] })
+  expect(['created', 'running', 'exited'].filter(startsFrom)).toEqual(['created'])
+})
+
+test('a container has not started while its startup probe has no worker', () => {
+  expect(isStarted({}, { name: 'main', startupProbe: { tcpSocket: { port: 80 } } }, 'containerd://a')).toBe(false)
+})
+
+test('an idle Pod fails when activeDeadlineSeconds have passed', () => {
+  const cluster = started({ activeDeadlineSeconds: 15 })
+  expect(cluster.get('pod', 'p').status.phase).toBe('Running')
+  cluster.advance('10s')
+  expect(cluster.get('pod', 'p').status).toMatchObject({ phase: 'Failed', reason: 'DeadlineExceeded' })
+})
+
+test('a deferred resize that is withdrawn is not retried', () => {
+  const cpu = (amount) => ({ resources: { requests: { cpu: amount } } })
+  const cluster = newCluster({ nodes: [{ count: 1, cpu: 4, memory: '4Gi' }] })
+  const resize = (amount) => {
+    const patch = JSON.stringify({ spec: { containers: [{ name: 'main', ...cpu(amount) }] } })
+    output(cluster, `kubectl patch pod p --subresource=resize -p '${patch}'`)
+    cluster.advance('2s')
+  }
+  cluster.apply([pod('p', { container: cpu('1') }), pod('q', { container: cpu('2') })])
+  cluster.advance('10s')
+  resize('3')
+  expect(cluster.get('pod', 'p').status.conditions.map(({ reason }) => reason)).toContain('Deferred')
+  resize('1')
+  output(cluster, 'kubectl delete pod q')
+  cluster.advance('4m')
+  expect(statusOf(cluster).resources.requests.cpu).toBe('1')
+})
+
+/** The size and the free space of the node's disk, in KiB. */
+function diskOf(cluster) {
+  const [, size, , free] = output(cluster, 'ssh node-1 df -k /').split('\n')[1].split(/ +/).map(Number)
+  return { size, free }
+}
+
+test('a pulled image takes disk space', () => {
+  const cluster = oneNode()
+  const before = diskOf(cluster).free
+  output(cluster, 'ssh node-1 crictl pull postgres:17')
+  expect(before - diskOf(cluster).free).toBeGreaterThan(100 * 1024)
+})
+
+test('no Pod is evicted if removing unused images ends the disk pressure', () => {
+  const cluster = started({})
+  output(cluster, 'ssh node-1 crictl pull postgres:17')
+  // Only an image that the kubelet has known for imageMinimumGCAge can be removed.
+  cluster.advance('8m')
+  const { size, free } = diskOf(cluster)
+  output(cluster, `ssh node-1 fallocate -l ${Math.round(free - size * 0.15) + 50 * 1024}K /root/file`)
+  cluster.advance('30s')
+  expect(cluster.list('events').map(({ reason }) => reason)).toContain('EvictionThresholdMet')
+  expect(cluster.get('pod', 'p').status.phase).toBe('Running')
 })

@@ -230,3 +230,11 @@ test("an allocation has the configuration of the class, then the claim's", () =>
 test('two requests of one claim may share a device that allows it', () => {
   expect(allocate(withDevices(shared()), [consuming('5'), consuming('5', 's')])).toBe('a,a')
 })
+
+test('a Pod is bound at once if a device plugin provides the extended resource of a DeviceClass', () => {
+  const cluster = withDevices(resource('DeviceClass', 'extended', { extendedResourceName: 'example.com/gpu' }))
+  cluster.advance('1s')
+  cluster.apply(pod('p', { container: { resources: { limits: { 'example.com/gpu': 1 } } } }))
+  cluster.advance(200)
+  expect(cluster.get('pod', 'p').spec.nodeName).toMatch(/^node-/)
+})

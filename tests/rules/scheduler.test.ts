@@ -1,7 +1,19 @@
 /** Rules of the scheduler's filters and scores, and of the changes after which it retries a Pod. */
 import { describe, expect, test } from 'vitest'
 import { cluster as newCluster } from '../../engine/index.ts'
-import { inZone, ON_NODE_1, object, output, place, placeAfter, placementOf, pod, twoZones, ZONE } from './fixtures.ts'
+import {
+  inZone,
+  ON_NODE_1,
+  object,
+  output,
+  place,
+  placeAfter,
+  placementOf,
+  pod,
+  twoZones,
+  workload,
+  ZONE,
+} from './fixtures.ts'
 
 const WEB = { app: 'web' }
 const NODE = /^node-\d$/
@@ -345,4 +357,57 @@ test('of two waiting Pods of equal priority, the one whose last attempt was earl
   // The label makes the scheduler try the older Pod again, which now fails for lack of a GPU.
   placeAfter(cluster, 'kubectl label node node-1 ready=true')
   expect(placeAfter(cluster, 'kubectl delete pod holder')).toBe('node-1')
+})
+
+test.each([
+  ['b', 'node-1'],
+  ['c', 'untolerated taint'],
+])('a toleration with the operator Equal needs the value of the taint a=b: %s', (value, expected) => {
+  const cluster = twoZones()
+  output(cluster, 'kubectl taint node node-1 a=b:NoSchedule')
+  expect(place(cluster, pod('p', { ...ON_NODE_1, tolerations: [{ key: 'a', value }] }))).toMatch(expected)
+})
+
+test('deleted replicas do not count for a selector that is first used after their deletion', () => {
+  const cluster = twoZones()
+  const spreadFrom = (name, labelSelector) => {
+    const constraint = {
+      maxSkew: 1,
+      topologyKey: ZONE,
+      whenUnsatisfiable: 'DoNotSchedule',
+      nodeAffinityPolicy: 'Ignore',
+    }
+    return pod(name, { ...ON_NODE_1, topologySpreadConstraints: [{ ...constraint, labelSelector }] })
+  }
+  place(
+    cluster,
+    workload('ReplicaSet', 'web', { replicas: 3 }, ON_NODE_1),
+    spreadFrom('p', { matchLabels: { a: 'b' } }),
+  )
+  output(cluster, 'kubectl scale replicaset web --replicas=1 && kubectl delete pod p')
+  cluster.advance('10s')
+  const labelSelector = { matchExpressions: [{ key: 'app', operator: 'In', values: ['web', 'api'] }] }
+  expect(place(cluster, spreadFrom('p', labelSelector))).toBe('node-1')
+})
+
+test('a node preference still counts after one of the other nodes fills up', () => {
+  const cluster = newCluster({ nodes: [{ count: 3, cpu: 4, memory: '4Gi', zones: ['a', 'b', 'c'] }] })
+  const affinity = { nodeAffinity: preferred({ weight: 100, preference: inZone('a').nodeSelectorTerms[0] }) }
+  cluster.apply(workload('ReplicaSet', 'web', { replicas: 3 }, { ...cpu('100m'), affinity }))
+  cluster.advance('2s')
+  cluster.apply(pod('full', { ...cpu('3950m'), nodeName: 'node-2' }))
+  cluster.advance('2s')
+  output(cluster, 'kubectl scale replicaset web --replicas=8')
+  cluster.advance('2s')
+  const replicas = cluster.list('pods').filter(({ metadata }) => metadata.labels?.app === 'web')
+  expect(replicas.map(({ spec }) => spec.nodeName)).toEqual(Array(8).fill('node-1'))
+})
+
+test('a scheduling cycle takes one millisecond in a large cluster too', () => {
+  const cluster = newCluster({ nodes: 150 })
+  cluster.apply(Array.from({ length: 60 }, (_, i) => pod(`p${i}`, { labels: WEB })))
+  cluster.advance(110)
+  expect(
+    cluster.list('pods').filter(({ metadata, spec }) => metadata.labels?.app === 'web' && spec.nodeName),
+  ).toHaveLength(60)
 })
