@@ -2,11 +2,9 @@
 import { spawnSync } from 'node:child_process'
 import { globSync, statSync } from 'node:fs'
 import { enableCompileCache } from 'node:module'
-import { relative, resolve } from 'node:path'
+import { relative, resolve, sep } from 'node:path'
 import { parseArgs } from 'node:util'
-
-const USAGE =
-  'usage: npm run mutate -- FOLDER... [--seed TEXT] [--count N] [--budget SECONDS] [--tests GLOB]... [--id N]...'
+import { fail } from './usage.ts'
 
 /** Tests that run the engine in their own process. Lessons and exercises would take too long. */
 const DEFAULT_TESTS = [
@@ -15,11 +13,6 @@ const DEFAULT_TESTS = [
   'tests/replay/{controllers,node,scheduler}.test.ts',
   'tests/{rules,settings}/*.test.ts',
 ]
-
-function fail(message: string): never {
-  console.error(`${message}\n${USAGE}`)
-  process.exit(2)
-}
 
 function wholeNumber(option: string, text: string): number {
   return /^\d+$/.test(text) ? Number(text) : fail(`--${option} must be a whole number, not "${text}".`)
@@ -40,22 +33,28 @@ function parseOptions() {
   }
 }
 
+const isInEngine = (path: string): boolean => relative('.', resolve(path)).split(sep)[0] === 'engine'
+
+const testGlob = (glob: string): string =>
+  globSync(glob).length > 0 ? glob : fail(`--tests "${glob}" matches no file.`)
+
 function engineFolder(path: string): string {
   const folder = relative('.', resolve(path))
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory()
-  return isFolder && /^engine\b/.test(folder) ? folder : fail(`"${path}" is not a folder of engine/.`)
+  return isFolder && isInEngine(path) ? folder : fail(`"${path}" is not a folder of engine/.`)
 }
 
 const args = process.argv.slice(2)
 
-if (args.some((arg) => /^engine\b/.test(relative('.', resolve(arg))))) {
+if (args.some(isInEngine)) {
   const { values, positionals } = parseOptions()
+  if (positionals.length === 0) fail('Name at least one folder of engine/.')
   const options = {
     folders: positionals.map(engineFolder),
     seed: values.seed,
     count: wholeNumber('count', values.count),
     budget: wholeNumber('budget', values.budget),
-    tests: values.tests,
+    tests: values.tests.map(testGlob),
     ids: (values.id ?? []).map((id) => wholeNumber('id', id)),
   }
   enableCompileCache('dist/mutate/compiled')

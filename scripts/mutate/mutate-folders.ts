@@ -7,6 +7,7 @@ import { groupBy } from '../../engine/std/group-by.ts'
 import { instrument, type Mutant } from './instrument.ts'
 import { catches, cpuSeconds, digestOf, type RecordedTest, reaches, recordFile } from './run-tests.ts'
 import { SWITCH, state } from './switch.ts'
+import { fail } from './usage.ts'
 
 export interface Options {
   readonly folders: readonly string[]
@@ -96,13 +97,16 @@ async function tryMutant(mutant: Mutant, tests: readonly RecordedTest[], budget:
     console.log(`caught   ${heading}\n    by ${test.file} > ${oneLine(test.title)}`)
     return true
   }
-  const detail = tried === 0 ? 'no test reaches it' : `ran ${tried} of the ${candidates.length} tests that reach it`
+  const detail =
+    candidates.length === 0 ? 'no test reaches it' : `ran ${tried} of the ${candidates.length} tests that reach it`
   console.log(`SURVIVED ${heading}\n    ${detail}`)
   return false
 }
 
 export async function mutateFolders(options: Options): Promise<void> {
   const { mutants, digest } = installMutants(options.folders)
+  const unknown = options.ids.find((id) => id >= mutants.length)
+  if (unknown !== undefined) fail(`--id ${unknown} is not one of the ${mutants.length} mutants of these folders.`)
   // Loaded first, so that its cost is not taken for that of the first test file.
   await import(pathToFileURL('engine/index.ts').href)
   const tests = await recordTests(options.tests, join('dist/mutate', digest))

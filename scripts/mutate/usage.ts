@@ -1,0 +1,9 @@
+/** Reports a wrong command line of `npm run mutate`. */
+
+const USAGE =
+  'usage: npm run mutate -- FOLDER... [--seed TEXT] [--count N] [--budget SECONDS] [--tests GLOB]... [--id N]...'
+
+export function fail(message: string): never {
+  console.error(`${message}\n${USAGE}`)
+  process.exit(2)
+}
