@@ -99,7 +99,7 @@ export const encodeCommand = (words: readonly string[]): string => words.map(bas
 /** Reads the response to `POST /command`. */
 export function decodeReply({ code, body }: HttpResponse): Reply {
   if (code !== 200) return { kind: 'error', text: body.trim() }
-  const reply = tryObject<Reply>(body, 'is')
+  const reply = tryObject<Reply>(body, 'kind')
   if (!reply) return { kind: 'error', text: 'Protocol error: the server is not a Redis server' }
   return reply.kind === 'number' ? { ...reply, number: BigInt(reply.number) } : reply
 }
