@@ -27,6 +27,7 @@ const ISOLATED = [
 
 /** These use `import.meta.glob` or import the package by its name, which only Vite resolves. */
 const TRANSFORMED = [
+  'cli/explore/module.test.ts',
   'exercises/versions.test.ts',
   'lessons/gallery/gallery.test.ts',
   'lessons/site/page/connection.test.ts',

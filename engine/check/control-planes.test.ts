@@ -5,21 +5,21 @@ import { HOME_FILES } from '../cluster/presets/presets.ts'
 import { act, settle } from '../cluster/run.ts'
 import '../parts/index.ts'
 import { minutes } from '../std/time.ts'
-import { actionsFor, healAllFaults, lintInputOf } from './properties/arbitraries.ts'
+import { actionsFor, actionTargetsOf, healAllFaults } from './properties/arbitraries.ts'
 import { PROPERTIES } from './properties/cluster.ts'
 import { formatCounterexample, search } from './properties/search.ts'
 
 const begun = stackedCluster({ controlPlanes: 3, workers: 2, files: HOME_FILES })
 const applied = act(begun, { type: 'line/entered', terminal: 'main', line: 'kubectl apply -f web.yaml' })
 const world = settle(applied, applied.now + minutes(2))
-const lintInput = lintInputOf(world, ['web'])
+const targets = actionTargetsOf(world, ['web'])
 
 test('a cluster with three control planes recovers from whatever breaks in it', { timeout: 300_000 }, () => {
   const report = search({
     begin: () => world,
     properties: PROPERTIES,
-    actions: actionsFor(lintInput),
-    recovery: healAllFaults(lintInput),
+    actions: actionsFor(targets),
+    recovery: healAllFaults(targets),
     runs: 30,
     seed: 1,
   })

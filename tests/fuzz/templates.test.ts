@@ -71,8 +71,8 @@ function argumentsOfKind(kind: Kind): readonly string[] {
 
 const FUNCTIONS = [BUILT_IN, STRING_FUNCTIONS, NUMBERS, COLLECTIONS, FORMATS, REGEX_FUNCTIONS, dateFunctions(0)]
 
-const calls = fc.constantFrom(...FUNCTIONS.flatMap(Object.values)).chain(({ name, takes, rest }) => {
-  const kinds: readonly Kind[] = rest ? [...takes, rest, rest] : takes
+const calls = fc.constantFrom(...FUNCTIONS.flatMap(Object.values)).chain(({ name, parameterKinds, rest }) => {
+  const kinds: readonly Kind[] = rest ? [...parameterKinds, rest, rest] : parameterKinds
   const args = fc.tuple(...kinds.map((kind) => fc.constantFrom(...argumentsOfKind(kind))))
   return args.map((texts) => `{{ $cycle := dict }}{{ $_ := set $cycle "a" $cycle }}{{ ${name} ${texts.join(' ')} }}`)
 })

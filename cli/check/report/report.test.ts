@@ -127,7 +127,12 @@ const FULL = report({
           workloads: [{ workload: WEB, staysAvailable: false, finishes: true, outage: 42_000, cause: 'one replica' }],
         },
         { scenario: 'rollout', workloads: [{ workload: WEB, staysAvailable: true, finishes: true, outage: 0 }] },
-        { scenario: 'zone-loss', skipped: 'there is one zone', workloads: [] },
+        {
+          scenario: 'zone-loss',
+          skipped: 'there is one zone',
+          gap: { reason: 'there is one zone', remedy: 'use --nodes, or cluster.nodes in kubefold.yaml' },
+          workloads: [],
+        },
       ],
     }),
   ],
