@@ -1,4 +1,7 @@
-/** Opens the disk for one run of `kubefold check`: finds the Config, and puts the read gate in front of everything else. */
+/**
+ * Opens the input of one `kubefold check`: the files, the Config (kubefold.yaml) and the base (the old revision that `--base` names).
+ * Files are read through the read gate, a FileTree wrapper that refuses paths outside the git work tree unless the user allowed them.
+ */
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
 import { besideBase } from '../../engine/check/base/locate.ts'
 import type { Base } from '../../engine/check/changes/base.ts'
@@ -24,6 +27,7 @@ export interface Input {
 
 const FETCH_FAILURES = 'kubefold-fetch-failures'
 
+/** Adds the download cache of remote charts and kustomize bases to the file tree. */
 const mountCache = (files: FileTree, args: ParsedArgs): FileTree =>
   withCache(files, cacheFolder(args.text('cache')), getEnvironmentData(FETCH_FAILURES) as Failures | undefined)
 

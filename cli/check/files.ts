@@ -1,4 +1,7 @@
-/** The disk and standard input, as `kubefold check` reads them. A path that cannot be read is a usage error. */
+/**
+ * Implements FileTree, the file system interface of `kubefold check`, for the real disk, and reads standard input. A path that cannot be
+ * read is a usage error.
+ */
 import {
   existsSync,
   lstatSync,
@@ -15,6 +18,7 @@ import { UsageError } from '../command.ts'
 
 const MEBIBYTE = 1024 * 1024
 
+/** Calls `read`, and turns a file system error into a UsageError that names the path. */
 function explained<T>(path: string, read: () => T): T {
   try {
     return read()

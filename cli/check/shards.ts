@@ -1,6 +1,7 @@
 /**
- * Shards of `kubefold check`. A shard computes every n-th application and every n-th run of each Check, and records the results.
- * `kubefold merge` runs the checker on the same files and takes these results in place of computing them.
+ * Records and verifies the input of a sharded `kubefold check`, and merges the results. A shard computes every n-th application and every
+ * n-th simulation run, and records its results and the digests of the files it read, including those of the old revision (the base).
+ * `kubefold merge` runs the checker on the same files, and uses the recorded results instead of computing them.
  */
 import type { Base } from '../../engine/check/changes/base.ts'
 import type { Batch, Executor } from '../../engine/check/executor.ts'

@@ -1,4 +1,8 @@
-/** Tells how far each Check and each search of values got within `--time`, and how to repeat those runs without a clock. */
+/**
+ * Adds notes to the report that say how many runs each Check and each `--search-values` search made within `--time`, and which flags
+ * repeat exactly those runs. A Check is a document of kind Check, whose expectations are tested in many simulated runs with injected
+ * faults.
+ */
 import type { Finding } from '../../engine/check/manifests/finding.ts'
 import type { Report } from '../../engine/check/report.ts'
 import type { CheckResult } from '../../engine/check/spec/result.ts'

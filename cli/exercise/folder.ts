@@ -1,4 +1,7 @@
-/** Reads and validates the folder of an exercise. */
+/**
+ * Reads and validates the folder of a course exercise. It has exercise.yaml (the graded tasks), scene/ (the manifests of the starting
+ * cluster), the prose (texts for the learner), solution.sh, and scripts with other solutions (alternatives/) and wrong ones (mistakes/).
+ */
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Exercise, readExercise, type Task } from '../../engine/check/grading/exercise.ts'

@@ -1,4 +1,7 @@
-/** The coverage section of the report of `kubefold explore`, as text and as JSON. */
+/**
+ * Formats the coverage of `kubefold explore`, which runs random simulations to find violations of properties (invariants). Coverage counts
+ * the runs that exercised each property, reached each situation (a notable cluster state) and were affected by each type of fault.
+ */
 import { type Coverage, type CoverageCount, coverageGaps } from '../../engine/check/properties/coverage.ts'
 import { columns } from '../command.ts'
 

@@ -1,4 +1,8 @@
-/** Does a range of the runs of `kubefold explore` through an executor. */
+/**
+ * Runs a range of the random simulations of `kubefold explore`, and shrinks the first one that violates a property to a counterexample.
+ * The executor decides which thread computes each run. A fact is one event of the simulation, and `Shared` is the content of a replay
+ * link.
+ */
 import type { Executor } from '../../engine/check/executor.ts'
 import type { Coverage } from '../../engine/check/properties/coverage.ts'
 import {

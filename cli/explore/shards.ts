@@ -1,6 +1,6 @@
 /**
- * Shards of `kubefold explore`. Each does consecutive runs and stops at its first violation, so the shards up to the first that found
- * one have done exactly the runs of the whole search.
+ * Splits `kubefold explore` into shards (parts that run separately), and merges their results. Each shard does consecutive simulation runs
+ * and stops at its first violation, so the shards up to the first that found one cover the runs of an unsplit search.
  */
 import type { Coverage, CoverageCount } from '../../engine/check/properties/coverage.ts'
 import { EXIT, type ParsedArgs, parseFlags } from '../command.ts'

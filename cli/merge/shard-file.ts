@@ -1,6 +1,6 @@
 /**
- * The result of one shard: a single line of JSON, which can be found again among the other lines of a log. docs/compatibility.md lists
- * its version.
+ * Writes, finds and validates the result of a shard: one line of JSON, which may be among the other lines of a log. A shard is one part of
+ * a search that was split with `--shard`; `kubefold merge` combines the parts. docs/compatibility.md lists the format version.
  */
 import manifest from '../../package.json' with { type: 'json' }
 import { UsageError } from '../command.ts'

@@ -1,4 +1,7 @@
-/** The counters in shared memory from which threads take the items of each batch, in ascending order. */
+/**
+ * Keeps the counters in shared memory with which threads divide work. A batch is a numbered list of independent items, such as simulation
+ * runs. A thread claims the next item by incrementing the batch's counter, until the batch is closed.
+ */
 
 /** Further batches are not shared: each thread sees them as closed to workers. */
 const MAX_BATCHES = 1 << 16

@@ -1,6 +1,7 @@
 /**
- * The executor of `--jobs` and `--time`. The main thread computes items like every worker, and hands the results on in order. It
- * computes again what a worker fails to deliver, so threads can change the speed but not the result.
+ * Implements the thread pool behind `--jobs` and `--time`. A batch is a numbered list of independent work items, such as simulation runs,
+ * and an executor computes their results. The main thread claims items like a worker, yields the results in order and recomputes any that
+ * a worker fails to deliver, so threads affect only the speed.
  */
 import { type Batch, type Executor, IN_ORDER } from '../../engine/check/executor.ts'
 import type { Millis } from '../../engine/std/time.ts'

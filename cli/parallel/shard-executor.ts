@@ -1,4 +1,8 @@
-/** The executor of a shard that computes every n-th item of each batch, and records the results. */
+/**
+ * Wraps an executor so that it computes only every n-th item of each batch, and records the results. A batch is a numbered list of
+ * independent work items, such as simulation runs, and an executor computes their results. A shard is one part of a search that was split
+ * with `--shard`; `kubefold merge` combines the parts.
+ */
 import type { Executor } from '../../engine/check/executor.ts'
 import type { Shard } from './flags.ts'
 

@@ -1,6 +1,7 @@
 /**
- * A worker thread. It runs the same command as the main thread, so it arrives at the same batches. There it computes the items that it
- * can claim and sends the results. Whatever it prints is dropped.
+ * Implements a worker thread of `--jobs`. It runs the same command as the main thread, and so reaches the same batches (numbered lists of
+ * independent work items). It computes the items that it can claim through shared counters and sends the results; its printed output is
+ * dropped.
  */
 import { isMainThread, type MessagePort, workerData } from 'node:worker_threads'
 import type { Batch, Executor } from '../../engine/check/executor.ts'

@@ -1,4 +1,7 @@
-/** Runs a script in the terminal of a world as fast as possible, and prints the transcript. */
+/**
+ * Runs a script for `kubefold shell` in the simulated terminal as fast as possible, and prints the transcript. A World is the immutable
+ * state of the simulated cluster. It advances by facts (simulation events), which the Guard runs.
+ */
 
 import { hasReached, nextStop } from '../../engine/cluster/terminal/next-stop.ts'
 import { isReadyForLine, promptOf } from '../../engine/cluster/terminal/terminal.ts'

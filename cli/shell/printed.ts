@@ -1,10 +1,14 @@
-/** Reads the state and the new output of the simulated terminal. */
+/**
+ * Reads the state and the new output of the simulated terminal for `kubefold shell`. A World is the immutable state of the simulated
+ * cluster.
+ */
 import { foregroundPrompt, isAtPrompt, type PrintedText } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { lastKey, sortedEntries } from '../../engine/std/sorted.ts'
 
 export const TERMINAL = 'main'
 
+/** Whether the terminal is idle at its prompt. */
 export const isQuiet = (world: World): boolean => isAtPrompt(terminalOf(world, TERMINAL), world.now)
 
 export const lastCode = (world: World): number => terminalOf(world, TERMINAL).shell.tasks[0]!.scope.lastCode

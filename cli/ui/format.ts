@@ -1,4 +1,4 @@
-/** Formats names, times and axes for pictures. */
+/** Formats names, times and axis ticks for the charts and diagrams of the website and the HTML report. */
 
 export const shortKey = (key: string): string => key.replace(/^default\//, '')
 

@@ -1,4 +1,4 @@
-/** The text form of a picture. */
+/** Preact components for a scrollable table, which is the accessible text alternative to a chart or a diagram. */
 import { type ComponentChildren, h } from 'preact'
 
 /** A region for a long or wide table, which can be scrolled with the keyboard. */

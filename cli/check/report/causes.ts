@@ -1,4 +1,7 @@
-/** Groups the findings of a whole report by their cause, so that one cause in many places is shown once. */
+/**
+ * Groups the findings (reported problems) of `kubefold check` by cause, so that one cause in many places is shown once. An environment is
+ * a cluster that Flux or Argo CD deploys to, and a gap is a part of the input that could not be checked.
+ */
 import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import { stableMessage, stableText, withoutValues } from '../../../engine/check/accept/stable-text.ts'
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'

@@ -1,4 +1,7 @@
-/** The phrases about coverage, accepted findings and environments that several formats share. They are not yet escaped. */
+/**
+ * Builds the sentences about coverage (how much of the input was validated and simulated, and what was left out) and about accepted
+ * findings (problems that the user suppressed). Several report formats share them, and each escapes them itself.
+ */
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
 import { coverageOf, coverageProblem, type LeftOut } from '../../../engine/check/results/coverage.ts'
 import { type ApplicationOutcome, applicationOutcome } from '../../../engine/check/results/environments.ts'

@@ -1,4 +1,7 @@
-/** File paths as code hosts expect them. */
+/**
+ * Converts the paths and places (file, line and column) of reported problems to those that a code host such as GitHub can show. The base
+ * is the old revision that `--base` names.
+ */
 import { existsSync, realpathSync } from 'node:fs'
 import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { type Finding, type Place, placeText } from '../../../engine/check/manifests/finding.ts'

@@ -1,4 +1,7 @@
-/** A plan as the lines of a diff, which the text and Markdown reports print. They are not yet escaped. */
+/**
+ * Turns a plan into diff-like lines, which the text and Markdown reports escape and print. A plan lists what an application's change from
+ * the old revision (`--base`) would create, update, delete and restart.
+ */
 import type { ChangeResult, FieldChange, ObjectChange } from '../../../engine/check/changes/result.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import {

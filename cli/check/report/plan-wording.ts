@@ -1,4 +1,8 @@
-/** The phrases about a change and its plan that several formats share. They are not yet escaped. */
+/**
+ * Builds the phrases that describe a plan, which each report format then escapes. A plan lists what an application's change from the old
+ * revision (`--base`) would create, update, delete and restart. An application is a kustomization, a chart or a set of manifests that is
+ * checked in its own simulated cluster.
+ */
 import type {
   ChangePlan,
   ChangeResult,

@@ -1,4 +1,7 @@
-/** The source text that code frames show. */
+/**
+ * Reads the source text that a report quotes around a problem. It comes from the disk, from standard input, or from the base (the old
+ * revision that `--base` names).
+ */
 import type { Base, SourceBase } from '../../../engine/check/changes/base.ts'
 import type { Report } from '../../../engine/check/report.ts'
 import { maskSource } from '../../../engine/check/secrets/mask-source.ts'

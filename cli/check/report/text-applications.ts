@@ -1,4 +1,8 @@
-/** Applications in the detailed report: each with a heading and its findings, grouped by environment. */
+/**
+ * Prints each application with a heading and its findings (reported problems), grouped by the cluster that it is deployed to (its
+ * environment). An application is a kustomization, a chart or a set of manifests that is checked in its own simulated cluster. A Block is
+ * a group of output lines, and a Paint colors text in a named style (a Tone).
+ */
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
 import { applicationOutcome, environmentsOf } from '../../../engine/check/results/environments.ts'
 import { outcomeCounts } from './coverage-wording.ts'

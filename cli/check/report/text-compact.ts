@@ -1,4 +1,8 @@
-/** The parts of the short report: causes instead of findings, and one line for the applications of an environment that passed. */
+/**
+ * Builds the short terminal report of `kubefold check`, which is used when the detailed one is too long. It shows causes (groups of
+ * reported problems with one explanation), and one line per environment (a cluster that Flux or Argo CD deploys to). A Block is a group of
+ * output lines, and a Paint colors text in a named style (a Tone).
+ */
 import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import type { Report } from '../../../engine/check/report.ts'
 import { type EnvironmentResult, environmentsOf } from '../../../engine/check/results/environments.ts'
@@ -16,6 +20,7 @@ import { assumptionGroups, isDisrupted, shortList } from './wording.ts'
 /** How many causes are explained, and how many more get one line. The others are counted by rule. */
 type Allowance = readonly [explained: number, listed: number]
 
+/** One level of detail: the limits on how much the short report shows. */
 export interface Detail {
   readonly errors: Allowance
   readonly warnings: Allowance
@@ -53,6 +58,7 @@ export const DETAILS: readonly Detail[] = [
   { ...TIGHT, errors: [1, 12], warnings: [0, 0], lines: 5 },
 ]
 
+/** Whether the cause keeps the run from passing: it is an error or an inconclusive result. */
 const isObjection = ({ findings }: Cause): boolean => ['error', 'inconclusive'].includes(levelOf(findings[0]!))
 
 const MAX_HEADLINE = 400

@@ -1,4 +1,7 @@
-/** Findings for the terminal. Each is explained once, and repetitions are folded. */
+/**
+ * Formats findings (the problems that `kubefold check` reports) for the terminal. Each is explained once, and similar ones get one line
+ * each. A Paint colors text in a named style.
+ */
 
 import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
@@ -34,6 +37,7 @@ export function headlineLines(finding: Finding, paint: Paint): Block {
   return [`${printable(placeText(place))}: ${paint(level, `${level}:`)} ${title}${tag}`, ...indented(rest)]
 }
 
+/** The full text of a finding: its headline, source lines, evidence and fix. */
 export function explained(finding: Finding, { paint, sourceLines }: FindingStyle): Block {
   const { because = [], gap, fix = gap?.remedy } = finding
   const excerpt = excerptOf(finding, sourceLines)

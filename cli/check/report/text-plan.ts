@@ -1,4 +1,8 @@
-/** The plans of `--base` in the report for the terminal. */
+/**
+ * Formats the plans of `kubefold check --base REF` for the terminal. Like `terraform plan`, a plan lists what the change from the old
+ * revision REF would create, update, delete and restart in one application (a chart, a kustomization or a set of manifests). A Block is a
+ * group of output lines, and a Paint colors text in a named style (a Tone).
+ */
 import type { Report } from '../../../engine/check/report.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { PLAN_LIMITS, type PlanLimits, type PlanLine, planLines, WHOLE_PLAN } from './plan-lines.ts'
@@ -21,6 +25,7 @@ const TONES: Readonly<Record<PlanLine['sign'], Tone>> = {
 const lineText = ({ sign, text, isField }: PlanLine, paint: Paint): string =>
   `${isField ? '      ' : '  '}${sign && `${paint(TONES[sign], sign)} `}${printable(text)}`
 
+/** Formats the plans, showing no more applications, objects and fields than `limits` allows. */
 function blocksWithin(report: Report, limits: PlanLimits, paint: Paint): readonly Block[] {
   const applications = plannedApplications(report)
   const blocks = applications

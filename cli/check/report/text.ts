@@ -1,4 +1,8 @@
-/** The report for the terminal. */
+/**
+ * Formats the report of `kubefold check` for the terminal, and tries ever shorter forms until one fits. It shows findings (reported
+ * problems), scenarios (simulated disruptions), Checks (user-written fault tests) and assumptions (guesses where the input says nothing).
+ * A Block is a group of output lines, and a Paint colors text in a named style (a Tone).
+ */
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
 import { coverageOf } from '../../../engine/check/results/coverage.ts'

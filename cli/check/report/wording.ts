@@ -1,4 +1,8 @@
-/** The phrases that several output formats share. They are not yet escaped for any format. */
+/**
+ * Builds the phrases that the report formats of `kubefold check` share; each format escapes them itself. They describe findings (reported
+ * problems), scenarios (simulated disruptions), Checks (user-written fault tests, whose expectations are `held` or `broken`) and
+ * assumptions (guesses where the input says nothing).
+ */
 
 import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import type { Assumption, AssumptionTopic } from '../../../engine/check/manifests/assumption.ts'

@@ -1,4 +1,7 @@
-/** Mutants that change the commands of the solution: a dropped command, another value, an unsafe flag. */
+/**
+ * Generates mutants that drop a command, change a value or add an unsafe flag. A mutant is a deliberately wrong variant of an exercise's
+ * solution.sh, which the grader should reject. A Step is one command of the solution.
+ */
 import { neighborOf } from './neighbors.ts'
 import { type Mutant, type Step, textsOf } from './reference.ts'
 import { mentions, valuesIn, wordPattern } from './wording.ts'

@@ -1,4 +1,7 @@
-/** The comments in solution.sh that declare a mutant to be a correct solution: `# allow-mutant ID because REASON`. */
+/**
+ * Parses markers: the comments `# allow-mutant ID because REASON` in an exercise's solution.sh. A mutant is a generated variant of the
+ * solution that the grader should reject, and a marker declares that one is in fact correct.
+ */
 import type { Mutant, Step } from './reference.ts'
 
 export interface Marker {

@@ -1,4 +1,7 @@
-/** Mutation testing of an exercise's checks: finds wrong variants of the solution that still meet every task. */
+/**
+ * Runs mutation testing on an exercise, and reports the mutants that still meet every task. A mutant is a deliberately wrong variant of an
+ * exercise's solution.sh, which the grader should reject. A World is the immutable state of the simulated cluster.
+ */
 import type { Task } from '../../../engine/check/grading/exercise.ts'
 import { settleAndGrade } from '../../../engine/check/grading/settle.ts'
 import { settle } from '../../../engine/cluster/run.ts'

@@ -1,4 +1,7 @@
-/** For a value, another one of the same type that is likely to be valid in its place. */
+/**
+ * Picks a different but probably valid value of the same type, such as UDP for TCP. Mutation testing uses it to make wrong variants of an
+ * exercise's solution.
+ */
 
 /** Each word is replaced by the next one of its group. */
 const GROUPS = [

@@ -1,4 +1,8 @@
-/** Compares what two solutions leave behind, apart from what the server generates and what the text leaves free. */
+/**
+ * Summarizes the objects and files that a solution of an exercise leaves behind, so that two solutions can be compared. It ignores
+ * generated fields, and names that the text of the exercise leaves to the learner. A World is the immutable state of the simulated
+ * cluster.
+ */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { answerPath } from '../../../engine/cluster/terminal/teaching-commands.ts'
 import { storeOf, terminalOf, type World } from '../../../engine/cluster/world.ts'
@@ -39,6 +43,7 @@ export const objectsIn = (world: World): readonly StoredEntry[] =>
 
 export const isOwned = ({ metadata }: KubeObject): boolean => (metadata.ownerReferences ?? []).length > 0
 
+/** Whether the learner may choose this label, annotation or name, because the text of the exercise does not mention it. */
 function isFree(path: string, value: unknown, text: string): boolean {
   const [, key] = /\.metadata\.(?:labels|annotations)\.(.+)$/.exec(path) ?? []
   if (key !== undefined) return !key.includes('kubernetes.io/') && !mentions(text, key)

@@ -1,4 +1,7 @@
-/** The reference solution, played once. It keeps the world before each command, so that a mutant can start there. */
+/**
+ * Runs an exercise's reference solution once, and keeps the World (the immutable state of the simulated cluster) before each command, so
+ * that a mutant can start there. A mutant is a deliberately wrong variant of an exercise's solution.sh, which the grader should reject.
+ */
 import { exitCodeProblems, logFailures } from '../../../engine/check/grading/exit-codes.ts'
 import { commandsOf } from '../../../engine/check/grading/prose.ts'
 import { hasPrompt, typeLine, typeLineWithin } from '../../../engine/check/grading/setup.ts'

@@ -1,6 +1,7 @@
 /**
- * Places the objects of an application in columns, in the direction of a request. Each workload gets a band with the objects around it.
- * An object that several workloads share is in the band of the first.
+ * Lays out the object graph of the HTML report in columns that follow a request: Gateway, route, Service, workload, dependency. Each
+ * workload gets a band (a horizontal strip) with its related objects, and a shared object is in the band of the first workload. A card is
+ * the box of an object, and a wire is the line of a reference.
  */
 import type { ApplicationGraph, GraphEdge, GraphNode } from '../../../../engine/check/graph/result.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'

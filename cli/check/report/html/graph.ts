@@ -1,4 +1,7 @@
-/** Draws the graph of an application. The table of its objects is the text form. */
+/**
+ * Draws the objects of an application and their references as SVG for the HTML report. A card is the box of an object, a wire is the line
+ * of a reference, and a Tone is a status color.
+ */
 import { type ComponentChildren, h } from 'preact'
 import type { ApplicationGraph, GraphEdge, GraphNode, Presence } from '../../../../engine/check/graph/result.ts'
 import { counted } from '../../../../engine/std/plural.ts'

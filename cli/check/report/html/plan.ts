@@ -1,4 +1,7 @@
-/** The plan of each application that `--base` found to be changed. */
+/**
+ * Renders the Plan section of the HTML report of `kubefold check`. A plan lists what an application's change from the old revision
+ * (`--base`) would create, update, delete and restart.
+ */
 import type { ComponentChildren } from 'preact'
 import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/changes/result.ts'
 import type { Report } from '../../../../engine/check/report.ts'

@@ -1,4 +1,4 @@
-/** The available replicas of workloads over time, with their outages shaded. */
+/** Draws SVG charts of the available and desired replicas of workloads over simulated time, with outages shaded, for the HTML report. */
 import { type ComponentChildren, h } from 'preact'
 import type { ReplicaSeries } from '../../../../engine/check/scenarios/result.ts'
 import { durationText } from '../../../../engine/check/scenarios/timeline.ts'
@@ -17,6 +17,7 @@ const [MAX_UNFOLDED, MAX_CHARTS] = [6, 30]
 
 const outageOf = ({ outages }: ReplicaSeries): Millis => outages.reduce((sum, { from, until }) => sum + until - from, 0)
 
+/** Whether the workload had an outage, lacked replicas or was scaled, and so is worth a chart. */
 const isEventful = ({ points, outages }: ReplicaSeries): boolean =>
   outages.length > 0 || points.some(({ available, desired }) => available !== desired || desired !== points[0]!.desired)
 

@@ -1,4 +1,7 @@
-/** The outcome of each scenario for each workload, and its replicas over time. */
+/**
+ * Renders the Scenarios section of the HTML report: the outcome for each workload, and its replicas over time. A scenario is a simulated
+ * disruption, such as a node drain or a rollout.
+ */
 import type { ComponentChildren } from 'preact'
 import type { ApplicationResult, Report } from '../../../../engine/check/report.ts'
 import type { WorkloadOutcome } from '../../../../engine/check/scenarios/result.ts'
