@@ -1,4 +1,7 @@
-/** The two implementations of filtering and scoring: the cached one, and the reference that it is tested against. */
+/**
+ * Chooses between two implementations of node filtering and scoring that give the same results: a cached one, and the
+ * uncached reference that it is tested against.
+ */
 
 import { optimizationsEnabled } from '../std/cache.ts'
 import { cachedNodeList, type NodeList, uncachedNodeList } from './cache/node-list.ts'
@@ -15,6 +18,7 @@ import type { Profile } from './profile.ts'
 import { getCachedSelector } from './selector-cache.ts'
 
 export interface Algorithm {
+  /** Returns the cluster with a hypothetical snapshot, for preemption and nominated Pods. */
   readonly simulate: Simulator
   readonly cluster: (state: CycleState) => Cluster
   /** Returns a status if a PreFilter plugin rejects the Pod. */

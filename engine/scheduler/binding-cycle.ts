@@ -1,6 +1,7 @@
 /**
  * Reserve and PreBind for volumes and devices: binds or provisions volumes, writes device allocations, and delays the
- * Pod's binding until they are ready. Pending writes are assumed to have succeeded.
+ * Pod's binding until they are ready. Pending writes are assumed to have succeeded. `slice` is the scheduler's
+ * immutable state, and `view` reads API objects from its informer cache.
  *
  * Upstream: pkg/scheduler/schedule_one.go (bindingCycle), pkg/scheduler/framework/plugins/volumebinding/binder.go
  * (BindPodVolumes)
@@ -59,7 +60,7 @@ const volumeWrites = ({ bound, provisions: created }: PodVolumes, node: string):
   })),
 ]
 
-/** The API server generates the name. */
+/** Removes a claim's name, UID and status for a create request. The API server generates the name. */
 function unnamed({ status: _, ...object }: ResourceClaim): Draft {
   const { name: __, uid: ___, ...metadata } = object.metadata
   return { ...object, metadata }

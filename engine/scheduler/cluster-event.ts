@@ -26,6 +26,7 @@ export type PodChange =
   | 'UpdatePodGeneratedResourceClaim'
   | 'Update'
 
+/** A change to a Node. In every event, `of` is the kind of object that changed. */
 export interface NodeEvent {
   readonly of: 'Node'
   readonly change: NodeChange

@@ -1,4 +1,7 @@
-/** The scheduler's effects: bindings, status patches, victim deletions and Events. */
+/**
+ * Builds the scheduler's API writes: bindings, status patches, victim deletions and Events. Each is an effect, which is
+ * plain data that the simulator carries out. A request's `tag` comes back with its response and identifies the Pod.
+ */
 import type { KubeObject } from '../api/object.ts'
 import type { Pod, PodCondition } from '../api/types.generated.ts'
 import type { Effect } from '../client/component.ts'

@@ -1,6 +1,6 @@
 /**
  * Applies watch events to the scheduling queue and the cache, and requeues the unschedulable Pods that an event may
- * help.
+ * help. `slice` is the scheduler's immutable state, and `view` reads API objects from its informer cache.
  *
  * Upstream: pkg/scheduler/eventhandlers.go
  */

@@ -1,4 +1,7 @@
-/** The scheduler's own facts, in addition to the watch events and API responses that every component receives. */
+/**
+ * The scheduler's timer events. A fact is a simulation event that is delivered to a component. Besides these, the
+ * scheduler receives watch events and API responses.
+ */
 import type { Key } from '../api/object.ts'
 
 export type SchedulerFact =

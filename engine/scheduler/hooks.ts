@@ -1,4 +1,7 @@
-/** Hooks through which a configured scheduler adds extenders and opportunistic batching to the scheduling cycle. */
+/**
+ * Hooks through which a configured scheduler adds extenders and opportunistic batching to the scheduling cycle. An
+ * extender is an HTTP webhook that a KubeSchedulerConfiguration names.
+ */
 import type { ClientContext } from '../client/component.ts'
 import type { CycleState } from './cycle-state.ts'
 import type { PodInfo } from './pod-info.ts'

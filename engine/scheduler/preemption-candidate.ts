@@ -1,4 +1,7 @@
-/** A node on which preemption would make room for a Pod, and the Pods that it would evict. */
+/**
+ * A node on which preemption would make room for a Pod, and the Pods that it would evict. A slot is the integer index
+ * of a node in the scheduler's cache.
+ */
 
 import type { Key } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'
@@ -19,5 +22,6 @@ export interface Candidate {
   readonly node: string
   /** Highest priority first. */
   readonly victims: readonly Victim[]
+  /** The number of victims whose eviction would violate a PodDisruptionBudget. */
   readonly violations: number
 }

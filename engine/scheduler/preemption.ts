@@ -1,6 +1,6 @@
 /**
  * Preemption: finds the nodes on which evicting lower-priority Pods would make a Pod fit, selects the victims, and
- * picks the cheapest node.
+ * picks the cheapest node. A slot is the integer index of a node in the scheduler's cache.
  *
  * Upstream: pkg/scheduler/framework/preemption, plugins/defaultpreemption
  * Left out: configuring the number of candidate nodes. It is always 10%, and at least 100.
@@ -35,7 +35,7 @@ import {
 
 const NOT_HELPFUL = unresolvable('Preemption is not helpful for scheduling')
 
-/** The message when there is no candidate. `statuses` covers the nodes on which preemption was simulated. */
+/** The message when there is no candidate. `failures` covers the nodes on which preemption was simulated. */
 export function formatPreemptionFailure(
   nodes: number,
   failures: ReadonlyMap<number, FilterFailure> = new Map(),

@@ -1,6 +1,7 @@
 /**
  * Requeues unschedulable Pods on cluster events. If the queueing hint of any plugin that rejected a Pod matches the
- * event, the Pod moves to the active queue, or to the backoff queue if it failed recently.
+ * event, the Pod moves to the active queue, or to the backoff queue if it failed recently. `slice` is the scheduler's
+ * immutable state, and `view` reads API objects from its informer cache.
  *
  * Upstream: pkg/scheduler/backend/queue/scheduling_queue.go
  */
@@ -53,7 +54,7 @@ export function runPreEnqueuePlugins(
   return hasSorted(slice.evictions, key) ? PREEMPTION_GATE : undefined
 }
 
-/** Omits `held` instead of setting it to undefined, to keep the state serializable. */
+/** Omits `gate` instead of setting it to undefined, to keep the state serializable. */
 function withGate({ gate: _, ...pod }: QueuedPod, gate: QueuedPod['gate']): QueuedPod {
   return gate ? { ...pod, gate } : pod
 }

@@ -1,4 +1,7 @@
-/** The volumes and devices that the scheduler has reserved for a Pod that is not bound yet. */
+/**
+ * The volumes and devices that the scheduler has reserved for a Pod that is not bound yet. An assumed object is a write
+ * that the scheduler treats as done before its informer confirms it.
+ */
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import type { Millis } from '../std/time.ts'
 import type { ExtendedResourceClaim } from './plugins/extended-resources.ts'

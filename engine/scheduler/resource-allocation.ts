@@ -18,7 +18,7 @@ const isScalar = (resource: string): boolean => !isCpuOrMemory(resource) && reso
 export const capacityFor = (pod: Resources, resource: string, { nodeInfo }: NodeState): number =>
   resourceValue(pod, resource) === 0 && isScalar(resource) ? 0 : resourceValue(nodeInfo.allocatable, resource)
 
-/** CPU and memory come from `counted`; other resources from the actual requests. */
+/** CPU and memory come from `nodeRequests`; other resources from the actual requests. */
 export const requestedOnNode = (resource: string, { usage }: NodeState, nodeRequests: Resources): number =>
   resourceValue(isCpuOrMemory(resource) ? nodeRequests : usage.requests, resource)
 

@@ -1,6 +1,7 @@
 /**
  * One scheduling cycle: pops a Pod from the queue and binds it, starts preemption for it, or requeues it with the
- * failure in its status.
+ * failure in its status. `slice` is the scheduler's immutable state, and `view` reads API objects from its informer
+ * cache.
  *
  * Upstream: pkg/scheduler/schedule_one.go
  */

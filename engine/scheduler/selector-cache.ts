@@ -1,6 +1,7 @@
 /**
- * Reuses the fast-path node selector across Pods of one template, skipping PreFilter and PreScore while their inputs
- * are unchanged. A property test checks that the results are identical.
+ * Caches `pick`, the function that selects the best node in a single pass, for the Pods of one template. PreFilter and
+ * PreScore are then skipped while their inputs are unchanged. In this file, a selector is such a function, not a label
+ * selector.
  */
 
 import type { Pod } from '../api/types.generated.ts'

@@ -13,7 +13,7 @@ import type { Reservation } from './reservation.ts'
 import { type BackoffLimits, EMPTY_QUEUE, type Queue } from './scheduling-queue.ts'
 import type { Services } from './services.ts'
 
-/** A preemption in progress. `awaited` counts the pending deletions, after which `last` is evicted. */
+/** A preemption in progress. After the `pendingDeletions` have completed, the victim `last` is evicted. */
 export interface Eviction {
   readonly pendingDeletions: number
   readonly last: { readonly key: Key; readonly uid: string }

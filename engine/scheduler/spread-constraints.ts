@@ -34,6 +34,7 @@ export interface Constraint {
   readonly minDomains: number
   readonly topologyKey: string
   readonly podMatcher: PodMatcher
+  /** Whether the Pod being scheduled matches the constraint's selector. */
   readonly countsItself: boolean
   readonly nodeMatcher: NodeMatcher
 }

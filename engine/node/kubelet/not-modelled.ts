@@ -9,7 +9,7 @@ import { unmodelledPodFields } from '../../kinds/core/pod/unmodelled-fields.ts'
 import { type NodeContext, recordEvent } from '../node-context.ts'
 import { fieldPathOf } from './kuberuntime/container-kind.ts'
 
-/** The Pod runs regardless. */
+/** Records one warning that lists the ignored fields. The Pod still runs. */
 export function warnUnmodelledFields(ctx: NodeContext, pod: Pod): void {
   const fields = unmodelledPodFields(pod.spec).map(
     ({ field, container }) => `${container ? fieldPathOf(pod, container.name) : 'spec'}.${field}`,

@@ -1,5 +1,6 @@
 /**
- * The kubelet's handlers for Pod watch events: additions, updates, graceful deletions and removals.
+ * The kubelet's handlers for Pod watch events: additions, updates, graceful deletions and removals. A `PodRecord` is
+ * the kubelet's state for one Pod.
  *
  * Upstream: pkg/kubelet/kubelet.go (syncLoopIteration, HandlePodAdditions and related handlers)
  */

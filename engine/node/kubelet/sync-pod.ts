@@ -1,6 +1,7 @@
 /**
  * One Pod sync: reports the status, mounts volumes, and reconciles the runtime with the spec. It suspends while waiting
- * for a sandbox, a pull, a hook or a container to stop.
+ * for a sandbox, a pull, a hook or a container to stop. The pod worker is the kubelet's loop for one Pod, and
+ * `record.worker.step` stores what it is waiting for.
  *
  * Upstream: pkg/kubelet/kubelet.go (SyncPod), pkg/kubelet/kuberuntime/kuberuntime_manager.go (SyncPod)
  */

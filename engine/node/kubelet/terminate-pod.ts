@@ -1,6 +1,7 @@
 /**
  * Pod termination: stops the containers and the sandbox, reports the final status, cleans up the node, and completes a
- * pending deletion.
+ * pending deletion. The pod worker is the kubelet's loop for one Pod, and `record.worker.step` stores what it is
+ * waiting for.
  *
  * Upstream: pkg/kubelet/kubelet.go (SyncTerminatingPod, SyncTerminatedPod)
  */

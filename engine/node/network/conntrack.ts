@@ -50,6 +50,7 @@ export const newConntrackEntry = (packet: Packet): ConntrackEntry => ({
 
 export type Direction = 'original' | 'reply'
 
+/** A packet's conntrack entry, and its direction within that connection. */
 export interface Tracked {
   readonly entry: ConntrackEntry
   readonly direction: Direction

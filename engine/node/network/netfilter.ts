@@ -59,6 +59,7 @@ export interface Decision {
   readonly affinityUpdates: readonly string[]
 }
 
+/** The state of one evaluation. `passing` is the packet, and `decided` is the target that ended the evaluation. */
 interface Evaluation {
   readonly chains: Chains
   readonly context: MatchContext

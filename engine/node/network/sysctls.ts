@@ -22,6 +22,7 @@ const MIN_CONNTRACK_MAX = 131_072
 
 export const defaultConntrackMax = (cpus: number): number => Math.max(MIN_CONNTRACK_MAX, 32_768 * cpus)
 
+/** The defaults of the sysctls that the simulated network implements. */
 const EFFECTIVE: Readonly<Record<string, number>> = {
   [IP_FORWARD]: 1,
   [BRIDGE_NETFILTER]: 1,

@@ -35,9 +35,9 @@ export interface NetworkTopology {
   readonly assuredFlows?: (node: string) => number
   /** The time, which tells whether components have restored deleted rules. */
   readonly now?: Millis
-  /** Keyed randomness. */
+  /** Returns a pseudo-random number that is determined by the seed and the arguments. */
   readonly draw: Draw
 }
 
-/** The key of a Pod in `knowsNeighbour`. */
+/** The key of a Pod in `hasArpEntry`. */
 export const podNeighbour = (node: string, uid: string): string => `${node}/${uid}`

@@ -1,4 +1,7 @@
-/** The mutable state of one trace, and of its packet on the current machine. */
+/**
+ * The mutable state of a packet trace, which follows one request and its reply through the simulated network.
+ * `TraceState` lasts for the whole trace, and `PacketState` for one packet's passage through one machine.
+ */
 import type { ConntrackEntry, Tracked } from './conntrack.ts'
 import type { MachineNetwork } from './machine-network.ts'
 import type { Hop, Packet } from './packet.ts'
@@ -17,6 +20,7 @@ export interface TraceState {
   readonly hops: Hop[]
   readonly conntrackEntries: Map<string, ConntrackEntry[]>
   readonly affinityUpdates: { readonly node: string; readonly endpointChain: string; readonly source: string }[]
+  /** The ARP lookups that this trace has already made, as `sender address`. */
   readonly resolved: Set<string>
   kernelRecords: KernelRecord[]
   /** The lowest segment size that a TCPMSS rule has set. */
@@ -31,6 +35,7 @@ export interface PacketState {
   readonly inputInterface: string
   isUntracked?: true
   packet: Packet
+  /** The packet's conntrack entry, and its direction within that connection. */
   tracked: Tracked | undefined
   /** Whether this is the connection's first packet here. Only that one traverses the nat table. */
   isNew: boolean

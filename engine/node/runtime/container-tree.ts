@@ -1,4 +1,7 @@
-/** The filesystem of a container while one of its processes runs. */
+/**
+ * The filesystem of a container while one of its processes runs. A `FileTree` combines the container's mounts. After
+ * the process has run, mounts that differ from `before` are saved.
+ */
 import type { Files, FileTree } from '../../images/file-tree.ts'
 
 export interface ContainerTree {

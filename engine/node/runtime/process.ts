@@ -1,6 +1,7 @@
 /**
  * A running process: its program state, output, ports and timer. A container has one main process; exec probes, hooks
- * and `kubectl exec` add more.
+ * and `kubectl exec` add more. A program is kubefold's simulation of an executable, and a step is a unit of work of its
+ * interpreter.
  */
 
 import type { Service } from '../../api/types.generated.ts'

@@ -1,6 +1,7 @@
 /**
  * Bounds the real work that a container causes per second of simulated time. A program's steps take no simulated time,
- * so a loop with a short sleep would otherwise do more work than any CPU can.
+ * so a loop with a short sleep would otherwise do more work than any CPU can. A program is kubefold's simulation of an
+ * executable, and a step is a unit of work of its interpreter.
  *
  * This is a leaky bucket. Each step adds to the load of a process, and sleeping drains it. Above the limit, timers fire late.
  */

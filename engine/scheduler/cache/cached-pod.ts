@@ -36,7 +36,7 @@ function formatLabels(labels: Labels): string {
   return text
 }
 
-/** Saved group keys contain this text. */
+/** Marks terminating Pods in a group key. Saved clusters contain this text, so it must not change. */
 const TERMINATING_MARK = 'leaving'
 
 function groupKeyOf({ namespace, labels, isTerminating, podAffinity, podAntiAffinity }: PodAttributes): GroupKey {

@@ -1,6 +1,7 @@
 /**
  * Counts matching Pods per node and per topology domain. The reference implementation scans all Pods; the cached one
- * updates its counts incrementally. A property test compares the two.
+ * updates its counts incrementally. A property test compares the two. A slot is the integer index of a node in the
+ * scheduler's cache.
  */
 import { cacheSlot } from '../../std/cache.ts'
 import { emptySorted, type Sorted, visitSorted } from '../../std/sorted.ts'
@@ -129,7 +130,7 @@ interface LabelBucket {
 }
 
 /**
- * All Pods of one snapshot. No world refers to the index. It is moved to the snapshot of each query by applying the
+ * All Pods of one snapshot. The index is not saved state. It is moved to the snapshot of each query by applying the
  * difference, which is small for successive snapshots.
  */
 interface PodIndex {

@@ -1,6 +1,7 @@
 /**
  * The scheduler cache: all nodes and the Pods on them, including assumed Pods. A scheduling cycle reads Pods and Nodes
- * from one snapshot. Snapshots are immutable, so preemption can simulate on copies.
+ * from one snapshot. Snapshots are immutable, so preemption can simulate on copies. A slot is the integer index of a
+ * node in the scheduler's cache.
  *
  * Upstream: pkg/scheduler/backend/cache
  * Left out: expiry of assumed Pods. A Pod stays assumed until the API server responds.

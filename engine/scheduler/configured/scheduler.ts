@@ -1,5 +1,6 @@
 /**
- * Wraps the default scheduler with extender calls and keeps the batching state between Pods.
+ * Wraps the default scheduler with extender calls and keeps the batching state between Pods. `slice` is the scheduler's
+ * immutable state, and `view` reads API objects from its informer cache.
  *
  * Upstream: pkg/scheduler/schedule_one.go (extendersBinding), pkg/scheduler/framework/preemption/preemption.go
  * (callExtenders)

@@ -35,6 +35,7 @@ import {
 } from './device-pools.ts'
 import { matches, pluginError, type Selector, selectorsOf } from './device-selectors.ts'
 
+/** The devices chosen for one ResourceClaim (Dynamic Resource Allocation, DRA). */
 export type Allocation = AllocationResult
 
 type DeviceRequest = ExactDeviceRequest | DeviceSubRequest

@@ -56,7 +56,7 @@ export const pluginError = (message: string): FilterFailure => ({
   error: `running "DynamicResources" filter plugin: ${message}`,
 })
 
-/** `whose` identifies the selector in error messages. */
+/** A CEL expression. `origin` identifies the selector in error messages. */
 export interface Selector {
   readonly origin: string
   readonly expression: string

@@ -15,7 +15,7 @@ const MEBIBYTE = 1024 * 1024
 const MIN_THRESHOLD = 23 * MEBIBYTE
 const MAX_CONTAINER_THRESHOLD = 1000 * MEBIBYTE
 
-/** The default tag is `latest`. */
+/** Appends the default tag, `latest`, to an image name that has none. */
 const normalizedImageName = (image: string): string =>
   image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image
 

@@ -1,5 +1,6 @@
 /**
- * Filtering, scoring and queueing hints for the InterPodAffinity plugin.
+ * Filtering, scoring and queueing hints for the InterPodAffinity plugin. A slot is the integer index of a node in the
+ * scheduler's cache.
  *
  * Upstream: pkg/scheduler/framework/plugins/interpodaffinity
  */

@@ -1,5 +1,6 @@
 /**
- * The filter and the queueing hints for `DoNotSchedule` topology spread constraints.
+ * The filter and the queueing hints for `DoNotSchedule` topology spread constraints. A slot is the integer index of a
+ * node in the scheduler's cache.
  *
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread/{filtering,plugin}.go
  */

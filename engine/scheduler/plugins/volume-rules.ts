@@ -6,6 +6,7 @@ import type { VolumePlugin } from './volume-plugin.ts'
 import { volumeRestrictions } from './volume-restrictions.ts'
 import { volumeZone } from './volume-zone.ts'
 
+/** The four scheduler plugins that filter nodes by the volumes of a Pod. */
 export const VOLUME_RULES = {
   VolumeRestrictions: volumeRestrictions,
   NodeVolumeLimits: nodeVolumeLimits,

@@ -1,5 +1,6 @@
 /**
- * Scheduling constraints that come from the volumes of a Pod. Most Pods have none.
+ * Adapts the four volume plugins to the scheduler's Plugin interface. Their filters are skipped unless the Pod has a
+ * volume that constrains scheduling.
  */
 
 import type { Pod, Volume } from '../../api/types.generated.ts'

@@ -1,5 +1,6 @@
 /**
- * Detects in-place resizes and reports their conditions. resize.ts performs them.
+ * Detects in-place resizes and reports their conditions. resize.ts performs them. A `PodRecord` is the kubelet's state
+ * for one Pod.
  *
  * Upstream: pkg/kubelet/allocation
  */

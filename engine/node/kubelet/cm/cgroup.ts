@@ -40,6 +40,7 @@ export const quotaOf = ({ limits }: Resources): number | undefined =>
 export const resourcesOf = ({ actuatedResources }: PodRecord, container: Container): Resources =>
   own(actuatedResources, container.name) ?? container.resources ?? {}
 
+/** Builds the container's read-only /sys/fs/cgroup mount. */
 export function cgroupMount(record: PodRecord, container: Container): Mount {
   const resources = resourcesOf(record, container)
   const { limits } = resources

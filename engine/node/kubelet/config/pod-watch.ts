@@ -1,4 +1,4 @@
-/** Dispatches the events of the kubelet's Pod watch. */
+/** Dispatches the events of the kubelet's Pod watch. A `PodRecord` is the kubelet's state for one Pod. */
 
 import type { Pod } from '../../../api/types.generated.ts'
 import type { Change } from '../../../client/controller.ts'

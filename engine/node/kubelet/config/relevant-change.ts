@@ -12,6 +12,7 @@ export const isRelevantUpdate = (old: Pod, pod: Pod): boolean =>
   gatesChanged(old, pod) ||
   wasMarkedNotReady(old, pod)
 
+/** Whether the status of a condition that a readiness gate names has changed. */
 function gatesChanged(old: Pod, pod: Pod): boolean {
   const gates = pod.spec.readinessGates
   if (!gates || gates.length === 0) return false

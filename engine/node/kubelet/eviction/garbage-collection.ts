@@ -1,6 +1,7 @@
 /**
  * Garbage collection of images and of the containers of terminated Pods. Every five minutes, a disk above the high
- * threshold loses unused images, least recently used first. Under disk pressure, all of both go before any Pod does.
+ * threshold loses unused images, least recently used first. Under disk pressure, the kubelet removes all unused images and
+ * containers before it evicts a Pod.
  *
  * Upstream: pkg/kubelet/images/image_gc_manager.go, pkg/kubelet/kuberuntime/kuberuntime_gc.go
  * Left out: when an image was last used, for the time in which the disk was less than half full; the repetition of the

@@ -31,6 +31,7 @@ export const bytesOf = (amount: ThresholdValue, capacity: number): number =>
 
 const NO_PRESSURE: readonly Pressure[] = []
 
+/** The node's current MemoryPressure and DiskPressure conditions. A kubelet restart clears them. */
 export const pressureOn = ({ eviction, kubelet }: Machine): readonly Pressure[] =>
   eviction?.startedAt === kubelet.startedAt ? eviction.conditions : NO_PRESSURE
 

@@ -27,6 +27,7 @@ export type EnsureImageResult =
 
 type EventRecorder = (type: 'Normal' | 'Warning', reason: string, message: string, argument?: string) => void
 
+/** Returns a function that records an Event about one container of the Pod. */
 export const recorderFor =
   (ctx: NodeContext, record: PodRecord, container: string): EventRecorder =>
   (type, reason, message, argument) =>

@@ -1,4 +1,7 @@
-/** Handles the end of an image pull: the waiting container is created or fails, and the next pull begins. */
+/**
+ * Handles the end of an image pull: the waiting container is created or fails, and the next pull begins. A `PodRecord`
+ * is the kubelet's state for one Pod.
+ */
 
 import { type ImageReference, parseImage } from '../../../images/registry/image-reference.ts'
 import { formatDuration } from '../../../std/duration.ts'

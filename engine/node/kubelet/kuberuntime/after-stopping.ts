@@ -1,4 +1,7 @@
-/** Resumes the pod worker's pending step once all the containers that it is stopping have exited. */
+/**
+ * Resumes the pod worker's pending step once all the containers that it is stopping have exited. The pod worker is the
+ * kubelet's loop for one Pod, and `record.worker.step` stores what it is waiting for.
+ */
 
 import type { NodeContext } from '../../node-context.ts'
 import type { PodRecord } from '../pod-record.ts'

@@ -47,7 +47,7 @@ export function fieldPathOf(pod: Pod, name: string): string {
   return kind === 'regular' ? regularPath(name) : `spec.${PATHS[kind]}{${name}}`
 }
 
-/** `p_default(uid)` */
+/** Formats a Pod as the kubelet's messages do: `name_namespace(uid)`. */
 export const formatPod = ({ metadata }: Pod): string => `${metadata.name}_${metadata.namespace}(${metadata.uid})`
 
 const hasRules = ({ restartPolicyRules }: Container): boolean => restartPolicyRules !== undefined

@@ -1,4 +1,7 @@
-/** Resolves a command to an executable of the image or a shell builtin, with runc's error messages. */
+/**
+ * Resolves a command to an executable of the image or a shell builtin, with runc's error messages. The result names a
+ * program, which is kubefold's simulation of that executable.
+ */
 import { EXECUTE } from '../../../images/file-permissions.ts'
 import type { FileTree } from '../../../images/file-tree.ts'
 import type { ImageContent } from '../../../images/registry/image-content.ts'

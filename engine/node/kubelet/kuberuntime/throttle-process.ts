@@ -1,4 +1,7 @@
-/** Applies the limits of `runtime/step-throttle.ts` to the processes of a Pod. */
+/**
+ * Slows down simulated processes and stops exec probes that would use too much of the real CPU. Work is counted in
+ * interpreter steps. The load of a process is its recent steps, and `runtime/step-throttle.ts` defines the limit.
+ */
 import type { ProgramOutput } from '../../../images/program.ts'
 import type { Millis } from '../../../std/time.ts'
 import { processById, withProcess } from '../../runtime/cri.ts'

@@ -19,6 +19,7 @@ function failureMessage({ pod }: PodRecord, name: string, hook: HookName, error:
   return httpGet ? `HTTP lifecycle hook (${httpGet.path}) ${failed}` : `Cannot run handler: ${error}`
 }
 
+/** Returns a callback that delivers the result of the hook to the kubelet after a delay. */
 export const hookFinisher =
   (ctx: NodeContext, record: PodRecord, container: ContainerRecord, hook: HookName): FinishHook =>
   (delay, error, output = '') =>

@@ -1,4 +1,7 @@
-/** Continues starting or stopping a container when its lifecycle hook has finished. */
+/**
+ * Continues starting or stopping a container when its lifecycle hook has finished. The pod worker is the kubelet's loop
+ * for one Pod, and `record.worker.step` stores what it is waiting for.
+ */
 import type { HookName } from '../../fact.ts'
 import type { NodeContext } from '../../node-context.ts'
 import type { ContainerRecord } from '../../runtime/cri.ts'

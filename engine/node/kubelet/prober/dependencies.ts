@@ -1,6 +1,7 @@
 /**
- * A stand-in is a generic program that simulates an unknown image. It is not ready while it cannot reach a dependency
- * that its `needs` setting lists, with or without a readiness probe.
+ * Tells whether a container is unready because it cannot reach a network dependency. This applies only to a stand-in,
+ * which is a generic program that runs in place of an image that kubefold has no model of. The user lists its
+ * dependencies under `needs` in the image settings.
  */
 import { latestContainer, processById } from '../../runtime/cri.ts'
 import type { PodRecord } from '../pod-record.ts'

@@ -1,5 +1,6 @@
 /**
- * Exec, TCP and gRPC probes, and probe results that arrive asynchronously.
+ * Exec, TCP and gRPC probes, and probe results that arrive asynchronously. `isRepeatable` marks a result that stays the
+ * same until something changes in the Pod.
  *
  * Upstream: pkg/probe/{exec,tcp}, pkg/kubelet/prober/prober.go
  * Left out: the `host` field of TCP probes.

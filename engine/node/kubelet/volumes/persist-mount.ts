@@ -1,4 +1,7 @@
-/** Writes a changed mount back to its source: the container's writable layer, a Pod volume or the host. */
+/**
+ * Writes a changed mount back to its source: the container's writable layer, a Pod volume or the host. `mount.source`
+ * encodes the origin as a kind and a name, followed for a volume or host path by a newline and the subPath.
+ */
 
 import { type Mount, noFiles } from '../../../images/file-tree.ts'
 import { own } from '../../../std/own.ts'

@@ -1,5 +1,6 @@
 /**
- * subPath and subPathExpr mounts.
+ * Implements subPath and subPathExpr: extracts the mounted part of a volume, and writes changes back into it. `Files`
+ * is a sorted map from path to file, in which the root is ''.
  *
  * Upstream: pkg/volume/util/subpath
  */

@@ -60,7 +60,7 @@ function contentError(ctx: NodeContext, pod: Pod, volume: Volume): MissingRefere
   return isMissing(content) ? content : undefined
 }
 
-/** `..2026_01_05_09_00_03.1234567890` */
+/** Names the directory behind the `..data` symlink, such as `..2026_01_05_09_00_03.1234567890`. */
 function timestampedDirName(ctx: NodeContext, uid: string): string {
   const { now, draw } = ctx.at
   const time = timestamp(now).slice(0, -1).replace(/[-:T]/g, '_')

@@ -62,6 +62,7 @@ export function requestAsCalico(ctx: NodeContext, request: ApiRequest): void {
 export const blocksIn = ({ machine }: NodeContext, { cidr }: IpPoolSpec): readonly string[] =>
   machine.network.calico!.blocks.filter((block) => isWithin(cidr, addressOf(block)))
 
+/** Writes the BlockAffinity object that assigns an address block to this node. */
 export function recordAffinity(ctx: NodeContext, cidr: string): void {
   const node = ctx.machine.name
   const name = `${node}-${cidr.replace(/[./]/g, '-')}`

@@ -38,6 +38,7 @@ export interface CalicoNetwork {
   readonly blockedPeers?: readonly string[]
 }
 
+/** A node's Pod CIDR and address, as flanneld reads them from the Node object. */
 export interface FlannelLease {
   readonly node: string
   readonly podCidr: string
