@@ -1,6 +1,7 @@
 /**
  * Combinators for table-driven defaulting. They return the same reference when nothing changes, and `once` caches
- * results, so Pods from one template cost a lookup.
+ * results, so Pods from one template cost a lookup. A `Defaulter` is a function that returns a value with its unset
+ * fields filled in.
  *
  * Upstream: pkg/apis/<group>/v1/defaults.go, zz_generated.defaults.go
  */

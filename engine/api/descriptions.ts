@@ -1,6 +1,7 @@
 /**
- * Upstream's descriptions of API types and fields. They are constant data, but large and rarely read, so they are a
- * lazily loaded part. They are not in the repository: the host loads them from its build output.
+ * Gives access to upstream's descriptions of API types and fields. The text is large and rarely read, so it is a part:
+ * a module that is registered by name and loaded on demand. It is not in the repository; the host (the program that
+ * embeds the engine, such as the CLI or the website) loads it from its build output.
  */
 import { own } from '../std/own.ts'
 import { isPartLoaded, part, registerPart } from '../std/part.ts'

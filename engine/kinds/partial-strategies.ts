@@ -1,7 +1,8 @@
 /**
- * Partial strategies for kinds without a folder of their own, such as CSIDriver, ResourceClaim, FlowSchema,
- * CertificateSigningRequest and APIService. They extend the generic strategy with defaults, validation and table
- * columns.
+ * Defaults, validation and table columns for the kinds that have no strategy file of their own, such as CSIDriver,
+ * ResourceClaim, FlowSchema, CertificateSigningRequest and APIService. A strategy is the set of hooks that the API
+ * server calls for one kind. Each partial strategy here is named after its kind and extends the generic strategy, which
+ * follows from the schema.
  *
  * Upstream: pkg/printers/internalversion/printers.go, pkg/apis/<group>/v1/defaults.go
  */

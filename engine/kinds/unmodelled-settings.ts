@@ -1,7 +1,7 @@
 /**
- * Finds the fields and annotations of an object that kubefold stores but does not act on. kubectl prints them as
- * warnings and the checker lists them as assumptions. The API server does not use this, so its responses stay those of
- * a real one.
+ * Finds unmodelled settings: the fields and annotations of an object that the kubefold simulator stores but does not
+ * act on. kubefold's kubectl prints them as warnings, and `kubefold check` lists them as assumptions. The API server
+ * does not use this file, so its responses match those of a real one.
  *
  * Upstream: none.
  */
@@ -26,6 +26,7 @@ type Rule = readonly [path: string, effect?: string, isAffected?: (value: JsonVa
 
 const NO_EFFECT = 'it has no effect'
 
+/** Matches every value except the one that kubefold models. */
 const unless =
   (modelled: JsonValue) =>
   (value: JsonValue): boolean =>
@@ -38,6 +39,7 @@ const keys =
 
 const annotations = (pattern: RegExp): Rule => ['metadata.annotations.*', NO_EFFECT, keys(pattern)]
 
+/** Prefixes the path of each rule. */
 const below = (prefix: string, rules: readonly Rule[]): readonly Rule[] =>
   rules.map(([path, ...rest]) => [`${prefix}.${path}`, ...rest])
 

@@ -1,6 +1,7 @@
 /**
  * The server-side apply algorithm. The manager owns the fields in its configuration and releases those it omits.
- * Changing another manager's field is a conflict unless forced.
+ * Changing another manager's field is a conflict unless forced. A shape is the merge schema of a type: it says whether
+ * a value is atomic, a struct, a map, a set or a list with keys.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/merge/update.go, apimachinery/pkg/util/managedfields
  */

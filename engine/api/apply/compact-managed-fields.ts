@@ -1,7 +1,8 @@
 /**
- * Compact managedFields. The sole writer of a status or of an object owns everything that differs from a baseline
- * (`since`), so thousands of objects can share one entry. The paths are computed on read, or when another manager
- * writes.
+ * A compact stored form of `metadata.managedFields`. If only one field manager writes an object or its status, its
+ * entry holds a baseline value (`since`) instead of a list of paths, and it owns every field that differs from that
+ * baseline. Thousands of objects can then share one entry, and the paths are computed only on read or when another
+ * manager writes.
  *
  * Upstream: none
  */

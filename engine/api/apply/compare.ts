@@ -1,6 +1,8 @@
 /**
- * Diffs two versions of an object into field sets. Reference-equal subtrees are skipped, so the cost is proportional to
- * the change.
+ * Compares two versions of an object and returns the changed paths as a field set, the FieldsV1 tree of
+ * `managedFields`. A shape is the merge schema of a type: it says whether a value is atomic, a struct, a map, a set or
+ * a list with keys. Subtrees that are the same reference are skipped, and a `Step` builds a field set one entry at a
+ * time.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/compare.go
  */

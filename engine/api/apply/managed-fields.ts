@@ -1,6 +1,7 @@
 /**
  * Maintains metadata.managedFields. Every write records its manager on the paths it changed, so that server-side apply
- * can detect conflicts.
+ * can detect conflicts. A compact entry stores a baseline value (`since`) instead of paths, and its manager owns every
+ * field that differs from it.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields
  */

@@ -1,6 +1,6 @@
 /**
- * The merge schema for field management: atomic values, structs, maps, sets and associative lists. It is derived from
- * the API schema once per type.
+ * Defines shapes, the merge schemas of server-side apply and managedFields. A shape says whether a value is atomic (a
+ * leaf), a struct, a map, a set or an associative (keyed) list. It is derived from the API schema once per type.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/schema
  */

@@ -23,6 +23,7 @@ function costErrorMessage(description: string, cost: number, limit: number): str
 /** Undefined means unbounded. */
 type Cardinality = number | undefined
 
+/** Multiplies the cardinality of the enclosing value by the maximum number of items in a list or map. */
 const times = (outside: Cardinality, max: number | undefined): Cardinality =>
   outside === undefined || max === undefined ? undefined : outside * Math.max(max, 0)
 

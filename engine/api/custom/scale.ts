@@ -13,7 +13,7 @@ import { invalid } from '../validate/field-errors.ts'
 
 export type ScalePaths = CustomResourceSubresourceScale
 
-/** `.spec.replicas` */
+/** Splits a path such as `.spec.replicas` into its field names. */
 const stepsOf = (path: string): readonly string[] => path.replace(/^\./, '').split('.')
 
 export const atPath = (object: KubeObject, path: string): unknown => jsonAtPath(object, ...stepsOf(path))

@@ -1,5 +1,5 @@
 /**
- * Derives the merge schema for server-side apply and managedFields from a CRD's OpenAPI schema.
+ * Derives a shape, the merge schema for server-side apply and managedFields, from a CRD's OpenAPI schema.
  *
  * Upstream: k8s.io/kube-openapi/pkg/schemaconv
  */

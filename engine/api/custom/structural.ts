@@ -31,6 +31,7 @@ export const fieldSchema = (schema: Schema, name: string): Schema | undefined =>
 export const preservesUnknownFields = (schema: Schema): boolean =>
   schema['x-kubernetes-preserve-unknown-fields'] === true
 
+/** Whether the schema describes an embedded resource, which has its own apiVersion, kind and metadata. */
 export const isResource = (schema: Schema): boolean => schema['x-kubernetes-embedded-resource'] === true
 
 /** Fields that every object has, regardless of its schema. */

@@ -24,7 +24,7 @@ import {
   type Schema,
 } from './structural.ts'
 
-/** `fits` counts passed checks. It selects the alternative to report when none is valid. */
+/** `matchCount` counts passed checks. It selects the `anyOf` or `oneOf` alternative to report when none is valid. */
 interface ValidationResult {
   readonly errors: readonly FieldError[]
   readonly matchCount: number

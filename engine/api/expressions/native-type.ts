@@ -29,6 +29,7 @@ const SCALARS: Scalars = {
 /** Scalar types of the raw JSON form. */
 const SCALARS_OF_JSON: Scalars = { ...SCALARS, bytes: STRING, microTime: STRING, quantity: STRING, time: STRING }
 
+/** Returns the CEL type for `is`, the type of a field in the API schema. */
 function fieldType(is: FieldType, name: string, scalars: Scalars): Type | undefined {
   if ('scalar' in is) return scalars[is.scalar]
   if ('type' in is) return structType(is.type, name, scalars)

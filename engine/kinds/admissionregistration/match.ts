@@ -24,6 +24,6 @@ export const matchResources: Defaulter<MatchResources> = defaulter<MatchResource
 
 const withoutMetadata = ({ metadata: _, ...rest }: KubeObject): object => rest
 
-/** For kinds without a `spec`, any change outside metadata counts. */
+/** Whether anything outside metadata changed. Kinds without a `spec` use this to increment their generation. */
 export const contentChanged = (object: KubeObject, old: KubeObject): boolean =>
   !equalJson(withoutMetadata(object), withoutMetadata(old))

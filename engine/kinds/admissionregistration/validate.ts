@@ -1,5 +1,6 @@
 /**
- * Validation of admission webhook configurations, admission policies and their bindings.
+ * Validation of admission webhook configurations, admission policies and their bindings. A `Check` is a validator,
+ * usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/admissionregistration/validation/validation.go
  */
@@ -109,6 +110,7 @@ const resourceNames: Check<readonly string[]> = (list, path) =>
 
 const namedRule = all<NamedRuleWithOperations>(ifSet('resourceNames', resourceNames), rule)
 
+/** Validates `matchResources` or `matchConstraints`. */
 const matching = all<MatchResources>(
   ifSet('matchPolicy', MATCH_POLICIES),
   ifSet('namespaceSelector', labelSelector),
@@ -125,6 +127,7 @@ type CompiledExpression = { readonly path: string; readonly problem: FieldError 
 const compileErrorsOf = (expressions: readonly CompiledExpression[]): CompileErrors =>
   new Map(expressions.flatMap(({ path, problem }) => (problem ? [[path, problem]] : [])))
 
+/** Reports the CEL compile error that was recorded for the field's path, if there is one. */
 const compiles =
   (compileErrors: CompileErrors): Check<string> =>
   (_text, path) =>
@@ -247,7 +250,7 @@ const constraints =
     ]
   }
 
-/** `more` is an additional check of `matchConstraints`. */
+/** Validates the fields that validating and mutating policies share. `more` also checks `matchConstraints`. */
 const common = (compileErrors: CompileErrors, more: Check<MatchResources> = () => NO_ERRORS): Check<PolicySpec> =>
   all<PolicySpec>(
     ifSet('failurePolicy', FAILURE_POLICIES),

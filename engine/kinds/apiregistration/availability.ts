@@ -1,5 +1,5 @@
 /**
- * What an unavailable APIService means for discovery.
+ * Detects an unavailable APIService, and formats the error that the discovery client reports for it.
  *
  * Upstream: staging/src/k8s.io/client-go/discovery/{discovery_client.go,aggregated_discovery.go}
  */

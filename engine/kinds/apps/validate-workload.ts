@@ -23,6 +23,7 @@ const isEmptySelector = ({ matchLabels = {}, matchExpressions = [] }: LabelSelec
 
 const selectorForError = (selector: LabelSelector): object => withJsonTags('meta.v1.LabelSelector', selector)
 
+/** Rejects an empty selector. `kind` is the workload's kind in the error message. */
 export const emptySelector =
   (kind: string): Check<Workload> =>
   ({ selector }, path) =>
@@ -70,7 +71,10 @@ export const alwaysRunning =
 
 const NO_CHECK: Check<Workload> = () => NO_ERRORS
 
-/** Validates that the selector matches the template, then runs `between`, then validates the template. */
+/**
+ * Returns a validator that checks that the selector matches the Pod template, runs `between`, and then checks the
+ * template.
+ */
 export const templateOf = (owner: string, between: Check<Workload> = NO_CHECK): Check<Workload> => {
   const running = alwaysRunning(owner)
   return (workload, path) => [

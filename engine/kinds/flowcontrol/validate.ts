@@ -1,5 +1,6 @@
 /**
- * Validation of FlowSchemas and PriorityLevelConfigurations (API Priority and Fairness).
+ * Validation of FlowSchemas and PriorityLevelConfigurations (API Priority and Fairness). A `Check` is a validator,
+ * usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/flowcontrol/validation/validation.go
  */

@@ -10,6 +10,7 @@ export const PROTECTION = 'resource.kubernetes.io/delete-protection'
 export const isProtected = ({ metadata }: Pick<ResourceClaim, 'metadata'>): boolean =>
   metadata.finalizers?.includes(PROTECTION) === true
 
+/** Returns the claim with the finalizer added. */
 export const protectedClaim = (claim: ResourceClaim): ResourceClaim =>
   isProtected(claim)
     ? claim

@@ -1,5 +1,7 @@
 /**
- * Validation and preparation of ResourceSlices, in which a DRA driver publishes its devices.
+ * Validation of ResourceSlices, in which a Dynamic Resource Allocation (DRA) driver publishes its devices, and their
+ * preparation for storage. A `Check` is a validator, usually named after what it checks: it takes a value and its field
+ * path, and returns field errors.
  *
  * Upstream: pkg/apis/resource/validation/validation.go (validateResourceSliceSpec)
  */
@@ -161,6 +163,7 @@ const taint: Check<DeviceTaint | null> = (item, path) => {
   ]
 }
 
+/** Validates a required name, which must be a DNS label. */
 const named: Check<string> = (name, path) => (name === '' ? [required(path)] : matchesFormat(dnsLabel)(name, path))
 
 const isEmpty = (map: object | undefined): boolean => Object.keys(map ?? {}).length === 0

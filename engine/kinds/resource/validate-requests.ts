@@ -1,6 +1,7 @@
 /**
  * Validation of Dynamic Resource Allocation (DRA) device requests, shared by ResourceClaims, their templates and
- * DeviceClasses.
+ * DeviceClasses. A `Check` is a validator, usually named after what it checks: it takes a value and its field path, and
+ * returns field errors.
  *
  * Upstream: pkg/apis/resource/validation/validation.go
  */
@@ -118,6 +119,7 @@ const fullAttributeName: Check<string> = (name, path) => [
 
 const MAX_SELECTOR_LENGTH = 10 * 1024
 
+/** Validates a device selector, which must have a CEL expression. */
 export const selector: Check<DeviceSelector | null> = (item, path) => {
   if (!item?.cel) return [required(`${path}.cel`)]
   const { expression = '' } = item.cel
@@ -139,6 +141,7 @@ const opaque: Check<OpaqueDeviceConfiguration> = ({ driver = '', parameters }, p
   ]
 }
 
+/** Validates a device configuration, which must have opaque driver parameters. It is unrelated to ConfigMaps. */
 export const configMap: Check<DeviceClassConfiguration | null> = (item, path) =>
   item?.opaque ? opaque(item.opaque, `${path}.opaque`) : [required(`${path}.opaque`)]
 
@@ -157,6 +160,7 @@ const toleration: Check<DeviceToleration> = ({ key, operator = '', value = '', e
 const className: Check<string> = (name, path) =>
   name === '' ? [required(path)] : matchesFormat(dnsSubdomain)(name, path)
 
+/** Validates the `allocationMode` and `count` of a request. */
 const amount: Check<Pick<ExactDeviceRequest, 'allocationMode' | 'count'>> = ({ allocationMode, count = 0 }, path) => {
   if (allocationMode === 'ExactCount') return positive(count, `${path}.count`)
   if (allocationMode !== 'All') return oneOf('All', 'ExactCount')(allocationMode ?? '', `${path}.allocationMode`)
@@ -203,6 +207,7 @@ export const requestOf = (names: ReadonlySet<string>): Check<string> => {
   return (name, path) => [...name.split('/').flatMap((part) => label(part, path)), ...known(name, path)]
 }
 
+/** Returns the names by which these requests and their subrequests can be referenced. */
 export const namesIn = (requests: readonly DeviceRequest[]): ReadonlySet<string> =>
   new Set(
     requests.flatMap(({ name, firstAvailable }) => [
@@ -215,6 +220,7 @@ const ONE_ATTRIBUTE = 'exactly one of "matchAttribute" or "distinctAttribute" is
 
 const identity = (name: string): string => name
 
+/** Validates the `devices` field of a ResourceClaim's spec. */
 export const deviceClaim: Check<DeviceClaim> = (claim, path) => {
   const requests = itemsOf(claim.requests)
   const requestNames = distinct(identity, requestOf(namesIn(requests)))

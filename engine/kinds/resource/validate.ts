@@ -1,6 +1,7 @@
 /**
- * Validation of ResourceClaims, ResourceClaimTemplates and DeviceClasses. The specs of claims and templates are
- * immutable.
+ * Validation of ResourceClaims, ResourceClaimTemplates and DeviceClasses, the kinds of Dynamic Resource Allocation
+ * (DRA). The imported `deviceClaim`, `selector` and `configMap` are validators that take a value and its field path.
+ * They check device requests, a CEL device selector and a device configuration (not a ConfigMap).
  *
  * Upstream: pkg/apis/resource/validation/validation.go
  */
@@ -28,7 +29,7 @@ const validateSpecImmutable = (type: string, spec: object, old: object): readonl
 const ADMIN_LABEL = 'resource.kubernetes.io/admin-access'
 const ADMIN_ONLY = `admin access to devices requires the \`${ADMIN_LABEL}: true\` label on the containing namespace`
 
-/** Admin access requires a label on the namespace. */
+/** Rejects the first item of `list` that asks for admin access, unless the namespace has the admin-access label. */
 function adminAccess(
   list: readonly { readonly adminAccess?: boolean }[],
   namespace: string | undefined,
@@ -40,8 +41,10 @@ function adminAccess(
   return index < 0 || isAllowed() ? NO_ERRORS : [forbidden(`${path}[${index}].adminAccess`, ADMIN_ONLY)]
 }
 
+/** Returns the `exactly` field of each device request, which is where a request asks for admin access. */
 const exactly = (requests: DeviceClaim['requests']) => itemsOf(requests).map((request) => request.exactly ?? {})
 
+/** Validates that a ResourceClaim uses admin access to devices only in a namespace that allows it. */
 export function claimAccess(
   { metadata: { namespace }, spec, status }: ResourceClaim,
   context: KindContext,
@@ -53,7 +56,7 @@ export function claimAccess(
   return adminAccess(results, namespace, 'status.allocation.devices.results', context)
 }
 
-/** Upstream reports a template's error with a claim's field path. */
+/** Validates admin access for a new ResourceClaimTemplate. As upstream, the error has the field path of a claim. */
 export const templateAccess = (
   { metadata: { namespace }, spec }: ResourceClaimTemplate,
   context: KindContext,
@@ -86,6 +89,7 @@ export const validateTemplateUpdate = (
   ...validateSpecImmutable('ResourceClaimTemplateSpec', template.spec, old.spec),
 ]
 
+/** Validates the name of an extended resource, such as `example.com/gpu`. */
 const extendedName: Check<string> = must(
   (name) => name.includes('/') && qualifiedName(name).length === 0,
   'must be a valid extended resource name',

@@ -1,5 +1,6 @@
 /**
- * Validation of CSIDrivers, CSINodes, CSIStorageCapacities, VolumeAttachments and VolumeAttributesClasses.
+ * Validation of CSIDrivers, CSINodes, CSIStorageCapacities, VolumeAttachments and VolumeAttributesClasses. A `Check` is
+ * a validator, usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/storage/validation/validation.go
  */

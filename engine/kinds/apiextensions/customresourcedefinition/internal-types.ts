@@ -10,6 +10,7 @@ import { own } from '../../../std/own.ts'
 import { isSchema } from './structural.ts'
 
 type Props = Readonly<Record<string, unknown>>
+/** Converts one JSON value to its internal Go form. */
 type Print = (value: never) => unknown
 
 const eachOf =

@@ -1,6 +1,7 @@
 /**
  * Validates that a schema is structural: every value has a type outside `allOf`, `anyOf`, `oneOf` and `not`, so unknown
- * fields can be pruned.
+ * fields can be pruned. These four keywords are called junctors, and the schemas inside them are called value
+ * validations.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{validation,complete,convert}.go
  */
@@ -15,7 +16,7 @@ import { own } from '../../../std/own.ts'
 export const isSchema = (value: unknown): value is JSONSchemaProps =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** The direct subschemas, each with its path step. */
+/** Returns the direct subschemas. `way` is the path segment that leads to each, such as `properties[spec]`. */
 export function subschemasOf(schema: JSONSchemaProps): readonly (readonly [way: string, schema: JSONSchemaProps])[] {
   const { properties = {}, additionalProperties, items, not } = schema
   return [
@@ -191,6 +192,7 @@ const isSet = (schema: JSONSchemaProps, name: keyof JSONSchemaProps): boolean =>
     ? schema.default !== undefined
     : schema[name] === true || isSchema(schema[name]) || isFilled(schema[name])
 
+/** Validates a schema inside a junctor. `mayBePair` allows the `anyOf` of integer and string (int-or-string). */
 function validateNested(schema: JSONSchemaProps, path: string, mayBePair = false): readonly FieldError[] {
   const { items, properties = {} } = schema
   const setKeywords = (Object.keys(FORBIDDEN_WHEN_NESTED) as (keyof JSONSchemaProps)[]).filter((name) =>
@@ -252,7 +254,7 @@ function validateJunctors(
 
 const lineOf = ({ field, message }: FieldError): string => `${field}: ${message}`
 
-/** Sorted, because upstream's order is random. */
+/** Returns the errors that make a schema non-structural. They are sorted, because upstream's order is random. */
 export const validateStructural = (schema: JSONSchemaProps, path: string): readonly FieldError[] =>
   [...validateStructure(schema, path, 'root'), ...validateJunctors(schema, schema, path, path)].sort(
     (subschema, other) => (lineOf(subschema) < lineOf(other) ? -1 : lineOf(subschema) > lineOf(other) ? 1 : 0),

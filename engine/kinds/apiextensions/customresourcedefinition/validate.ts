@@ -1,6 +1,7 @@
 /**
  * Validation of CustomResourceDefinitions. Errors in fields that all versions share are reported at the top level of
- * the spec, where upstream's internal type keeps them.
+ * the spec, where upstream's internal type keeps them. A `Check` is a validator, usually named after what it checks: it
+ * takes a value and its field path, and returns field errors.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
  * Left out: checking that printer column and scale paths exist in the schema.
@@ -84,6 +85,7 @@ const column: Check<CustomResourceColumnDefinition> = (value, path) => [
   ...(value.jsonPath ? simplePath(value.jsonPath, child(path, 'JSONPath')) : [required(child(path, 'JSONPath'))]),
 ]
 
+/** Validates a JSON path that must point below `.spec` or `.status`, as `part` says. */
 const under = (part: string): Check<string> =>
   first(
     simplePath,
@@ -115,6 +117,7 @@ interface VersionField {
 const ONLY_OBJECT =
   'only "object" is allowed as the type at the root of the schema if the status subresource is enabled'
 
+/** Validates the OpenAPI schema of one version. */
 function schemaOf({ schema, subresources }: Version, path: string): readonly FieldError[] {
   const root = schema?.openAPIV3Schema
   if (!root) return NO_ERRORS
@@ -210,6 +213,7 @@ function toInternalVersions(versions: readonly Version[], shared: readonly Versi
   })
 }
 
+/** Validates `spec.versions`, of which exactly one must be the storage version. */
 function storage(
   specified: CustomResourceDefinitionSpec['versions'],
   path: string,
@@ -333,6 +337,7 @@ function validateStoredVersions({ spec, status }: CustomResourceDefinition): rea
   ]
 }
 
+/** Validates the spec of a CRD. */
 const desired = (definition: CustomResourceDefinition): readonly FieldError[] =>
   spec(definition.spec ?? ({} as CustomResourceDefinitionSpec), 'spec')
 

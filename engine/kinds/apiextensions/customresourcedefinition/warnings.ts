@@ -13,6 +13,7 @@ function schemasIn(value: unknown): readonly Schema[] {
   return isJsonMap(value) ? [value, ...Object.values(value).flatMap(schemasIn)] : []
 }
 
+/** Returns the `format` of a schema that also has a `type`, and otherwise the empty string. */
 const withType = ({ type, format }: Schema): string =>
   typeof type === 'string' && typeof format === 'string' ? format : ''
 

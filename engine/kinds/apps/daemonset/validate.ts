@@ -1,5 +1,6 @@
 /**
- * Validation of DaemonSets. A rolling update uses exactly one of `maxUnavailable` and `maxSurge`.
+ * Validation of DaemonSets. A rolling update uses exactly one of `maxUnavailable` and `maxSurge`. A `Check` is a
+ * validator, usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateDaemonSet)
  */

@@ -1,5 +1,6 @@
 /**
- * Validation of Deployments.
+ * Validation of Deployments. A `Check` is a validator, usually named after what it checks: it takes a value and its
+ * field path, and returns field errors.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateDeployment)
  */

@@ -1,6 +1,7 @@
 /**
  * Validation of StatefulSets. The set's name and `serviceName` become host names, and its claim templates count as
- * volumes of the Pod template.
+ * volumes of the Pod template. A `Check` is a validator, usually named after what it checks: it takes a value and its
+ * field path, and returns field errors.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateStatefulSet)
  */

@@ -1,5 +1,6 @@
 /**
- * Validation of HorizontalPodAutoscalers: scale target, replica bounds, metrics and behavior.
+ * Validation of HorizontalPodAutoscalers: scale target, replica bounds, metrics and behavior. A `Check` is a validator,
+ * usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/autoscaling/validation/validation.go
  */
@@ -89,6 +90,7 @@ function valueOrUtilization(
     : NO_ERRORS
 }
 
+/** Validates the target of a Resource or ContainerResource metric. */
 const usage: Check<{ readonly target?: MetricTarget }> = ({ target: metricTarget = EMPTY_TARGET }, path) => [
   ...target(metricTarget, `${path}.target`),
   ...valueOrUtilization(metricTarget, `${path}.target`),
@@ -128,6 +130,7 @@ const pods: Check<PodsMetricSource> = (value, path) => {
   return [...metricSource(value, path), ...(isMissing ? [required(`${path}.target.averageValue`, detail)] : NO_ERRORS)]
 }
 
+/** Validates an Object or External metric, whose target needs a value or an average. `either` is the error message. */
 const total =
   (either: string): Check<MetricSource> =>
   (value, path) => {

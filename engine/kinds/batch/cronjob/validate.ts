@@ -1,5 +1,6 @@
 /**
- * Validation of CronJobs: schedule, time zone and Job template.
+ * Validation of CronJobs: schedule, time zone and Job template. A `Check` is a validator, usually named after what it
+ * checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateCronJobCreate)
  */

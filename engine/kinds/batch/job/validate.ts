@@ -1,5 +1,6 @@
 /**
- * Validation of Jobs: restart policy, generated selector, completion mode and immutable fields.
+ * Validation of Jobs: restart policy, generated selector, completion mode and immutable fields. A `Check` is a
+ * validator, usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateJob)
  */
@@ -196,7 +197,9 @@ export const validateJob = (job: Job): readonly FieldError[] => [
   ...validatePodHostnames(job),
 ]
 
-/** An Indexed Job's `completions` can change if it stays equal to `parallelism`. */
+/**
+ * Validates a change of `completions`, which only an Indexed Job allows, and only if it stays equal to `parallelism`.
+ */
 function completions(spec: JobSpec, old: JobSpec): readonly FieldError[] {
   const field = 'spec.completions'
   if (!isIndexed(spec)) return validateImmutableField(field, spec.completions, old.completions)
@@ -224,6 +227,7 @@ function withoutPlacement({ template = {} }: JobSpec): object {
   return { spec: { ...spec, affinity: others, kept } }
 }
 
+/** Validates a change of the Pod template. */
 function template(job: Job, old: Job): readonly FieldError[] {
   const [after, before] = [job.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
   const isMutable = hasMutableScheduling(old)

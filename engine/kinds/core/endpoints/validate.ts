@@ -34,6 +34,7 @@ const address = all<EndpointAddress>(
   ifSet('nodeName', matchesFormat(dnsSubdomain)),
 )
 
+/** Validates the fields of a port other than its name. */
 const portRest = all<EndpointPort>(
   ({ port = 0 }, path) => portNumber(port, `${path}.port`),
   requiredField('protocol', oneOf(...PROTOCOLS)),

@@ -1,6 +1,6 @@
 /**
  * The compact stored form of an Event. Every Pod causes about five Events and few are ever read, so the full object is
- * built only on read.
+ * built only on read. The involved object is the object that the Event is about.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/record/event.go, tools/events/event_recorder.go
  */

@@ -1,5 +1,6 @@
 /**
- * Expands a compact Event (see compact.ts) into the full API object.
+ * Builds the full Event API object from a compact Event. The store keeps only the compact form: the reporting
+ * component, a template with the fields that many Events share, a message argument, a count and times.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/record/event.go, tools/events/event_recorder.go
  */
@@ -11,7 +12,7 @@ import { drawForSeed, randomUid } from '../../../std/draw.ts'
 import { microTimestamp, nanosecondName, timestamp } from '../../../std/time.ts'
 import type { CompactEvent } from './compact.ts'
 
-/** The involved object. */
+/** The object that an Event is about. */
 export interface InvolvedObject {
   readonly uid: string
   /** The Event's namespace; `default` for cluster-scoped objects. */

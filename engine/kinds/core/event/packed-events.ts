@@ -1,6 +1,7 @@
 /**
- * All Events of one object, packed into a flat array in creation order. A large cluster has more Events than any other
- * object, so this saves memory.
+ * Packs all Events about one object into a flat array, in creation order, to save memory. A compact Event is the stored
+ * form of an Event: its source (the reporting component), a template with the fields that many Events share, and the
+ * argument of the template's message. A revision is the store's write counter, from which resourceVersions come.
  *
  * Upstream: no counterpart
  */

@@ -49,6 +49,7 @@ const reporter =
     ...qualifiedName(name).map((detail) => invalid(field, name, detail)),
   ]
 
+/** The checks that upstream runs after it has validated the name of the reporting controller. */
 const afterReporter = all<Event>(
   requiredField('reportingInstance'),
   atMost('reportingInstance', 128),

@@ -1,5 +1,6 @@
 /**
- * Validation of PersistentVolumes: volume source, capacity, access modes and node affinity.
+ * Validation of PersistentVolumes: volume source, capacity, access modes and node affinity. A `Check` is a validator,
+ * usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeSpec)
  */

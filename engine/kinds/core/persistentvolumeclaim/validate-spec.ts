@@ -1,5 +1,6 @@
 /**
- * Validation of a PersistentVolumeClaim's spec, also used for claim templates.
+ * Validation of a PersistentVolumeClaim's spec, also used for claim templates. A `Check` is a validator, usually named
+ * after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimSpec)
  */

@@ -1,6 +1,7 @@
 /**
  * Defaults for Pods and Pod templates. Some apply only to Pods: requests from limits, host ports and
- * `enableServiceLinks`.
+ * `enableServiceLinks`. `defaulter(values, nested)` builds a function that fills unset fields from `values` and applies
+ * `nested` to the fields that are set, and `once` memoizes it.
  *
  * Upstream: pkg/apis/core/v1/defaults.go
  */

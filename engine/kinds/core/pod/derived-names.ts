@@ -1,7 +1,8 @@
 /**
- * Per-Pod values that are derived on read instead of stored: the name of the service account token volume, the IDs of
- * first-run containers, and single-entry IP lists. Omitting them lets the Pods of one template share their spec and
- * container statuses in the store.
+ * Converts a Pod between its stored (compact) form and the form that clients read (expanded). The stored form has
+ * placeholders for the name of the service account token volume and for the IDs of containers that have not restarted,
+ * and omits single-entry IP lists. These values are derived on read, so the Pods of one template can share their spec
+ * and container statuses in memory.
  *
  * Upstream: plugin/pkg/admission/serviceaccount and containerd's pkg/util/id.go, which generate the names randomly
  */
@@ -17,6 +18,7 @@ export const UNNAMED_VOLUME = 'kube-api-access-'
 /** The stored placeholder for the ID of a container that has not restarted. */
 export const FIRST_CONTAINER = 'containerd://'
 
+/** A deterministic pseudo-random number that depends only on its arguments, and not on the simulation's seed. */
 const fixedSeedDraw: Draw = (...purpose) => draw(0, ...purpose)
 
 export const firstContainerId = (uid: string, container: string): string =>

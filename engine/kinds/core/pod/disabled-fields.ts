@@ -1,5 +1,6 @@
 /**
- * Drops the Pod fields whose feature gates are off by default in v1.36.
+ * Drops the Pod fields whose feature gates are off by default in v1.36. A `Defaulter` is a function that returns a
+ * changed copy of a value; here, each one removes fields from the part of the Pod that it is named after.
  *
  * Upstream: pkg/api/pod/util.go (DropDisabledPodFields)
  */

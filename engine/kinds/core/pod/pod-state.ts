@@ -31,7 +31,7 @@ export const isPodTerminal = ({ status }: WithPhase): boolean => isTerminalPhase
 /** The annotation of a mirror Pod, which holds the static Pod's UID. */
 export const MIRROR = 'kubernetes.io/config.mirror'
 
-/** The UID by which the kubelet knows the Pod. */
+/** The UID by which the kubelet knows the Pod: the static Pod's UID for a mirror Pod, and otherwise `metadata.uid`. */
 export const uidOnMachine = ({ metadata }: KubeObject): string => metadata.annotations?.[MIRROR] ?? metadata.uid
 
 /** Whether the Pod counts as a replica. */

@@ -1,6 +1,7 @@
 /**
- * The fields of a Pod spec that kubefold accepts but does not act on. The kubelet checks every Pod, so this reads the
- * fields directly instead of walking a table. tests/settings/ checks it against the schema.
+ * Finds the unmodelled fields of a Pod spec: those that the kubefold simulator accepts but does not act on. The kubelet
+ * calls this for every Pod, so for speed it reads the fields directly instead of walking a table. The tests in
+ * tests/settings/ compare the list with the API schema.
  *
  * Upstream: none; a real kubelet implements these fields.
  */

@@ -1,5 +1,6 @@
 /**
- * Validation of scheduling constraints: node selectors, affinity, tolerations and topology spread.
+ * Validation of scheduling constraints: node selectors, affinity, tolerations and topology spread. A `Check` is a
+ * validator, usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateAffinity, ValidateTolerations,
  * validateTopologySpreadConstraints)

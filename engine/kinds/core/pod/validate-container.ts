@@ -1,5 +1,6 @@
 /**
- * Validation of regular, init and ephemeral containers.
+ * Validation of regular, init and ephemeral containers. A `Check` is a validator, usually named after what it checks:
+ * it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateContainerCommon, validateContainers,
  * validateInitContainers)

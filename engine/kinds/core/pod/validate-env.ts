@@ -1,5 +1,6 @@
 /**
- * Validation of a container's `env` and `envFrom`, including the downward API.
+ * Validation of a container's `env` and `envFrom`, including the downward API. A `Check` is a validator, usually named
+ * after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateEnv, ValidateEnvFrom)
  */

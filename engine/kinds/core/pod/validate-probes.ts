@@ -1,5 +1,6 @@
 /**
- * Validation of probes and lifecycle hooks.
+ * Validation of probes and lifecycle hooks. A `Check` is a validator, usually named after what it checks: it takes a
+ * value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateProbe, validateLifecycle)
  */

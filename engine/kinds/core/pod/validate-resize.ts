@@ -52,6 +52,7 @@ function amountsBefore(after: ResourceList | undefined, before: ResourceList | u
   return before || others.length > 0 ? Object.fromEntries([...others, ...restored]) : undefined
 }
 
+/** Returns the container with the fields that a resize may change reset to their old values. */
 function restored(after: Container, before: Container | undefined): Container {
   let resources: ResourceRequirements = withField(
     after.resources ?? {},

@@ -1,5 +1,6 @@
 /**
- * Validation of Pod and container security contexts: user IDs, privileges, seccomp, AppArmor and sysctls.
+ * Validation of Pod and container security contexts: user IDs, privileges, seccomp, AppArmor and sysctls. A `Check` is
+ * a validator, usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateSecurityContext, validatePodSpecSecurityContext)
  */

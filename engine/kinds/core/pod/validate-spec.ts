@@ -1,5 +1,6 @@
 /**
- * Validation of a PodSpec, in a Pod or in a template.
+ * Validation of a PodSpec, in a Pod or in a template. A `Check` is a validator, usually named after what it checks: it
+ * takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodSpec)
  */

@@ -152,12 +152,13 @@ function withoutAllowedChanges(spec: PodSpec, old: PodSpec): PodSpec {
   return withField(munged, 'terminationGracePeriodSeconds', gracePeriod)
 }
 
+/** A spec whose allowed changes are reset to their old values (upstream calls it munged), and the errors found. */
 interface Munged {
   readonly spec: PodSpec
   readonly errors: readonly FieldError[]
 }
 
-/** A gated Pod can add entries to its `nodeSelector`. */
+/** Validates a change of `nodeSelector`. A Pod that still has scheduling gates can add entries to it. */
 function gatedSelector(spec: PodSpec, old: PodSpec): Munged {
   const [after, before] = [spec.nodeSelector, old.nodeSelector]
   if (equalJson(after ?? {}, before ?? {})) return { spec, errors: NO_ERRORS }

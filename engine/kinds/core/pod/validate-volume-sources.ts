@@ -1,5 +1,6 @@
 /**
- * Validation of each volume source type. PersistentVolumes share many of these checks.
+ * Validation of each volume source type. PersistentVolumes share many of these checks. A `Check` is a validator,
+ * usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validate…VolumeSource)
  */
@@ -141,6 +142,7 @@ const iscsiName: Check<string> = (name, path) => {
   return pattern.test(name) ? NO_ERRORS : [invalid(path, name, 'must be valid format')]
 }
 
+/** Validates a logical unit number (LUN). */
 const unit = between(0, 255)
 
 const chapSecret: Check<ISCSIVolumeSource> = ({ chapAuthDiscovery, chapAuthSession, secretRef }, path) =>

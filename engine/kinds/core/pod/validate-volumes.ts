@@ -31,6 +31,7 @@ interface ProjectionContext {
   readonly taken: TakenPaths
 }
 
+/** Reserves a file path in a projected volume, and reports a conflict if another source already uses it. */
 function claimPath(
   { volumePath, taken }: ProjectionContext,
   path: string | undefined,

@@ -1,5 +1,6 @@
 /**
- * Validation of OS-specific Pod fields: Windows user names, HostProcess containers and `spec.os`.
+ * Validation of OS-specific Pod fields: Windows user names, HostProcess containers and `spec.os`. A `Check` is a
+ * validator, usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateWindows…, validateLinux)
  */

@@ -54,6 +54,7 @@ const SCOPES: Readonly<Record<string, readonly string[]>> = {
   VolumeAttributesClass: ['persistentvolumeclaims', 'requests.storage'],
 }
 
+/** Counts the standard resources in `spec.hard` that the scope cannot apply to. */
 const misapplied = ({ hard = {} }: ResourceQuotaSpec, scope: string): number =>
   Object.keys(hard).filter((name) => isStandardQuotaResource(name) && own(SCOPES, scope)?.includes(name) === false)
     .length

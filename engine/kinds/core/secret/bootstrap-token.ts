@@ -45,7 +45,7 @@ export function usableToken(
 
 export const TOKEN_ALPHABET = 'abcdefghijklmnopqrstuvwxyz0123456789'
 
-/** The secret half of a token that kubeadm generates in a served cluster. */
+/** Derives the secret half of a kubeadm token from the keys of the process that serves the simulated cluster. */
 export const derivedSecret = (id: string, { derive }: HostKeys): string =>
   derive(`bootstrap token ${id}`)
     .slice(0, 16)

@@ -109,6 +109,7 @@ function nextAddress(ranges: readonly string[], context: KindContext, owner: str
   return undefined
 }
 
+/** Returns the `namespace/name` of the Service for which an address is allocated. */
 export const ownerOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`
 
 /** Allocates one IP per family. Requested and already owned IPs are kept. */

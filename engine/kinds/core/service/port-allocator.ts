@@ -1,5 +1,6 @@
 /**
- * The node port allocator for NodePort and LoadBalancer Services, including the health check node port.
+ * The node port allocator for NodePort and LoadBalancer Services, including the health check node port. `context.draw`
+ * returns a seeded pseudo-random number for the given keys, so allocation is repeatable.
  *
  * Upstream: pkg/registry/core/service/{portallocator,storage/alloc.go}
  */
@@ -15,7 +16,7 @@ const FIRST_PORT = 30_000
 const LAST_PORT = 32_767
 const RESERVED_PORTS = 86
 
-/** `ownPorts` holds the node ports that this request has allocated so far. */
+/** The node ports in use. `own` holds those that this request has allocated so far. */
 interface UsedPorts {
   readonly own: ReadonlySet<number>
   readonly isTaken: (port: number) => boolean

@@ -1,5 +1,6 @@
 /**
- * Validation of Services.
+ * Validation of Services. A `Check` is a validator, usually named after what it checks: it takes a value and its field
+ * path, and returns field errors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateService, ValidateServiceUpdate)
  */
@@ -57,6 +58,7 @@ const externalName: Check<ServiceSpec> = (spec) => {
   ]
 }
 
+/** Validates the fields of a port other than its name. */
 const portRest = all<ServicePort>(
   (port, path) => portNumber(port.port ?? 0, `${path}.port`),
   requiredField('protocol', oneOf(...PROTOCOLS)),
@@ -179,6 +181,7 @@ function healthCheck(spec: ServiceSpec, port: number): readonly FieldError[] {
   return port === 0 ? NO_ERRORS : [invalid(field, port, detail)]
 }
 
+/** The checks that upstream runs before it validates `loadBalancerSourceRanges`. */
 const beforeRanges = all<ServiceSpec>(
   somePorts,
   notHeadless,
@@ -194,6 +197,7 @@ const beforeRanges = all<ServiceSpec>(
   uniquePorts,
 )
 
+/** The checks that upstream runs after it validates `loadBalancerSourceRanges`. */
 const afterRanges = all<ServiceSpec>(
   loadBalancerNodePorts,
   validateLoadBalancerClass,

@@ -107,6 +107,7 @@ const endpoints = (slice: EndpointSlice): readonly FieldError[] => {
     : each(endpoint(slice.addressType))(list, 'endpoints')
 }
 
+/** Validates the fields of a port other than its name. */
 const portRest = all<DiscoveryV1EndpointPort>(
   (port, path) =>
     port.protocol === undefined

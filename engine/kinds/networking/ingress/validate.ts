@@ -1,5 +1,6 @@
 /**
- * Validation of Ingresses: hosts, paths, backends and TLS.
+ * Validation of Ingresses: hosts, paths, backends and TLS. A `Check` is a validator, usually named after what it
+ * checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateIngressCreate)
  */

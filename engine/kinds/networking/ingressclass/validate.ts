@@ -16,7 +16,7 @@ const MAX_CONTROLLER_LENGTH = 250
 const PATH = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+"
 const WHOLE_PATH = new RegExp(`^${PATH}$`)
 
-/** `example.com/controller` */
+/** Validates a domain-prefixed path, such as `example.com/controller`. */
 export const domainPrefixed: Check<string> = (text, path) => {
   if (text === '') return [required(path)]
   const slash = text.indexOf('/')

@@ -1,5 +1,6 @@
 /**
- * Validation of NetworkPolicies: peers, IP blocks, ports and policy types.
+ * Validation of NetworkPolicies: peers, IP blocks, ports and policy types. A `Check` is a validator, usually named
+ * after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateNetworkPolicySpec)
  */

@@ -1,5 +1,6 @@
 /**
- * Validation of StorageClasses. The provisioner, parameters, reclaim policy and binding mode are immutable.
+ * Validation of StorageClasses. The provisioner, parameters, reclaim policy and binding mode are immutable. A `Check`
+ * is a validator, usually named after what it checks: it takes a value and its field path, and returns field errors.
  *
  * Upstream: pkg/apis/storage/validation/validation.go
  */
