@@ -1,5 +1,6 @@
 /**
- * Bootstrap token authentication for joining nodes, and X.509 client certificate authentication.
+ * Bootstrap token authentication for joining nodes, and X.509 client certificate authentication. `hostKeys` holds the
+ * real keys that a cluster has while `kubefold serve` exposes it to real clients.
  *
  * Upstream: plugin/pkg/auth/authenticator/token/bootstrap, staging/src/k8s.io/apiserver/pkg/authentication/request/x509
  * Left out: signature verification. Any certificate that names the cluster CA as its issuer is accepted.
@@ -15,7 +16,7 @@ import type { ServerContext } from './server.ts'
 
 const TOKEN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
 
-/** Whether the simulated kubeadm wrote the token without the keys of this server, and so may have drawn it from the seed. */
+/** Whether the simulated kubeadm made the token without those keys, so that it could be guessed from the simulation's seed. */
 const isPredictable = (secret: Secret, id: string, { hostKeys }: ServerContext): boolean =>
   hostKeys !== undefined &&
   (secret.metadata.managedFields ?? []).some(({ manager }) => manager === 'kubeadm') &&
@@ -37,7 +38,7 @@ export function userOfBootstrapToken(store: Store, text: string, env: ServerCont
 
 const CLUSTER_CA = 'kubernetes'
 
-/** `text` is in PEM. */
+/** The user in a PEM certificate, if the cluster CA issued it and it has not expired. */
 export function userOfCertificate(text: string, now: Millis): User | undefined {
   const found = readCertificate(text)
   if (found?.issuer !== CLUSTER_CA || (instantOf(found.until) ?? now) < now) return undefined

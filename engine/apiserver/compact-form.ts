@@ -1,6 +1,7 @@
 /**
  * Converts between an object's compact stored form and the full form that clients see. The compact form omits derivable
- * data: managedFields and per-Pod generated names.
+ * data: managedFields and per-Pod generated names. A trusted request comes from a built-in component, which reads and
+ * writes the compact form directly.
  */
 
 import { equalJson } from '../api/equal.ts'
@@ -15,6 +16,7 @@ import type { Resource } from './resources.ts'
 import { storedName } from './resources.ts'
 import { asServed, inStoredForm, isPod, withExpandedManagedFields } from './versions.ts'
 
+/** Replaces the placeholders in a stored Pod with its generated names, such as the name of its token volume. */
 export const expandStored = <T extends KubeObject>(object: T): T =>
   isPod(object) ? (expandDerivedNames(object as KubeObject as Pod) as KubeObject as T) : object
 

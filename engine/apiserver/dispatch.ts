@@ -1,4 +1,8 @@
-/** Routes a request to the stages of its verb or subresource, and builds the response. */
+/**
+ * Routes a request to the stages of its verb or subresource, and builds the response. A stage is one step of request
+ * handling, which returns the updated context or a Status that rejects the request. A trusted request is one from a
+ * built-in component, such as a controller.
+ */
 
 import { type KubeObject, keyFor } from '../api/object.ts'
 import { isStatus, type Status } from '../api/status.ts'
@@ -64,6 +68,7 @@ function advanceNameCounter(server: ApiServer, { request, resource, object, key 
   return prefix ? incrementNameCounter(server, resource.name, request.namespace, prefix) : server
 }
 
+/** Adopts the store that the pipeline produced, and enables dynamic admission once a policy or webhook is written. */
 function commitWrite(server: ApiServer, ctx: RequestContext): ApiServer {
   const changed = withStore(server, ctx.store)
   if (changed === server) return server

@@ -1,6 +1,8 @@
 /**
- * Fast path for frequent writes by built-in components. If the writer's copy is still current, decoding, defaulting and
- * admission are skipped. Other requests take the full pipeline, which gives the same result.
+ * A fast path for frequent writes by built-in components (trusted requests): Events, bindings, status updates and
+ * endpoint updates. If the writer's copy is still current, decoding, defaulting and admission are skipped; other
+ * requests take the full pipeline, which gives the same result. Compact managedFields are entries whose field sets are
+ * computed only when needed.
  *
  * Upstream: none
  */

@@ -71,6 +71,7 @@ function desiredStateOf(object: Parts): unknown {
   return rest
 }
 
+/** Sets the spec or the status, or removes it if the value is undefined. */
 const withPart = (object: Parts, name: 'spec' | 'status', value: unknown): Parts => {
   if (object[name] === value) return object
   const { [name]: _, ...rest } = object

@@ -1,6 +1,7 @@
 /**
  * The API server's request handler: a pure function from server state and request to new state and response. It runs
- * the pipeline for the request's verb or subresource.
+ * the pipeline for the request's verb or subresource. The default objects that the request may read, such as RBAC
+ * roles, are created first if they do not exist yet.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/handler.go
  * Left out: enforcement of API Priority and Fairness.

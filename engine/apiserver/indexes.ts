@@ -1,4 +1,8 @@
-/** The store's secondary indexes by resource: owner, label, node, Service and others. */
+/**
+ * Defines the secondary indexes that the object store keeps for each resource, such as Pods by owner, label or node. In
+ * an index rule, `values` gives the strings that an object is found by, and `source` gives the field that they depend
+ * on, so that reindexing is skipped while it is unchanged.
+ */
 import { controllerOf, type KubeObject, type OwnerReference, type ResourceName } from '../api/object.ts'
 import type { PodSpec } from '../api/types.generated.ts'
 import type { IndexRule, IndexRules } from '../etcd/store.ts'

@@ -29,6 +29,7 @@ const OWNED = {
   'f:spec': { 'f:parentRef': { '.': {}, 'f:name': {}, 'f:namespace': {}, 'f:resource': {} } },
 }
 
+/** The managedFields entry that gives kube-apiserver the fields of an IPAddress. */
 const ownedSince = (time: string): ManagedFieldsEntry => ({
   manager: 'kube-apiserver',
   operation: 'Update',

@@ -1,4 +1,7 @@
-/** The context passed to a kind's strategy: store reads, the time, the random source and the requesting user. */
+/**
+ * Builds the context that the hooks of a kind's REST strategy receive: read access to the store, the simulated time,
+ * the seeded random source (`draw`) and the requesting user.
+ */
 import type { KindContext } from '../api/kind.ts'
 import type { KubeObject } from '../api/object.ts'
 import { getObject, listObjects, objectsByIndex } from '../etcd/store.ts'

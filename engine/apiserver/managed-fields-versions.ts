@@ -34,7 +34,7 @@ function convertBuiltIn(resource: Resource, object: KubeObject, from: ServedKind
   return asServed(resource, to, inStoredForm(resource, complete))
 }
 
-/** A custom resource is converted without pruning or defaulting, also to versions that are not served. */
+/** Converts objects for comparison. Custom resources are not pruned or defaulted, and may use a version that is not served. */
 export function converterOf({ resource, served }: RequestContext): Converter {
   const requested = apiVersionOf(served)
   return (value, apiVersion) => {
@@ -60,7 +60,7 @@ export function dropUnknownVersions({ resource, served }: RequestContext, entrie
   return served.custom || entries.every(isKnown) ? entries : entries.filter(isKnown)
 }
 
-/** A CRD may have changed since an entry was written. */
+/** Adapts an entry to the current schema of the CRD, which may have changed since the entry was written. */
 function reconciled({ resource }: RequestContext, entry: Entries[number]): Entries[number] {
   const served = versionOf(resource, entry.apiVersion)
   return (served?.custom && withSet(entry, reconcileWithSchema(setOfEntry(entry), wholeShapeOf(served)))) ?? entry

@@ -1,5 +1,6 @@
 /**
- * The RBAC denial reason that lists bound roles that do not exist.
+ * Builds the part of an RBAC denial that lists the roles which the user is bound to but which do not exist. `grantsFor`
+ * returns the user's bindings that apply in a namespace.
  *
  * Upstream: plugin/pkg/auth/authorizer/rbac/rbac.go
  */

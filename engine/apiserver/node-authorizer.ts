@@ -55,6 +55,7 @@ function usedBy(pod: Pod, resource: string, namespace: string, name: string): bo
     : references(spec, REFERENCE_FIELDS[resource]!, name)
 }
 
+/** Whether the requested object is a Pod on the node, or is used by one. */
 function isOnNode(store: Store, node: string, { resource, namespace, name }: Attributes): boolean {
   const pods = podsOf(store, node)
   if (resource === 'pods')
@@ -64,7 +65,7 @@ function isOnNode(store: Store, node: string, { resource, namespace, name }: Att
   return pods.some((pod) => usedBy(pod, 'persistentvolumeclaims', claim?.namespace ?? '', claim?.name ?? ''))
 }
 
-/** May be empty. */
+/** The text that explains a denial. It may be empty. */
 type DenialReason = string
 
 /** Undefined means allowed. */

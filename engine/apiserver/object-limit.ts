@@ -41,7 +41,7 @@ function oversizedWorkloadError(store: Store, pod: KubeObject): string | undefin
   return `${owner!.kind} "${owner!.name}" asks for ${desired} Pods, and kubefold's limit is ${OBJECTS.max} ${OBJECTS.what}. Scale it down.`
 }
 
-/** Every object took a revision, so a young store need not be counted. */
+/** Whether the store is at the limit. Every creation raises the revision, so objects are counted only once that is high enough. */
 const isFull = ({ revision, collections }: Store): boolean =>
   revision >= OBJECTS.max &&
   sortedValues(collections).reduce((sum, { objects }) => sum + objects.size, 0) >= OBJECTS.max

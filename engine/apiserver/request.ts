@@ -1,6 +1,6 @@
 /**
  * The API server's request and response types. Built-in components use them directly; the HTTP layer translates to and
- * from them.
+ * from them. A `Draft` is a JSON object that may not be valid yet.
  */
 import type { Draft, KubeObject, ResourceName } from '../api/object.ts'
 import type { Status } from '../api/status.ts'
@@ -67,7 +67,7 @@ export interface Request {
   readonly body?: Draft | readonly Draft[]
   readonly patchType?: PatchType
   readonly precomputedStatus?: PrecomputedStatus
-  /** The body already has all always-present fields. Only trusted requests set this. */
+  /** The body already has every field that decoding would add. Only built-in components set this. */
   readonly isNormalized?: true
   readonly options?: Options
   /** The raw JSON, instead of `body`. Some errors, such as duplicate keys, are visible only in the text. */

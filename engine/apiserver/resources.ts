@@ -1,6 +1,7 @@
 /**
  * The registry of served resources, with their versions and strategies. Built-in resources come from the schema and
- * custom resources from stored CRDs.
+ * custom resources from stored CRDs. A `ServedKind` describes a kind in one API version, and a `Shape` is the schema
+ * that server-side apply merges by.
  *
  * Upstream: pkg/controlplane/instance.go
  */
@@ -33,6 +34,7 @@ export interface Resource {
   readonly namespaced: boolean
   /** Preferred first. */
   readonly versions: readonly ServedKind[]
+  /** The version whose schema describes the stored objects. */
   readonly stored: ServedKind
   /** The GroupKind used in errors. events.k8s.io Events report the core group. */
   readonly errorKind: { readonly group: string; readonly kind: string }

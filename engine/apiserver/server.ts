@@ -1,6 +1,7 @@
 /**
- * The API server's state, as plain data: the store and a counter per generateName prefix. The counters make names and
- * uids independent of unrelated objects.
+ * The API server's state as plain data, and the `ServerContext` through which it reaches the rest of the simulation.
+ * The state holds the object store and a counter per generateName prefix, which makes generated names and uids
+ * independent of unrelated objects. A trusted request is one from a built-in component, such as a controller.
  */
 
 import { type Draft, type KubeObject, keyFor, type ResourceName } from '../api/object.ts'
@@ -143,7 +144,7 @@ interface Named {
   readonly generateName?: string
 }
 
-/** The random draw key for an object's uid. It differs for each object, including earlier ones with the same name. */
+/** The key from which the seeded random source derives a uid. It differs even between objects that had the same name. */
 export function identityOf(
   server: ApiServer,
   resource: string,

@@ -1,5 +1,7 @@
 /**
- * The JWT claims and signing of ServiceAccount tokens, for TokenRequests, projected volumes and legacy Secrets.
+ * The JWT claims and signing of ServiceAccount tokens, for TokenRequests, projected volumes and legacy Secrets. While
+ * `kubefold serve` exposes a cluster to real clients, `hostKeys` signs with real keys. Otherwise the signature is a
+ * fake that comes from the seeded random source `draw`.
  *
  * Upstream: pkg/serviceaccount/{claims,jwt}.go
  * Left out: real signatures, unless the cluster is served. A keyed random draw is used instead.

@@ -1,6 +1,6 @@
 /**
  * Converts between a resource's storage version and the requested version. Pipeline stages see only the requested
- * version.
+ * version. A `ServedKind` describes a kind in one API version.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/versioning
  */
@@ -12,7 +12,7 @@ import { expandIpLists } from '../kinds/core/pod/derived-names.ts'
 import type { RequestContext } from './request-context.ts'
 import { apiVersionOf, type Resource, shapeOf } from './resources.ts'
 
-/** Returns the same reference if no conversion is needed. */
+/** Converts a stored object to the requested version. Returns the same reference if no conversion is needed. */
 export function asServed<T extends KubeObject>({ strategy }: Resource, served: ServedKind, object: T): T {
   const { fromStored } = strategy
   return fromStored ? (fromStored(object, apiVersionOf(served)) as T) : object
@@ -20,7 +20,7 @@ export function asServed<T extends KubeObject>({ strategy }: Resource, served: S
 
 export const isPod = ({ kind, apiVersion }: KubeObject): boolean => kind === 'Pod' && apiVersion === 'v1'
 
-/** Restores fields that the store omits, because they also have owners. */
+/** Restores the IP lists that a stored Pod omits, because field managers can own them. */
 export const withAllFields = <T extends KubeObject>(object: T): T =>
   isPod(object) ? (expandIpLists(object as KubeObject as Pod) as KubeObject as T) : object
 

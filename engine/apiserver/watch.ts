@@ -236,6 +236,7 @@ function addBookmarks([watch, events]: WatchStep, filter: WatchFilter, now: Mill
 
 type WithSpec = KubeObject & { readonly spec?: unknown }
 
+/** Whether the CRD of the watched resource has been changed or deleted since the watch started. */
 const isOutdated = ({ definition }: Watch, store: Store): boolean => {
   if (!definition) return false
   const now: WithSpec | undefined = getObject(store, CRD_RESOURCE, definition.metadata.name)

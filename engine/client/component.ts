@@ -1,7 +1,7 @@
 /**
  * The interface of stateful components such as the scheduler, a machine or the cloud provider. A component is a pure
- * function from its state and one fact to new state and effects. It reads the cluster through its informer cache and
- * writes through API requests.
+ * function from its own state (`Slice`) and one input (a fact: a watch event, a response or a timer) to new state and
+ * effects. It reads the cluster through its informer cache and writes through API requests.
  */
 import type { KubeObject } from '../api/object.ts'
 import type { Status } from '../api/status.ts'

@@ -1,6 +1,8 @@
 /**
- * The Event correlator: aggregation and spam filtering. After nine similar messages, further ones are combined into one
- * Event. After 25 Events of one type about an object, a component may record one more every five minutes.
+ * The Event correlator combines similar messages into one Event after the ninth, and drops spam: after 25 Events of one
+ * type about an object, a component may record one more every five minutes. An object's Events are packed into one flat
+ * array (`records`), with a fixed number of slots for each. A template holds the fields that many Events share, such as
+ * the reason and message.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/record/events_cache.go
  * Left out: the recorder's cache. Earlier Events are read from the API server, so expired and dropped Events are not

@@ -1,6 +1,7 @@
 /**
  * Aggregates over many objects, updated incrementally from the changes since the last read. The result always equals a
- * full recomputation.
+ * full recomputation. The store keeps objects in an immutable search tree, so changes are found by comparing its
+ * subtrees with those of the last read.
  */
 
 import type { KubeObject, ResourceName } from '../api/object.ts'

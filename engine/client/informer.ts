@@ -1,6 +1,7 @@
 /**
- * The runtime state of a controller: its informer cache, its workqueue and the plans that its workers are executing. It
- * is plain data, so a controller can be killed, stalled, saved or copied at any time.
+ * The runtime state of a controller: its informer cache, its workqueue and the plans that its workers are executing. A
+ * plan is the list of commands, such as API requests, that one call of `reconcile` returned. The state is plain data,
+ * so a controller can be killed, stalled, saved or copied at any time.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/cache (informers), util/workqueue
  */

@@ -38,7 +38,7 @@ export const takeTokens = (bucket: TokenBucket, count: number): TokenBucket => (
   tokens: bucket.tokens - count,
 })
 
-/** The batch size: the requests allowed now or within one time quantum. */
+/** How many requests may be sent together: those allowed now, or within `quantum`, an interval simulated as one instant. */
 export const maxBatchSize = ({ tokens }: TokenBucket, { perSecond, burst }: RateLimit, quantum: Millis): number =>
   Math.floor(Math.max(1, tokens, Math.min(burst, (perSecond * quantum) / 1000)))
 

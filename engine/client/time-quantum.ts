@@ -1,7 +1,7 @@
 /**
- * The time quantum. In a large cluster, steps within a few milliseconds (throttled requests, scheduling cycles,
- * container runtime steps) are batched into one instant because batches simulate faster. Rates and limits are
- * preserved.
+ * Computes the time quantum, a short interval of simulated time that grows with the cluster. Steps within one quantum
+ * (throttled requests, scheduling cycles, container runtime steps) happen at the same instant, because batches simulate
+ * faster. Rates and limits are preserved.
  *
  * Left out: timing within a quantum, which is 2 ms at 100 nodes and at most 100 ms.
  */

@@ -1,6 +1,7 @@
 /**
  * The lister over an informer cache: the store as of the last watch delivery, plus the client's own writes. Reading own
- * writes replaces upstream's expectations and prevents a controller from creating the same Pod twice.
+ * writes replaces upstream's expectations and prevents a controller from creating the same Pod twice. A `View` also
+ * carries the simulated time (`now`), the seeded random source (`draw`) and any real signing keys (`hostKeys`).
  *
  * Upstream: staging/src/k8s.io/client-go/tools/cache
  */
@@ -30,7 +31,7 @@ interface StoreView extends View {
 
 export const storeOf = (view: View): Store => (view as StoreView).store
 
-/** A view is created for every fact, so views share their methods and read state from `this`. */
+/** The same cache without the client's own unconfirmed writes. Views are created often, so they share these methods. */
 function observed(this: View): View {
   return viewOf((this as StoreView).observedStore, this)
 }
@@ -43,6 +44,7 @@ function snapshot(this: View, resource: ResourceName) {
   return collectionOf(storeOf(this), resource).objects
 }
 
+/** The parts of the store's search tree that hold an index lookup's objects. Callers compare them to find what changed. */
 function subtreesByIndex(this: View, resource: ResourceName, index: string, value: string) {
   return storeSubtreesByIndex(storeOf(this), resource, index, value)
 }

@@ -1,4 +1,7 @@
-/** The log of recent writes, one entry per revision with no gaps. Old entries are compacted a block at a time. */
+/**
+ * The log of recent writes, one entry per revision with no gaps. Old entries are compacted a block at a time. It is an
+ * immutable list in which `blocks` holds the full blocks and `latest` the newest entries.
+ */
 import { type AppendList, appendListSize, EMPTY_APPEND_LIST, entryAt, withLast } from '../std/append-list.ts'
 
 export type ChangeLog<Change> = AppendList<Change>

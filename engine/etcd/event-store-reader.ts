@@ -1,6 +1,7 @@
 /**
- * Reads full Event objects from the compact event store, in key order. The key index is updated incrementally between
- * reads.
+ * Reads Event objects by key from the event store, which keeps most Events as compact records in one flat array (a
+ * bucket) per involved object. A bucket has `HEADER_SLOTS` entries for the object's namespace and name, then
+ * `SLOTS_PER_EVENT` entries per Event. The index from keys to records is updated incrementally between reads.
  */
 
 import type { Key, KubeObject } from '../api/object.ts'
@@ -39,6 +40,7 @@ const eventOf = (entry: IndexEntry): KubeObject =>
 const NO_BUCKETS: EventBuckets = emptySorted()
 const EMPTY_BUCKET: PackedEvents = []
 
+/** Whether `others` holds an identical copy of the record at `offset`. Slot 5 of a record is its revision. */
 function containsRecord(others: PackedEvents, records: PackedEvents, offset: number): boolean {
   const otherOffset = offsetOfRevision(others, records[offset + 5] as number)
   for (let field = 0; field < SLOTS_PER_EVENT; field++)

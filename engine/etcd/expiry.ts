@@ -1,6 +1,7 @@
 /**
- * Deletes Events one hour after their last write, checking on full minutes. It needs no timer: the checks that were due
- * are made up for when the clock has moved, with the same result however it moved.
+ * Deletes Events one hour after their last write, checking on full minutes. It needs no timer: after the simulated
+ * clock advances, `expire` runs every check that has become due. Most Events are stored in one flat array (a bucket)
+ * per involved object, with a fixed number of slots for each.
  *
  * Upstream: kube-apiserver's --event-ttl, which attaches an etcd lease to each Event
  * Left out: watch events for expired Events.
@@ -67,7 +68,7 @@ function sweep(events: EventStore, checkAt: Millis, now: Millis): Required<Event
 /** A CronJob names each Job after its scheduled minute. */
 const SCHEDULED_JOB = /-(\d{8})$/
 
-/** Stops counting the deletions of Jobs that were scheduled long ago, because their names are not used again. */
+/** Drops the deletion counts, which give a reused name a new uid, of Jobs scheduled long ago. Their names do not recur. */
 function withoutPastJobs(deletionCounts: Store['deletionCounts'], checkAt: Millis): Store['deletionCounts'] {
   let kept = deletionCounts
   const forget = (_count: number, name: string): boolean => {

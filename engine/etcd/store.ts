@@ -1,6 +1,7 @@
 /**
  * The versioned object store: objects by resource and key, one revision per write, secondary indexes, and a change log
- * that serves watches. Stores are immutable, so an old store serves as a stale informer cache.
+ * that serves watches. Stores are immutable, so an old store serves as a stale informer cache. `Sorted` is an immutable
+ * sorted map, and a compact Event is a small record from which the Event object is built on read.
  *
  * Upstream: etcd's server/storage/mvcc and kube-apiserver's watch cache
  * (staging/src/k8s.io/apiserver/pkg/storage/cacher)
@@ -283,6 +284,7 @@ function changeOf(
 
 type Change = LoggedChange | CompactEventChange
 
+/** The store after a change: it has the change's revision, and the change is appended to its log. */
 const after = (store: Store, change: Change, collections: Sorted<Collection>, events: EventStore): Store => ({
   revision: change.revision,
   collections,

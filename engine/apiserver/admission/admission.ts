@@ -1,4 +1,7 @@
-/** The admission plugin interface: the requests a plugin handles, and its mutating and validating stages. */
+/**
+ * The admission plugin interface: the requests a plugin handles, and its mutating and validating stages. A stage is one
+ * step of request handling, which returns the updated context or a Status that rejects the request.
+ */
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Stage } from '../request-context.ts'
 
@@ -10,12 +13,12 @@ export interface AdmissionPlugin {
   /** Runs only if --enable-admission-plugins names it. */
   readonly isOffByDefault?: true
   readonly operations: readonly AdmissionOperation[]
-  /** All when absent. */
+  /** The resources that the plugin handles. It handles all of them if this is absent. */
   readonly resources?: readonly ResourceName[]
-  /** Only the resource itself when absent. */
+  /** The subresources that the plugin handles. If this is absent, it handles only the main resource. */
   readonly subresources?: readonly string[] | 'any'
   readonly mutate?: Stage
-  /** The resources that `mutate` reads to admit a new object. A change to one of them invalidates the create cache. */
+  /** The resources that `mutate` reads to admit a new object. A change to one of them invalidates cached admission results. */
   readonly reads?: (object: KubeObject) => readonly ResourceName[]
   readonly validate?: Stage
 }

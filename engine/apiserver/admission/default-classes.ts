@@ -1,5 +1,6 @@
 /**
- * The DefaultStorageClass and DefaultIngressClass plugins. If several classes are marked as default, the newest wins.
+ * The DefaultStorageClass and DefaultIngressClass admission plugins, which set the default class on a new PVC or
+ * Ingress that names none. If several classes are marked as default, the newest wins.
  *
  * Upstream: plugin/pkg/admission/{storage/storageclass/setdefault,network/defaultingressclass}
  */

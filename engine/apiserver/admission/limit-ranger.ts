@@ -96,6 +96,7 @@ export const applyLimitRangeDefaults: Stage = (ctx) => {
   return after === pod ? ctx : { ...ctx, object: after as KubeObject }
 }
 
+/** The requests and limits of a container, Pod or PVC. The rules below call this the `claim`. */
 interface Requirements {
   readonly type: string
   readonly requests: ResourceAmounts

@@ -1,5 +1,7 @@
 /**
- * The admission chain, in order.
+ * Lists the built-in admission plugins in the order in which they run. A stage is one step of request handling, which
+ * returns the updated context or a Status that rejects the request. A trusted request is one from a built-in component,
+ * such as a controller.
  *
  * Upstream: pkg/kubeapiserver/options/plugins.go
  * Left out: most plugins that are disabled by default.
@@ -31,7 +33,7 @@ import { taintNodesByCondition } from './taint-nodes-by-condition.ts'
 
 export type { AdmissionOperation, AdmissionPlugin } from './admission.ts'
 
-/** A stage for namespaces that have objects of a kind. */
+/** Runs the stage only if the cluster has at least one object of the resource. */
 const ifAnyExist =
   (resource: ResourceName, stage: Stage): Stage =>
   (ctx, server, env) =>
@@ -170,7 +172,7 @@ export const ADMISSION_PLUGINS: readonly AdmissionPlugin[] = [
   resourceQuota,
 ]
 
-/** The plugins that flags can turn on and off. The other two also implement other behaviour in kubefold. */
+/** The plugins that flags can turn on and off: all but NamespaceLifecycle and dynamic admission, which kubefold relies on. */
 export const SWITCHABLE_PLUGINS: readonly string[] = ADMISSION_PLUGINS.filter(
   (plugin) => plugin !== namespaceLifecycle && plugin !== dynamicValidation,
 ).map(({ name }) => name)

@@ -1,4 +1,7 @@
-/** Replaces the spec of the Pod being admitted. */
+/**
+ * A helper for mutating admission plugins that replaces the spec of the Pod being admitted. It returns the same request
+ * context if the spec is unchanged.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod, PodSpec } from '../../api/types.generated.ts'
 import type { RequestContext } from '../request-context.ts'

@@ -70,6 +70,7 @@ const probes: Draft = {
   nonResourceRules: [{ verbs: ['get'], nonResourceURLs: ['/healthz', '/readyz', '/livez'] }],
 }
 
+/** A short description of a FlowSchema, which `specOf` expands. */
 interface Flow {
   readonly level: string
   readonly precedence: number

@@ -1,6 +1,8 @@
 /**
- * Creates bootstrap objects on first access. The startup requests are replayed at their original time and reserved
- * revisions, so the result is the same as if they had run at startup.
+ * Creates the bootstrap objects, which a real control plane creates at startup (such as the default RBAC roles), only
+ * when their resource is first accessed. The startup requests are replayed with their original time and with store
+ * revisions that were reserved for them, so the result is the same as if they had run at startup. A trusted request
+ * skips validation, as those of built-in components do.
  */
 
 import { type KubeObject, keyFor, type ResourceName } from '../../api/object.ts'
@@ -22,7 +24,7 @@ const relatedResources = (resource: ResourceName): readonly ResourceName[] =>
 
 const TRUSTED = { trusted: true } as const
 
-/** Trusted requests store compact Events, which cannot hold these. */
+/** Events are not sent as trusted requests, because those use a compact Event format that cannot hold them. */
 const isEvent = ({ resource }: StartupRequest): boolean => resource === 'events'
 
 /** A startup request's user agent is the name of its component, with one exception. */

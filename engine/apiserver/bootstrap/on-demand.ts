@@ -1,4 +1,8 @@
-/** Decides which bootstrap objects a request needs, so that they are created on first access. */
+/**
+ * Bootstrap objects are those that a real control plane creates at startup, such as the default RBAC roles. kubefold
+ * creates them on first access, and this file decides which of them a request needs. A trusted request is one from a
+ * built-in component, such as a controller.
+ */
 
 import type { ResourceName } from '../../api/object.ts'
 import { getObject } from '../../etcd/store.ts'
@@ -40,7 +44,7 @@ const isAuthorizationResource = (resource: ResourceName): boolean => resource.en
 /** The namespaces that bootstrap objects are created in. */
 const BOOTSTRAP_NAMESPACES = ['kube-system', 'kube-public']
 
-/** The reference path: creates all bootstrap objects as soon as their namespaces exist. */
+/** With optimizations turned off, all bootstrap objects are created as soon as their namespaces exist. */
 const ensureAllBootstrapped = (server: ApiServer, env: ServerContext): ApiServer =>
   BOOTSTRAP_NAMESPACES.every((name) => getObject(server.store, 'namespaces', name))
     ? BOOTSTRAP_RESOURCES.reduce((current, resource) => ensureBootstrapped(current, resource, env), server)

@@ -1,6 +1,6 @@
 /**
  * The requests that control plane components send at startup, in order: Leases for leader election, flow control,
- * APIServices, RBAC and ServiceAccounts.
+ * APIServices, RBAC and ServiceAccounts. `At` holds the simulated time (`now`) and the seeded random source (`draw`).
  *
  * Upstream: pkg/controlplane/instance.go (post-start hooks), cmd/kube-controller-manager/app/controllermanager.go
  * Left out: objects created on first use of a feature (storage versions, resource pools).

@@ -66,7 +66,7 @@ export const notAcceptable = (types: readonly string[] = BODY_TYPES): Status =>
 
 export const JSON_FORMAT: ResponseFormat = { mediaType: JSON_TYPE }
 
-/** Virtual resources support no transforms. Custom resources and the aggregator do not use the router. */
+/** Picks the format. `isStored` is false for reviews, which have no transforms; `hasRouter` is false if go-restful is not used. */
 export function negotiate(
   header: string | undefined,
   verb: Verb,

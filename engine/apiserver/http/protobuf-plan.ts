@@ -1,6 +1,6 @@
 /**
  * Maps protobuf field numbers to schema fields. An embedded Go struct is inlined in JSON but is a nested message in
- * protobuf.
+ * protobuf. The mapping for one message type is called its plan.
  */
 
 import type { Field, ObjectType, TypeName } from '../../api/schema.ts'

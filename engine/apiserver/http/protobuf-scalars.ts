@@ -24,7 +24,7 @@ const wrongWireType = (field: string, wire: WireValue): DecodeResult => ({
   problem: `proto: wrong wireType = ${'varint' in wire ? 0 : 'bytes' in wire ? 2 : 1} for field ${field}`,
 })
 
-/** In a world of an earlier version, the largest int64 is stored as the double 2^63. */
+/** Clamps to int64. Clusters saved by earlier kubefold versions hold the largest int64 as the double 2^63. */
 const inRange = (value: bigint): bigint => (value > MAX_INT64 ? MAX_INT64 : value)
 
 const integer: ScalarCodec = {

@@ -218,6 +218,7 @@ function ifAuthorized(
   return isAllowed(server.store, attributes) ? response : errorResponse(authorizationError(attributes))
 }
 
+/** Whether the resource is stored, unlike a review, which supports only `create`. */
 const isStored = ({ served }: Route): boolean => served.verbs.some((verb) => verb !== 'create')
 
 /** For an unknown subresource, a custom resource reports the object as not found. */
@@ -266,6 +267,7 @@ const truncated = (path: string): HttpResponse => ({
   body: `Internal Server Error: ${JSON.stringify(path)}: failed to create RequestInfo: unable to determine kind and namespace from url, ${path}\n`,
 })
 
+/** The response to a URL that cannot be parsed. */
 const unreadable = (): HttpResponse => ({
   code: 400,
   headers: { 'Content-Type': 'text/plain; charset=utf-8' },

@@ -80,7 +80,7 @@ const withoutKind = memoize(
   LIST_GENERATION,
 )
 
-/** Lists of custom resources always include `continue`. */
+/** A list of custom resources, which always includes `metadata.continue`. */
 const untyped = (list: ObjectList): Draft => ({ ...list, metadata: { continue: '', ...list.metadata } })
 
 /** Built-in types follow Go's struct order, with kind first. */

@@ -1,5 +1,6 @@
 /**
- * Server-side apply: type-checks the configuration, merges it into the live object and updates managedFields.
+ * Server-side apply: type-checks the configuration, merges it into the live object and updates managedFields. A shape
+ * is the schema that says how fields are merged; `ownedShape` leaves out the fields that no manager can own.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go (applyPatcher),
  * apimachinery/pkg/util/managedfields/internal/{structuredmerge,lastapplied*,skipnonapplied}.go
@@ -52,6 +53,7 @@ function checkConfiguration(ctx: RequestContext, config: Draft): Status | undefi
 /** This manager owns the existing fields of an object that has no managedFields. */
 const BEFORE_FIRST_APPLY = 'before-first-apply'
 
+/** The managedFields entries that the apply starts from. */
 function entriesOf(ctx: RequestContext, configuration: Configuration, time: string): Entries {
   const { old, served } = ctx
   const entries = old?.metadata.managedFields ?? []

@@ -14,11 +14,12 @@ import { parseJson } from '../../std/json.ts'
 import { own, setOwn } from '../../std/own.ts'
 import { objectOf, type RequestContext } from '../request-context.ts'
 
-/** These types omit empty values even in errors. */
+/** Whether the type omits empty lists and maps even in error messages. */
 const isPlainlyWritten = (type: TypeName): boolean => type.startsWith('meta.v1.') && type !== 'meta.v1.ObjectMeta'
 
 const isCollection = (fieldType: FieldType): boolean => 'list' in fieldType || 'map' in fieldType
 
+/** Restores, in the decoded `value`, the empty lists and maps that the client `sent`. */
 function withEmpty(fieldType: FieldType, value: unknown, sent: unknown): unknown {
   if (typeof sent !== 'object' || sent === null) return value
   if (value === undefined || value === null) return isCollection(fieldType) && !isNotEmpty(sent) ? sent : value

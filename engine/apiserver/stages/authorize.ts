@@ -1,7 +1,7 @@
 /**
- * The authorization stage. Trusted components skip it until the RBAC objects are first accessed and so could have been
- * changed. A request that a controller's default role does not allow is denied from the start.
- * Built-in kubelets always skip it.
+ * The authorization stage. A trusted request, which comes from a built-in component, skips it while no ClusterRole is
+ * stored (the default ones are created on first access), unless the sender is a controller whose default role does not
+ * allow the request. Built-in kubelets always skip it.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/filters/authorization.go
  */

@@ -1,6 +1,6 @@
 /**
  * Optimistic concurrency control: an update with a stale resourceVersion conflicts. Most kinds also allow unconditional
- * updates.
+ * updates. A trusted request is one from a built-in component, such as a controller.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go (Update)
  */

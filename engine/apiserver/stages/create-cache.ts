@@ -1,7 +1,7 @@
 /**
- * Caches decoding, defaulting and mutating admission for a body that is sent repeatedly, as a ReplicaSet does for its
- * Pods. An entry is valid for the same client and second, while the collections that the admission plugins
- * declare in `reads` are unchanged.
+ * Caches decoding, defaulting and mutating admission for a body that a built-in controller (a trusted client) sends
+ * repeatedly, as a ReplicaSet does for its Pods. An entry is valid for the same client and second, while the stored
+ * objects that the admission plugins read are unchanged.
  *
  * Upstream: none
  */
@@ -42,6 +42,7 @@ const isSameClient = (one: Request, other: Request): boolean =>
 const isCurrent = ({ inputs, collections }: CacheEntry, store: Store): boolean =>
   inputs.every((resource, index) => collectionOf(store, resource) === collections[index])
 
+/** Wraps a pipeline stage, so that its result is reused for the same request body. */
 export const cachePerBody =
   (stage: Stage): Stage =>
   (ctx, server, env) => {

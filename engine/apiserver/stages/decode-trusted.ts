@@ -1,4 +1,7 @@
-/** Turns the body of a trusted request into an object without type checking. */
+/**
+ * Turns the body of a trusted request into an object without type checking. A trusted request comes from a built-in
+ * component, whose objects are valid by construction.
+ */
 
 import { normalize } from '../../api/normalize.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'

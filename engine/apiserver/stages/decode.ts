@@ -1,6 +1,7 @@
 /**
  * Decodes an external client's body or patch result, and reports unknown and duplicate fields according to
- * fieldValidation.
+ * fieldValidation. A `Draft` is a JSON object that may not be valid yet, and `served` is the kind in the requested API
+ * version.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{create,update,patch}.go, pkg/runtime/serializer
  */
@@ -98,6 +99,7 @@ function patchError(ctx: RequestContext, expected: ExpectedKind, body: Draft, er
   return invalid({ group: '', kind: '' }, '', [invalidField('patch', value, text)])
 }
 
+/** Resets the kind and apiVersion of a patched built-in object to the expected ones. */
 function ofOwnKind(body: Draft, { group, version, kind, custom }: ExpectedKind): Draft {
   const apiVersion = joinGroupVersion(group, version)
   return (body.kind === kind && body.apiVersion === apiVersion) || custom ? body : { ...body, apiVersion, kind }

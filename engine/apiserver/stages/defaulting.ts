@@ -1,5 +1,5 @@
 /**
- * The defaulting stage.
+ * The pipeline stage that sets the default values of an object's unset fields, using the REST strategy of its kind.
  *
  * Upstream: pkg/apis/<group>/v1/defaults.go
  */
@@ -8,7 +8,7 @@ import { objectOf, type RequestContext, type Stage } from '../request-context.ts
 
 type WithSpec = { readonly spec?: object }
 
-/** Marks an unchanged spec as already defaulted. */
+/** Records that a spec which is the stored one already has its defaults, so that defaulting can skip it. */
 function markSpecDefaulted({ object, old }: RequestContext): void {
   const { spec } = object as WithSpec
   if (spec && spec === (old as WithSpec | undefined)?.spec) markDefaulted(spec)

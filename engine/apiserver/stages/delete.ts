@@ -106,6 +106,7 @@ function namespaceDeletion(namespace: Namespace, now: number): DeletionDecision 
 /** 'now' deletes immediately and 'wait' leaves a pending deletion alone. Otherwise the object is marked first. */
 type DeletionDecision = 'now' | 'wait' | { readonly marked: KubeObject; readonly grace: number }
 
+/** A negative grace period counts as one second. */
 const positive = (grace: number): number => (grace < 0 ? 1 : grace)
 
 function pendingDeletion(object: KubeObject, requested: number | undefined, now: number): DeletionDecision {

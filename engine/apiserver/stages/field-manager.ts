@@ -1,6 +1,7 @@
 /**
- * The field manager stage updates managedFields. It runs before admission and the strategy, so fields that the server
- * adds have no owner.
+ * The field manager stage updates managedFields, before admission and the strategy run, so fields that the server adds
+ * have no owner. Writes from built-in components (trusted requests) may store compact entries, whose field sets are
+ * computed only when needed. A shape is the schema that says how an object's fields are compared and merged.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/managedfieldsupdater.go
  */
@@ -49,9 +50,7 @@ const userAgentPrefix = memoizeByString((userAgent) => userAgent.split('/', 1)[0
 
 const NO_ENTRIES: readonly ManagedFieldsEntry[] = []
 
-/**
- * Omitted managedFields keep the stored ones, a single empty entry resets them, and well-formed entries replace them.
- */
+/** The entries to start from: the stored ones, unless the client sent valid ones or reset them with a single empty entry. */
 function entriesBefore({ old, object, request }: RequestContext): readonly ManagedFieldsEntry[] {
   const current = old?.metadata.managedFields ?? NO_ENTRIES
   const sent = object!.metadata.managedFields

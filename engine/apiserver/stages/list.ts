@@ -155,6 +155,7 @@ const matchesSingle = ({ request, resource }: RequestContext, { fields }: Select
   resource.namespaced === (request.namespace !== undefined) &&
   fields.some(({ field, equal }) => field === 'metadata.name' && equal)
 
+/** Whether the object has the name in the request, if the request has one. */
 const isNamed = ({ request }: RequestContext, { metadata }: KubeObject): boolean =>
   request.name === undefined || metadata.name === request.name
 

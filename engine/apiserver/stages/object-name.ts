@@ -26,6 +26,7 @@ function inNamespace(object: KubeObject, namespace: string | undefined): KubeObj
 const MAX_PREFIX_LENGTH = 58
 const MAX_ATTEMPTS = 8
 
+/** Appends a suffix from the seeded random source `draw`, and tries again if the name is taken. `purpose` keys the draw. */
 function generatedName(ctx: RequestContext, prefix: string, server: ApiServer, env: ServerContext): string {
   const { resource, request, store } = ctx
   const ordinal = generatedNameCount(server, resource.name, request.namespace, prefix)

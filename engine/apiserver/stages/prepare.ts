@@ -1,6 +1,7 @@
 /**
- * Prepares an object for validation. It assigns system metadata on create, preserves it on update, and calls the
- * strategy's PrepareForCreate or PrepareForUpdate.
+ * Pipeline stages that prepare an object for validation: they assign system metadata on create, preserve it on update,
+ * and call the hooks of the kind's REST strategy. A trusted request comes from a built-in component, and sees objects
+ * in the compact form in which they are stored; `expandStored` gives other clients the full form.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/rest/{create,update}.go
  */
@@ -26,7 +27,7 @@ function withoutSystemFields(metadata: Metadata): Metadata {
   return rest
 }
 
-/** Adds placeholders for the per-object identity fields. */
+/** Clears the uid and creationTimestamp, which `assignIdentity` fills in later, and starts the generation at 1. */
 const withIdentityPlaceholders = (metadata: Metadata, tracksGeneration: boolean): Metadata => ({
   ...withoutSystemFields(metadata),
   name: metadata.name,
@@ -36,7 +37,7 @@ const withIdentityPlaceholders = (metadata: Metadata, tracksGeneration: boolean)
   ...(tracksGeneration && { generation: 1 }),
 })
 
-/** The steps that do not depend on the object's identity, so their result can be cached per body. */
+/** Runs PrepareForCreate. It needs no name or uid, so its result can be reused when a controller sends the same body again. */
 export const prepareCreate: Stage = (ctx, _server, { now }) => {
   const { prepareCreate: prepare, bumpsGeneration } = ctx.resource.strategy
   const input = objectOf(ctx)
@@ -45,13 +46,14 @@ export const prepareCreate: Stage = (ctx, _server, { now }) => {
   return isStatus(prepared) ? prepared : { ...ctx, object: prepared }
 }
 
+/** Derives the uid from the seeded random source `draw`. `purpose` is the key of that draw, and is unique to this object. */
 function uidFor(ctx: RequestContext, name: string, server: ApiServer, { now, draw }: ServerContext): string {
   const { namespace, generateName = '' } = objectOf(ctx).metadata
   const purpose = identityOf(server, ctx.resource.name, { namespace, name, generateName })
   return isDryRun(ctx) ? randomUid(draw, ...purpose, now) : randomUid(draw, ...purpose)
 }
 
-/** Runs after mutating admission, so those plugins do not see the generated name. */
+/** Sets the name, uid and creationTimestamp. It runs after mutating admission, so those plugins do not see a generated name. */
 export const assignIdentity: Stage = (ctx, server, env) => {
   const { request, store, resource } = ctx
   const input = objectOf(ctx)
@@ -66,6 +68,7 @@ export const assignIdentity: Stage = (ctx, server, env) => {
   return { ...ctx, key, object: request.trusted ? created : expandStored(created) }
 }
 
+/** Whether the new metadata (`now`) has the same server-owned fields as the stored metadata (`before`), and no selfLink. */
 const isSameIdentity = (now: Metadata, before: Metadata): boolean =>
   now.uid === before.uid &&
   now.generation === before.generation &&
@@ -74,7 +77,7 @@ const isSameIdentity = (now: Metadata, before: Metadata): boolean =>
   now.deletionGracePeriodSeconds === before.deletionGracePeriodSeconds &&
   now.selfLink === undefined
 
-/** Preserves immutable system metadata. selfLink is dropped on storage. */
+/** Copies the server-owned metadata of the stored object into the update. selfLink is dropped, except on a dry run. */
 function withOldIdentity(ctx: RequestContext, old: KubeObject): KubeObject {
   const object = objectOf(ctx)
   const { metadata: now } = object

@@ -11,6 +11,7 @@ import type { KubeObject, ResourceName } from '../../api/object.ts'
 import { pathSegment } from '../../api/path-segment.ts'
 import type { RequestContext } from '../request-context.ts'
 
+/** One validation pass: of all the new metadata, of the change from the old metadata, or of the fields outside metadata. */
 type Pass = 'whole' | 'change' | 'rest'
 
 const DEFAULT_ORDER: readonly Pass[] = ['change', 'rest']

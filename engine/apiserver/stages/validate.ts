@@ -1,5 +1,6 @@
 /**
- * Validates metadata with the generic rules and the rest with the kind's rules. All errors are reported together.
+ * Validates metadata with the generic rules and the rest with the kind's rules. All errors are reported together. In a
+ * kind's strategy, `metadataLast` means that metadata is validated only if the kind's own rules pass.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/rest/{create,update}.go (BeforeCreate, BeforeUpdate)
  */

@@ -1,4 +1,7 @@
-/** Applies NamespaceLifecycle to bindings, evictions and token requests, which a terminating namespace rejects. */
+/**
+ * Applies NamespaceLifecycle to bindings, evictions and token requests, which a terminating namespace rejects. Trusted
+ * requests, which come from built-in components, are not checked.
+ */
 import { isStatus } from '../../api/status.ts'
 import { admitNamespaceLifecycle } from '../admission/namespace-lifecycle.ts'
 import type { Stage } from '../request-context.ts'

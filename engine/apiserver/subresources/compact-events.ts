@@ -1,6 +1,6 @@
 /**
- * Handles compact Event writes from built-in components. They are authorized and admitted as usual, but no Event object
- * is built until it is read.
+ * Handles the Events that built-in components write. They are authorized and admitted as usual, but are stored as small
+ * records (compact Events), from which the Event object is built only when it is read.
  *
  * Upstream: pkg/registry/core/event/storage
  */
@@ -22,6 +22,7 @@ import type { SubresourceHandler } from './handler.ts'
 type CompactEventBody = {
   readonly involvedObject: KubeObject
   readonly event: CompactEvent
+  /** The earlier Event that this one repeats, if there is one. */
   readonly before: CompactEvent | undefined
 }
 

@@ -1,4 +1,7 @@
-/** Decodes a subresource's body, whose kind differs from the resource's. */
+/**
+ * Pipeline stages for a request whose body has another kind than the resource, such as an Eviction for a Pod. The body
+ * of a trusted request, which comes from a built-in component, is used without decoding.
+ */
 
 import { managedAfterUpdate } from '../../api/apply/managed-fields.ts'
 import { ownedShape } from '../../api/apply/shape.ts'

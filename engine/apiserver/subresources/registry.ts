@@ -1,6 +1,7 @@
 /**
  * Routes requests to subresource and virtual resource handlers. Subresources that take the object itself, such as
- * `status`, `finalize` and `resize`, use the standard pipelines.
+ * `status`, `finalize` and `resize`, use the standard pipelines. A virtual resource, such as TokenReview, is never
+ * stored, and a trusted request is one from a built-in component.
  */
 
 import type { Pipeline } from '../pipelines.ts'

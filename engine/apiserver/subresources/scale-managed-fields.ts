@@ -1,7 +1,7 @@
 /**
- * Updates managedFields for a write to the scale subresource. Ownership of replicas is translated to the Scale, updated
- * there and translated back. As upstream, Update managers of the main resource are not matched: replicas move to a
- * separate entry without a time, and only a manager's latest entry is kept.
+ * Updates managedFields for a write to the scale subresource: ownership of replicas is translated to the Scale, updated
+ * there and translated back. As upstream, a manager that updated the main resource counts as another manager here, so
+ * replicas move to a separate entry without a time. Only a manager's latest entry is kept.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields/scalehandler.go
  */
@@ -20,12 +20,14 @@ import type { ManagedFieldsEntry } from '../../api/object.ts'
 
 const SCALE = 'autoscaling/v1'
 
+/** The field set that holds only the field at a path such as `.spec.replicas`. */
 const setAt = (path: string): NonNullable<FieldSet> =>
   path
     .replace(/^\./, '')
     .split('.')
     .reduceRight((below, name) => ({ [`f:${name}`]: below }), LEAF)
 
+/** The replicas field of a Scale, as a field set. */
 const IN_SCALE = setAt('.spec.replicas')
 
 /** A Scale omits zero replicas. */

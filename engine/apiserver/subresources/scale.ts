@@ -113,7 +113,7 @@ const copyReplicas: Stage = (ctx, _server, env) => {
   return { ...ctx, object, managedFields: ownersAfter(ctx, { from: countAt(old, path), to, path }, env.now) }
 }
 
-/** An object without managedFields stays untracked. */
+/** The managedFields after scaling. An object without managedFields stays untracked. */
 function ownersAfter(
   { old, request, served }: RequestContext,
   scaling: Scaling,
@@ -148,6 +148,7 @@ const applyScale: Stage = (ctx, server, env) => {
   return isStatus(invalidScale) ? invalidScale : { ...applied, object, request: ctx.request }
 }
 
+/** Rewrites an apply conflict to name the Scale's API version instead of the parent object's. */
 const inScaleTerms = (status: Status, apiVersion: string): Status =>
   JSON.parse(JSON.stringify(status).replaceAll(`using ${apiVersion}`, 'using autoscaling/v1')) as Status
 

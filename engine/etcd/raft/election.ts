@@ -67,7 +67,7 @@ export function onVoteResponse(
   tallyVotes(ctx)
 }
 
-/** A member in recent contact with a leader rejects other candidates. */
+/** Whether the member has heard from a leader within the election timeout. It then ignores requests for votes. */
 export const isInLeaderLease = ({ member: { leader, contactLostAt }, at }: RaftContext): boolean =>
   leader !== null && (contactLostAt === null || at.now - contactLostAt < ELECTION_TIMEOUT)
 

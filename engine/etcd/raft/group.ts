@@ -1,6 +1,7 @@
 /**
- * A Raft group and its transport. Routine heartbeats are not simulated: a member is notified when it loses or regains
- * contact with its leader. Heartbeats are sent only while they carry new information.
+ * Runs the Raft members of an etcd cluster and carries messages between them. Heartbeats are simulated only while they
+ * carry new information; instead, a member is told when it loses or regains contact with its leader. A fact is one
+ * input to a member, such as a message or a timeout, and an effect is an action that it asks for.
  *
  * Upstream: go.etcd.io/etcd, server/etcdserver/api/rafthttp
  */

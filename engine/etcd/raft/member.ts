@@ -1,5 +1,6 @@
 /**
- * The persistent and volatile Raft state of an etcd member, and the messages between members.
+ * The persistent and volatile Raft state of an etcd member, and the messages between members. A fact is one input to a
+ * member, such as a message or a timeout, and an effect is an action that it asks for.
  *
  * Upstream: go.etcd.io/raft (raft.go, tracker); see Diego Ongaro's "In Search of an Understandable Consensus Algorithm"
  * Left out: joint consensus, flow control.

@@ -22,7 +22,7 @@ type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type:
 const peersOf = ({ member }: RaftContext): readonly string[] =>
   allMembersOf(member.membership).filter((name) => name !== member.name)
 
-/** A new leader cannot know which older entries are committed until one of its own is. */
+/** Takes the lead and appends an empty entry, because older entries can be committed only with one of the new term. */
 export function becomeLeader(ctx: RaftContext): void {
   const next = lastIndex(ctx.member.log) + 1
   const progress = sortedFrom(peersOf(ctx).map((name) => [name, { match: 0, next }] as const))

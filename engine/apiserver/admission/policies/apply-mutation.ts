@@ -1,5 +1,6 @@
 /**
- * Applies mutations from policies and webhooks. The result is decoded and defaulted like a request body.
+ * Applies mutations from policies and webhooks. The result is decoded and defaulted like a request body. A `Draft` is a
+ * JSON object that may not be valid yet.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go
  */
@@ -13,7 +14,7 @@ import type { RequestContext } from '../../request-context.ts'
 import { internalError } from '../../status-errors.ts'
 import type { AdmissionAttributes } from './attributes.ts'
 
-/** Replaces the object and marks the request as untrusted. Returns the same context if nothing changed. */
+/** Replaces the object if it changed, and clears `trusted`, so that even a built-in component's request is validated. */
 export function withMutatedObject(
   { ctx, object }: AdmissionAttributes,
   draft: Draft,

@@ -1,5 +1,6 @@
 /**
- * Admission attributes and the AdmissionRequest that policies and webhooks receive.
+ * Admission attributes and the AdmissionRequest that policies and webhooks receive. A `ServedKind` describes a kind in
+ * one API version.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/{attributes.go,plugin/webhook/request/admissionreview.go}
  */

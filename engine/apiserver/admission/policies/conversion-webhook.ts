@@ -80,7 +80,7 @@ function restoreMetadata(before: KubeObject, after: KubeObject): KubeObject {
 /** Converts objects with one ConversionReview. */
 type ConvertAll = (objects: readonly KubeObject[], desiredAPIVersion: string) => readonly JsonMap[]
 
-/** The resourceVersion of a new object depends on unrelated writes, and the webhook cannot change it. */
+/** The object's JSON without its resourceVersion, which depends on unrelated writes. It identifies a webhook call. */
 const contentOf = (object: KubeObject): string =>
   stringifyJson({ ...object, metadata: { ...object.metadata, resourceVersion: '' } })
 

@@ -1,5 +1,6 @@
 /**
- * Pairs admission policies with their bindings and parameters, in name order.
+ * Pairs admission policies with their bindings and parameters, in name order. An activation is the set of variables
+ * that a CEL expression can read, and a budget limits the cost of evaluating it.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/generic
  * Left out: the informer delay. A policy takes effect as soon as it is written.

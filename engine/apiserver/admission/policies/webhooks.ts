@@ -1,5 +1,6 @@
 /**
- * Validating and mutating admission webhooks. Calls are served by simulated Pods, or by the host application.
+ * Calls validating and mutating admission webhooks and applies their responses. A webhook runs in a simulated Pod, or
+ * is a real server that the host (the process running `kubefold serve`) calls for the simulation.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/{generic,validating,mutating}
  * Left out, for webhooks in simulated Pods: certificate chain verification (any caBundle is accepted); the latency of
