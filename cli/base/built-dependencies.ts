@@ -1,4 +1,7 @@
-/** The subcharts that `helm dependency build` has put in the work tree. The base gets those of the versions that it asks for. */
+/**
+ * Adds the subcharts that `helm dependency build` put in the work tree to the files of the base, if their versions satisfy the base's
+ * Chart.yaml. The base is the old revision that `kubefold check --base` compares with.
+ */
 import { chartField, dependenciesOf, dependencySources } from '../../engine/check/sources/chart-dependencies.ts'
 import { type FileTree, isFolder } from '../../engine/check/sources/file-tree.ts'
 import { isWithin, join, nameOf, parentOf } from '../../engine/check/sources/paths.ts'

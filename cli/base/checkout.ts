@@ -1,4 +1,7 @@
-/** How a work tree differs from the commit that it was checked out from. The base gets the same treatment, so that it is comparable. */
+/**
+ * Finds how a git work tree differs from its commit: ignored files, sparse checkout, filters and line endings. The same differences are
+ * applied to the base, so that the two are comparable. The base is the old revision that `kubefold check --base` compares with.
+ */
 import { type FileTree, isFile } from '../../engine/check/sources/file-tree.ts'
 import { join, parentOf } from '../../engine/check/sources/paths.ts'
 import { openable } from '../../engine/check/sources/read-gate.ts'

@@ -1,4 +1,7 @@
-/** A file tree that shows a commit in place of its work tree. Everything outside the work tree is read from the disk. */
+/**
+ * Builds a read-only file system (a FileTree) that shows a git commit in place of the work tree, and reads everything outside the work
+ * tree from the disk. The base is the old revision that `kubefold check --base` compares with.
+ */
 import { type FileInfo, type FileTree, isFolder } from '../../engine/check/sources/file-tree.ts'
 import { isWithin, join, nameOf, parentOf, segmentsOf } from '../../engine/check/sources/paths.ts'
 import { isInGitFolder, openable } from '../../engine/check/sources/read-gate.ts'

@@ -1,4 +1,7 @@
-/** The git repository of the checked paths, as `--base` uses it. */
+/**
+ * Finds the git repository of the checked paths, and opens the commit that `kubefold check --base REF` compares with: the merge base of
+ * REF and HEAD.
+ */
 import type { Repository, Revision } from '../../engine/check/base/locate.ts'
 import type { FileTree } from '../../engine/check/sources/file-tree.ts'
 import { workTreeOf } from '../../engine/check/sources/read-gate.ts'

@@ -1,4 +1,7 @@
-/** Calls the control endpoints of a server. */
+/**
+ * Calls the control endpoints, through which `kubefold ctl` pauses, advances, snapshots and injects faults into the cluster of `kubefold
+ * serve`.
+ */
 import type { IncomingMessage } from 'node:http'
 import { request } from 'node:https'
 import { text } from 'node:stream/consumers'

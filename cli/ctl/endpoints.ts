@@ -1,4 +1,7 @@
-/** Serves the control endpoints, to administrators only. Operations run one after another. */
+/**
+ * Serves the control endpoints, through which `kubefold ctl` pauses, advances, snapshots and injects faults into a simulated cluster. Only
+ * administrators may call them, and operations that change the cluster run one after another.
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { failure, type Status } from '../../engine/api/status.ts'

@@ -1,4 +1,7 @@
-/** Replaces a served world with a snapshot, as `etcdutl snapshot restore --bump-revision --mark-compacted` does for etcd. */
+/**
+ * Replaces a served world with a snapshot, as `etcdutl snapshot restore --bump-revision --mark-compacted` does for etcd. A World is the
+ * immutable state of the simulated cluster.
+ */
 import { withHostKeys } from '../../engine/cluster/host-keys.ts'
 import { storeOf, type World } from '../../engine/cluster/world.ts'
 import { withoutChangeLog } from '../../engine/etcd/store.ts'

@@ -1,4 +1,4 @@
-/** `kubefold explore --emit-job` */
+/** Implements `kubefold explore --emit-job`, which prints an Indexed Job that runs the search in parallel Pods. */
 import type { ParsedArgs } from '../command.ts'
 import { timeOf } from '../parallel/flags.ts'
 import { indexedJob } from '../parallel/job.ts'

@@ -1,4 +1,8 @@
-/** `kubefold explore FILE`: tests the controllers of a module that default-exports the options of the library's `explore`. */
+/**
+ * Implements `kubefold explore FILE`, which tests a user's controllers in many simulated runs with injected faults. FILE is a module whose
+ * default export is the options of the library's `explore`. A plan is the replayable record of one run, and a shard is one part of a
+ * search that was split with `--shard`.
+ */
 import type { Executor } from '../../engine/check/executor.ts'
 import type { ExploreOptions, ExploreReport } from '../../engine/index.ts'
 import { exploreWith } from '../../engine/library/explore/explore.ts'

@@ -1,4 +1,7 @@
-/** The search of `kubefold explore` on a preset. */
+/**
+ * Sets up the search on a preset (a named starting cluster). `kubefold explore` runs random simulations to find violations of properties
+ * (invariants). The Target runs and shrinks them, measures coverage, and makes the content of a replay link (`shared`).
+ */
 import { coverageOf } from '../../engine/check/properties/coverage.ts'
 import { searcherFor } from '../../engine/check/properties/search.ts'
 import { presetTask } from '../../engine/check/properties/workloads/preset-task.ts'

@@ -1,4 +1,7 @@
-/** The result of `kubefold explore`, as text and as JSON, and its exit code. */
+/**
+ * Prints the result of a search as text or JSON, and returns the exit code. `kubefold explore` runs random simulations to find violations
+ * of properties (invariants). A fact is one simulation event, and `shared` is the content of a link that replays the counterexample.
+ */
 import { coverageGaps } from '../../engine/check/properties/coverage.ts'
 import { type Counterexample, formatCounterexample } from '../../engine/check/properties/search.ts'
 import { shellWord } from '../../engine/std/shell-word.ts'

@@ -1,4 +1,7 @@
-/** Opens a TCP connection to an address that the guard has checked, directly or through the proxy of the environment. */
+/**
+ * Opens a TCP connection to an address that the guard has checked, directly or through the proxy of the environment. The guard (guard.ts)
+ * refuses addresses that are not public, unless the user allowed them.
+ */
 import { once } from 'node:events'
 import { request as httpRequest } from 'node:http'
 import { request as httpsRequest } from 'node:https'

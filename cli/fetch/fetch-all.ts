@@ -1,4 +1,8 @@
-/** Loads the input, downloads the remote sources that it asks for, and repeats, because a remote source can name others. */
+/**
+ * Loads the input, downloads the remote sources that it asks for, and repeats, because a remote source can name others. A remote source is
+ * a chart, an OCI artifact, a git repository or a URL that the checked manifests refer to. A Copy is a downloaded source as the cache
+ * stores it.
+ */
 import { type RemoteSource, sourceText } from '../../engine/check/remote/source.ts'
 import type { FileTree } from '../../engine/check/sources/file-tree.ts'
 import { UsageError } from '../command.ts'

@@ -1,4 +1,7 @@
-/** Makes git connect only to an address that the guard has checked, whatever the name resolves to later. */
+/**
+ * Makes git connect only to an address that the guard has checked, whatever the name resolves to later. The guard (guard.ts) refuses
+ * addresses that are not public, unless the user allowed them.
+ */
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { pipeline } from 'node:stream/promises'

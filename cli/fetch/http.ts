@@ -1,4 +1,7 @@
-/** HTTP GET with the guard, redirects, retries and limits. Credentials are sent only to the origin that they belong to. */
+/**
+ * HTTP GET with the guard, redirects, retries and limits. Credentials are sent only to the origin that they belong to. The guard
+ * (guard.ts) refuses addresses that are not public, unless the user allowed them.
+ */
 import { once } from 'node:events'
 import { type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http'
 import { isIP, type Socket } from 'node:net'

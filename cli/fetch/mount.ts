@@ -1,4 +1,8 @@
-/** Adds the cache to a file tree, below REMOTE_ROOT. Only the copies that `locate` has returned are visible there. */
+/**
+ * Mounts the download cache into a FileTree (the file system interface of `kubefold check`) below REMOTE_ROOT. A remote source is a chart,
+ * an OCI artifact, a git repository or a URL that the checked manifests refer to. Its cached Copy becomes visible once `locate` has been
+ * called for it.
+ */
 import { isRemotePath, type Located, REMOTE_ROOT, type RemoteSource } from '../../engine/check/remote/source.ts'
 import type { FileInfo, FileTree } from '../../engine/check/sources/file-tree.ts'
 import { isWithin } from '../../engine/check/sources/paths.ts'

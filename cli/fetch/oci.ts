@@ -1,4 +1,7 @@
-/** Downloads Helm charts and other artifacts from an OCI registry. Every digest is verified. */
+/**
+ * Downloads Helm charts and other artifacts from an OCI registry. Every digest is verified. A Copy is a downloaded source as the cache
+ * stores it.
+ */
 import { createHash } from 'node:crypto'
 import type { OciSource } from '../../engine/check/remote/source.ts'
 import { compileRe2 } from '../../engine/lang/regexp/re2.ts'

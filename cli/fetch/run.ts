@@ -1,4 +1,7 @@
-/** Fetches what a run of `kubefold check` needs, and reports on standard error. The network code is loaded only with this module. */
+/**
+ * Fetches what a run of `kubefold check` needs, and reports on standard error. The network code is loaded only with this module. A remote
+ * source is a chart, an OCI artifact, a git repository or a URL that the checked manifests refer to.
+ */
 import type { Config } from '../../engine/check/config/config.ts'
 import { sourceText } from '../../engine/check/remote/source.ts'
 import { checkSources, type RunOptions } from '../../engine/check/run.ts'

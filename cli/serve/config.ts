@@ -1,4 +1,7 @@
-/** Reads the part of a Config that describes a cluster: its nodes, its images and its existing objects. */
+/**
+ * Reads the part of a Config (kubefold.yaml) that describes a cluster for `kubefold serve`: its nodes, images and existing objects. A
+ * World is the immutable state of the simulated cluster. A Finding is a problem to report.
+ */
 import { describedPools, machinesOf } from '../../engine/check/cluster/nodes.ts'
 import { applyManifests } from '../../engine/check/manifests/apply.ts'
 import type { Finding } from '../../engine/check/manifests/finding.ts'

@@ -1,7 +1,7 @@
 /**
- * The file in which `--data` keeps a cluster. Its first line names the format. Every other line is a checksum and a JSON record:
- * first the settings, then a whole world, and then, for each later world, the objects that it does not share with an earlier one.
- * The records hold state and not facts, so opening the file never depends on how a release simulates.
+ * Reads and writes the file in which `kubefold serve --data` keeps a World (the immutable state of the simulated cluster). After a format
+ * line, each line is a checksum and a JSON record: the settings, a whole World, and then only the new objects ("nodes") of each later
+ * World. It stores state and not events, so reading it never depends on how a release simulates.
  */
 import { createHash } from 'node:crypto'
 import { closeSync, fdatasyncSync, fstatSync, openSync, readFileSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,7 @@
-/** Starts the HTTPS server of a world. The `serve` and `envtest` commands and the library's `listen` all use it. */
+/**
+ * Starts the HTTPS API server of a simulated cluster, for the `serve` and `envtest` commands and the library's `listen`. A LiveWorld holds
+ * the current World (the immutable state of the simulated cluster) and advances it with the clock.
+ */
 
 import { withHostKeys } from '../../engine/cluster/host-keys.ts'
 import type { World } from '../../engine/cluster/world.ts'

@@ -1,4 +1,8 @@
-/** Makes the webhook calls that requests wait for, and returns the answers to the world as facts. */
+/**
+ * Calls real admission and conversion webhooks for the simulated API server. The simulation is synchronous, so a request that needs a
+ * webhook is attempted again once the answer has arrived. A LiveWorld holds the current World (the immutable state of the simulated
+ * cluster) and advances it with the clock.
+ */
 
 import { randomUUID } from 'node:crypto'
 import type { Watch, WatchStep } from '../../engine/apiserver/watch.ts'
