@@ -10,7 +10,7 @@ import type { FileTree } from '../sources/file-tree.ts'
 import { withPlaces } from '../sources/positions.ts'
 import type { BaseInfo } from './result.ts'
 
-/** A git commit or a folder. Either answers at the paths of the new revision, so an application has the same name on both sides. */
+/** A git commit or a folder. Its files have the same paths as in the new revision, so an application has the same name in both. */
 export interface SourceBase {
   readonly info: BaseInfo
   /** A path that the change adds is an empty folder here. */
@@ -33,13 +33,14 @@ export interface DumpBase {
 
 export type Base = SourceBase | DumpBase
 
+/** Rewrites a source location so that it names the file of the old revision. */
 export const placeInBase = ({ nameOf }: SourceBase, place: Place): Place => ({
   ...place,
   file: nameOf(place.file),
   pathInChange: place.file,
 })
 
-/** An application that was loaded from the base, with places that say so. */
+/** Returns the application with all its source locations rewritten by `placeInBase`. */
 export function inBase(base: SourceBase, application: Application): Application {
   const mark = (place: Place): Place => placeInBase(base, place)
   const { delivery } = application

@@ -1,7 +1,7 @@
 /**
  * Checks the change of one application: deploys the base (the old revision) to a simulated cluster, applies the new revision with its
- * deployment tool, and collects findings. An application is a set of manifests that is deployed together, such as a Helm release. A plain
- * check simulates a first installation.
+ * deployment tool (a `Delivery`, such as Helm), and collects findings. An application is a set of manifests that is deployed together, such
+ * as a Helm release. A plain check, without `--base`, simulates only a first installation.
  */
 import { type ApplicationOptions, examineApplication, type Installation } from '../application.ts'
 import { NO_NODES, startCluster } from '../cluster/start.ts'
@@ -35,6 +35,7 @@ export interface CheckedChange {
   readonly baseFindings: readonly Finding[]
 }
 
+/** Runs the plain check on one revision of the application. */
 const examine = (
   application: Application,
   options: ApplicationOptions,
@@ -65,6 +66,7 @@ function peersOf({ application, options }: Revision): readonly Manifest[] {
   return (options.peers?.inventory.manifests ?? []).filter((one) => !ownManifests.has(one))
 }
 
+/** All objects in the cluster that are not the application's own. */
 const neighboursOf = (revision: Revision): readonly Manifest[] => [
   ...peersOf(revision),
   ...revision.options.environment.existing,
@@ -74,6 +76,7 @@ const neighboursOf = (revision: Revision): readonly Manifest[] => [
 const installedManifests = ({ application, delivery, options }: Revision): readonly Manifest[] =>
   delivery.render?.('install', startCluster(NO_NODES, options.seed).world).manifests ?? application.manifests
 
+/** Adds the summary of the change to the result, and runs the rollback scenario if it is enabled. */
 function withChange(
   { result, options, delivery }: Revision,
   change: Omit<ChangeResult, 'tool'>,

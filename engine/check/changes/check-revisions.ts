@@ -26,6 +26,7 @@ export interface Examined extends Pick<Report, 'applications' | 'checks' | 'skip
 /** The old revision and the new one. */
 export type Revisions = readonly [Revision, Revision]
 
+/** The applications of the environment (target cluster) `name`. A dump, which is output of `kubectl get`, shows only one cluster. */
 function ofOneCluster({ files, applications }: Revision, name: string | undefined): Revision['applications'] {
   const names = [...new Set(applications.flatMap(({ environment }) => environment ?? []))].sort()
   if (name === undefined && names.length > 1)

@@ -36,11 +36,12 @@ function problemKey(finding: Finding): string {
 const isNoWorse = (finding: Finding, earlier: Finding): boolean =>
   LEVELS.indexOf(levelOf(finding)) >= LEVELS.indexOf(levelOf(earlier))
 
+/** Groups duplicate findings, the most severe first. */
 const instancesOf = (findings: readonly Finding[]): readonly (readonly Finding[])[] => [
   ...groupBy(bySeverity(findings), findingKey).values(),
 ]
 
-/** Each finding of the base accounts for one instance of its problem, preferably the one with the same message. */
+/** Returns the findings that the base has too. Each finding of the base matches at most one, preferably with the same message. */
 export function knownAmong(findings: readonly Finding[], base: readonly Finding[]): readonly Finding[] {
   const earlier = instancesOf(base).map(([first]) => first!)
   const unmatched = new Map([...groupBy(earlier, problemKey)].map(([key, same]) => [key, [...same]]))

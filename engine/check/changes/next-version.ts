@@ -1,6 +1,7 @@
 /**
- * Finds what will fail a later upgrade of a chart although it installs: an invalid hook, and an immutable field that follows the chart's
- * version. Only templates that the user can edit are judged, and the chart is rendered again only if the first render leaves a doubt.
+ * Finds what will make a later upgrade of a Helm chart fail although it installs: an invalid hook, or an immutable field that depends on
+ * the chart's version. Only templates that the user can edit are checked. The chart is rendered again, with a higher version, only if the
+ * first render shows that something may change.
  */
 import { lazy } from '../../std/cache.ts'
 import { jsonAtPath, jsonEquals } from '../../std/json-value.ts'
@@ -29,7 +30,7 @@ const RULE = 'not-upgradable'
 const SELECTOR = ['spec', 'selector']
 const DATA = [['data'], ['binaryData'], ['stringData']]
 
-/** Where to look. The API server decides whether the change is allowed. */
+/** The fields that may be immutable, by kind. The simulated API server decides whether a change is allowed. */
 const IMMUTABLE: Readonly<Record<string, readonly (readonly string[])[]>> = {
   Deployment: [SELECTOR],
   DaemonSet: [SELECTOR],
@@ -52,7 +53,7 @@ function immutableFieldsOf(manifest: Manifest): readonly (readonly string[])[] {
   return isMutable || helmEventsOf(manifest).length > 0 ? [] : fields
 }
 
-/** A Job or immutable data may hold a checksum or an encoding of the version. Anywhere else, the version would show. */
+/** Whether an immutable field may depend on the version. A Job or immutable data may hide it in a checksum, so they always may. */
 function mayChange(manifest: Manifest, { ownVersions, inputs }: HelmRelease): boolean {
   const fields = immutableFieldsOf(manifest)
   if (fields.length === 0) return false

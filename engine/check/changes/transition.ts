@@ -1,6 +1,7 @@
 /**
- * A Transition is the change of one application from its old to its new revision, after it was applied to a simulated cluster. The plan
- * and the findings are computed from it. An application is a set of manifests that is deployed together, such as a Helm release.
+ * A Transition is the change of one application from its old to its new revision, after it was applied to a simulated cluster. The list of
+ * changes and the findings of `kubefold check --base` are computed from it. An application is a set of manifests that is deployed together,
+ * such as a Helm release.
  */
 import type { World } from '../../cluster/world.ts'
 import type { Millis } from '../../std/time.ts'
@@ -8,25 +9,29 @@ import type { Delivered } from '../delivery/delivered.ts'
 import type { Delivery } from '../delivery/delivery.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 
+/** The old or the new revision of the application. */
 export interface Side {
-  /** What the tool sent, as it was rendered for this operation and without substitutes. Hooks are included. */
+  /** What the deployment tool (kubectl, Helm, Flux or Argo CD) sent for this operation, including hooks. */
   readonly manifests: readonly Manifest[]
-  /** The steady cluster. With `--static` it has no nodes and no Pods. */
+  /** The state of the simulated cluster once it has settled. With `--static` it has no nodes and no Pods. */
   readonly world: World
 }
 
 export interface Transition {
   /** It has no manifests if the application is added. */
   readonly before: Side
-  /** It has no manifests if the application is removed. If the tool gave up, the world holds only a part of them. */
+  /** It has no manifests if the application is removed. If the deployment failed midway, the cluster holds only some of them. */
   readonly after: Side
+  /** The deployment tool, and the steps with which it deploys the application. */
   readonly delivery: Delivery
+  /** The outcome of those steps: what was applied, deleted or left behind, and what failed. */
   readonly delivered: Delivered
-  /** The objects of the environment's other applications and of `cluster.existing`, in the new revision. */
+  /** The other objects in the cluster, in the new revision: those of other applications and of `cluster.existing` in `kubefold.yaml`. */
   readonly neighbours: readonly Manifest[]
   /** The same in the old revision. */
   readonly earlierNeighbours?: readonly Manifest[]
   /** From the first write until the cluster was steady, if it became steady. */
   readonly duration?: Millis | undefined
+  /** Whether the manifests were only applied to the API server, without simulating nodes or Pods. */
   readonly isStatic: boolean
 }

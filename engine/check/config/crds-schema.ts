@@ -4,7 +4,7 @@ import { reject } from '../schema/problems.ts'
 
 export const isUrl = (location: string): boolean => /^https?:\/\//.test(location)
 
-/** A template for the location of each kind's JSON Schema. */
+/** Whether the location is a template for the path or URL of each kind's JSON Schema, such as `schemas/{{.ResourceKind}}.json`. */
 export const isCatalog = (location: string): boolean => location.includes('{{')
 
 const VARIABLE = /\{\{ *\.(?:Group|ResourceKind|ResourceAPIVersion|KindSuffix) *\}\}/g

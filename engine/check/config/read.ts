@@ -41,8 +41,10 @@ function resolveSource(directory: string, source: SourceConfig): SourceConfig {
   return { ...source, chart: resolve(source.chart), values: source.values.map(resolve) }
 }
 
+/** Returns the file, line and column of a field. */
 type PlaceOf = (path: readonly string[]) => Place
 
+/** Reads `ignore`, `severity` and `lints`. A lint that is given a severity is turned on. */
 function acceptanceOf(
   { ignore, severity, lints }: Fields,
   placeOf: PlaceOf,

@@ -1,4 +1,8 @@
-/** What `kubefold init` finds out about a repository, without simulating it. */
+/**
+ * Collects what `kubefold init` needs to write a `kubefold.yaml` for a repository: its applications, images, node sizes, missing objects
+ * and variables. An application is a set of manifests that is deployed together, such as a Helm release. A stand-in is the generic
+ * container that kubefold simulates for an image of which it has no model.
+ */
 import { groupBy } from '../../std/group-by.ts'
 import { checkApplications } from '../applications.ts'
 import { DEFAULT_POOL, inferNodePools } from '../cluster/infer-nodes.ts'

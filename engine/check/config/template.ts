@@ -1,6 +1,6 @@
 /**
- * The `kubefold.yaml` that `kubefold init` writes. Every entry is commented out: each would replace an assumption with a fact, and only the
- * user knows the facts.
+ * Generates the `kubefold.yaml` that `kubefold init` writes, from a `Survey` of the repository. Every entry is commented out, because the
+ * values are guesses that only the user can confirm.
  */
 import { byteQuantity, cpuQuantity } from '../../api/quantity-units.ts'
 import type { NodePool } from './config.ts'

@@ -1,4 +1,8 @@
-/** Reports the calls that fail: addresses in a workload's configuration that do not resolve, lack their port, or are blocked. */
+/**
+ * Lints about addresses in a workload's configuration that do not resolve, lack their port, or are blocked by NetworkPolicies. A call is a
+ * connection that such an address implies, and an attempt is a call with its predicted outcome. An environment is all that Flux or Argo CD
+ * deploys to one cluster; `unrenderedIn` is set only there.
+ */
 import type { NetworkPolicy, Pod } from '../../api/types.generated.ts'
 import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
@@ -17,7 +21,7 @@ import type { IndexedLintInput } from './indexed-input.ts'
 import type { Context, Lints, Problem, Result } from './lint.ts'
 import { podsOwnedBy, templatePathOf } from './pods.ts'
 
-/** Also for a custom resource with a Pod template, which an inventory does not list. */
+/** Describes the owner of a Pod as a Workload. It also works for a custom resource with a Pod template. */
 function workloadOf(lintInput: IndexedLintInput, pod: Pod): Workload {
   const { object, applied } = lintInput.entryOf(pod)
   const { name, namespace = 'default' } = object.metadata
@@ -26,7 +30,10 @@ function workloadOf(lintInput: IndexedLintInput, pod: Pod): Workload {
   return { manifest: applied.manifest, object, name, namespace, labels, spec, specPath, replicas: 1, maxReplicas: 1 }
 }
 
-/** Outside an environment, the other folders of a repository may belong to other clusters. They excuse a failure, and prove none. */
+/**
+ * The calls of every Pod. `certain` holds the objects known to be in the cluster, and `possible` also those that may be. Outside an
+ * environment, other folders may belong to other clusters, so they can suppress a finding but never cause one.
+ */
 const callsIn = memoize((lintInput: IndexedLintInput) => {
   const { neighbours = [], existing = [], unrenderedIn } = lintInput
   const own = inventoryOf(ownManifests(lintInput))
@@ -73,7 +80,7 @@ function unresolved(lintInput: IndexedLintInput, { call, outcome }: Attempt): re
     : []
 }
 
-/** The running Pods have the last word, because admission or the cluster's DNS may differ from what the manifests show. */
+/** Whether the simulated Pods can connect after all, because admission or DNS differ from what the manifests show. */
 function succeedsAnyway({ lintInput, object, pod }: Context, { call, outcome }: Attempt): boolean {
   if (lintInput.isStatic) return false
   const policies = outcome.type === 'blocked' ? outcome.denials.flatMap((denial) => denial.policies) : []
@@ -94,7 +101,7 @@ function wrongAddresses(pod: Pod, context: Context): Result {
   })
 }
 
-/** Input that was not read may hold the policy that allows the connection. */
+/** Whether all policies of these namespaces are known. Input that was not read may hold one that allows the connection. */
 const knowsPolicies = (lintInput: IndexedLintInput, policies: readonly NetworkPolicy[]): boolean =>
   !lintInput.hasUnreadInput &&
   policies.every(({ metadata }) => !lintInput.unrenderedIn?.(metadata.namespace ?? '').length)

@@ -1,4 +1,7 @@
-/** Lints about staying available through drains, rollouts, node failures and autoscaling. */
+/**
+ * Lints about staying available through drains, rollouts, node failures and autoscaling. A lint warns about a valid but risky
+ * configuration: its `check` gets each `subject`, and returns messages, or a falsy value if all is well.
+ */
 
 import type { PodDisruptionBudget, PodSpec } from '../../api/types.generated.ts'
 import { jsonAtPath } from '../../std/json-value.ts'

@@ -5,6 +5,7 @@ import { jsonAtPath } from '../../std/json-value.ts'
 import type { IndexedLintInput, Workload } from './indexed-input.ts'
 import { isWorkload } from './subjects.ts'
 
+/** Which replica count to assume for an autoscaled workload: the one at installation, or `minReplicas`. */
 type Scale = 'initial' | 'minimum'
 
 /** Undefined if the manifests do not determine the number, as for a DaemonSet. */

@@ -1,4 +1,8 @@
-/** Looks up what a manifest refers to, in its own application and in those that share its cluster. */
+/**
+ * Helps lints look up what a manifest refers to, in its own application and in its neighbours, the applications that share its cluster. An
+ * application is a set of manifests that is deployed together, such as a Helm release. An environment is all that Flux or Argo CD deploys
+ * to one cluster; `unrenderedIn` is set only there.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { Service } from '../../api/types.generated.ts'
 import { memoize } from '../../std/cache.ts'
@@ -45,7 +49,7 @@ export const serviceNamed = (lintInput: LintInput, namespace: string, name: stri
 const DEPLOYS = /\.fluxcd\.io$|^argoproj\.io Application/
 const SERVES_NOTHING = /(?:Policy|Schedule|Backup|Restore|Snapshot|Dashboard|ReplicationSource|ReplicationDestination)$/
 
-/** Operators name an object after the custom resource or its kind, unless the resource spells the name out. */
+/** Whether the operator of this custom resource may create an object named `requested`. It guesses from the name, kind and text. */
 export function mayCreateNamed(manifest: Manifest, resource: string, requested: string): boolean {
   const [group, kind, name = ''] = [groupOf(manifest), kindOf(manifest), nameOf(manifest)]
   if (DEPLOYS.test(group) || DEPLOYS.test(`${group} ${kind}`) || SERVES_NOTHING.test(kind)) return false
@@ -54,7 +58,10 @@ export function mayCreateNamed(manifest: Manifest, resource: string, requested: 
   return isRelated || JSON.stringify(manifest.object).includes(`"${requested}"`)
 }
 
-/** A chart may create any Service, but hardly one that is named after a workload which its release does not mention. */
+/**
+ * Whether a Flux or Argo CD object that was not rendered may create the Service. That is unlikely if the Service is named after a workload
+ * that a HelmRelease does not mention.
+ */
 function mayDeployService(lintInput: IndexedLintInput, deployer: Manifest, service: string): boolean {
   const owner = lintInput.entries.find(({ pod, object }) => pod && service.startsWith(`${object.metadata.name}-`))
   if (!owner || kindOf(deployer) !== 'HelmRelease' || service.includes(nameOf(deployer) ?? '')) return true

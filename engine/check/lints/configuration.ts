@@ -1,4 +1,7 @@
-/** Lints about credentials in plain text, and about objects that must fit together. */
+/**
+ * Lints about credentials in plain text, and about objects that must fit together. A lint warns about a valid but risky configuration: its
+ * `check` gets each `subject`, and returns messages, or a falsy value if all is well.
+ */
 import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, Service, ValidatingWebhook } from '../../api/types.generated.ts'
 import { type IndexedLintInput, selectorOfService } from './indexed-input.ts'

@@ -1,4 +1,7 @@
-/** Simulates one run of the CronJobs whose outcome the manifests determine. Missing references are errors elsewhere. */
+/**
+ * Implements the lint `failing-cronjob`: it runs a CronJob's Job once in a copy of the simulated cluster (`World`), and reports why it
+ * fails. Only Jobs whose outcome follows from the manifests are run: simple shell commands, and Pods that may exceed a quota.
+ */
 import type { CronJob, Job, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { memoize } from '../../std/cache.ts'
@@ -68,7 +71,7 @@ function failureOf(world: World, cronJob: CronJob): string | undefined {
   return rejection && `its Pod is rejected: ${withoutPodName(rejection)}`
 }
 
-/** Once a Pod has been admitted, only a self-contained one can tell us more. */
+/** Whether the trial Job needs no more simulation. After admission, only a self-contained Pod gives a reliable result. */
 function isDecided(world: World, cronJob: CronJob): boolean {
   const job = jobOf(world, cronJob)
   if (!job || job.status?.succeeded) return true

@@ -1,4 +1,7 @@
-/** Indexes of the relations between objects. They are built once, so that no lint scans a collection for each subject. */
+/**
+ * Adds indexes to the input of the lints, such as the Services that select each Pod. They are built once, so that no lint scans a
+ * collection for each object that it inspects. A neighbour is a set of other manifests that shares the cluster.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { LabelSelector } from '../../api/selector.ts'
 import type {
@@ -23,6 +26,7 @@ import { type Entry, entriesOf } from './subjects.ts'
 export type Workload = Deployment | ReplicaSet | StatefulSet
 
 export interface IndexedLintInput extends LintInput {
+  /** Each applied manifest, with its stored object and one of its Pods. */
   readonly entries: readonly Entry[]
   /** Selects among the `Pod` subjects: one Pod for each manifest that creates Pods. */
   readonly selectPods: PodSelection
@@ -63,7 +67,7 @@ function indexAutoscalers({ world }: LintInput): IndexedLintInput['autoscalerOf'
   return ({ kind, metadata }) => byTarget.get(`${kind} ${metadata.namespace}/${metadata.name}`)
 }
 
-/** The answer is computed on first use, because it is only needed when something seems to be missing. */
+/** Finds why objects may be absent from the input: an operator that may create Pods, and namespaces with rejected manifests. */
 const gapsOf = memoize((lintInput: LintInput) => {
   const accepted = new Set(lintInput.applied.map(({ manifest }) => manifest))
   const { unvalidated = [], manifests = [...accepted, ...unvalidated] } = lintInput

@@ -1,4 +1,7 @@
-/** Lints about probes, termination, Jobs and CronJobs. */
+/**
+ * Lints about probes, termination, Jobs and CronJobs. A lint warns about a valid but risky configuration: its `check` gets each `subject`,
+ * and returns messages, or a falsy value if all is well.
+ */
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type JsonValue, jsonEquals } from '../../std/json-value.ts'
 import { cronJobFailure } from './cronjobs.ts'

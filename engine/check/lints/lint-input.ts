@@ -1,4 +1,7 @@
-/** The input of the lints: the applied manifests and the cluster that holds them. */
+/**
+ * The input of the lints: the applied manifests and the cluster that holds them. An application is a set of manifests that is deployed
+ * together, such as a Helm release. An environment is all that Flux or Argo CD deploys to one cluster; `unrenderedIn` is set only there.
+ */
 import { type KubeObject, keyFor, type ResourceName } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
@@ -26,11 +29,11 @@ export interface LintInput {
   readonly neighbours?: readonly Inventory[]
   /** The objects of `cluster.existing`. They are among the neighbours too. */
   readonly existing?: Inventory
-  /** `cluster.existing` describes the whole cluster. */
+  /** Whether `cluster.existing` in `kubefold.yaml` describes the whole cluster, so that any other object is missing. */
   readonly isClosed?: boolean
-  /** The manifests are what a chart renders. */
+  /** Whether the manifests were rendered from a Helm chart. */
   readonly isRelease?: boolean
-  /** Only set for an application in an environment: the deployers to a namespace that were not rendered. */
+  /** The Flux or Argo CD objects that deploy to a namespace, but whose manifests could not be rendered. */
   readonly unrenderedIn?: ((namespace: string) => readonly Manifest[]) | undefined
   /** Policies elsewhere in the input that may be deployed too, and allow more. */
   readonly namespacePolicies?: Inventory | undefined

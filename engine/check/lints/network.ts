@@ -1,4 +1,7 @@
-/** Lints about Services, Ingresses and NetworkPolicies. */
+/**
+ * Lints about Services, Ingresses and NetworkPolicies. A lint warns about a valid but risky configuration: its `check` gets each `subject`,
+ * and returns messages, or a falsy value if all is well.
+ */
 
 import { dnsRuleText } from '../calls/policy-fix.ts'
 import { duplicateRoutes, uncoveredHosts } from './ingresses.ts'

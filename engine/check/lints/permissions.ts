@@ -1,4 +1,7 @@
-/** Lints about RBAC. They evaluate rules with the API server's own authorizer. */
+/**
+ * Lints about RBAC. They evaluate rules with the API server's own authorizer. A lint warns about a valid but risky configuration: its
+ * `check` gets each `subject`, and returns messages, or a falsy value if all is well.
+ */
 import { allServed } from '../../api/schema-table.ts'
 import { type BindingObject, type PolicyRule, roleOf, ruleAllows } from '../../apiserver/rbac.ts'
 import { editDistance } from '../../kubectl/suggest.ts'

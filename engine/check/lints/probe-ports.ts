@@ -31,6 +31,7 @@ function mentionedNumbers(lintInput: LintInput, pod: Pod): readonly string[] {
   return JSON.stringify([settings, maps.map((one) => (one ? one.data : []))]).split(/\D+/)
 }
 
+/** Reports probes on a port number that neither the container, its Services nor its configuration mention. */
 export function unservedProbePorts(container: Container, { lintInput, pod }: Context): Result {
   const probes = PROBES.map((field) => ({ field, port: portOf(container[field]) }))
   if (!pod || !probes.some(({ port }) => typeof port === 'number')) return undefined

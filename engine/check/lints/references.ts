@@ -1,4 +1,7 @@
-/** Lints about edges of the graph of references that lead nowhere. */
+/**
+ * Defines the lints about broken references between objects, such as a route whose backend Service does not exist. A lint warns about a
+ * valid but risky configuration: its `check` gets each `subject`, and returns messages, or a falsy value if all is well.
+ */
 import type { Lints } from './lint.ts'
 import { missingCaSources, uncoveredServices } from './references/certificates.ts'
 import {

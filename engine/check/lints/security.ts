@@ -1,4 +1,7 @@
-/** Lints about what a compromised container can do to its node and to other Pods. */
+/**
+ * Lints about what a compromised container can do to its node and to other Pods. A lint warns about a valid but risky configuration: its
+ * `check` gets each `subject`, and returns messages, or a falsy value if all is well.
+ */
 import type { Container, Pod } from '../../api/types.generated.ts'
 import {
   appArmorProfile,

@@ -47,7 +47,7 @@ function refusesConnections(world: World, { spec, status }: Pod, port: number): 
   return connect(machinesOf(world), from, status?.podIP ?? '', port).verdict.outcome === 'closed'
 }
 
-/** An Ingress controller opens further ports that its flags, a snippet or its TCP services name. The models follow none of them. */
+/** Whether an Ingress controller's flags or ConfigMaps mention the port. Its simulation does not open such ports. */
 function mayConfigurePort(world: World, pod: Pod, port: number): boolean {
   const args = pod.spec.containers.flatMap(({ command = [], args = [] }) => [...command, ...args])
   const names = args.flatMap((arg) => /^--(?:tcp-services-)?configmap=(?:.*\/)?(.*)/.exec(arg)?.[1] ?? [])
@@ -102,7 +102,10 @@ export function undeclaredTargetPorts(service: Service, { lintInput }: Context):
   }
 }
 
-/** A Pod that lacks a named target port gets no traffic for it, so only numbers count. A canary runs the same program. */
+/**
+ * Reports selected Pods that lack a numeric target port which other selected Pods declare. A Pod that declares no ports and runs the same
+ * program as those, such as a canary, is exempt.
+ */
 export function podsWithoutPort(service: Service, { lintInput }: Context): Result {
   const pods = service.spec.clusterIP === 'None' ? [] : podsBehind(service, lintInput)
   const programsOf = ({ spec }: Pod): readonly string[] =>

@@ -1,4 +1,7 @@
-/** Performs an operation on several objects in one copy of the cluster, and finds those on which it gets stuck. */
+/**
+ * Lets lints try an operation, such as a rollout, on several objects in a copy of the simulated cluster (`World`), and finds the objects on
+ * which it gets stuck.
+ */
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Event, Pod, ResourceQuota } from '../../api/types.generated.ts'

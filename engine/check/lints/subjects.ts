@@ -1,4 +1,4 @@
-/** Splits the applied manifests into the subjects that lints inspect. */
+/** Splits the applied manifests into subjects. A subject is a value that a lint inspects: an object, its Pod, or one of its containers. */
 import type { KubeObject } from '../../api/object.ts'
 import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'

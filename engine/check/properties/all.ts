@@ -1,4 +1,6 @@
-/** Every property that a search checks. The page's live display loads only those of cluster.ts. */
+/**
+ * Lists every property (invariant or liveness condition) that the random fault search checks. The web page checks only those of cluster.ts.
+ */
 
 import type { Property } from '../../search/property.ts'
 import { PROPERTIES } from './cluster.ts'

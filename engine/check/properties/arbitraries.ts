@@ -1,6 +1,6 @@
 /**
- * fast-check generators for the actions of a search: faults, recoveries and kubectl commands. They are weighted so that
- * faults and user changes often overlap.
+ * fast-check generators for the actions of a search: faults, recoveries and kubectl commands. They are weighted so that faults and user
+ * changes often overlap. A Fact is one input event of the simulated cluster (`World`), and a machine is the host of a node.
  */
 import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'
@@ -35,7 +35,7 @@ const MAX_RESTART_DELAY = 20_000
 const MAX_LOST_REQUESTS = 3
 const MAX_WRITES = 6
 
-/** About half of the crashes happen between two writes, interrupting a plan. */
+/** About half of the crashes happen between two writes, and so interrupt a reconcile. */
 const crashes = ({ controllers, machines }: ActionTargets): Actions =>
   fc
     .record({

@@ -1,4 +1,7 @@
-/** What a search covered: in how many runs each property had something to judge, and each fault had an effect. */
+/**
+ * Reports the coverage of a random fault search: in how many runs each property (an invariant or liveness condition) met its case, and each
+ * injected fault had an effect. A `sometimes` property is a situation that at least one run should reach.
+ */
 import type { World } from '../../cluster/world.ts'
 import { descriptionOfProperty, type Property } from '../../search/property.ts'
 import { own } from '../../std/own.ts'

@@ -1,6 +1,7 @@
 /**
- * Detects the faults that had an effect. Injecting a fault is not enough: a client may send no request to lose, and a
- * stalled watch may have no event to hold back.
+ * Detects the faults that had an effect. Injecting a fault is not enough: a client may send no request to lose, and a stalled watch may
+ * have no event to hold back. A World is the whole state of the simulated cluster, and a Fact is one input event of the simulation. Each
+ * `fired` gets the World before and after one Fact.
  */
 
 import { dispatchWatchEvents } from '../../cluster/watch-dispatch.ts'
@@ -35,7 +36,7 @@ const isKubeletRunning = (world: World, name: string): boolean =>
 const kubeletCrashed: Fired = (before, after, fact) =>
   fact.type === 'component/crashed' && isKubeletRunning(before, fact.client) && !isKubeletRunning(after, fact.client)
 
-/** A request used up a pending loss. */
+/** Detects that a request (or only its response, if `answer` is true) was dropped by an injected fault. */
 const lost =
   (answer: boolean): Fired =>
   (before, after, fact) => {
@@ -74,7 +75,7 @@ const runsEtcd = (world: World, name: string): boolean =>
   !hasSorted(world.faults.down, name) &&
   getSorted(world.controlPlane.running, name)?.etcd !== undefined
 
-/** Only these connections are in constant use, so a link that carries neither may be cut without any effect. */
+/** Detects a cut link between etcd members, or between a kubelet and the API server. Other links may be idle. */
 const partitioned: Fired = (before, after, fact) =>
   fact.type === 'link/cut' &&
   after.faults.cutLinks.size > before.faults.cutLinks.size &&

@@ -1,4 +1,8 @@
-/** Invariants and liveness properties of PersistentVolumes and their attachments. */
+/**
+ * Invariants and liveness properties of PersistentVolumes and their attachments. The random fault search (`kubefold explore`) checks them
+ * on a simulated cluster (`World`). In a property, `of` is the resource to watch, `check` returns the violations, and `exercised` says
+ * whether the case occurred, for the coverage report.
+ */
 
 import type { PersistentVolume, PersistentVolumeClaim, VolumeAttachment } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'

@@ -1,4 +1,7 @@
-/** Conditions that several properties share, for when they have something to judge. */
+/**
+ * Predicates that say when a property of the random fault search applies to a simulated cluster (`World`), or when an object or a write to
+ * etcd (`LoggedChange`) exercises it.
+ */
 import { controllerOf, type KubeObject } from '../../api/object.ts'
 import type { Deployment, Pod, ReplicaSet } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'

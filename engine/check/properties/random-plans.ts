@@ -1,4 +1,8 @@
-/** The plan of a run: how it is generated from the seed of the search and the number of the run, and how it is shrunk. */
+/**
+ * Generates and shrinks the plans of the random fault search. A plan is the timed list of faults and user actions of one run, and follows
+ * from the seed of the search and the number of the run. A Fact is one such action, and a world is a simulated cluster, identified here by
+ * its seed.
+ */
 
 import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'
@@ -89,7 +93,7 @@ export function generate(space: PlanSpace, run: number): Generated {
 
 type Steps = readonly Step[]
 
-/** First with the later steps moved up, then with them at their old times. */
+/** Yields the plan without a range of steps: first with the later steps moved earlier, then with them at their old times. */
 function* withoutSteps(steps: Steps, start: number, end: number): Generator<Steps> {
   const rest = steps.toSpliced(start, end - start)
   yield rest

@@ -1,6 +1,7 @@
 /**
- * Randomised fault search. Each run injects random actions while checking invariants, then heals all faults and checks
- * that the cluster recovers. A counterexample is shrunk and printed for replay.
+ * Randomised fault search. Each run injects random actions while checking invariants, then heals all faults and checks that the cluster
+ * recovers. A counterexample is shrunk and printed for replay. A World is the whole state of the simulated cluster, and a Fact is one input
+ * event of the simulation.
  *
  * Left out: exhaustive state exploration.
  */
@@ -28,7 +29,7 @@ export interface SearchTask extends PlanSpace {
   readonly onRun?: (runs: number) => void
 }
 
-/** A violation with the field names of the JSON output. */
+/** A violation as in the JSON output: `says` is its message, and `sentence` describes the violated property. */
 export interface ReportedViolation extends Omit<PropertyViolation, 'message' | 'description'> {
   readonly says: string
   readonly sentence: string

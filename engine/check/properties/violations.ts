@@ -1,4 +1,4 @@
-/** Builds the check of a liveness property from a check of one object. */
+/** Builds the check of a liveness property, which returns all violations in a simulated cluster (`World`), from a check of one object. */
 import { isDeleting, type KubeObject, keyOf, type ResourceName } from '../../api/object.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'

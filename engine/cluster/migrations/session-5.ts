@@ -1,8 +1,9 @@
 /**
- * Migrates a share link or a saved session to version 5, which has the standard names for its keys and facts.
+ * Migrates a share link or a saved session to version 5, which has the standard names for its keys and facts. A session records the user's
+ * actions on a simulated cluster, each as a fact (an input event). A scene is the initial cluster of a lesson or exercise.
  *
- * Version 2 added the facts `machine/added` and `images/configured`, version 3 `controllers` and more faults, and version 4 the
- * terminal `second` and the version of a scene, as in the preset `exercise:pods/probes@2`. A scene without that suffix is version 1.
+ * Version 2 added the facts `machine/added` and `images/configured`, version 3 `controllers` and more faults, and version 4 the terminal
+ * `second` and the version of a scene, as in the preset `exercise:pods/probes@2`. A scene without that suffix is version 1.
  */
 import { type LegacyFact, migrateFact } from './format-6/facts.ts'
 

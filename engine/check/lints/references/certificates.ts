@@ -1,5 +1,7 @@
 /**
- * Checks the certificates with which cert-manager secures the Services that the API server calls.
+ * Checks the certificates with which cert-manager secures the Services that the API server calls. An edge is a reference from one manifest
+ * (`from`) to another object (`target`), and its purpose says what it is for, such as `backend`. `viewOf` looks objects up in the checked
+ * manifests (`own`), also in what shares their cluster (`cluster`), or also in what may share it (`anywhere`).
  *
  * Upstream: cert-manager (pkg/controller/cainjector), k8s.io/apiserver (pkg/util/webhook)
  */
@@ -19,6 +21,7 @@ import { problemAt, viewOf } from './view.ts'
 
 const ALLOW_INJECTION = `${CERT_MANAGER}/allow-direct-injection`
 
+/** Reports a Secret that lacks the annotation with which cert-manager may inject its CA. */
 function refusedInjection({ target, path }: NamedEdge, lintInput: LintInput): readonly Problem[] {
   const secrets = target.kind === 'Secret' ? viewOf(lintInput).cluster.find(target) : []
   const allows = ({ object }: Manifest): boolean =>
@@ -65,7 +68,7 @@ function servedCertificates(lintInput: LintInput, { target }: NamedEdge): readon
     .filter((one) => groupOf(one) === CERT_MANAGER)
 }
 
-/** The API server verifies the name `SERVICE.NAMESPACE.svc`. A Pod that holds a CA may issue its own certificate. */
+/** Reports a webhook whose Certificate does not cover `SERVICE.NAMESPACE.svc`. A Pod that holds only a CA may issue its own. */
 export function uncoveredServices(manifest: Manifest, { lintInput }: Context): Result {
   if (namedEdgesOf(manifest, 'ca-source').length === 0) return undefined
   if (fieldAt(specOf(manifest), 'insecureSkipTLSVerify').value === true) return undefined

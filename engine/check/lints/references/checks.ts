@@ -1,4 +1,8 @@
-/** The checks of edges that name their target, one for each purpose. */
+/**
+ * Builds the lint checks that report a reference to a missing object, or to a missing port, key or container of it. An edge is a reference
+ * from one manifest (`from`) to another object (`target`), and its purpose says what it is for, such as `backend`. `checkEdges` takes a
+ * purpose, the message for a missing target, and optionally a further check for a target that exists.
+ */
 import { memoize } from '../../../std/cache.ts'
 import { type NamedEdge, targetTitle } from '../../graph/edge.ts'
 import { isRoute } from '../../graph/routes.ts'
@@ -58,6 +62,6 @@ const withMissingObjects = memoize(
     new Set(findings.filter(({ rule }) => rule === 'missing-object').map(({ object }) => object)),
 )
 
-/** Where a HorizontalPodAutoscaler certainly has no target, the planning of the cluster has reported it. */
+/** Reports an autoscaler whose target is missing, unless the rule `missing-object` has already reported it. */
 export const missingScaleTargets = (manifest: Manifest, context: Context): Result =>
   !withMissingObjects(context.lintInput).has(titleOf(manifest)) && missingWorkloads(manifest, context)

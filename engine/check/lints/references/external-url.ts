@@ -1,5 +1,6 @@
 /**
- * Compares the address that Prometheus and Alertmanager put into their links with the route at which users reach them.
+ * Compares the address that Prometheus and Alertmanager put into their links with the route at which users reach them. An edge is a
+ * reference from one manifest (`from`) to another object (`target`), and its purpose says what it is for, such as `backend`.
  *
  * Upstream: the CRDs of the Prometheus Operator (spec.externalUrl)
  */
@@ -19,6 +20,7 @@ const NAME_LABELS: ReadonlyMap<string, readonly string[]> = new Map([
   ['Prometheus', ['prometheus', 'operator.prometheus.io/name']],
 ])
 
+/** Reports an `externalUrl` that is the in-cluster name of a Service, although a route or an Ingress publishes the resource. */
 export function internalExternalUrl(resource: Manifest, { lintInput }: Context): Result {
   const labels = groupOf(resource) === 'monitoring.coreos.com' ? NAME_LABELS.get(kindOf(resource)) : undefined
   const url = labels && partAt(specOf(resource), 'externalUrl')

@@ -1,5 +1,7 @@
 /**
- * Whether a Gateway accepts a route, and whether a ReferenceGrant permits a reference to another namespace.
+ * Whether a Gateway accepts a route, and whether a ReferenceGrant permits a reference to another namespace. An edge is a reference from one
+ * manifest (`from`) to another object (`target`), and its purpose says what it is for, such as `backend`. `viewOf` looks objects up in the
+ * checked manifests (`own`), also in what shares their cluster (`cluster`), or also in what may share it (`anywhere`).
  *
  * Upstream: sigs.k8s.io/gateway-api (apis/v1: ParentReference, AllowedRoutes, Listener.Hostname, ReferenceGrant)
  */
@@ -104,7 +106,7 @@ function conditionsOf(lintInput: LintInput, edge: NamedEdge): readonly Condition
   ]
 }
 
-/** One listener that accepts the route is enough. Outside an environment, another application's Gateway only tells its listeners' names. */
+/** Reports why no listener of the Gateway accepts the route. If the Gateway may be in another cluster, only `sectionName` is checked. */
 export function refusedRoute(edge: NamedEdge, lintInput: LintInput): readonly Problem[] {
   const { anywhere, cluster } = viewOf(lintInput)
   let listeners = anywhere.find(edge.target).flatMap(({ object }) => itemsAt(rootOf(object), 'spec', 'listeners'))
@@ -128,7 +130,7 @@ function permits(grant: Manifest, { from, target }: NamedEdge): boolean {
   return itemsAt(spec, 'from').some(isSource) && itemsAt(spec, 'to').some(isTarget)
 }
 
-/** A grant belongs to the owner of the target, so it is only missed where the input has the target. A mesh needs none. */
+/** Reports a cross-namespace reference without a ReferenceGrant, if the target is in the input. A mesh route needs none. */
 export function missingGrant(edge: NamedEdge, lintInput: LintInput): readonly Problem[] {
   const { from, target, path } = edge
   const { anywhere, cluster } = viewOf(lintInput)

@@ -1,6 +1,8 @@
 /**
- * Decides whether an edge that leads nowhere is a mistake. Its target may be installed separately, so it is only reported with evidence
- * that the target should be in the input.
+ * Decides whether a reference to an absent object is a mistake. The object may be installed separately, so it is reported only with
+ * `Evidence` that it belongs in the input, such as a similar name. An edge is a reference from one manifest (`from`) to another object
+ * (`target`), and its purpose says what it is for, such as `backend`. `viewOf` looks objects up in the checked manifests (`own`), also in
+ * what shares their cluster (`cluster`), or also in what may share it (`anywhere`).
  */
 import { memoize } from '../../../std/cache.ts'
 import { generatedObjects } from '../../cluster/generated-objects.ts'
@@ -26,7 +28,7 @@ export interface Evidence {
   readonly fix?: string
 }
 
-/** A variable that is replaced later. */
+/** Whether the text looks like a variable that is replaced later. */
 export const isPlaceholder = (text: string): boolean => /[$<{]|^[A-Z_]+$/.test(text)
 
 const WORKLOAD_KIND = /^(?:Deployment|StatefulSet|DaemonSet|Rollout)$/
@@ -57,7 +59,7 @@ function namesake(lintInput: LintInput, { from, target, purpose }: NamedEdge): E
   }
 }
 
-/** Keyed by purpose and title. */
+/** All references in the checked manifests, each as its purpose and the kind and name of its target. */
 const referencedIn = memoize((lintInput: LintInput): ReadonlySet<string> => {
   const edges = viewOf(lintInput).inventory.manifests.flatMap(edgesOf).filter(isNamed)
   return new Set(edges.map(({ purpose, target }) => `${purpose} ${targetTitle(target)}`))
@@ -88,7 +90,7 @@ function renamed(lintInput: LintInput, { target, purpose }: NamedEdge): Evidence
 /** Users supply these to a chart, under a name that the chart proposes. */
 const SUPPLIED_BY_USERS = /^(?:Secret|Gateway|ClusterIssuer|.*Store)$/
 
-/** Many StatefulSets need no DNS names, and name a Service that nobody meant to create. A headless one for their Pods shows the intent. */
+/** Suggests a headless Service that selects the StatefulSet's Pods. Many StatefulSets need no DNS names, so absence is not enough. */
 function headlessService(lintInput: LintInput, { from, target }: NamedEdge): Evidence | undefined {
   const { own } = viewOf(lintInput)
   const meant = own
@@ -99,6 +101,7 @@ function headlessService(lintInput: LintInput, { from, target }: NamedEdge): Evi
   return meant && { fix: `Did you mean "${nameOf(meant)}"?` }
 }
 
+/** Evidence that the target is named after the Helm release, so that the chart should have rendered it. */
 function sameRelease(lintInput: LintInput, { from, target }: NamedEdge): Evidence | undefined {
   const { own, inventory } = viewOf(lintInput)
   if (!lintInput.isRelease || SUPPLIED_BY_USERS.test(target.kind) || inventory.workloads.length === 0) return undefined
@@ -114,6 +117,7 @@ function sameRelease(lintInput: LintInput, { from, target }: NamedEdge): Evidenc
     : undefined
 }
 
+/** Evidence that the input describes this part of the cluster completely. An empty object means: report it, without details. */
 function describedCluster(lintInput: IndexedLintInput, { from, target, purpose }: NamedEdge): Evidence | undefined {
   const { kind, namespace, name } = target
   if (kind === 'Service' && lacksService(lintInput, namespace, name)) return {}

@@ -1,4 +1,8 @@
-/** The containers of workloads and the keys of Secrets that edges name. */
+/**
+ * Reports references to a container that the workload does not have, or to a key that the Secret does not have. An edge is a reference from
+ * one manifest to another object (`target`), and a `Part` is a container name or key in it, with its field path. `viewOf(…).cluster` looks
+ * up the manifests known to be in the cluster.
+ */
 import { isMap } from '../../../std/json-value.ts'
 import { type NamedEdge, type Part, targetTitle } from '../../graph/edge.ts'
 import { containersOf } from '../../manifests/inventory.ts'
@@ -26,6 +30,7 @@ const missingParts = (
       ),
     )
 
+/** Containers that a webhook is known to inject, such as a mesh sidecar, are not reported. */
 export function missingContainers(edge: NamedEdge, lintInput: LintInput): readonly Problem[] {
   const { cluster } = viewOf(lintInput)
   const workloads = cluster.find(edge.target).flatMap((one) => cluster.workloadOf(one) ?? [])
@@ -41,7 +46,7 @@ export function missingContainers(edge: NamedEdge, lintInput: LintInput): readon
 const keysOf = ({ object: { data, stringData } }: Manifest): readonly string[] =>
   [data, stringData].flatMap((values) => (isMap(values) ? Object.keys(values) : []))
 
-/** A Secret without data is filled in at run time. */
+/** Also checks Secrets that an operator generates from a custom resource. A Secret whose keys are unknown is not reported. */
 export function missingKeys(edge: NamedEdge, lintInput: LintInput): readonly Problem[] {
   const { cluster } = viewOf(lintInput)
   const generated = cluster.generated(edge.target)

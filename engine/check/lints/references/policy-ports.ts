@@ -1,6 +1,8 @@
 /**
- * Compares the ports in NetworkPolicies with those of their Pods, and with those to which the input sends traffic. A policy sees the
- * port of the Pod, after the Service has translated it. Peers are not compared: where a Gateway or Prometheus runs is rarely in the input.
+ * Compares the ports in NetworkPolicies with those of their Pods, and with those to which the input sends traffic. A policy sees the port
+ * of the Pod, after the Service has translated it. Peers are not compared: where a Gateway or Prometheus runs is rarely in the input.
+ * `viewOf` looks objects up in the checked manifests (`own`), also in what shares their cluster (`cluster`), or also in what may share it
+ * (`anywhere`).
  */
 import { matchesSelector } from '../../../api/selector.ts'
 import type { ContainerPort, NetworkPolicy, NetworkPolicyPort, Service } from '../../../api/types.generated.ts'
@@ -25,7 +27,7 @@ const decodedOf = memoize((manifest: Manifest) => inventoryOf([manifest]).all(ki
 const servicePortsOf = (service: Manifest): NonNullable<Service['spec']['ports']> =>
   (decodedOf(service)?.object as Partial<Service> | undefined)?.spec?.ports ?? []
 
-/** A named port that the Pods lack gets no traffic. */
+/** Resolves a target port on the Pods of a workload. Undefined for a name that they do not declare. */
 function portOn(
   workload: Workload,
   target: Port,
@@ -63,6 +65,7 @@ interface Traffic {
   readonly port: ContainerPort
 }
 
+/** The Pod ports to which a route, an Ingress, a webhook or a Prometheus monitor sends traffic. */
 function trafficFrom(lintInput: LintInput, source: Manifest): readonly Traffic[] {
   const { cluster } = viewOf(lintInput)
   const to = (

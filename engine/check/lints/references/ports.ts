@@ -1,4 +1,7 @@
-/** The ports of Services and containers that edges lead to. */
+/**
+ * Reports references to a port that the Service or the Pods do not have. An edge is a reference from one manifest to other objects, by name
+ * or by selector. A monitor is a ServiceMonitor or PodMonitor of the Prometheus Operator.
+ */
 import type { ContainerPort, Service } from '../../../api/types.generated.ts'
 import type { NamedEdge, Port, ScrapedPort, SelectorEdge } from '../../graph/edge.ts'
 import { selectorEdgeOf } from '../../graph/edges.ts'
@@ -25,7 +28,7 @@ export const portText = ({ name, containerPort }: ContainerPort): string =>
 export const servicePortsOf = ({ object }: Labelled): NonNullable<Service['spec']['ports']> =>
   (object as Partial<Service>).spec?.ports ?? []
 
-/** The containers and ports that service meshes and similar webhooks add to Pods. */
+/** Whether a service mesh or a similar webhook is known to add a container or port with this name or number. */
 export const isInjected = (name: Port): boolean =>
   typeof name === 'number'
     ? [4191, 15020, 15021, 15090].includes(name)
@@ -83,7 +86,7 @@ function unknownContainerPort(workloads: readonly Workload[], { value, path }: S
   return [problemAt(path, message, fix, details)]
 }
 
-/** A monitor for the whole cluster also selects objects that the input does not have, unless it names its own release. */
+/** Reports a scraped port that no selected object has. Monitors with broad selectors are skipped, as they may select unknown objects. */
 export function unknownMonitorPorts(monitor: Manifest, { lintInput }: Context): Result {
   const edge = selectorEdgeOf(monitor)
   if (edge?.purpose !== 'monitor') return undefined

@@ -1,4 +1,8 @@
-/** Decides whether a selector that matches nothing is a mistake, from the objects that it nearly matches. */
+/**
+ * Reports a label selector that matches nothing, if there is `Evidence` of a mistake, such as an object with nearly the same labels. A
+ * `SelectorEdge` is the selector of a manifest (`from`), such as a NetworkPolicy or a ServiceMonitor. `viewOf` looks objects up in the
+ * checked manifests (`own`), also in what shares their cluster (`cluster`), or also in what may share it (`anywhere`).
+ */
 import { type LabelSelector, matchesSelector } from '../../../api/selector.ts'
 import { possibleCreator } from '../../cluster/operators.ts'
 import { isNear } from '../../cluster/selectors.ts'

@@ -1,4 +1,8 @@
-/** The graph of references as one application sees it, and what its lints may conclude from an object that is absent. */
+/**
+ * Provides the lookups with which lints resolve the references of one application, in three widening scopes. An application is a set of
+ * manifests that is deployed together, such as a Helm release. An environment is all that Flux or Argo CD deploys to one cluster;
+ * `unrenderedIn` is set only there.
+ */
 import { memoize } from '../../../std/cache.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { type Lookup, lookupIn, scopeOf } from '../../graph/lookup.ts'
@@ -13,9 +17,9 @@ export interface View {
   readonly inventory: Inventory
   /** The application itself. */
   readonly own: Lookup
-  /** What is known to share its cluster. Only this is evidence of a mistake. */
+  /** The application and the objects known to share its cluster. Only these count as evidence of a mistake. */
   readonly cluster: Lookup
-  /** Also what may share it. A target that is here is never reported as missing. */
+  /** Also the objects that may share the cluster. An object that is found here is never reported as missing. */
   readonly anywhere: Lookup
 }
 

@@ -1,4 +1,7 @@
-/** fast-check generators for a control plane on machines: faults of its members, and clients that write and read. */
+/**
+ * fast-check generators for the random fault search on a control plane whose components run on simulated machines. They produce Facts
+ * (input events of the simulation): crashes, partitions, and test clients that write and read one key. A member is a control plane machine.
+ */
 import fc from 'fast-check'
 import type { Component, ControlPlaneEvent, RegisterClient } from '../../../cluster/control-plane/state.ts'
 import type { Fact } from '../../../cluster/fact.ts'
@@ -41,6 +44,7 @@ const isolations = (members: readonly string[]): Events =>
     .tuple(targets(members), fc.oneof(fc.nat(2500), fc.nat(2500), fc.nat(30_000)), fc.option(bursts(members)))
     .map(([target, duration, client]) => ({ type: 'member/isolated', ...target, duration, ...(client && { client }) }))
 
+/** Wraps control plane events as Facts. */
 const happened = (events: Events): fc.Arbitrary<Fact> => events.map((event) => ({ type: 'control-plane/event', event }))
 
 const powerFaults = (members: readonly string[]): fc.Arbitrary<Fact> =>

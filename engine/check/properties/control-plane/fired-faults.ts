@@ -1,4 +1,7 @@
-/** Detects the faults of control plane members that had an effect. */
+/**
+ * Detects which injected control plane faults had an effect, for the coverage report of the random fault search. Each `fired` compares the
+ * simulated cluster (`World`) before and after one step.
+ */
 import type { Component, ControlPlane } from '../../../cluster/control-plane/state.ts'
 import type { World } from '../../../cluster/world.ts'
 import type { FaultEffect } from '../../../search/property.ts'

@@ -1,4 +1,4 @@
-/** The properties of a control plane that runs on machines. */
+/** Lists the properties (invariants and liveness conditions) that the random fault search checks for etcd and leader election. */
 import type { Property } from '../../../search/property.ts'
 import { leaderElectionProperties } from './leader-election.ts'
 import { linearizabilityProperties } from './linearizability.ts'

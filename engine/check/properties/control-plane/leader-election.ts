@@ -1,6 +1,7 @@
 /**
- * Properties of the leader election of kube-controller-manager and kube-scheduler. They compare the stored Lease with
- * the processes that run and the requests that they send.
+ * Properties of the leader election of kube-controller-manager and kube-scheduler. They compare the stored Lease with the processes that
+ * run and the requests that they send. `eachFact` checks every step of the simulation, `eventually` must hold after faults end, and
+ * `exercised` says whether the case occurred.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/leaderelection
  */

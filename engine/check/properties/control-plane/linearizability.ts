@@ -1,8 +1,10 @@
 /**
- * Linearizability of the histories that register clients record, and durability of the API server's writes.
+ * Linearizability of the histories that register clients record, and durability of the API server's writes. A register client is a test
+ * client that writes and reads one key, through the API server or directly in etcd. `eachFact` checks every step of the simulation, and
+ * `exercised` says whether the case occurred.
  *
- * An operation that completes does so at one instant, so only writes that timed out overlap with others. Since no value
- * is written twice, one pass over a history decides it exactly.
+ * An operation that completes does so at one instant, so only writes that timed out overlap with others. Since no value is written twice,
+ * one pass over a history decides it exactly.
  */
 import { storedInConfigMap, storedOnMember, UNWRITTEN } from '../../../cluster/control-plane/register-client.ts'
 import type { ClientOperation } from '../../../cluster/control-plane/state.ts'

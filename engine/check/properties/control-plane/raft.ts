@@ -1,5 +1,6 @@
 /**
- * The safety properties of Raft, and its recovery. Each step is judged by the members that it changed.
+ * The safety properties of Raft, and its recovery. Each step is judged by the members that it changed. `eachFact` checks every step of the
+ * simulated cluster (`World`), and `exercised` says whether the case occurred, for the coverage report.
  *
  * Upstream: figure 3 of Diego Ongaro's "In Search of an Understandable Consensus Algorithm"
  */

@@ -1,4 +1,7 @@
-/** Gives a share of the runs to the control plane alone. They are cheap, and in them its faults often overlap. */
+/**
+ * Makes some runs of the random fault search test only the control plane. They are cheap, and their faults often overlap. A `Swarm`
+ * generates the seed of each run's initial cluster (`worlds`) and the actions to inject into it (`actionsIn`).
+ */
 import fc from 'fast-check'
 import type { Fact } from '../../../cluster/fact.ts'
 import type { Swarm } from '../random-plans.ts'

@@ -1,4 +1,7 @@
-/** The workloads that a search combines. Together they give every workload controller something to do. */
+/**
+ * The sample workloads that the random fault search deploys, each with its manifests and the kubectl commands that a simulated user may
+ * run. Together they exercise every workload controller. A command gets a random `count` (0 to 5), `image` and `node`.
+ */
 import {
   namespaced,
   object,

@@ -1,4 +1,4 @@
-/** Installs a cluster with kubeadm on the presets that start without one, so that a search has a cluster to test. */
+/** Lists the kubeadm commands that install a cluster on empty simulated machines, so that the fault search has a cluster to test. */
 import { SERVER_HOST, SERVER_PORT } from '../../../apiserver/address.ts'
 
 const JOIN = '$(ssh cp-1 kubeadm token create --print-join-command)'

@@ -1,6 +1,7 @@
 /**
- * The search of `kubefold explore` on a preset. It uses swarm testing: each run enables up to three workloads, so that
- * its few actions and faults meet the same controllers. A counterexample keeps only the workloads that it needs.
+ * Configures the random fault search of `kubefold explore` for a preset, which is a predefined simulated cluster. It uses swarm testing:
+ * each run deploys up to three sample workloads, so that its few commands and faults hit the same controllers. A Fact is one injected
+ * action, `world` is the seed of an initial cluster, and `focus` is a random number that picks the component to disturb.
  */
 import fc from 'fast-check'
 import type { Fact } from '../../../cluster/fact.ts'

@@ -1,4 +1,7 @@
-/** A workload of the search: manifests, the add-ons that they need, and the commands that a user runs on them. */
+/**
+ * Types and helpers for the sample workloads of the random fault search. Each has manifests, the add-ons that they need, and the kubectl
+ * commands that a simulated user may run on them.
+ */
 
 /** The random values that a command may use. */
 export interface Choices {

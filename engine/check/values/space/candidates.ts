@@ -1,8 +1,8 @@
 /**
- * Lists the candidates that `kubefold check --search-values` tries for one chart; a candidate is a set of settings
- * (changed Helm values), like a few `--set` flags. A goal is a template branch to reach or a value to try, its guards
- * are the `if` conditions around it, and a pack is one candidate that meets many goals. A masking setting would hide
- * the effect of the others, because it stops the chart from rendering or renames every object, so packs leave it out.
+ * Lists the candidates that `kubefold check --search-values` renders to find bugs in a chart; a candidate is a set of settings (changed
+ * Helm values), like a few `--set` flags. A goal is a template branch to reach or a value to try, its guards are the `if` conditions around
+ * it, and a pack is a list of settings that meets many goals at once. A masking setting would hide the effect of the others, because it
+ * stops the chart from rendering or renames every object, so packs leave it out.
  */
 import { groupBy } from '../../../std/group-by.ts'
 import type { Candidate, Setting } from '../candidate.ts'
@@ -35,7 +35,7 @@ const EARLY_RANDOM = 40
 const MIN_MASKED_GOALS = 10
 const MAX_PAIRS = 1000
 
-/** Whether the goal fills in a value that is empty by default. */
+/** Whether the goal fills in a value that is empty by default, and is not a boolean flag (origin `switch`). */
 const fillsEmptyValue = ({ setting, node }: TemplateGoal): boolean =>
   setting?.origin !== 'switch' && !isSet(node?.current)
 const enablesBoolean = ({ setting }: TemplateGoal): boolean => setting?.value === true
@@ -116,6 +116,7 @@ function withoutRepeats(candidates: readonly Candidate[]): readonly Candidate[] 
   return [...groupBy(changing, keyOf).values()].map((group) => group[0]!)
 }
 
+/** Orders the candidates: packs, then renamed releases, random ones, values that the chart may ignore, and single settings and pairs. */
 export function candidatesOf(renderer: ChartRenderer, seed: number): Candidates {
   const { uses, branches } = analyzeChart(renderer.chart)
   const root = treeOf(renderer.chart, renderer.values, uses)

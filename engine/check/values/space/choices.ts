@@ -78,7 +78,7 @@ function enumSettings(node: ValueNode): readonly Setting[] {
 
 const sibling = (node: ValueNode, name: string): ValueNode | undefined => node.parent?.children.get(name)
 
-/** The list of volumes that a list of mounts refers to. */
+/** The value that lists the volumes to which a list of mounts refers. */
 function volumesOf(node: ValueNode): ValueNode | undefined {
   const name = nameOf(node).replace(/Mounts$/, 's')
   for (let section = node.parent; section; section = section.parent) {
@@ -90,8 +90,10 @@ function volumesOf(node: ValueNode): ValueNode | undefined {
 
 const isMounts = (node: ValueNode): boolean => /volumeMounts$/i.test(nameOf(node))
 
+/** Whether the value contains a null at any depth. */
 const hasGaps = (value: JsonValue): boolean => value === null || itemsOf(value).some(hasGaps)
 
+/** The settings that give an empty value some content: an example from the chart, generated values, and tricky strings. */
 function fillInSettings(node: ValueNode): readonly Setting[] {
   const volumes = isMounts(node) ? volumesOf(node) : undefined
   if (isMounts(node) && (!volumes || isSet(volumes.current))) return []

@@ -20,12 +20,14 @@ const TAKES_LIST = /^(join|first|last|uniq|sortAlpha|concat|append|compact|witho
 const TAKES_NUMBER = /^(int|int64|float64|add|sub|mul|div|until)$/
 const SERIALISES = /^to(Yaml|Json|PrettyJson|RawJson|Toml)/
 
+/** Whether the key is named like a boolean flag, such as `enabled`. */
 export const isSwitchName = (node: ValueNode): boolean =>
   SWITCH_NAME.test(nameOf(node)) && !/Existing/.test(nameOf(node))
 export const isScalar = (value: JsonValue | undefined): boolean => typeof value !== 'object'
 
 export const isMetadata = (node: ValueNode): boolean => /(labels|annotations)$/i.test(nameOf(node))
 
+/** Whether a template passes the value to a function whose name matches. */
 export const passesThrough = ({ uses }: ValueNode, pattern: RegExp): boolean =>
   uses.some(({ functions }) => functions.some((name) => pattern.test(name)))
 
@@ -37,7 +39,7 @@ interface Field {
 const WELL_KNOWN =
   /(volumes|volumeMounts|env|envVars|envFrom|tolerations|containers|labels|annotations|nodeSelector|affinity)$/i
 
-/** A template with the wrong indentation writes to the wrong field. A value that suits that field would hide the bug. */
+/** Whether a template seems to write the value to the wrong field, by bad indentation. A value that suits that field would hide the bug. */
 function isMisplaced(node: ValueNode, expected: ExpectedType): boolean {
   if (!isCollection(expected) || !node.uses.some(({ usage }) => usage.type === 'whole')) return false
   if (isList(node.current) && expected.fields.length > 0) return true
@@ -57,13 +59,14 @@ export const fieldOf: (node: ValueNode) => Field = memoize((node: ValueNode): Fi
   return expected ? { name: node.path.at(-1)!, expected } : { name: targets[0]?.keys.at(-1) ?? '' }
 })
 
+/** The type of the manifest field to which a template copies the value as a whole, as with `toYaml`. */
 const copiedInto = (node: ValueNode | undefined): ExpectedType | undefined =>
   node?.uses.some(({ usage }) => usage.type === 'whole') ? fieldOf(node).expected : undefined
 
 const isCollection = (expected: ExpectedType | undefined): boolean =>
   expected?.types.some((type) => type === 'array' || type === 'object') ?? false
 
-/** A string target may hold more than the value, as in `--port={{ .port }}`, or be a file that contains it. */
+/** Whether the value suits its manifest field. A string field accepts anything, because it may embed it, as in `--port={{ .port }}`. */
 function fitsField(node: ValueNode, value: JsonValue): boolean {
   const { expected } = fieldOf(node)
   // A new key in a map that is copied to a struct would be an unknown field.
@@ -157,7 +160,7 @@ const withItemName = (item: JsonValue, id: number, index: number): JsonValue =>
     ? { ...item, name: `extra-${id}${String.fromCharCode(97 + index)}` }
     : item
 
-/** Charts list both fields of a PodDisruptionBudget, of which only one may be set. */
+/** Drops `maxUnavailable` if `minAvailable` is set, because a PodDisruptionBudget allows only one of them. */
 export const withOneBudget = (value: JsonValue): JsonValue =>
   isMap(value) && value.minAvailable !== undefined ? withoutKey(value, 'maxUnavailable') : value
 

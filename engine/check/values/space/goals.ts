@@ -54,6 +54,7 @@ function isRequiredByUse(node: ValueNode, use: ValueUse): boolean {
   return ESSENTIAL.test(nameOf(node)) || (isWritten && node.current !== undefined && !toleratesMissing(use, node.path))
 }
 
+/** Goals that fill in an empty value wherever a template needs it, so that the search does not report the user's omission. */
 function requiredValueGoals(node: ValueNode, root: ValueNode): readonly Goal[] {
   if (isSet(node.current) || node.current === false || node.current === 0) return []
   const setting = choicesOf(node).find(({ value }) => isSet(value))

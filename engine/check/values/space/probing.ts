@@ -1,30 +1,32 @@
 /**
- * Renders the largest candidates before `kubefold check --search-values` starts, to learn what static analysis cannot
- * see: the custom APIs that the chart asks for, and the masking settings, which stop it from rendering at all. A
- * candidate is a set of changes to the user's Helm values, like a few `--set` flags.
+ * Does trial renders of a chart before `kubefold check --search-values` starts. They find the custom APIs that it asks for, and the masking
+ * settings: changed Helm values, like `--set` flags, that stop the chart from rendering and so would hide other bugs. The `SearchSpace`
+ * that is returned records both.
  */
 import type { Setting } from '../candidate.ts'
 import type { ChartRenderer } from '../renderer.ts'
 import { candidateOf, type SearchSpace } from './packing.ts'
 
 const MAX_RENDERS = 120
+/** Marks an error in which the chart rejects the values on purpose, which is not a bug of the chart. */
 const REFUSED = 'refused: '
 /** These APIs stand for another platform, on which charts behave differently throughout. */
 const PLATFORM_API = /openshift\.io|gke\.io|cloud\.google\.com/
 
 export interface Probed {
   readonly space: SearchSpace
-  /** For each masking setting that made a template fail, the settings with which it did. */
+  /** For each masking setting that caused a template error, the list of settings that reproduces the error. */
   readonly failing: readonly (readonly Setting[])[]
 }
 
-/** The least length for which `isBad` holds, given that it does for `length` and not for `good`. */
+/** Binary search for the least length for which `isBad` holds, given that it does for `length` and not for `good`. */
 function firstBad(good: number, length: number, isBad: (length: number) => boolean): number {
   if (length - good <= 1) return length
   const middle = (good + length) >> 1
   return isBad(middle) ? firstBad(good, middle, isBad) : firstBad(middle, length, isBad)
 }
 
+/** Renders each large list of settings from `packsOf`. If that fails, it bisects the list, removes the masking setting, and retries. */
 export function probe(
   renderer: ChartRenderer,
   start: SearchSpace,

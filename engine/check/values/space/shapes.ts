@@ -8,6 +8,7 @@ import type { JsonValue } from '../../../std/json-value.ts'
 /** The forms that charts use for a name, the commonest first. */
 type Sample = readonly [name: RegExp, forms: (id: number) => readonly JsonValue[]]
 
+/** Makes two items, each with a unique name and port. */
 const two = <Item>(id: number, make: (name: string, port: number) => Item): readonly Item[] =>
   ['a', 'b'].map((letter, index) => make(`extra-${id}${letter}`, 20_000 + ((2 * id + index) % 9000)))
 
@@ -182,7 +183,7 @@ const FIELD_SAMPLES: readonly Sample[] = [
 
 const SAMPLES = [...POD_SAMPLES, ...NETWORK_SAMPLES, ...OTHER_SAMPLES]
 
-/** `extraVolumeMounts`, `volumeMounts` and `mounts`. */
+/** The camelCase suffixes of a name, the longest first: `extraVolumeMounts`, `volumeMounts` and `mounts`. */
 function endingsOf(name: string): readonly string[] {
   const words = name.split(/(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})/).slice(-5)
   return words.map((word, index) => word.toLowerCase() + words.slice(index + 1).join(''))

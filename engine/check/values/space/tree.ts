@@ -32,6 +32,7 @@ export const isSection = ({ current, path }: ValueNode): boolean =>
 
 export const nameOf = ({ path }: ValueNode): string => path.findLast((key) => key !== ANY) ?? ''
 
+/** Whether a Go template treats the value as true: it is not empty, zero, false or null. */
 export const isSet = (value: JsonValue | undefined): boolean =>
   typeof value === 'object' && value !== null ? Object.keys(value).length > 0 : Boolean(value)
 
@@ -47,6 +48,7 @@ export const usesBelow = (node: ValueNode): readonly ValueUse[] => [
   ...[...node.children.values()].flatMap(usesBelow),
 ]
 
+/** Whether the template writes the value to its output, as text (`printed`) or as a structure (`whole`). */
 export const isOutput = ({ usage }: ValueUse): boolean => usage.type === 'printed' || usage.type === 'whole'
 
 function testsPath(condition: Condition, path: ValuePath): boolean {

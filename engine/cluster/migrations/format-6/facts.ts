@@ -1,4 +1,8 @@
-/** The former names of facts. Saved worlds and share links contain them, and callers of the library may still use them. */
+/**
+ * Maps the former names of facts, the input events of the simulation, to the current ones. Saved clusters and share links contain the
+ * former names, and callers of the library may still use them. A `Renaming` selects saved objects by the keys that they have (`has`), by
+ * field values (`where`) or by their parent's key (`under`), and maps old `keys` and `values` to new ones.
+ */
 
 import type { Key } from '../../../api/object.ts'
 import type { ApiRequest } from '../../../client/controller.ts'
@@ -139,6 +143,7 @@ const NESTED: Readonly<Record<string, readonly string[]>> = {
   ask: ['foreseen'],
 }
 
+/** Migrates a fact or an object inside it. `holder` is the key under which it is held, and is empty for the fact itself. */
 function migratePart(part: object, holder: string): object {
   const fields: Record<string, unknown> = { ...part }
   for (const key of NESTED[holder] ?? []) {

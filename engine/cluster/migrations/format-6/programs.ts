@@ -1,4 +1,8 @@
-/** The keys that format 6 renamed in shells, kubectl, Helm, and the programs of nodes and containers. */
+/**
+ * Lists the keys that format 6 of a saved simulated cluster renamed in shells, kubectl, Helm, and the programs of nodes and containers. A
+ * `Renaming` selects saved objects by the keys that they have (`has`), by field values (`where`) or by their parent's key (`under`), and
+ * maps old `keys` and `values` to new ones.
+ */
 import { hasOwn } from '../../../std/own.ts'
 import type { Renaming } from '../rename-keys.ts'
 

@@ -1,4 +1,8 @@
-/** The keys that format 6 renamed in the world itself, its facts and the scheduler. */
+/**
+ * Lists the keys that format 6 of a saved simulated cluster renamed in the top-level state, its input events (facts) and the scheduler. A
+ * `Renaming` selects saved objects by the keys that they have (`has`), by field values (`where`) or by their parent's key (`under`), and
+ * maps old `keys` and `values` to new ones.
+ */
 import type { Renaming } from '../rename-keys.ts'
 import { FACTS } from './facts.ts'
 
