@@ -155,6 +155,7 @@ describe('EndpointSlice', () => {
 
   test('hints are removed with the annotation', () => {
     const cluster = runFor('10s', twoZones(), ...podsOn(1, 2), service(AUTO))
+    expect(zonesOf(cluster)).toBe('ab')
     expect(zonesOf(runFor('5s', cluster, service()))).toBe('--')
   })
 

@@ -26,7 +26,7 @@ export interface Experiment {
   readonly vary: string
   /** Runs a minute after the manifest was applied, and a minute before the observation. */
   readonly act?: (subject: Subject) => unknown
-  /** Must not read the spec. The default is `output`. */
+  /** Must not read the varied field. The default is `output`. */
   readonly observe?: (subject: Subject) => unknown
   readonly expected: string
 }

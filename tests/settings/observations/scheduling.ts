@@ -31,9 +31,8 @@ export const SCHEDULING: Suite = {
   ],
   experiments: [
     {
-      manifest: [pod(SLEEP, '', 'nodeName: node-2')],
+      manifest: [pod('hostname', '', 'hostNetwork: true, nodeName: node-2')],
       vary: 'PodSpec.nodeName=node-1',
-      observe: node,
       expected: 'node-2',
     },
     {
