@@ -132,8 +132,8 @@ const ROLE = /-(?:service|svc|server|master|primary|headless|hl)$/
 const COMMON_PORTS = [80, 443]
 
 /**
- * Finds a Service that is probably the same one under another name: it differs by a release prefix, or it is the only
- * unused Service with the port.
+ * Finds a Service that is probably the same one under another name: it differs by a release prefix, it is unused and
+ * shares a word with the name, or it is the only unused Service with the port.
  */
 function renamed(lookup: HostLookup, services: readonly Entry<Service>[]): HostDiagnosis | undefined {
   const { call, requested, inventories, isUsed } = lookup

@@ -92,7 +92,7 @@ function nextMeasurement(ctx: NodeContext, state: EvictionState, observations: O
 const isHalfFull = (observations: Observations): boolean =>
   Object.values(observations).some(({ available, capacity }) => available < capacity / 2)
 
-/** Schedules the next measurement. It runs after any simulation event that may have changed the machine's usage. */
+/** Runs the OOM killer and schedules the next measurement, after any fact that may have changed the machine's usage. */
 export function checkUsage(ctx: NodeContext): void {
   runOomKiller(ctx)
   if (!hasLimitedCapacity(ctx.machine)) return

@@ -1,5 +1,5 @@
 /**
- * The diagnostic and administration commands, by name. ../registry/image-files.ts decides which of them an image has.
+ * The diagnostic and administration commands, by name. engine/images/registry/image-files.ts decides which of them an image has.
  * The imported `host()` returns the module that simulates a machine's operating system. It and kubectl are loaded on
  * demand.
  */
