@@ -2,6 +2,7 @@
  * Validates the custom resources whose CRD is not installed in the simulated cluster. It tries a CRD from elsewhere in the input, then a
  * catalog of JSON Schemas, then a schema that kubefold ships.
  */
+import { distinctBy } from '../../std/lists.ts'
 import { duplicateFinding } from '../manifests/apply.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -50,11 +51,6 @@ function validateOne(manifest: Manifest, sources: SchemaSources, ignoresUnknownF
   }
 }
 
-function firstOfEach<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] {
-  const seen = new Set<unknown>()
-  return items.filter((item) => !seen.has(keyOf(item)) && seen.add(keyOf(item)))
-}
-
 export function validateCustomResources(
   manifests: readonly Manifest[],
   sources: SchemaSources,
@@ -75,8 +71,8 @@ export function validateCustomResources(
   return {
     valid: accepted(true),
     unvalidated: accepted(false),
-    findings: firstOfEach(findings, (finding) => (finding.gap ? finding.message : finding)),
-    assumptions: firstOfEach(
+    findings: distinctBy(findings, (finding) => (finding.gap ? finding.message : finding)),
+    assumptions: distinctBy(
       results.flatMap(({ assumption }) => assumption ?? []),
       ({ subject }) => subject,
     ),

@@ -6,6 +6,7 @@
 
 import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
+import { distinctBy } from '../../std/lists.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import { type Finding, placeText, type Severity } from '../manifests/finding.ts'
 import type { AcceptedFinding, ApplicationResult, Report } from '../report.ts'
@@ -23,12 +24,6 @@ export const bySeverity = (findings: readonly Finding[]): readonly Finding[] =>
 
 export const findingKey = (finding: Finding): string =>
   [placeText(finding.place), levelOf(finding), finding.rule ?? finding.lint, finding.object, finding.message].join('\0')
-
-function distinctBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly Item[] {
-  const first = new Map<string, Item>()
-  for (const item of items) if (!first.has(keyOf(item))) first.set(keyOf(item), item)
-  return [...first.values()]
-}
 
 /** Applications of several environments may have the same name. Those get their environment as a suffix. */
 export function uniqueNames(applications: readonly ApplicationResult[]): readonly string[] {

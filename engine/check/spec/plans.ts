@@ -10,6 +10,7 @@ import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { type FaultKind, hasDuration, interruptsWrites, targetsOf } from '../../search/faults/catalogue.ts'
 import { evenlySpaced } from '../../search/plan.ts'
 import { type Fails, removeChunks, shortestTime, shrinkEach } from '../../search/shrink.ts'
+import { interleave } from '../../std/lists.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { type CheckFile, durationOf, type FaultBudget } from './check-file.ts'
 import type { InitialState, SearchedStep } from './run.ts'
@@ -93,12 +94,6 @@ function targetPairs({ check }: SearchSpace, [first, ...others]: readonly Plan[]
   if (!first || check.faults!.max < 2) return []
   const pairs = others.map(({ faults }) => ({ ...first, faults: [...first.faults, { ...faults[0]!, delay: 0 }] }))
   return pairs.filter((plan) => stepsOf(check, plan).length === 2)
-}
-
-/** Takes one item from each list in turn. */
-function interleave<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
-  const rounds = Math.max(0, ...lists.map(({ length }) => length))
-  return Array.from({ length: rounds }, (_none, index) => lists.flatMap((list) => list[index] ?? [])).flat()
 }
 
 /** Each kind gets an equal share of three quarters of the runs, and at least one. */

@@ -3,8 +3,10 @@
  * workloads, and decides whether a failure is a bug of the chart. A candidate is a set of changes to the user's Helm
  * values, like a few `--set` flags.
  */
+
 import { boundedCache, lazy } from '../../../std/cache.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
+import { distinctBy } from '../../../std/lists.ts'
 import type { ApplicationOptions } from '../../application.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import type { Application } from '../../sources/application.ts'
@@ -39,9 +41,6 @@ export interface Evaluator {
 
 const MAX_EVALUATIONS = 64
 
-const distinct = (failures: readonly Failure[]): readonly Failure[] =>
-  failures.filter(({ key }, index) => failures.findIndex((other) => other.key === key) === index)
-
 export function evaluatorOf(application: Application, renderer: ChartRenderer, options: ApplicationOptions): Evaluator {
   const { name = renderer.chart.metadata.name, namespace = 'default' } = application.release ?? {}
   const render = outputsOf(renderer, namespace)
@@ -67,7 +66,11 @@ export function evaluatorOf(application: Application, renderer: ChartRenderer, o
     const { rendered, hasFailed } = render(candidate)
     const found = staticFailures(candidate).filter(({ key }) => !known().has(key))
     const simulated = options.isStatic || hasFailed || found.length > 0 ? undefined : simulator()(candidate)
-    const verdict = { failures: distinct(simulated?.failures ?? found), rendered, isSimulated: false }
+    const verdict = {
+      failures: distinctBy(simulated?.failures ?? found, ({ key }) => key),
+      rendered,
+      isSimulated: false,
+    }
     verdicts.set(candidateKey(candidate), verdict)
     return { ...verdict, isSimulated: simulated?.isSimulated ?? false }
   }

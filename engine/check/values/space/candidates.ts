@@ -4,7 +4,9 @@
  * it, and a pack is a list of settings that meets many goals at once. A masking setting would hide the effect of the others, because it
  * stops the chart from rendering or renames every object, so packs leave it out.
  */
+
 import { groupBy } from '../../../std/group-by.ts'
+import { interleave } from '../../../std/lists.ts'
 import type { Candidate, Setting } from '../candidate.ts'
 import { suspectCandidates } from '../evaluate/ignored-values.ts'
 import type { ChartRenderer } from '../renderer.ts'
@@ -69,12 +71,6 @@ function maskedPacks(space: SearchSpace): readonly Settings[] {
     })
 }
 
-/** The first item of each list, then the second, and so on. */
-function interleaved<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
-  const ranked = lists.flatMap((list) => list.map((item, rank) => ({ item, rank })))
-  return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item)
-}
-
 const byTemplate = (goals: readonly TemplateGoal[]): readonly (readonly TemplateGoal[])[] => [
   ...groupBy(goals, ({ template }) => template).values(),
 ]
@@ -134,15 +130,15 @@ export function candidatesOf(renderer: ChartRenderer, seed: number): Candidates 
   const combinedSettings = [...booleanPacks, ...failing, ...packs, ...maskedPacks(space)]
   const focusedSettings = [
     ...settingGoals.filter(({ setting }) => space.masking.has(setting!)).map((goal) => settingsFor([goal])),
-    ...interleaved([
-      interleaved(byTemplate(changeGoals)).map((goal) => settingsFor([goal])),
-      interleaved(
+    ...interleave([
+      interleave(byTemplate(changeGoals)).map((goal) => settingsFor([goal])),
+      interleave(
         goalsByTemplate.map((goals) =>
           pack({ ...space, masking: initialSpace.masking }, goals, 3, goals.filter(fillsEmptyValue)),
         ),
       ),
     ]),
-    ...interleaved(byTemplate(changeGoals).map(pairsOf)).slice(0, MAX_PAIRS).map(settingsFor),
+    ...interleave(byTemplate(changeGoals).map(pairsOf)).slice(0, MAX_PAIRS).map(settingsFor),
     ...settingGoals.filter(fillsEmptyValue).map((goal) => settingsFor([goal])),
   ]
   const systematic = withoutRepeats([

@@ -3,7 +3,7 @@
  * place where it is used. A goal's guards are the `if`, `with` and `range` conditions around that place. The search
  * then builds sets of values that meet the goals.
  */
-import { groupBy } from '../../../std/group-by.ts'
+import { distinctBy } from '../../../std/lists.ts'
 import type { BranchEntry, Condition, ValueUse } from '../uses/use.ts'
 import { canEvaluateTo, type Goal, newAssignment } from './assignment.ts'
 import { choicesOf } from './choices.ts'
@@ -39,9 +39,6 @@ function guardKeys(): (guards: readonly Condition[]) => string {
   return (guards) => guards.map(idOf).join()
 }
 
-const distinct = <Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly Item[] =>
-  [...groupBy(items, keyOf).values()].map((group) => group[0]!)
-
 const ESSENTIAL = /^(hosts?|hostnames?|paths|parentRefs|minAvailable|values)$/
 
 /**
@@ -69,13 +66,14 @@ export function goalsOf(root: ValueNode, entries: readonly BranchEntry[]): Goals
   const keyOf = guardKeys()
   const nodes = settableBelow(root)
   const defaults = newAssignment(root)
-  const branches = distinct(
+  const branches = distinctBy(
     entries.map(({ guards, rendered }) => ({ guards, template: rendered })),
     ({ guards }) => keyOf(guards),
   )
   const settings = nodes.flatMap((node) => {
     const uses = node.uses.length > 0 ? node.uses : usesBelow(node)
-    const places = choicesOf(node).length > 0 ? distinct(uses, ({ guards }) => keyOf(guards)).slice(0, MAX_PLACES) : []
+    const places =
+      choicesOf(node).length > 0 ? distinctBy(uses, ({ guards }) => keyOf(guards)).slice(0, MAX_PLACES) : []
     return choicesOf(node).flatMap((setting) =>
       (places.length > 0 ? places : [{ guards: [], rendered: '' }]).map(({ guards, rendered }) => ({
         guards,

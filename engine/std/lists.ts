@@ -1,0 +1,16 @@
+/** Operations on lists that JavaScript's arrays lack. */
+
+/** The first item with each key, in the order of the list. */
+export function distinctBy<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] {
+  const keys = new Set<unknown>()
+  return items.filter((item) => {
+    const key = keyOf(item)
+    return !keys.has(key) && keys.add(key)
+  })
+}
+
+/** The first item of each list, then the second of each, and so on. */
+export function interleave<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
+  const ranked = lists.flatMap((list) => list.map((item, rank) => ({ item, rank })))
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item)
+}
