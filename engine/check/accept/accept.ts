@@ -50,11 +50,14 @@ interface FindingLists {
 
 const isAccepted = (finding: Finding): finding is AcceptedFinding => 'acceptedBy' in finding
 
-function applyDecision<One extends FindingLists>(part: One, decide: Decide): One {
-  const all = part.findings.map(decide)
+/** Replaces the findings of a part of the report. Those that are marked as accepted join its `accepted` list. */
+export function withFindings<One extends FindingLists>(part: One, all: readonly Finding[]): One {
   const accepted = [...(part.accepted ?? []), ...all.filter(isAccepted)]
   return { ...part, findings: all.filter((one) => !isAccepted(one)), ...(accepted.length > 0 && { accepted }) }
 }
+
+const applyDecision = <One extends FindingLists>(part: One, decide: Decide): One =>
+  withFindings(part, part.findings.map(decide))
 
 /** `decideIn` gets an application, or nothing for Checks and other findings. */
 function applyDecisionToReport(report: Report, decideIn: (application?: ApplicationResult) => Decide): Report {

@@ -3,6 +3,7 @@
  * with made-up content. A Planning collects the findings, assumptions and extra objects for the simulated cluster. An application is a set
  * of manifests that is deployed together.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { ConfigMap, Secret } from '../../api/types.generated.ts'
 import { base64OfText } from '../../std/base64.ts'
@@ -10,6 +11,7 @@ import { groupBy } from '../../std/group-by.ts'
 import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { own } from '../../std/own.ts'
 import type { Peers } from '../environments.ts'
+import { targetTitle } from '../graph/edge.ts'
 import { placeText } from '../manifests/finding.ts'
 import { builtInKindOf, findingAt, nameOf, pathText, titleOf } from '../manifests/identity.ts'
 import type { Entry, Inventory } from '../manifests/inventory.ts'
@@ -26,7 +28,6 @@ import {
 import { possibleCreator } from './operators.ts'
 import { addPlaceholder, assume, type Planning, substitute } from './planning.ts'
 import { hasVolumesOfClass, standInClass } from './storage.ts'
-import { referenceKey } from './undeclared-objects.ts'
 
 export interface MissingObjectOptions {
   /** Other applications of the same repository, which may be deployed to the same cluster. */
@@ -182,14 +183,14 @@ function reportMissing(planning: Planning, references: readonly Reference[], opt
   const assumption = likely ?? (creator && `These objects are not in the input; ${creator} may create them.`)
   const hint = hintFor(planning, first, options) ?? unusedHint(planning, first, options)
   // An environment normally holds its own ConfigMaps and claims.
-  const isUnusual = first.kind === 'PersistentVolumeClaim' || options.peers?.forgotten.has(referenceKey(first))
+  const isUnusual = first.kind === 'PersistentVolumeClaim' || options.peers?.forgotten.has(targetTitle(first))
   const isDoubtful = !likely || (options.peers !== undefined && isUnusual)
   const users = new Set(references.map(({ from }) => from))
   const others = [...users].filter((user) => user !== first.from).map(titleOf)
   const finding = {
     rule: 'missing-object',
-    diagnosis: { type: 'missing-object', object: referenceKey(first) } as const,
-    message: `${pathText(first.path)}: ${referenceKey(first)} is not in the input${planning.isClosed ? ' or in cluster.existing' : ''}`,
+    diagnosis: { type: 'missing-object', object: targetTitle(first) } as const,
+    message: `${pathText(first.path)}: ${targetTitle(first)} is not in the input${planning.isClosed ? ' or in cluster.existing' : ''}`,
     ...(others.length > 0 && { because: [`It is also needed by ${others.join(', ')}.`] }),
     fix:
       hint ??
@@ -197,7 +198,7 @@ function reportMissing(planning: Planning, references: readonly Reference[], opt
       `Add the ${first.kind} to the manifests, or list it under cluster.existing in kubefold.yaml.`,
   }
   if (assumption)
-    assume(planning, first.from, first.path, { topic: 'objects', subject: referenceKey(first), message: assumption })
+    assume(planning, first.from, first.path, { topic: 'objects', subject: targetTitle(first), message: assumption })
   if (isDoubtful || hint)
     planning.findings.push(findingAt(first.from, first.path, assumption ? 'warning' : 'error', finding))
   for (const { from, isSoft } of references) if (!assumption && !isSoft) planning.failing.add(from)
@@ -264,7 +265,7 @@ function reportMissingKeys(
       planning.findings.push(
         findingAt(reference.from, path, 'error', {
           rule: 'missing-key',
-          message: `${pathText(path)}: ${referenceKey(reference)} has no key "${key}", so the Pod cannot start`,
+          message: `${pathText(path)}: ${targetTitle(reference)} has no key "${key}", so the Pod cannot start`,
           because: [`Its keys (${placeText(source.place)}): ${present.join(', ') || 'none'}`],
           fix: meant ? `Did you mean "${meant}"?` : 'Add the key, or set optional: true on the reference.',
         }),
@@ -279,7 +280,7 @@ export function planMissingObjects(
   isInCluster: (reference: Reference) => boolean,
 ): void {
   const generated = [...generatedObjects(planning.known.manifests), ...(options.peers?.generated ?? [])]
-  for (const references of groupBy(referencesOf(planning.input), referenceKey).values()) {
+  for (const references of groupBy(referencesOf(planning.input), targetTitle).values()) {
     const reference = references[0]!
     const { kind, namespace, name } = reference
     const target = planning.known.find<DataObject>(kind, namespace, name)

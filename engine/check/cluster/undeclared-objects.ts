@@ -3,7 +3,9 @@
  * their Secrets, a missing one was probably forgotten. Objects that a Job or another tool creates tend to be many, and to share a name
  * prefix.
  */
+
 import { groupBy } from '../../std/group-by.ts'
+import { targetTitle } from '../graph/edge.ts'
 import type { Inventory } from '../manifests/inventory.ts'
 import { type Reference, referencesOf } from '../manifests/references.ts'
 import { type GeneratedObject, isGeneratedAs } from './generated-objects.ts'
@@ -15,20 +17,17 @@ const FAMILY_SIZE = 3
 /** The number of declared objects, for each missing one, from which a missing one stands out. */
 const DECLARED_RATIO = 4
 
-export const referenceKey = ({ kind, namespace, name }: Reference): string =>
-  `${kind} ${namespace && `${namespace}/`}${name}`
-
 /** The keys of the objects that an environment needs and lacks, although it declares most objects of their kind. */
 export function forgottenObjects(inventory: Inventory, generated: readonly GeneratedObject[]): ReadonlySet<string> {
   const needed = referencesOf(inventory).filter((one) => !one.isSoft && one.kind !== 'Namespace' && !isBuiltIn(one))
   const isDeclared = (one: Reference): boolean =>
     inventory.find(one.kind, one.namespace, one.name) !== undefined || generated.some(isGeneratedAs(one))
   const forgotten = [...groupBy(needed, ({ kind }) => kind).values()].flatMap((references) => {
-    const objects = [...groupBy(references, referenceKey).values()].map(([first]) => first!)
+    const objects = [...groupBy(references, targetTitle).values()].map(([first]) => first!)
     const missing = objects.filter((one) => !isDeclared(one))
     const families = [...groupBy(missing, ({ name }) => name.split('-')[0]!).values()]
     const lone = families.filter((family) => family.length < FAMILY_SIZE).flat()
     return objects.length - missing.length >= lone.length * DECLARED_RATIO ? lone : []
   })
-  return new Set(forgotten.map(referenceKey))
+  return new Set(forgotten.map(targetTitle))
 }

@@ -8,7 +8,7 @@ import { allServed, resourceNameOf } from '../../api/schema-table.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
-import { referenceKey } from '../cluster/undeclared-objects.ts'
+import { targetTitle } from '../graph/edge.ts'
 import { type Finding, placeText } from '../manifests/finding.ts'
 import { findingAt, kindOf, pathText, titleOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
@@ -50,7 +50,7 @@ export function orderFailure(
   later: readonly Manifest[],
 ): DeliveryFailure | undefined {
   for (const reference of needsOf(manifest).filter((one) => !isInCluster(world, one))) {
-    const needed = referenceKey(reference)
+    const needed = targetTitle(reference)
     const provider = later.find((one) => titleOf(one) === needed)
     if (!provider) continue
     const subject = event ? `the ${event} hook` : 'the sync wave'
@@ -78,13 +78,13 @@ export function deletedHookFindings(steps: readonly Step[], tool: ToolName): rea
   if (deleted.size === 0) return []
   const findingsFor = (manifest: Manifest, index: number): readonly Finding[] =>
     needsOf(manifest).flatMap((reference) => {
-      const isGone = (deleted.get(referenceKey(reference)) ?? index) < index
+      const isGone = (deleted.get(targetTitle(reference)) ?? index) < index
       const isOneOff = kindOf(manifest) === 'Job' || kindOf(manifest) === 'Pod'
-      if (!deleted.has(referenceKey(reference)) || (isOneOff && !isGone)) return []
+      if (!deleted.has(targetTitle(reference)) || (isOneOff && !isGone)) return []
       return findingAt(manifest, reference.path, isGone ? 'error' : 'warning', {
         rule: 'hook-failed',
-        message: `${pathText(reference.path)}: ${referenceKey(reference)} is a hook that ${tool} deletes when it has succeeded, so no ${isGone ? '' : 'later '}Pod can start`,
-        fix: `Remove ${tool === 'Helm' ? 'hook-succeeded' : 'HookSucceeded or hook-succeeded'} from the delete policy of ${referenceKey(reference)}.`,
+        message: `${pathText(reference.path)}: ${targetTitle(reference)} is a hook that ${tool} deletes when it has succeeded, so no ${isGone ? '' : 'later '}Pod can start`,
+        fix: `Remove ${tool === 'Helm' ? 'hook-succeeded' : 'HookSucceeded or hook-succeeded'} from the delete policy of ${targetTitle(reference)}.`,
       })
     })
   return steps.flatMap((step, index) =>

@@ -3,7 +3,7 @@
  * with those that the task requires and allows. A `CheckFailure` holds the key (`says`) and the arguments (`facts`) of
  * the feedback message.
  */
-import { ensureBootstrapped } from '../../apiserver/bootstrap/on-demand.ts'
+
 import { groupsOf } from '../../apiserver/implicit-groups.ts'
 import {
   type BindingObject,
@@ -18,8 +18,9 @@ import {
 import { isHeld, type Permission, permissionsOf } from '../../apiserver/rbac-escalation.ts'
 import type { User } from '../../apiserver/request.ts'
 import { resourceNamed } from '../../apiserver/resources.ts'
-import { atOf, type World } from '../../cluster/world.ts'
+import type { World } from '../../cluster/world.ts'
 import { getObject, listObjects, type Store } from '../../etcd/store.ts'
+import { policyOf } from '../rbac-policy.ts'
 import type { Access, Check, Identity } from './exercise.ts'
 import type { CheckFailure } from './grade.ts'
 
@@ -42,9 +43,6 @@ function userOf({ user = '', group, serviceAccount, groups = [] }: Identity): Us
   const name = serviceAccount === undefined ? user : accountUserName(serviceAccount)
   return { name, groups: [...groupsOf({ name, groups: [] }), ...groups, ...(group === undefined ? [] : [group])] }
 }
-
-/** The built-in roles and bindings are created on first access, which may not have happened yet. */
-const policyOf = (world: World): Store => ensureBootstrapped(world.server, CLUSTER_ROLES, atOf(world)).store
 
 /** The aggregation controller has already filled in the rules of aggregated roles. */
 function boundRules(store: Store, user: User): readonly BoundRules[] {

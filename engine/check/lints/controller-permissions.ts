@@ -10,7 +10,7 @@ import {
   ruleAllows,
 } from '../../apiserver/rbac.ts'
 import { memoize } from '../../std/cache.ts'
-import { clusterIndexOf } from './cluster-index.ts'
+import { clusterIndexOf, definedObject } from './cluster-index.ts'
 import type { IndexedLintInput } from './indexed-input.ts'
 import type { Context, Lints, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
@@ -34,9 +34,7 @@ const bindingsOf = memoize((lintInput: IndexedLintInput): readonly BindingObject
 function boundRules(lintInput: IndexedLintInput, binding: BindingObject): Rules | undefined {
   const { roleRef, metadata } = binding
   const namespace = roleRef.kind === 'Role' ? (metadata.namespace ?? '') : ''
-  const defined = clusterIndexOf(lintInput)
-    .inventories.map(({ find }) => find<RoleObject>(roleRef.kind, namespace, roleRef.name)?.object)
-    .find(Boolean)
+  const defined = definedObject<RoleObject>(lintInput, roleRef.kind, namespace, roleRef.name)
   const role = defined ?? roleOf(lintInput.world.server.store, binding)
   return role && !('aggregationRule' in role) ? (role.rules ?? []) : undefined
 }

@@ -3,6 +3,7 @@
  * tests whether a name in the call (the subject, a custom resource or the namespace) exists in the simulated cluster,
  * the `World`. If one never exists, `can` would be false only because of the typo.
  */
+
 import {
   type BindingObject,
   CLUSTER_ROLE_BINDINGS,
@@ -15,8 +16,9 @@ import {
 import { CRD_RESOURCE } from '../../apiserver/resources.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects, type Store } from '../../etcd/store.ts'
+import { policyOf } from '../rbac-policy.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
-import { type Access, isBuiltInGroup, policyOf, resourceText } from './access.ts'
+import { type Access, isBuiltInGroup, resourceText } from './access.ts'
 import type { Reference } from './references.ts'
 
 export const bindingsIn = (store: Store): readonly BindingObject[] =>

@@ -2,16 +2,17 @@
  * Implements `can(subject, verb, resource, options)`, the CEL function with which a test asks about RBAC. It parses the
  * arguments into an `Access`, and asks the authorizer of the simulated API server.
  */
+
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
 import { isAllowed } from '../../apiserver/authorizer.ts'
-import { ensureBootstrapped } from '../../apiserver/bootstrap/on-demand.ts'
 import { groupsOf, SERVICE_ACCOUNT } from '../../apiserver/implicit-groups.ts'
-import { type Attributes, CLUSTER_ROLES, type Subject } from '../../apiserver/rbac.ts'
+import type { Attributes, Subject } from '../../apiserver/rbac.ts'
 import type { User } from '../../apiserver/request.ts'
 import { resourceIn } from '../../apiserver/resources.ts'
-import { atOf, type World } from '../../cluster/world.ts'
+import type { World } from '../../cluster/world.ts'
 import type { Store } from '../../etcd/store.ts'
 import { isMap, type Value } from '../../lang/cel/values.ts'
+import { policyOf } from '../rbac-policy.ts'
 import { didYouMean } from '../schema/did-you-mean.ts'
 import type { Problem } from './problem.ts'
 
@@ -125,9 +126,6 @@ const impliedGroups = (group: string): readonly string[] =>
 
 export const resourceText = ({ group, resource }: Target): string =>
   group && group !== '*' ? `${resource}.${group}` : resource
-
-/** The built-in roles and bindings are created on first access, which may not have happened yet. */
-export const policyOf = (world: World): Store => ensureBootstrapped(world.server, CLUSTER_ROLES, atOf(world)).store
 
 /** A request about one Namespace counts as a request in it. */
 export function attributesOf(store: Store, access: Access): Attributes {

@@ -2,12 +2,14 @@
  * Explains the result of `can(subject, verb, resource)`, the CEL function with which a test asks about RBAC. It names
  * the bindings that grant the access, or says why the subject's bindings do not.
  */
+
 import { isAllowed } from '../../apiserver/authorizer.ts'
 import { type Attributes, type BindingObject, bindsUser, grantsFor, roleOf, ruleAllows } from '../../apiserver/rbac.ts'
 import type { World } from '../../cluster/world.ts'
 import type { Store } from '../../etcd/store.ts'
 import { joinNames } from '../lints/wording.ts'
-import { type Access, attributesOf, policyOf, resourceText } from './access.ts'
+import { policyOf } from '../rbac-policy.ts'
+import { type Access, attributesOf, resourceText } from './access.ts'
 import { bindingsIn } from './access-references.ts'
 import type { Problem } from './problem.ts'
 

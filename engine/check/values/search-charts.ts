@@ -3,9 +3,11 @@
  * values and adds the bugs that it finds to the report. A change is one Helm value, release name or extra API version,
  * and a candidate is a list of changes to try together.
  */
+
 import { equalJson } from '../../api/equal.ts'
 import { lazy } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
+import { withFindings } from '../accept/accept.ts'
 import { annotationFinder } from '../accept/ignores.ts'
 import { ruleNameOf, SIMULATION_RULES } from '../accept/rules.ts'
 import { type ApplicationOptions, checkApplication } from '../application.ts'
@@ -142,13 +144,8 @@ function findingsOf(target: Target, bugs: readonly Bug[], options: RunOptions): 
 
 type ReportSection = Pick<Report, 'findings' | 'accepted'>
 
-const isAccepted = (finding: Finding): finding is AcceptedFinding => 'acceptedBy' in finding
-
-function withFindings<One extends ReportSection>(section: One, found: readonly Finding[]): One {
-  const accepted = [...(section.accepted ?? []), ...found.filter(isAccepted)]
-  const findings = [...section.findings, ...found.filter((one) => !isAccepted(one))]
-  return { ...section, findings, ...(accepted.length > 0 && { accepted }) }
-}
+const withMoreFindings = <One extends ReportSection>(section: One, found: readonly Finding[]): One =>
+  withFindings(section, [...section.findings, ...found])
 
 /**
  * Adds the result of one search to the report. If the report has no entry for the application, because it is unchanged
@@ -167,8 +164,8 @@ function withSearch(
   const index = report.applications.findIndex(isThisApplication)
   const search: ValuesSearch = { name, ...(environment !== undefined && { environment }), place, ...summary }
   const searches = [...(report.searches ?? []), search]
-  if (index < 0) return { ...withFindings(report, found), searches }
-  const applications = report.applications.with(index, withFindings(report.applications[index]!, found))
+  if (index < 0) return { ...withMoreFindings(report, found), searches }
+  const applications = report.applications.with(index, withMoreFindings(report.applications[index]!, found))
   return { ...report, applications, searches }
 }
 

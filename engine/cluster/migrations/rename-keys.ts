@@ -2,7 +2,9 @@
  * Renames keys in a saved world (the state of a simulated cluster). The position of an object in it does not tell its type, so an object is
  * recognised by its keys, and users' data is left alone. `holder` is the key under which an object is held in its parent.
  */
+
 import { groupBy } from '../../std/group-by.ts'
+import { isMap } from '../../std/json-value.ts'
 import { hasOwn, own } from '../../std/own.ts'
 
 /** The changes to one type of object. Every name and value that identifies it is that of the old format. */
@@ -22,9 +24,6 @@ export interface Renaming {
 }
 
 type Fields = Readonly<Record<string, unknown>>
-
-export const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 const matches = ({ has = [], where = {}, under }: Renaming, node: Fields, holder: string): boolean =>
   has.every((key) => hasOwn(node, key)) &&
@@ -72,7 +71,7 @@ export function renameKeys(
     const candidates = (byKey.get(key) ?? []).map((change) => change.renaming)
     const [newKey, value] = renameEntry(node, holder, key, candidates)
     const innerHolder = key === 'values' && isSortedNode(node) ? holder : key
-    const isMapByName = mapsByName.has(key) && isFields(value) && !isSortedNode(value)
+    const isMapByName = mapsByName.has(key) && isMap(value) && !isSortedNode(value)
     return [newKey, visit(value, innerHolder, isMapByName)]
   }
   // Objects stay shared, because controllers compare versions by identity.
@@ -91,7 +90,7 @@ export function renameKeys(
   }
   const visit = (value: unknown, holder: string, isMapByName = false): unknown => {
     if (typeof value !== 'object' || value === null) return value
-    if (isFields(value) && isUsersData(value, holder)) return value
+    if (isMap(value) && isUsersData(value, holder)) return value
     if (!results.has(value)) results.set(value, renamed(value, holder, isMapByName))
     return results.get(value)
   }

@@ -2,12 +2,13 @@
  * Reports objects that the change of one application deletes while another application still refers to them. An application is a set of
  * manifests that is deployed together, such as a Helm release. A Pair holds its old and its new revision.
  */
+
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import type { ApplicationOptions } from '../../application.ts'
 import { isGeneratedAs } from '../../cluster/generated-objects.ts'
-import { referenceKey } from '../../cluster/undeclared-objects.ts'
 import { deliveryOf } from '../../delivery/kubectl.ts'
+import { targetTitle } from '../../graph/edge.ts'
 import { type Finding, placeText } from '../../manifests/finding.ts'
 import { findingAt, pathText, titleOf } from '../../manifests/identity.ts'
 import { inventoryOf } from '../../manifests/inventory.ts'
@@ -32,7 +33,7 @@ function lostReference(reference: Reference, owner: Application): Finding {
   const { from, path, kind } = reference
   return findingAt(from, path, 'error', {
     rule: 'missing-object',
-    message: `${pathText(path)}: ${referenceKey(reference)} is deleted by this change`,
+    message: `${pathText(path)}: ${targetTitle(reference)} is deleted by this change`,
     because: [`${deliveryOf(owner).tool} deletes it, because ${owner.name} no longer deploys it.`],
     fix: `Keep the ${kind}, or remove this reference in the same change.`,
   })
@@ -52,7 +53,7 @@ export function withLostReferences(
     peers.generated.some(isGeneratedAs(reference))
   // The deletion of a namespace is reported as a loss of data.
   const needed = referencesOf(inventoryOf(manifests)).filter(({ isSoft, kind }) => !isSoft && kind !== 'Namespace')
-  const lost = [...groupBy(needed, referenceKey)].flatMap(([key, [first]]) => {
+  const lost = [...groupBy(needed, targetTitle)].flatMap(([key, [first]]) => {
     const owner = isProvided(first!) ? undefined : others.find((pair) => deletedTitles(pair).has(key))?.before
     return owner ? lostReference(first!, owner) : []
   })

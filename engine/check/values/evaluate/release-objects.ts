@@ -3,9 +3,10 @@
  * but does not create. kubefold normally assumes that such an object exists in the cluster, but a name that starts with
  * the release name shows that the chart was meant to create it.
  */
+
 import { possibleCreator } from '../../cluster/operators.ts'
 import type { Planning } from '../../cluster/planning.ts'
-import { referenceKey } from '../../cluster/undeclared-objects.ts'
+import { targetTitle } from '../../graph/edge.ts'
 import { type Finding, reportsMissing } from '../../manifests/finding.ts'
 import { findingAt, pathText } from '../../manifests/identity.ts'
 import { type Reference, referencesOf } from '../../manifests/references.ts'
@@ -22,17 +23,17 @@ export function missingReleaseObjects(
     KINDS.includes(one.kind) &&
     !one.isSoft &&
     one.name.startsWith(releaseName) &&
-    assumed.has(referenceKey(one)) &&
+    assumed.has(targetTitle(one)) &&
     !input.find(one.kind, one.namespace, one.name) &&
-    !findings.some((finding) => reportsMissing(finding, referenceKey(one))) &&
+    !findings.some((finding) => reportsMissing(finding, targetTitle(one))) &&
     !(one.kind === 'Secret' && possibleCreator(input, 'secrets'))
   return referencesOf(input)
     .filter(isMissing)
     .map((reference) =>
       findingAt(reference.from, reference.path, 'warning', {
         rule: 'missing-object',
-        diagnosis: { type: 'missing-release-object', object: referenceKey(reference) },
-        message: `${pathText(reference.path)}: ${referenceKey(reference)} is named after the release, but the chart does not create it`,
+        diagnosis: { type: 'missing-release-object', object: targetTitle(reference) },
+        message: `${pathText(reference.path)}: ${targetTitle(reference)} is named after the release, but the chart does not create it`,
         fix: `Create the ${reference.kind} under the same condition and name as this reference.`,
       }),
     )

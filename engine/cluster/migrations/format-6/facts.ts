@@ -9,10 +9,11 @@ import type { ApiRequest } from '../../../client/controller.ts'
 import type { HookName } from '../../../node/fact.ts'
 import type { ServiceName } from '../../../node/host/units.ts'
 import type { ProbeKind, ProbeResult } from '../../../node/kubelet/prober/worker.ts'
+import { isMap } from '../../../std/json-value.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { ControlPlaneEvent } from '../../control-plane/state.ts'
 import type { CloudOperation, Fact, FetchedResponse } from '../../fact.ts'
-import { isFields, type Renaming, renameOwnKeys } from '../rename-keys.ts'
+import { type Renaming, renameOwnKeys } from '../rename-keys.ts'
 
 type LegacyCloudOperation =
   | { readonly do: 'rent' | 'mend' }
@@ -148,7 +149,7 @@ function migratePart(part: object, holder: string): object {
   const fields: Record<string, unknown> = { ...part }
   for (const key of NESTED[holder] ?? []) {
     const nested = fields[key]
-    if (isFields(nested)) fields[key] = migratePart(nested, key)
+    if (isMap(nested)) fields[key] = migratePart(nested, key)
   }
   return renameOwnKeys(fields, holder, FACTS)
 }
