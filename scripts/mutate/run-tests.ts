@@ -60,7 +60,7 @@ async function measure(body: () => unknown): Promise<Measurement> {
 
 let imports = 0
 
-/** Evaluates a test file anew. The modules that it imports are evaluated only once. */
+/** Evaluates a test file again. The modules that it imports are evaluated only once. */
 async function importTests(file: string): Promise<readonly Test[]> {
   takeTests()
   await import(`${pathToFileURL(file).href}?${imports++}`)

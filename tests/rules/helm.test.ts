@@ -82,7 +82,7 @@ test('undeclared subcharts count against the limit at every depth', () => {
   expect(chart.run('helm template r ./c').err).toMatch('subcharts of a Helm chart')
 })
 
-test('a template is rendered anew when only a named template that it includes has changed', () => {
+test('a template is rendered again when only a named template that it includes has changed', () => {
   const helper = (value) => `{{ define "v" }}${value}{{ end }}`
   const chart = withChart({ 'templates/_v.tpl': helper('old'), 'templates/a.yaml': 'v: {{ include "v" . }}' })
   for (const value of ['old', 'old', 'new', 'new', 'old'])

@@ -1,5 +1,5 @@
 /**
- * Handles a chart that was found in a folder and rendered with only its default values. Nobody may deploy it that way,
+ * Handles a chart that was found in a folder and rendered with only its default values. It may never be deployed that way,
  * so a missing value is reported as a gap in coverage (input that was not checked), and not as an error.
  */
 import { isMap, type JsonValue } from '../../std/json-value.ts'

@@ -333,7 +333,7 @@ describe('membership changes and leadership transfer', () => {
     expect(a.state.role).toBe('follower')
   })
 
-  test('a follower that applies a change keeps its leader, and tracks nobody', () => {
+  test('a follower that applies a change keeps its leader, and tracks no other member', () => {
     const message = { ...append(1, position(0, 0), [], 1), entries: [{ term: 1, membership: WITH_LEARNER }] }
     const { state } = follower().receive('b', message)
     expect([state.membership, state.leader, state.progress.size]).toEqual([WITH_LEARNER, 'b', 0])

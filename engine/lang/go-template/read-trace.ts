@@ -59,7 +59,7 @@ interface Recorder {
   /** Undefined once the trace has ended or has been given up. */
   reads: Read[] | undefined
   containers: number
-  /** Two paths may lead to one map, so after any write every read is recorded anew. */
+  /** Two paths may lead to one map, so after any write every read is recorded again. */
   writes: number
 }
 
