@@ -1,8 +1,11 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import '../../parts/extras.ts'
 import { placeText } from '../manifests/finding.ts'
 import { fieldPath } from '../manifests/manifest.ts'
+import { loadSources } from './discover.ts'
+import { memoryFiles } from './file-tree.ts'
 import { configMap, deployment, findingsOf, layoutOf, load, type Repository } from './fixtures.ts'
+import { restrictedFiles } from './read-gate.ts'
 
 const BASE = { 'base/kustomization.yaml': 'resources: [web.yaml]', 'base/web.yaml': deployment('web') }
 
@@ -109,4 +112,40 @@ test('a local chart in helmCharts is rendered as part of the kustomization', () 
     'app/charts/c/templates/c.yaml': configMap('{{ .Values.name }} '),
   })
   expect(layoutOf(sources)).toEqual({ app: ['ConfigMap/given'] })
+})
+
+describe('helmCharts, if only the repository may be read', () => {
+  const CHART = {
+    'app/charts/c/Chart.yaml': 'apiVersion: v2\nname: c\nversion: 1.0.0',
+    'app/charts/c/templates/c.yaml': configMap('{{ .Release.Name }}-{{ .Release.Namespace }}-{{ .Values.name }} '),
+    'app/given.yaml': 'name: file',
+  }
+  const DEFAULTS = { 'app/charts/c/values.yaml': 'name: own' }
+
+  function loadRestricted(fields: string, more: Repository) {
+    const kustomization = `helmCharts: [{name: c, releaseName: r, ${fields}}]`
+    const disk = memoryFiles({ ...CHART, ...more, 'app/kustomization.yaml': kustomization }, '/home/repo')
+    return loadSources(restrictedFiles(disk, { paths: ['.'] }), { paths: ['.'] })
+  }
+
+  test.each([
+    ['', DEFAULTS, 'r-default-own'],
+    ['namespace: shop, valuesFile: given.yaml', DEFAULTS, 'r-shop-file'],
+    ['additionalValuesFiles: [given.yaml]', DEFAULTS, 'r-default-file'],
+    ['valuesInline: {name: inline}', DEFAULTS, 'r-default-inline'],
+    ['valuesInline: {name: inline}, valuesMerge: replace', {}, 'r-default-inline'],
+  ])('are rendered with {%s}', (fields, more, name) => {
+    const sources = loadRestricted(fields, more)
+    expect(findingsOf(sources)).toEqual([])
+    expect(layoutOf(sources)).toEqual({ app: [`ConfigMap/${name}`] })
+  })
+
+  test('a missing values.yaml is the error that kustomize reports', () => {
+    expect(findingsOf(loadRestricted('', {}))).toEqual([expect.stringMatching(/ error .*values\.yaml: no such file/)])
+  })
+
+  test('a values file outside the repository is refused', () => {
+    const findings = findingsOf(loadRestricted('valuesFile: ../../private.yaml', DEFAULTS))
+    expect(findings).toEqual([expect.stringMatching(/ inconclusive .*private\.yaml" leads outside/)])
+  })
 })

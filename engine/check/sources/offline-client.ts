@@ -10,6 +10,16 @@ import { decodeText } from './text.ts'
 /** 2026-01-01T00:00:00Z, so that templates that call `now` render the same in every run. */
 export const RENDER_TIME = 1_767_225_600_000
 
+/**
+ * Helm takes its default namespace from the kubeconfig, or else from the ServiceAccount of its Pod. With this kubeconfig,
+ * which exists only in memory, it looks for neither on the machine.
+ */
+const KUBECONFIG_PATH = '/kubefold/offline.kubeconfig'
+const KUBECONFIG = `current-context: offline
+contexts: [{name: offline, context: {cluster: offline, namespace: default}}]
+clusters: [{name: offline, cluster: {server: 'http://offline.invalid'}}]
+`
+
 export interface OfflineClient extends Client {
   /** Converts an absolute path, as kustomize uses it, to one that starts as the user typed it. */
   readonly shownPath: (path: string) => string
@@ -19,9 +29,11 @@ export function offlineClient(files: FileTree, folder: string): OfflineClient {
   const workingDirectory = files.realPath(folder)
   const shownPath = (path: string): string =>
     isRemotePath(path) ? path : join(folder, relative(workingDirectory, path))
-  const temporary = new Map<string, string>()
+  // These files are not in the file tree, which would refuse their paths.
+  const inMemory = new Map([[KUBECONFIG_PATH, KUBECONFIG]])
   const read = (path: string): FileContent | undefined => {
-    if (!isFile(files, shownPath(path))) return temporary.get(path)
+    if (inMemory.has(path)) return inMemory.get(path)
+    if (!isFile(files, shownPath(path))) return undefined
     const bytes = files.read(shownPath(path))
     return decodeText(bytes) ?? [...bytes]
   }
@@ -33,11 +45,11 @@ export function offlineClient(files: FileTree, folder: string): OfflineClient {
     files: {
       read,
       list: (path) => (isFolder(files, shownPath(path)) ? sortedNames(files, shownPath(path)) : undefined),
-      write: (path, content) => void temporary.set(path, content),
-      remove: (path) => void temporary.delete(path),
+      write: (path, content) => void inMemory.set(path, content),
+      remove: (path) => void inMemory.delete(path),
       makeDirectory: () => undefined,
     },
-    env: {},
+    env: { KUBECONFIG: KUBECONFIG_PATH },
     workingDirectory,
     helm: (args) => helm(args, client),
     shownPath,

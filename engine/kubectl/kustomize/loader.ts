@@ -45,8 +45,11 @@ export interface Loader {
 export function missingPathError(client: Client, path: string): string {
   const parts = absolutePath(client, path).split('/').slice(1)
   const prefixes = parts.map((_, index) => `/${parts.slice(0, index + 1).join('/')}`)
-  const missing =
-    prefixes.find((prefix) => !listFiles(client, prefix) && readFile(client, prefix) === undefined) ?? prefixes.at(-1)
+  // The search starts at the file, because the checker may not read the folders above a repository.
+  const lastExisting = prefixes.findLastIndex(
+    (prefix) => listFiles(client, prefix) || readFile(client, prefix) !== undefined,
+  )
+  const missing = prefixes[lastExisting + 1] ?? prefixes.at(-1)
   return `evalsymlink failure on '${path}' : lstat ${missing}: no such file or directory`
 }
 
