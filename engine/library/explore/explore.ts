@@ -4,11 +4,10 @@
  */
 
 import { type Executor, IN_ORDER } from '../../check/executor.ts'
-import { descriptionOfProperty, indexProperties } from '../../search/property.ts'
+import { descriptionOfProperty } from '../../search/property.ts'
 import { simplify } from '../../search/shrink.ts'
 import { draw, pick } from '../../std/draw.ts'
 import { fail } from '../arguments.ts'
-import { cluster } from '../cluster.ts'
 import { sourcesOf } from '../controller/define.ts'
 import { resolveResource } from '../resources.ts'
 import { clusterFaultPoints, randomClusterFaults } from './cluster-faults.ts'
@@ -16,7 +15,8 @@ import { ALL_FAULT_TYPES, FAULT_TYPES, faultPoints, pointTypesOf, sample } from 
 import { MAX_FAILURES, type RankedFailure, type SearchPart } from './merge.ts'
 import { requireExploreOptions, stepsOf, validPlan } from './options.ts'
 import { reportText, timelineOf } from './report.ts'
-import { callStep, type ExploreRun, runPlan, runStart, type Scenario } from './run-plan.ts'
+import { type ExploreRun, runPlan, type Scenario } from './run-plan.ts'
+import { scenarioOf } from './setup.ts'
 import type {
   ClusterFault,
   ControllerFault,
@@ -27,16 +27,6 @@ import type {
 } from './types.ts'
 
 const DEFAULT_MAX_RUNS = 2000
-
-function scenarioOf(options: ExploreOptions): Scenario {
-  const { setup = () => {}, invariants = [] } = options
-  const afterSetup = callStep('explore: "setup"', cluster(options.cluster).world(), setup)
-  const started = runStart(afterSetup, options, { steps: Object.keys(options.steps), faults: [] })
-  const scenario = { options, startWrites: started.recording.observed, invariants: indexProperties(invariants) }
-  return started.verdict
-    ? { ...scenario, start: afterSetup, failedStart: started }
-    : { ...scenario, start: started.world }
-}
 
 /** A controller that never runs would pass every comparison. */
 function requireActivity({ world, recording }: ExploreRun, { controllers }: ExploreOptions): void {

@@ -29,6 +29,7 @@ const OPTIONS: Readonly<Record<keyof ExploreOptions, Fields[string]>> = {
   steps: type('an object with one function for each step', (value) => isRecord(value) && Object.keys(value).length > 0),
   cluster: optional(OBJECT),
   setup: optional(FUNCTION),
+  startAfterSetup: optional(BOOLEAN),
   invariants: optional(ARRAY),
   mask: optional(FUNCTION),
   health: optional(OBJECT),

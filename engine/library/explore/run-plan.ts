@@ -16,6 +16,7 @@ import { watchedResources } from '../controller/cache.ts'
 import { reconcileErrors, withControllers } from '../controller/install.ts'
 import { isControllerError, messageOf } from '../controller/runner.ts'
 import { followSteps } from '../properties/follow-steps.ts'
+import type { Cluster } from '../types.ts'
 import { type Comparison, comparisonFor, type Deletion, extraDeletions, stateDifferences } from './end-state.ts'
 import { faultFreeProblems } from './health.ts'
 import { CATCH_UP, driftOf, forkUntil, type Idling, idle } from './judge.ts'
@@ -71,8 +72,7 @@ const SILENCE = seconds(45)
 
 const settled = (world: World): World => settle(world, world.now + minutes(10), SILENCE)
 
-export function callStep(subject: string, world: World, step: Step): World {
-  const cluster = clusterFrom(world)
+export function callStep(subject: string, cluster: Cluster, step: Step): World {
   const result = step(cluster)
   if (isRecord(result) && typeof result.then === 'function')
     fail(`${subject} returned a Promise. It must be synchronous, like all methods of a cluster.`)
@@ -152,7 +152,7 @@ function performStep(current: ExploreRun, name: string, step: Step): void {
     recording.steps.push({ name, changes: [], writes: new Map() })
     injectBeforeStep(current, name)
     note(recording, current.world.now, 'user', name)
-    current.world = callStep('it', current.world, step)
+    current.world = callStep('it', clusterFrom(current.world), step)
   }
   const [before, isInOutage] = [current.world, outagesOf(current).length > 0]
   try {
@@ -289,34 +289,48 @@ function verdictOfError({ recording }: ExploreRun, { start, startWrites, options
   return { kind: 'error', problems: [{ text, symptom: subject || text.split(': ').slice(1).join() }, ...causes] }
 }
 
-function recordedRun(
-  scenario: Scenario,
-  plan: ExplorePlan,
-  perform: (current: ExploreRun) => Verdict | undefined,
-): ExploreRun {
-  const { start, options, invariants } = scenario
+function newRun({ start, options, invariants }: Scenario, plan: ExplorePlan): ExploreRun {
   const recording = newRecording(invariants, start, plan.faults)
   const world = withControllers('explore', start, options.controllers, observersOf(recording, options))
-  const current: ExploreRun = { plan, recording, world, checkpoints: new Map(), isStopped: false, observer: {} }
+  return { plan, recording, world, checkpoints: new Map(), isStopped: false, observer: {} }
+}
+
+function judged(current: ExploreRun, scenario: Scenario, perform: () => Verdict | undefined): ExploreRun {
   try {
-    current.verdict = perform(current)
+    current.verdict = perform()
   } catch (error) {
-    current.verdict = violated(recording.properties.violations) ?? verdictOfError(current, scenario, error)
+    current.verdict = violated(current.recording.properties.violations) ?? verdictOfError(current, scenario, error)
   }
   return current
 }
 
-/** Starts the controllers in the world that the set-up left. Invariants apply from the first step on. */
-export function runStart(afterSetup: World, options: ExploreOptions, plan: ExplorePlan): ExploreRun {
-  const scenario = { options, start: afterSetup, startWrites: [], invariants: indexProperties([]) }
-  return recordedRun(scenario, plan, (current) => {
-    current.recording.steps.push({ name: 'setup', changes: [], writes: new Map() })
-    note(current.recording, current.world.now, 'user', 'start the controllers')
-    current.world = settled(current.world)
-    return loopsSince(current, options, 0)
-  })
+/** Invariants apply from the first step on. */
+const startScenario = (start: World, options: ExploreOptions): Scenario => ({
+  options,
+  start,
+  startWrites: [],
+  invariants: indexProperties([]),
+})
+
+/** Starts the controllers, during or after the set-up, in a run that records their writes. */
+export function startControllers(world: World, options: ExploreOptions): ExploreRun {
+  const current = newRun(startScenario(world, options), { steps: Object.keys(options.steps), faults: [] })
+  current.recording.steps.push({ name: 'setup', changes: [], writes: new Map() })
+  note(current.recording, world.now, 'user', 'start the controllers')
+  return current
 }
 
+/** Lets the cluster settle after the set-up, and judges what the controllers do meanwhile. */
+export const finishStart = (current: ExploreRun, options: ExploreOptions): ExploreRun =>
+  judged(current, startScenario(current.world, options), () => {
+    const writesSoFar = current.recording.observed.length
+    current.world = settled(current.world)
+    return loopsSince(current, options, writesSoFar)
+  })
+
 /** `baseline` is the fault-free run of the same steps. */
-export const runPlan = (scenario: Scenario, plan: ExplorePlan, baseline?: ExploreRun): ExploreRun =>
-  scenario.failedStart ?? recordedRun(scenario, plan, (current) => runSteps(current, scenario, baseline))
+export function runPlan(scenario: Scenario, plan: ExplorePlan, baseline?: ExploreRun): ExploreRun {
+  if (scenario.failedStart) return scenario.failedStart
+  const current = newRun(scenario, plan)
+  return judged(current, scenario, () => runSteps(current, scenario, baseline))
+}

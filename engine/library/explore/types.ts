@@ -26,8 +26,16 @@ export interface ExploreOptions {
   readonly controllers: readonly ControllerDefinition[]
   /** The options of `cluster()`. */
   readonly cluster?: Omit<ClusterOptions, 'controllers'> | undefined
-  /** Runs once, without faults and before the controllers start: apply CRDs, RBAC and namespaces here. */
+  /**
+   * Runs before the steps, without faults: apply CRDs, RBAC and namespaces here. The controllers start when it first
+   * waits, or else when it ends.
+   */
   readonly setup?: Step | undefined
+  /**
+   * Starts the controllers only when `setup` ends, even if it waits.
+   * @defaultValue false
+   */
+  readonly startAfterSetup?: boolean | undefined
   /** The scenario: user actions by name, in order. The cluster settles after each. */
   readonly steps: Readonly<Record<string, Step>>
   /** Properties that every run must satisfy. */

@@ -1,0 +1,83 @@
+/** Runs the `setup` of `explore`. The controllers start when it first waits, or else when it ends. */
+import type { World } from '../../cluster/world.ts'
+import { indexProperties } from '../../search/property.ts'
+import { seconds } from '../../std/time.ts'
+import { clusterFrom, cluster as newCluster } from '../cluster.ts'
+import type { Cluster } from '../types.ts'
+import { callStep, type ExploreRun, finishStart, type Scenario, startControllers } from './run-plan.ts'
+import type { ExploreOptions } from './types.ts'
+
+type Method = (...args: readonly unknown[]) => unknown
+
+const WAITING_METHODS: readonly (keyof Cluster)[] = ['waitFor', 'settle', 'advance']
+
+/** A call that takes this long has waited, as `kubectl wait` does, or a deletion for its finalizers. */
+const LONG_CALL = seconds(1)
+
+/**
+ * A cluster that applies `start` to its world before the first call that needs the controllers. Only the outcome shows
+ * that a command waits or that a fault names a controller, so such a call is undone and repeated after the start.
+ */
+function clusterStartingOnWait(world: World, start: (world: World) => World): Cluster {
+  let cluster = clusterFrom(world)
+  let hasStarted = false
+  const call = (name: keyof Cluster, args: readonly unknown[]): unknown => (cluster[name] as Method)(...args)
+
+  function callOrStart(name: keyof Cluster, args: readonly unknown[]): unknown {
+    if (hasStarted) return call(name, args)
+    const before = cluster.world()
+    if (!WAITING_METHODS.includes(name)) {
+      try {
+        const result = call(name, args)
+        if (cluster.now() - before.now < LONG_CALL) return result
+      } catch {
+        // The repeated call throws again, unless it only lacked the controllers.
+      }
+    }
+    hasStarted = true
+    cluster = clusterFrom(start(before))
+    return call(name, args)
+  }
+
+  const names = Object.keys(cluster) as (keyof Cluster)[]
+  const methods = names.map((name) => [name, (...args: readonly unknown[]) => callOrStart(name, args)])
+  return Object.fromEntries(methods) as Cluster
+}
+
+const callSetup = (cluster: Cluster, { setup = () => {} }: ExploreOptions): World =>
+  callStep('explore: "setup"', cluster, setup)
+
+const startAfterSetup = (world: World, options: ExploreOptions): ExploreRun =>
+  startControllers(callSetup(clusterFrom(world), options), options)
+
+function startOnWait(world: World, options: ExploreOptions): ExploreRun {
+  let started: ExploreRun | undefined
+  const cluster = clusterStartingOnWait(world, (current) => {
+    started = startControllers(current, options)
+    return started.world
+  })
+  let afterSetup: World
+  try {
+    afterSetup = callSetup(cluster, options)
+  } catch (error) {
+    if (!started) throw error
+    // The set-up may have waited for something else, and failed because a controller saw it half done.
+    try {
+      return startAfterSetup(world, options)
+    } catch {
+      throw error
+    }
+  }
+  if (!started) return startControllers(afterSetup, options)
+  started.world = afterSetup
+  return started
+}
+
+export function scenarioOf(options: ExploreOptions): Scenario {
+  const initial = newCluster(options.cluster).world()
+  const run = options.startAfterSetup ? startAfterSetup(initial, options) : startOnWait(initial, options)
+  const afterSetup = run.world
+  const { world, verdict, recording } = finishStart(run, options)
+  const scenario = { options, startWrites: recording.observed, invariants: indexProperties(options.invariants ?? []) }
+  return verdict ? { ...scenario, start: afterSetup, failedStart: run } : { ...scenario, start: world }
+}
