@@ -130,6 +130,20 @@ describe('data-loss', () => {
       {},
       [`error ${WEB}`],
     ],
+    [
+      'an emptyDir in place of a claim that kubectl leaves behind',
+      [user('data'), claim('data')],
+      [mounting('emptyDir: {}')],
+      { tool: 'kubectl' },
+      [`warning ${WEB}`],
+    ],
+    [
+      'an emptyDir in place of a claim that is still declared',
+      [user('data'), claim('data')],
+      [mounting('emptyDir: {}'), claim('data')],
+      {},
+      [`warning ${WEB}`],
+    ],
     ['a claim from outside the input', [user('data'), claim('data')], [user('existing')], {}, [`warning ${WEB}`]],
     [
       'a clone of a claim that stays',

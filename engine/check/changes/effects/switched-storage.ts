@@ -36,8 +36,8 @@ interface MountChange {
 /** What the workload mounts instead. */
 interface Replacement {
   readonly text: string
-  /** `restored`: from a data source. `unknown`: it may have been filled outside this change. */
-  readonly contents: 'empty' | 'restored' | 'unknown'
+  /** `temporary`: it lives as long as its Pod. `restored`: from a data source. `unknown`: it may have been filled outside this change. */
+  readonly contents: 'empty' | 'temporary' | 'restored' | 'unknown'
 }
 
 function replacementOf(
@@ -48,7 +48,7 @@ function replacementOf(
   if (name === undefined) {
     const type = Object.keys(newMount.volume ?? {}).find((key) => key !== 'name') ?? 'emptyDir'
     const isTemporary = type === 'emptyDir' || type === 'ephemeral'
-    return { text: `${isTemporary ? 'an' : 'a'} ${type} volume`, contents: isTemporary ? 'empty' : 'unknown' }
+    return { text: `${isTemporary ? 'an' : 'a'} ${type} volume`, contents: isTemporary ? 'temporary' : 'unknown' }
   }
   const text = claimsText(newMount.claims)
   const declared = newObjects.find<PersistentVolumeClaim>('PersistentVolumeClaim', to.namespace, name)
@@ -102,13 +102,16 @@ function switchFix(change: ChangeContext, pair: MountChange, { deletion }: Claim
     : `${keep}. ${migrate}.`
 }
 
-function severityOf({ contents }: Replacement, { isLost }: ClaimOutcome): Severity {
+function severityOf({ contents }: Replacement, { isLost, deletion }: ClaimOutcome): Severity {
   if (contents === 'empty') return 'error'
+  // A temporary volume is chosen on purpose, usually for scratch files. While the claim stays, a revert brings its data back.
+  if (contents === 'temporary') return deletion ? 'error' : 'warning'
   return contents === 'restored' && !isLost ? 'note' : 'warning'
 }
 
 const OUTCOMES: Readonly<Record<Replacement['contents'], string>> = {
   empty: 'is empty',
+  temporary: 'is empty',
   restored: 'has only what the data source of the new claim provides',
   unknown: 'has the old data only if you have copied it',
 }
