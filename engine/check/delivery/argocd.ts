@@ -196,11 +196,13 @@ const hooksNotRun = (hooks: readonly Manifest[], types: readonly string[]): read
 /**
  * @param render What the repository server generates for an operation.
  * @param hooks The hooks of all types, including those that a successful sync does not run.
+ * @param chartInputs The files and values of each chart among the sources.
  */
 export function argoDelivery(
   gitOpsObject: Manifest,
   render: (operation: ReleaseOperation, attempt: number) => readonly Manifest[],
   hooks: readonly Manifest[],
+  chartInputs: readonly unknown[] = [],
 ): DeliveryTool {
   const application = fieldOf(gitOpsObject)
   const spec = at(application, 'spec')
@@ -208,6 +210,7 @@ export function argoDelivery(
   return {
     tool: 'Argo CD',
     actionName: 'the Argo CD sync',
+    renderInputs: { values: chartInputs, upgradeTriggers: chartInputs, readsCluster: false },
     render: (operation, _world, attempt = 0) => ({
       manifests: render(operation, attempt),
       findings: [],

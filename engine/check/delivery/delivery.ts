@@ -97,6 +97,16 @@ export type DeliveryStep =
   /** Objects that the new revision lacks stay in the cluster. `reason` completes "It stays in the cluster, because". */
   | { readonly type: 'keep'; readonly manifests: readonly Manifest[]; readonly reason: string }
 
+/** What the charts of an application are rendered from. */
+export interface RenderInputs {
+  /** The files of the charts and their values, as plain data. */
+  readonly values: readonly unknown[]
+  /** The part of `values` whose change makes the tool run an upgrade, even if the chart renders the same objects. */
+  readonly upgradeTriggers: readonly unknown[]
+  /** A template looks up objects. */
+  readonly readsCluster: boolean
+}
+
 /** How kubectl, Helm, Flux or Argo CD installs, upgrades and removes one application. */
 export interface DeliveryTool {
   readonly tool: ToolName
@@ -108,8 +118,8 @@ export interface DeliveryTool {
    * their random values too.
    */
   readonly render?: (operation: ReleaseOperation, world: World, attempt?: number) => SourceLoadResult
-  /** What `render` works from, as plain data, and whether it looks up objects. Absent if equal `manifests` give equal renders. */
-  readonly renderInputs?: { readonly values: readonly unknown[]; readonly readsCluster: boolean }
+  /** Absent if equal `manifests` give equal renders. */
+  readonly renderInputs?: RenderInputs
   /** `previous` is empty for an installation. */
   readonly steps: (
     operation: ReleaseOperation,

@@ -100,5 +100,8 @@ export const helmController = (helmRelease: Manifest): HelmClient => ({
       : optionsFor(helmRelease, 'uninstall'),
   storageNamespace: textAt(helmRelease, 'spec', 'storageNamespace') ?? namespaceOf(helmRelease),
   reinstallsOtherChart: textAt(helmRelease, 'spec', 'upgrade', 'chartNameChangeStrategy') !== 'InPlaceUpdate',
+  waitsForNewVersion:
+    valueAt(helmRelease, 'spec', 'chartRef') === undefined &&
+    textAt(helmRelease, 'spec', 'chart', 'spec', 'reconcileStrategy') !== 'Revision',
   assumptions: assumptionsOf(helmRelease),
 })

@@ -45,6 +45,8 @@ export interface HelmClient {
   readonly storageNamespace?: string
   /** A release whose chart has another name is uninstalled and installed again. */
   readonly reinstallsOtherChart?: boolean
+  /** Edited files of a chart start no upgrade until its version changes. */
+  readonly waitsForNewVersion?: boolean
   /** The settings of an upgrade that are not modelled. */
   readonly assumptions?: readonly Assumption[]
 }
@@ -188,7 +190,11 @@ function deliveryAfter(chart: ChartDelivery, before: Application | undefined): D
     tool,
     actionName,
     release,
-    renderInputs: { values: rendered.inputs, readsCluster: rendered.observed.lookups.length > 0 },
+    renderInputs: {
+      values: rendered.inputs,
+      upgradeTriggers: client.waitsForNewVersion ? [rendered.chart.metadata.version, rendered.values] : rendered.inputs,
+      readsCluster: rendered.observed.lookups.length > 0,
+    },
     render: (operation, world, attempt = 0) => {
       // A rollback sends the stored manifests of the earlier revision.
       if (operation === 'rollback') return release.renderFirst()

@@ -54,11 +54,15 @@ function haveSameUpgrade({ delivery: old }: Application, { delivery: next }: App
   const [one, other] = [old.renderInputs, next.renderInputs]
   if (equalJson(one?.values, other?.values)) return true
   if (one?.readsCluster || other?.readsCluster) return false
-  const [before, after] = [old.render, next.render].map((render) => {
-    const { manifests, findings } = render('upgrade', emptyCluster())
-    return [objectsOf(manifests), findings.map(stableMessage)]
-  })
-  return equalJson(before, after)
+  // An upgrade that runs has the next revision number, another time and new random values, so equal templates may give other objects.
+  const runsUpgrade = !equalJson(one?.upgradeTriggers, other?.upgradeTriggers)
+  if (runsUpgrade && next.release?.inputs.has('revision')) return false
+  const before = old.render('upgrade', emptyCluster())
+  const after = next.render('upgrade', emptyCluster(), runsUpgrade ? 1 : 0)
+  return (
+    equalJson(objectsOf(before.manifests), objectsOf(after.manifests)) &&
+    equalJson(before.findings.map(stableMessage), after.findings.map(stableMessage))
+  )
 }
 
 export const haveSameBytes = (one: Uint8Array, other: Uint8Array): boolean =>

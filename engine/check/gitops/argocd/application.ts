@@ -252,6 +252,7 @@ export function renderApplication(gitOpsObject: GitOpsObject, scope: RenderScope
       gitOpsObject,
       renderFor,
       prepared.flatMap(({ allHooks }) => allHooks),
+      parts.flatMap(({ rendered }) => rendered?.inputs ?? []),
     ),
     findings: [
       ...destinationFindings(title, at(spec, 'destination')),
