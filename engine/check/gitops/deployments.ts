@@ -74,6 +74,7 @@ export function renderGitOpsApplications(
           defaultsOf: target.defaultsOf,
           delivery: target.delivery,
           release: target.release,
+          chartValues: target.chartValues,
         }
         return { application, skipped }
       }),

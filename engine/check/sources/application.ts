@@ -11,6 +11,7 @@ import type { Finding, Gap, Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { BuiltImage } from './built-images.ts'
 import type { RenderedRelease } from './helm-revision.ts'
+import type { SetFlag } from './set-flags.ts'
 
 export type SourceType = 'manifests' | 'kustomize' | 'helm'
 
@@ -32,6 +33,8 @@ export interface Application {
   readonly delivery?: DeliveryTool | undefined
   /** The Helm release, if the chart renders or rejects its values. The manifests of its `renderer` are also ready to apply. */
   readonly release?: RenderedRelease | undefined
+  /** The values files and flags of its chart. They are known even if the chart is not. */
+  readonly chartValues?: { readonly files: readonly string[]; readonly set: readonly SetFlag[] } | undefined
   /** The file in the chart's `ci/` folder that has its values. */
   readonly ciValues?: string | undefined
   /** The chart whose default values generated this application, although its real values are unknown. Errors then count as warnings. */

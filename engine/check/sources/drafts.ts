@@ -141,14 +141,15 @@ export function loadCharts(
     .filter((chart) => !isLibrary(chart))
     .map((chart) => ({ chart, ...loadChart(files, chart, asInstalled(context, release, chart, own.length === 1)) }))
   return {
-    drafts: loaded.map((one) =>
-      unpreparedApplicationOf(
+    drafts: loaded.map((one) => ({
+      ...unpreparedApplicationOf(
         context,
         'helm',
         one.chart,
         hasOnlyDefaults(one.chart) ? withDefaultsOnly(files, one.chart, one) : one,
       ),
-    ),
+      chartValues: { files: release.values, set: release.set },
+    })),
     skipped: own.filter(isLibrary).map((chart) => ({ file: join(chart, 'Chart.yaml'), reason: 'a library chart' })),
     fileCount: loaded.reduce((sum, { fileCount }) => sum + fileCount, 0),
   }

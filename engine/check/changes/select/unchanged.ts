@@ -78,11 +78,21 @@ function haveSameFiles(old: FileTree, next: FileTree, path: string, depth = 0): 
   return depth < MAX_DEPTH && names.every((name) => haveSameFiles(old, next, join(path, name), depth + 1))
 }
 
+/** Flux also builds the kustomizations below a folder that has none. */
+function kustomizationsIn(files: FileTree, path: string, depth = 0): readonly string[] {
+  if (!isFolder(files, path) || depth >= MAX_DEPTH) return []
+  if (kustomizationFile(files, path)) return [path]
+  return sortedNames(files, path)
+    .filter((name) => name !== '.git')
+    .flatMap((name) => kustomizationsIn(files, join(path, name), depth + 1))
+}
+
 /** The files from which the missing objects would have come. The file of a GitOps object may hold other GitOps objects too. */
 function sourcePathsOf({ application, files }: ApplicationVersion): readonly string[] {
   const { path, deployedBy } = application
   if (path === deployedBy?.place.file) return []
-  const references = isFolder(files, path) && kustomizationFile(files, path) ? referenceFinder(files)(path) : []
+  const references =
+    application.type === 'kustomize' ? kustomizationsIn(files, path).flatMap(referenceFinder(files)) : []
   const present = references.filter(({ state }) => state === 'present').map((one) => one.path)
   return application.type === 'manifests' && !deployedBy
     ? missingObjectCausesOf(application).map(({ place }) => place.file)
@@ -94,11 +104,15 @@ function haveSameOmissions(before: ApplicationVersion, after: ApplicationVersion
   const [old, next] = [missingObjectCausesOf(before.application), missingObjectCausesOf(after.application)]
   if (old.length !== next.length) return false
   if (next.length === 0) return true
+  const { chartValues } = after.application
+  const paths = [...sourcePathsOf(after), ...(chartValues?.files ?? [])]
   return (
     equalJson(
       gitOpsObjectInputsOf(before.application, before.options),
       gitOpsObjectInputsOf(after.application, after.options),
-    ) && sourcePathsOf(after).every((path) => haveSameFiles(before.files, after.files, path))
+    ) &&
+    equalJson(before.application.chartValues, chartValues) &&
+    paths.every((path) => haveSameFiles(before.files, after.files, path))
   )
 }
 

@@ -28,12 +28,13 @@ import type { GitOpsObject, RenderedApplication, RenderScope } from '../tool.ts'
 import { isHook, phasesOf } from './annotations.ts'
 import { clusterNameOf } from './clusters.ts'
 import { loadDirectorySource } from './directory-source.ts'
-import { at, errorAt, fieldOf, isFinding, type LocatedValue, placeAt, textAt, textsByKey } from './field.ts'
+import { at, errorAt, fieldOf, isFinding, itemsAt, type LocatedValue, placeAt, textAt, textsByKey } from './field.ts'
 import { loadHelmSource } from './helm-source.ts'
 import { loadKustomizeSource } from './kustomize-source.ts'
 import { type ArgoContext, locateRepository, sourcesOf } from './repositories.ts'
 import { type Source, withOverrides } from './source.ts'
 import { missingPath } from './tree.ts'
+import { resolveFiles } from './value-files.ts'
 
 type RenderedSource = SourceLoadResult &
   Partial<Pick<RenderedApplication, 'type' | 'path' | 'missedApiVersions'>> &
@@ -206,6 +207,22 @@ function renderedAgain(part: RenderedSource, operation: ReleaseOperation, attemp
   return manifests === part.rendered.first.manifests ? part : { ...part, manifests }
 }
 
+/** The values files of a source that can be found without its chart: those of other sources, and all for a chart in this repository. */
+function knownValueFiles(
+  context: ArgoContext,
+  application: LocatedValue,
+  settings: LocatedValue,
+  localFolder: string | undefined,
+): readonly string[] {
+  const { root } = context.scope
+  const source = { ...context, assumptions: [], application, settings, root, folder: localFolder ?? root }
+  return itemsAt(settings, 'helm', 'valueFiles')
+    .filter((entry) => localFolder !== undefined || textAt(entry).startsWith('$'))
+    .filter((entry) => !textAt(entry).includes('://'))
+    .flatMap((entry) => resolveFiles(source, entry))
+    .filter((file) => typeof file === 'string')
+}
+
 export function renderApplication(gitOpsObject: GitOpsObject, scope: RenderScope): RenderedApplication {
   const [application, title] = [fieldOf(gitOpsObject), titleOf(gitOpsObject)]
   const spec = at(application, 'spec')
@@ -241,6 +258,9 @@ export function renderApplication(gitOpsObject: GitOpsObject, scope: RenderScope
     return { ...own, manifests, findings: [...own.findings, ...all.findings] }
   }
   const valuesReport = joinedReports(parts.flatMap(({ rendered }) => rendered?.valuesReport ?? []))
+  const valueFiles = sources.flatMap((source, index) =>
+    knownValueFiles(context, application, source, parts[index]!.path),
+  )
   return {
     name: title,
     type: parts.find(({ type }) => type)?.type ?? 'manifests',
@@ -248,6 +268,7 @@ export function renderApplication(gitOpsObject: GitOpsObject, scope: RenderScope
     destination: clusterNameOf(scope, at(spec, 'destination')),
     manifests: [...namespace, ...manifests],
     release: release && { ...withPostProcessing(release, withOtherSources), valuesReport },
+    chartValues: { files: valueFiles, set: [] },
     delivery: argoDelivery(
       gitOpsObject,
       renderFor,
