@@ -152,7 +152,7 @@ const diffLine = ({ sign, text, isField }: PlanLine): string =>
 function planSection(report: Report, limits: PlanLimits): readonly string[] {
   const applications = plannedApplications(report)
   const blocks = applications.slice(0, limits.applications).map((one) => {
-    const [title, lines] = [`${planTitle(one)}: ${planCounts(one.change.plan.objects)}`, planLines(one.change, limits)]
+    const [title, lines] = [`${planTitle(one)}: ${planCounts(one.change)}`, planLines(one.change, limits)]
     if (lines.length === 0) return [`- ${inline(title)}`]
     return [details(title, fenced('diff', lines.map(diffLine)), applications.length <= MAX_OPEN_PLANS)]
   })

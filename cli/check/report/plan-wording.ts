@@ -39,13 +39,18 @@ export const withoutUnchanged = (report: Report): Report => ({
 const SHORT_COMMIT = 8
 
 /** An application is also examined if only its delivery or its surroundings may differ. */
-const statusOf = ({ change }: ApplicationResult): string | undefined =>
-  change?.status === 'changed' && change.plan?.objects.length === 0 ? 'with no object changes' : change?.status
+function statusOf({ change }: ApplicationResult): string | undefined {
+  if (change?.status !== 'changed' || change.plan?.objects.length) return change?.status
+  if (change.isIncomplete) return 'with unknown changes'
+  return change.plan ? 'with no object changes' : 'changed'
+}
 
 /** `Compared with origin/main (1a2b3c4d): 1 application changed, 99 unchanged.` Empty without a base. */
 export function baseText({ base, applications }: Report): string {
   if (!base) return ''
-  const counts = (['changed', 'added', 'removed', 'with no object changes', 'unchanged'] as const)
+  const counts = (
+    ['changed', 'added', 'removed', 'with unknown changes', 'with no object changes', 'unchanged'] as const
+  )
     .map((status) => [applications.filter((one) => statusOf(one) === status).length, status] as const)
     .filter(([count]) => count > 0)
     .map(([count, status], index) => `${index === 0 ? counted(count, 'application') : count} ${status}`)
@@ -64,12 +69,14 @@ const ACTIONS: Readonly<Record<ObjectChange['action'], string>> = {
 }
 
 /** `1 to create, 2 to change` */
-export function planCounts(objects: readonly ObjectChange[]): string {
+export function planCounts({ plan, isIncomplete }: ChangeResult): string {
+  const objects = plan?.objects ?? []
   const counts = Object.entries(ACTIONS).flatMap(([action, words]) => {
     const count = objects.filter((one) => one.action === action && !one.isSkipped).length
     return count > 0 ? [`${count} ${words}`] : []
   })
-  return counts.join(', ') || 'no object changes'
+  const unknown = isIncomplete ? ['unknown for the objects that could not be rendered'] : []
+  return [...counts, ...unknown].join(', ') || 'no object changes'
 }
 
 /** `web in staging (Helm)` */

@@ -126,6 +126,15 @@ test('the cause of a failed rollback is given once', () => {
   expect(reportText(report, { color: false })).toContain('rollback: a, b: it is rejected')
 })
 
+test('a plan that lacks objects does not say that nothing changes', () => {
+  const shop = application('shop', { ...PLAN, objects: [] })
+  const incomplete = { ...shop, change: { ...shop.change, isIncomplete: true } }
+  const text = reportText({ ...reportOf(incomplete), base: { type: 'folder', name: 'old' } }, { color: false })
+  expect(text).toContain('Compared with old: 1 application with unknown changes.')
+  expect(text).toContain('unknown for the objects that could not be rendered')
+  expect(text).not.toContain('no object changes')
+})
+
 test('an empty plan does not count as changed', () => {
   const report = { ...reportOf(application('shop', { ...PLAN, objects: [] })), base: { type: 'dump', name: '-' } }
   expect(reportText(report, { color: false })).toContain(

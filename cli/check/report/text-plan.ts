@@ -31,7 +31,7 @@ function formatPlans(report: Report, limits: PlanLimits, paint: Colorize): reado
   const blocks = applications
     .slice(0, limits.applications)
     .map((one) => [
-      `${paint('bold', `Plan for ${printable(planTitle(one))}`)}: ${planCounts(one.change.plan.objects)}`,
+      `${paint('bold', `Plan for ${printable(planTitle(one))}`)}: ${planCounts(one.change)}`,
       ...planLines(one.change, limits).map((line) => lineText(line, paint)),
     ])
   const hidden = applications.length - blocks.length

@@ -48,9 +48,10 @@ const seriesJson = ({ workload, points, outages }: ReplicaSeries) => ({
   outages: outages.map(({ from, until }) => ({ fromSeconds: from / 1000, untilSeconds: until / 1000 })),
 })
 
-const changeJson = ({ status, tool, plan, duration, availability = [] }: ChangeResult) => ({
+const changeJson = ({ status, tool, plan, isIncomplete = false, duration, availability = [] }: ChangeResult) => ({
   status,
   tool,
+  isIncomplete,
   steadyAfterSeconds: inSeconds(duration),
   plan: plan ? { ...plan, objects: plan.objects.map(({ place, ...change }) => ({ ...change, ...place })) } : null,
   availability: availability.map(seriesJson),

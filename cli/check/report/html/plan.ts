@@ -86,7 +86,7 @@ function planPanel(application: ChangedApplication, index: number): ComponentChi
       tone: 'changed',
       isOpen: index < MAX_OPEN,
       title: [badge('changed', status), ' ', el('b', planTitle(application))],
-      aside: [plan && planCounts(plan.objects), steadyText(application.change)].filter(Boolean).join(' · '),
+      aside: [plan && planCounts(application.change), steadyText(application.change)].filter(Boolean).join(' · '),
     },
     plan ? planParts(plan) : el('p.aside', 'There is no plan for this application.'),
     replicaCharts('Replicas during the change', availability),

@@ -19,9 +19,10 @@ import { withLostReferences } from './lost-references.ts'
 import { type ApplicationPair, pairApplications } from './pairs.ts'
 import { inclusionTest } from './referenced.ts'
 import { withMovedObjectsReassigned } from './regroup.ts'
-import { withoutFalseRemovals } from './removals.ts'
+import { hiddenFinder, stillRunning, withoutFalseRemovals } from './removals.ts'
+import { withUnbuiltSourcesPaired } from './unbuilt-sources.ts'
 import { type ApplicationVersion, isUnaffected } from './unchanged.ts'
-import { areComparable, notCheckedFindings } from './unrendered.ts'
+import { areComparable, knownPartOf, notCheckedFindings } from './unrendered.ts'
 
 /** A revision, with the options that all of its applications share. */
 export interface RevisionWithOptions extends Pick<Revision, 'files' | 'applications' | 'schemasOf'> {
@@ -131,8 +132,11 @@ function checkPair(
   const own = after ? withLostReferences(result.findings, after, options.after, others) : result.findings
   const findings = [...own, ...notCheckedFindings(before, after)]
   const assumed = before && comparison.forbidsAssumptions && checkApplication(before, options.before).assumptions
+  const change: ChangeResult = versions.mayBeInBase
+    ? { status: 'changed', tool: result.change!.tool, isIncomplete: true }
+    : knownPartOf(result.change!, before, after)
   return {
-    result: { ...result, findings, ...(environment !== undefined && { environment }) },
+    result: { ...result, findings, change, ...(environment !== undefined && { environment }) },
     baseFindings: baseFindings.filter(({ object = '' }) => !before?.copiedFromNewRevision?.has(object)),
     ...(assumed && { baseAssumptions: assumed.map(assumptionError) }),
   }
@@ -153,22 +157,33 @@ function withInheritedFindings(checked: readonly CheckedPair[]): readonly Checke
   })
 }
 
-function pairsOf(before: RevisionWithOptions, after: RevisionWithOptions): readonly ApplicationPair[] {
+/** Leaves out what is only grouped differently, and what a source that does not build may still hold. */
+function withoutFalseChanges(
+  all: readonly ApplicationPair[],
+  { before, after }: Comparison,
+): readonly ApplicationPair[] {
   const [wasPart, becomesPart] = [inclusionTest(after, before), inclusionTest(before, after)]
-  const pairs = pairApplications(before.applications, after.applications).filter(
-    (one) => one.before || !wasPart(one.after!),
-  )
-  return withoutFalseRemovals(withMovedObjectsReassigned(pairs)).filter((one) => one.after || !becomesPart(one.before!))
+  const pairs = withMovedObjectsReassigned(all.filter((one) => one.before || !wasPart(one.after!)))
+  const isHiddenInBase = hiddenFinder(pairs, 'before')
+  return withoutFalseRemovals(pairs)
+    .filter((one) => one.after || !becomesPart(one.before!))
+    .map((one) => (!one.before && isHiddenInBase(one) ? { ...one, mayBeInBase: true } : one))
 }
 
 /** The affected applications come first. */
 export function checkChangedApplications(comparison: Comparison): readonly CheckedPair[] {
   const { before, after, executor, environmentName } = comparison
-  const pairs = pairsOf(before, after)
+  const matched = withUnbuiltSourcesPaired(
+    pairApplications(before.applications, after.applications),
+    before.files,
+    after.files,
+  )
+  const pairs = withoutFalseChanges(matched, comparison)
+  const running = [...after.applications, ...stillRunning(matched).map(comparison.inBase)]
   const only = environmentName === undefined ? undefined : selectEnvironment(after.files, pairs, environmentName)
   const all = pairs
     .filter(({ environment }) => only === undefined || environment === only)
-    .map(versionsFinder(comparison))
+    .map(versionsFinder({ ...comparison, after: { ...after, applications: running } }))
   const affected = all.filter(({ isUnchanged }) => !isUnchanged)
   const checked = mapApplications(
     affected,

@@ -15,6 +15,8 @@ export interface ApplicationPair {
   readonly after: Application | undefined
   /** The name of its environment in the new revision, if that still has the environment. */
   readonly environment: string | undefined
+  /** The base may have it too, in a part that could not be built. */
+  readonly mayBeInBase?: true
 }
 
 /** Higher is better. Zero means that the two cannot be paired. */

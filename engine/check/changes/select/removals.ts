@@ -4,30 +4,46 @@
  * HelmRelease, or an Argo CD Application or ApplicationSet.
  */
 import { lazy } from '../../../std/cache.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
 import type { Application } from '../../sources/application.ts'
 import { type ApplicationPair, objectKey, ownManifests } from './pairs.ts'
-import { missingObjectCausesOf } from './unrendered.ts'
+import { otherSide, type Side } from './unbuilt-sources.ts'
+import { areComparable, lacksObjects, missingObjectCausesOf } from './unrendered.ts'
 
-/** An application whose GitOps object may still be there, in a file that cannot be read or in a parent that was not built. */
-function hiddenFinder(pairs: readonly ApplicationPair[]): (pair: ApplicationPair) => boolean {
+/** Flux cannot build a folder that has such a document, which may be the GitOps object that seems to be gone. */
+const hasObjectWithoutKind = ({ manifests }: Application): boolean => manifests.some(({ object }) => !object.kind)
+
+/** The rest of such an application can be compared, as when both revisions name a remote base that was not fetched. */
+const lacksTheSameParts = ({ before, after }: ApplicationPair): boolean =>
+  lacksObjects(before) && lacksObjects(after) && areComparable(before!, after!)
+
+/**
+ * Tests an application that the revision `side` lacks. Its GitOps object may be there all the same, in a file that cannot be read or in a
+ * parent that was not built.
+ */
+export function hiddenFinder(pairs: readonly ApplicationPair[], side: Side): (pair: ApplicationPair) => boolean {
+  const knownSide = otherSide(side)
   const unreadable = new Set(
     pairs
-      .flatMap(({ after }) => (after ? missingObjectCausesOf(after) : []))
+      .flatMap((pair) => (pair[side] ? missingObjectCausesOf(pair[side]) : []))
       .flatMap(({ rule, place }) => (rule === 'invalid-yaml' ? place.file : [])),
   )
-  const parentOf = ({ before, environment }: ApplicationPair): ApplicationPair | undefined => {
-    const key = before?.deployedBy && objectKey(before.deployedBy)
+  const parentOf = (child: ApplicationPair, gitOpsObject: Manifest): ApplicationPair | undefined => {
+    const key = objectKey(gitOpsObject)
     const holders = pairs.filter(
-      (one) => one.before !== before && one.before?.manifests.some((manifest) => objectKey(manifest) === key),
+      (one) => one !== child && one[knownSide]?.manifests.some((manifest) => objectKey(manifest) === key),
     )
-    return holders.find((one) => one.environment === environment) ?? holders[0]
+    return holders.find((one) => one.environment === child.environment) ?? holders[0]
   }
   const isHidden = (pair: ApplicationPair, visited: readonly ApplicationPair[]): boolean => {
-    const { deployedBy, manifests } = pair.before!
+    const { deployedBy, manifests } = pair[knownSide]!
     if ((deployedBy ? [deployedBy] : manifests).some(({ place }) => unreadable.has(place.file))) return true
-    const parent = deployedBy && parentOf(pair)
+    const parent = deployedBy && parentOf(pair, deployedBy)
     if (!parent || visited.includes(parent)) return false
-    return parent.after ? missingObjectCausesOf(parent.after).length > 0 : isHidden(parent, [...visited, parent])
+    const source = parent[side]
+    if (!source) return isHidden(parent, [...visited, parent])
+    if (lacksObjects(source)) return !lacksTheSameParts(parent)
+    return source.delivery?.tool !== 'Argo CD' && hasObjectWithoutKind(source)
   }
   return (pair) => isHidden(pair, [pair])
 }
@@ -45,6 +61,20 @@ function takeoverFinder(pairs: readonly ApplicationPair[]): (application: Applic
 }
 
 export function withoutFalseRemovals(pairs: readonly ApplicationPair[]): readonly ApplicationPair[] {
-  const [isHidden, isTakenOver] = [hiddenFinder(pairs), takeoverFinder(pairs)]
+  const isHidden = hiddenFinder(pairs, 'after')
+  const isTakenOver = takeoverFinder(pairs)
   return pairs.filter((pair) => pair.after || !(isTakenOver(pair.before!) || isHidden(pair)))
+}
+
+/** What the new revision fails to build keeps running as in the base, so the other applications still find its objects. */
+export function stillRunning(pairs: readonly ApplicationPair[]): readonly Application[] {
+  const isHidden = hiddenFinder(pairs, 'after')
+  return pairs.flatMap((pair) => {
+    const { before, after, environment } = pair
+    if (!before) return []
+    const isUnknown = after ? lacksObjects(after) && !areComparable(before, after) : isHidden(pair)
+    if (!isUnknown) return []
+    const rendered = new Set(after?.manifests.map(objectKey))
+    return { ...before, environment, manifests: before.manifests.filter((one) => !rendered.has(objectKey(one))) }
+  })
 }

@@ -7,18 +7,28 @@ import { gapOf, isBuildFailure } from '../../results/coverage.ts'
 import { type Application, notChecked } from '../../sources/application.ts'
 import { startOf } from '../../sources/positions.ts'
 import { findingsAlsoInBase } from '../known-findings.ts'
+import type { ChangePlan, ChangeResult } from '../result.ts'
+
+/** An ApplicationSet or an Application with several sources may still have some objects, but Argo CD applies none of them. */
+const ARGO_BUILD_RULES = ['invalid-template', 'invalid-generator', 'invalid-source', 'invalid-values']
+
+const failsToBuild = (one: Finding): boolean =>
+  isBuildFailure(one) || (one.severity === 'error' && ARGO_BUILD_RULES.includes(one.rule ?? ''))
 
 /** The findings that say why objects of the application are missing. */
 export const missingObjectCausesOf = ({ findings, manifests }: Application): readonly Finding[] =>
   findings.filter(
     (one) =>
       one.rule !== 'check-not-run' &&
-      (gapOf(one) || isBuildFailure(one) || (manifests.length === 0 && one.severity === 'error')),
+      (gapOf(one) || failsToBuild(one) || (manifests.length === 0 && one.severity === 'error')),
   )
+
+export const lacksObjects = (application: Application | undefined): boolean =>
+  application !== undefined && missingObjectCausesOf(application).length > 0
 
 /** A missing dependency or value may be present where the revision is deployed. These errors are the same everywhere. */
 const preventsDeployment = (one: Finding): boolean =>
-  isBuildFailure(one) && !gapOf(one) && (one.rule !== 'helm-render' || one.diagnosis?.type === 'helm-error')
+  failsToBuild(one) && !gapOf(one) && (one.rule !== 'helm-render' || one.diagnosis?.type === 'helm-error')
 
 /** Whether the change corrects the errors for which the base could not be rendered. */
 const isRepair = (old: readonly Finding[], next: readonly Finding[]): boolean =>
@@ -28,9 +38,33 @@ const isRepair = (old: readonly Finding[], next: readonly Finding[]): boolean =>
 export function areComparable(before: Application, after: Application): boolean {
   const [old, next] = [missingObjectCausesOf(before), missingObjectCausesOf(after)]
   if (old.length + next.length === 0) return true
+  // Flux and Argo CD apply and prune nothing from a source that does not build.
+  if (after.deployedBy && next.some(preventsDeployment)) return false
   const hasObjects = before.manifests.length > 0 && after.manifests.length > 0
   const lackTheSame = old.length === next.length && findingsAlsoInBase(next, old).length === next.length
   return hasObjects && (lackTheSame || isRepair(old, next))
+}
+
+/**
+ * The change without what is not known. An object that the base lacks only because it does not build may well be in the cluster, since
+ * an earlier revision keeps running. So it is not said to be created, nor to add requests, connections or permissions.
+ */
+export function knownPartOf(
+  change: ChangeResult,
+  before: Application | undefined,
+  after: Application | undefined,
+): ChangeResult {
+  if (!lacksObjects(before) && !lacksObjects(after)) return change
+  const { plan } = change
+  if (!plan || !after || lacksObjects(after)) return { ...change, isIncomplete: true }
+  const knownPlan: ChangePlan = {
+    objects: plan.objects.filter(({ action }) => action !== 'create'),
+    restarts: plan.restarts,
+    requests: { before: plan.requests.after, after: plan.requests.after },
+    connections: [],
+    permissions: [],
+  }
+  return { ...change, plan: knownPlan, isIncomplete: true }
 }
 
 const repairNote = (name: string, place: Place): Finding => ({
