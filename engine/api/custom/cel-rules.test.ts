@@ -93,3 +93,16 @@ test('a list of type map ignores order, and adding to it merges by key', () => {
   ]
   expect(errorsOf({ type: 'object', properties: { p: list, q: list, r: list } }, rules, spec)).toEqual([])
 })
+
+test.each([
+  ['a comment', '// without oldSelf\nself.min < 0'],
+  ['a string', 'self.min < 0 && "oldSelf" != ""'],
+  ['a field name', 'self.min < 0 || has(self.oldSelf)'],
+])('oldSelf in %s does not make a transition rule', (_where, rule) => {
+  const schema: Schema = { type: 'object', properties: { min: { type: 'integer' }, oldSelf: { type: 'string' } } }
+  expect(errorsOf(schema, [rule], { min: 1 })).toEqual([`Invalid value: failed rule: ${rule}`])
+})
+
+test('a rule that uses oldSelf inside a macro does not run on creation', () => {
+  expect(errorsOf({ type: 'integer' }, ['[1].all(x, x > self && x > oldSelf)'], 5)).toEqual([])
+})

@@ -34,6 +34,12 @@ function programOf(schema: Schema, { optionalOldSelf }: ValidationRule, text: st
   return compiled
 }
 
+/** Whether the compiled rule refers to oldSelf. As upstream, a rule that does not compile refers to nothing. */
+function isTransitionRule(rule: ValidationRule, schema: Schema): boolean {
+  const compiled = programOf(schema, rule, rule.rule)
+  return !isCompileFailure(compiled) && compiled.identifiers.has('oldSelf')
+}
+
 /** The rule as upstream prints it in errors. */
 const shownRule = (rule: ValidationRule) => ({
   Rule: rule.rule,
@@ -90,12 +96,13 @@ function compileExpression(
 /** Validates the use of oldSelf and optionalOldSelf. */
 function validateOldSelfUse(
   rule: ValidationRule,
+  ruleSchema: Schema,
   path: string,
   { uncorrelatablePath }: RuleLocation,
 ): readonly FieldError[] {
   const { optionalOldSelf } = rule
   const message = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${uncorrelatablePath}`
-  if (isTransitionRule(rule)) return uncorrelatablePath ? [invalid(`${path}.rule`, rule.rule, message)] : []
+  if (isTransitionRule(rule, ruleSchema)) return uncorrelatablePath ? [invalid(`${path}.rule`, rule.rule, message)] : []
   if (optionalOldSelf === undefined) return []
   return [invalid(`${path}.optionalOldSelf`, optionalOldSelf, 'may not be set if oldSelf is not used in rule')]
 }
@@ -108,7 +115,7 @@ export function compileRules(location: RuleLocation): readonly CompiledExpressio
     const childPath = `${path}.x-kubernetes-validations[${index}]`
     if (!rule.rule.trim()) return []
     const read = compileExpression(rule, 'rule', ruleSchema, childPath)
-    const oldSelfErrors = validateOldSelfUse(rule, childPath, location)
+    const oldSelfErrors = validateOldSelfUse(rule, ruleSchema, childPath, location)
     const hasMessageExpression = rule.messageExpression?.trim() && read.errors.length === 0
     if (!hasMessageExpression) return [{ ...read, errors: [...read.errors, ...oldSelfErrors] }]
     const messageResult = compileExpression(rule, 'messageExpression', ruleSchema, childPath)
@@ -129,8 +136,6 @@ interface Validation {
   readonly errors: FieldError[]
   isStopped: boolean
 }
-
-const isTransitionRule = ({ rule }: ValidationRule): boolean => /\boldSelf\b/.test(rule)
 
 type Values = Readonly<Record<string, Value>>
 
@@ -210,8 +215,8 @@ function evaluateRule(rule: ValidationRule, input: RuleInput, validation: Valida
 }
 
 /** Ratcheting: a non-transition rule is skipped if the value is unchanged. */
-const shouldEvaluate = (rule: ValidationRule, { value, before }: RuleInput): boolean =>
-  isTransitionRule(rule)
+const shouldEvaluate = (rule: ValidationRule, { value, schema, before }: RuleInput): boolean =>
+  isTransitionRule(rule, schema)
     ? before !== undefined || rule.optionalOldSelf === true
     : !before || !equalJson(before.value, value)
 
@@ -221,7 +226,7 @@ function evaluateRecursively(input: RuleInput, validation: Validation): void {
   const ruleInput = path === '' ? { ...input, schema: rootSchemaOf(schema) } : input
   for (const rule of schema['x-kubernetes-validations'] ?? []) {
     const error =
-      !validation.isStopped && shouldEvaluate(rule, input) ? evaluateRule(rule, ruleInput, validation) : undefined
+      !validation.isStopped && shouldEvaluate(rule, ruleInput) ? evaluateRule(rule, ruleInput, validation) : undefined
     if (error) validation.errors.push(error)
   }
   forEachChild(value, schema, path, (inner, childSchema, childPath, name) =>

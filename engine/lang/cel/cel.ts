@@ -15,6 +15,7 @@ import type { CostBudget } from './meter.ts'
 import { type Node, parse } from './parser.ts'
 import { STANDARD } from './stdlib.ts'
 import { STRINGS } from './strings.ts'
+import { identifiersIn } from './tree.ts'
 import type { Type } from './types.ts'
 import type { Value } from './values.ts'
 
@@ -28,6 +29,8 @@ export const NO_FUNCTIONS = functionsOf()
 /** A compiled CEL expression. */
 export interface Program {
   readonly type: Type
+  /** The identifiers that it refers to, including the variables of its comprehensions. */
+  readonly identifiers: ReadonlySet<string>
   /** Stops at the cost limit of one expression, and charges what it cost to `budget`. */
   readonly evaluateWithCost: (names: Readonly<Record<string, Value>>, budget?: CostBudget) => Value
   /** The worst-case cost, given the size limits of the inputs. */
@@ -74,6 +77,7 @@ export function compile(source: string, scope: Scope): Program | CompileFailure 
   const { functions } = scope
   return {
     type: types.get(node)!,
+    identifiers: new Set(identifiersIn(node)),
     evaluateWithCost: (names, budget) => evaluate(node, { names, functions, resolved }, budget),
     cost: (rootBound) => estimateMaxCost(node, { rootBound, types, functions }),
   }

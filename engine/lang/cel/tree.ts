@@ -29,6 +29,10 @@ export function childrenOf(node: Node): readonly Node[] {
   }
 }
 
+/** The identifiers in an expression. Field names, strings and comments are not among them. */
+export const identifiersIn = (node: Node): readonly string[] =>
+  node.kind === 'name' ? [node.name] : childrenOf(node).flatMap(identifiersIn)
+
 const UNCOUNTED_OPERATORS = ['_&&_', '_||_', '!_', '-_']
 
 /** Upstream counts selections, member calls, and operators other than the logical and unary ones. */
