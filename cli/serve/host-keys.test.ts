@@ -201,3 +201,17 @@ test('the key file can be a certificate, as envtest writes it', async () => {
   const keys = keysWith(`signing-key-file=${join(root, 'signer.key')}`, `key-file=${join(root, 'signer.crt')}`)
   expect(keys.verify(keys.sign('e30'))).toBe(true)
 })
+
+test('a TokenReview accepts a static token, as a request does', async () => {
+  const user = { name: 'jane', uid: '42', groups: ['team-a', 'system:authenticated'] }
+  const certificates = await generateCertificates()
+  const tokens = new Map([['static-token', user]])
+  const server = await startServer(cluster({ nodes: 1 }).world(), { certificates, tokens })
+  onTestFinished(server.close)
+  const client = clientOf(kubeconfigText(server.url, certificates))
+  expect(await client.review('static-token')).toMatchObject({
+    authenticated: true,
+    user: { username: 'jane', uid: '42', groups: user.groups },
+  })
+  expect(await client.review('other-token')).toMatchObject({ error: expect.stringContaining('invalid bearer token') })
+})

@@ -68,21 +68,20 @@ export async function startServer(world: World, options: ServerOptions = {}): Pr
     speed = 1,
     certificates = await generateCertificates(),
     keys = hostKeysOf(),
+    tokens = new Map(),
     persist,
     ...context
   } = options
-  const live = liveWorld(withHostKeys(world, keys), speed, undefined, persist)
+  const live = liveWorld(withHostKeys(world, { ...keys, staticTokens: tokens }), speed, undefined, persist)
   const webhooks = startWebhooks(live, options)
   const clients = newClients(live, webhooks)
   const faults = newClientFaults(live, clients)
-  const listener = await listen(
-    { tokens: new Map(), ...context, live, webhooks, clients, faults },
-    certificates,
-    port,
-  ).catch((error) => {
-    live.stop()
-    throw listenError(error, port)
-  })
+  const listener = await listen({ ...context, tokens, live, webhooks, clients, faults }, certificates, port).catch(
+    (error) => {
+      live.stop()
+      throw listenError(error, port)
+    },
+  )
   const close = (): Promise<void> => {
     webhooks.stop()
     live.stop()

@@ -6,6 +6,13 @@
 /** A public key, as in a JSON Web Key Set. */
 export type PublicKey = { readonly kid: string; readonly alg: string; readonly [parameter: string]: string }
 
+/** A user of the static token file. */
+export interface StaticUser {
+  readonly name: string
+  readonly uid?: string
+  readonly groups: readonly string[]
+}
+
 export interface HostKeys {
   /** The accepted issuers of ServiceAccount tokens. The first one issues new tokens. */
   readonly issuers: readonly string[]
@@ -18,4 +25,6 @@ export interface HostKeys {
   readonly publicKeys: () => readonly PublicKey[]
   /** 32 bytes that depend on the text and on the signing key. */
   readonly derive: (text: string) => readonly number[]
+  /** The users of `--token-auth-file`, by token. */
+  readonly staticTokens?: ReadonlyMap<string, StaticUser>
 }

@@ -115,7 +115,8 @@ function authenticateToken(
   env: ServerContext,
   audiences = apiAudiencesOf(env),
 ): TokenAuthentication | string {
-  const staticUser = env.tokens?.(token) ?? userOfBootstrapToken(store, token, env)
+  const staticUser =
+    env.tokens?.(token) ?? env.hostKeys?.staticTokens?.get(token) ?? userOfBootstrapToken(store, token, env)
   const ofApi = apiAudiencesOf(env).filter((audience) => audiences.includes(audience))
   if (staticUser)
     return ofApi.length > 0 ? { user: withAuthenticatedGroup(staticUser), audiences: ofApi } : INVALID_TOKEN
