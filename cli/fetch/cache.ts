@@ -2,11 +2,12 @@
  * The cache of remote sources. Each source is one file, which is replaced atomically: a checksum, a line of JSON, and the contents
  * of its files. Nothing is unpacked to the disk, so no name or link in an archive can reach it.
  */
-import { createHash, randomUUID } from 'node:crypto'
+import { createHash } from 'node:crypto'
 import { lstatSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
 import type { RemoteSource } from '../../engine/check/remote/source.ts'
+import { temporaryName } from './temporary.ts'
 
 /** By relative path: the contents of a file, or the target of a symbolic link. */
 export type Contents = ReadonlyMap<string, Uint8Array | string>
@@ -106,7 +107,7 @@ function encode(entry: Copy | Absence): Buffer {
 
 export function writeEntry(folder: string, key: string, entry: Copy | Absence): void {
   const body = encode(entry)
-  const temporary = join(folder, `${key}.${randomUUID()}.tmp`)
+  const temporary = join(folder, temporaryName())
   // Private charts are for their owner only.
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   try {

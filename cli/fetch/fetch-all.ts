@@ -3,6 +3,7 @@
  * a chart, an OCI artifact, a git repository or a URL that the checked manifests refer to. A Copy is a downloaded source as the cache
  * stores it.
  */
+import { tmpdir } from 'node:os'
 import { type RemoteSource, sourceText } from '../../engine/check/remote/source.ts'
 import type { FileTree } from '../../engine/check/sources/file-tree.ts'
 import { UsageError } from '../command.ts'
@@ -13,6 +14,7 @@ import { FetchFailure, unavailable } from './failure.ts'
 import { LIMITS, MEBIBYTE } from './limits.ts'
 import { type Failures, withCache } from './mount.ts'
 import { type Session, startSession } from './session.ts'
+import { removeAbandoned } from './temporary.ts'
 
 export type Outcome = { readonly source: RemoteSource } & (
   | { readonly state: 'downloaded' | 'cached'; readonly version: string }
@@ -123,6 +125,8 @@ function survey(run: Run): { wanted: ReadonlyMap<string, RemoteSource>; present:
 
 /** Returns the outcome for each source that the input needs in the end. */
 export async function fetchAll(job: FetchJob): Promise<readonly Outcome[]> {
+  removeAbandoned(tmpdir())
+  removeAbandoned(job.cache)
   const run: Run = { ...job, session: startSession(job.network), outcomes: new Map(), bytes: 0 }
   for (let depth = 1; ; depth++) {
     const { wanted, present } = survey(run)

@@ -1,5 +1,5 @@
 /** Runs git in an empty bare repository, so that neither the checked repository's settings nor any hook or filter applies. */
-import { spawn } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { readdirSync, statSync } from 'node:fs'
 import { devNull } from 'node:os'
 import { join } from 'node:path'
@@ -10,6 +10,8 @@ import { LIMITS, tooLarge } from './limits.ts'
 export interface Git {
   readonly network: Network
   readonly folder: string
+  /** The programs that are running in the folder. */
+  readonly processes: Set<ChildProcess>
   readonly settings: readonly string[]
   readonly env: NodeJS.ProcessEnv
 }
@@ -71,6 +73,7 @@ function failureOf(stderr: string): FetchFailure {
 export function runProgram(git: Git, program: string, args: readonly string[], input = ''): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, { cwd: git.folder, env: environmentOf(git), windowsHide: true })
+    git.processes.add(child)
     const chunks: Buffer[] = []
     let [size, stderr] = [0, '']
     const stop = (failure: FetchFailure): void => {
@@ -98,6 +101,7 @@ export function runProgram(git: Git, program: string, args: readonly string[], i
       stop(unavailable(`${program} could not be started (${code}). Install it`)),
     )
     child.on('close', (code) => {
+      git.processes.delete(child)
       for (const timer of timers) clearTimeout(timer)
       if (code === 0) resolve(Buffer.concat(chunks))
       else reject(failureOf(stderr))

@@ -1,7 +1,4 @@
 /** Downloads one commit of a git repository. Its files are read from the object store: nothing is checked out, and submodules are left out. */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import type { GitSource } from '../../engine/check/remote/source.ts'
 import type { Contents, Copy } from './cache.ts'
 import type { Network } from './connect.ts'
@@ -9,6 +6,7 @@ import { type FetchFailure, notFound, unavailable } from './failure.ts'
 import { type Git, runGit } from './git-process.ts'
 import { withRemote } from './git-transport.ts'
 import { requireUnpackable } from './limits.ts'
+import { withTemporaryFolder } from './temporary.ts'
 import { selectVersion } from './versions.ts'
 
 const COMMIT = /^[\da-f]{7,40}$/i
@@ -102,10 +100,9 @@ async function readTree(git: Git, commit: string): Promise<Contents> {
   return contents
 }
 
-export async function fetchGit(network: Network, source: GitSource, cached: Copy | undefined): Promise<Copy> {
-  const folder = await mkdtemp(join(tmpdir(), 'kubefold-git-'))
-  const local: Git = { network, folder, settings: [], env: {} }
-  try {
+export function fetchGit(network: Network, source: GitSource, cached: Copy | undefined): Promise<Copy> {
+  return withTemporaryFolder(async ({ path, writers }) => {
+    const local: Git = { network, folder: path, processes: writers, settings: [], env: {} }
     await runGit(local, ['init', '--quiet', '--bare', '--template='])
     return await withRemote(local, source.url, async (git, address) => {
       const target = await resolveTarget(git, address, source)
@@ -115,7 +112,5 @@ export async function fetchGit(network: Network, source: GitSource, cached: Copy
       const revision = await download(git, address, target)
       return { version, revision, contents: await readTree(local, revision) }
     })
-  } finally {
-    await rm(folder, { recursive: true, force: true, maxRetries: 3 })
-  }
+  })
 }
