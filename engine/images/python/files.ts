@@ -9,7 +9,8 @@ import { getOwn } from '../../std/own.ts'
 import { READ } from '../file-permissions.ts'
 import { ancestors, type Errno, type FileError, type FileTree, isFileError } from '../file-tree.ts'
 import { ERRNO_MESSAGES } from '../shell-files-adapter.ts'
-import type { Outcome, Value } from './run.ts'
+import { type KeywordArgs, requireSignature, type Signature, stringArgument } from './builtins.ts'
+import { fail, OPEN_FILE, typeName, type Value } from './values.ts'
 
 export interface FileContext {
   readonly files: () => FileTree
@@ -34,15 +35,8 @@ const exceptionFor = (problem: Errno): readonly [name: string, errno: number] =>
 export const errnoText = ({ problem }: FileError): string =>
   `[Errno ${exceptionFor(problem)[1]}] ${ERRNO_MESSAGES[problem]}`
 
-function raise(error: string): never {
-  throw { exit: 1, error } satisfies Outcome
-}
-
 const orRaise = <Result>(result: Result | FileError, name: Value): Result =>
-  isFileError(result) ? raise(`${exceptionFor(result.problem)[0]}: ${errnoText(result)}: '${name}'`) : result
-
-/** An open file is the list of this marker, its path and its mode, so that it can be saved. */
-const OPEN_FILE = '<_io.TextIOWrapper>'
+  isFileError(result) ? fail(`${exceptionFor(result.problem)[0]}: ${errnoText(result)}: '${name}'`) : result
 
 type FileFunction = (
   tree: FileTree,
@@ -53,7 +47,7 @@ type FileFunction = (
 
 const open: FileFunction = (tree, path, [given], named) => {
   const mode = String(given ?? named.mode ?? 'r')
-  if (!/^[rwa]t?$/.test(mode)) raise(`ValueError: kubefold does not support the file mode '${mode}'`)
+  if (!/^[rwa]t?$/.test(mode)) fail(`ValueError: kubefold does not support the file mode '${mode}'`)
   const text = mode[0] === 'a' ? (tree.stat(path)?.text ?? '') : ''
   return (mode[0] === 'r' ? tree.access(path, READ) : tree.write(path, text)) ?? [OPEN_FILE, path, mode]
 }
@@ -65,27 +59,30 @@ const makeDirectories: FileFunction = (tree, path, _args, named) => {
     .find(Boolean)
 }
 
-const FUNCTIONS: Readonly<Record<string, FileFunction>> = {
-  open,
-  'os.listdir': (tree, path) => tree.list(path),
-  'os.makedirs': makeDirectories,
-  'os.mkdir': (tree, path) => tree.makeDirectory(path),
-  'os.path.exists': (tree, path) => tree.stat(path) !== undefined,
-  'os.remove': (tree, path) => tree.remove(path),
+const FUNCTIONS: Readonly<Record<string, readonly [Signature, FileFunction]>> = {
+  open: [[1, 3, 'mode', 'buffering', 'encoding'], open],
+  'os.listdir': [[0, 1], (tree, path) => tree.list(path)],
+  'os.makedirs': [[1, 1, 'exist_ok'], makeDirectories],
+  'os.mkdir': [[1, 1], (tree, path) => tree.makeDirectory(path)],
+  'os.path.exists': [[1, 1], (tree, path) => tree.stat(path) !== undefined],
+  'os.remove': [[1, 1], (tree, path) => tree.remove(path)],
 }
 
 /** Returns undefined if `name` is no file function. */
 export function callFileFunction(
   { files, workingDirectory }: FileContext,
   name: string,
-  [file = '.', ...args]: readonly Value[],
-  named: Readonly<Record<string, Value>>,
+  args: readonly Value[],
+  named: KeywordArgs,
 ): Value | undefined {
-  const run = getOwn(FUNCTIONS, name)
-  return run && (orRaise(run(files(), absolutePath(workingDirectory, String(file)), args, named), file) ?? null)
+  const found = getOwn(FUNCTIONS, name)
+  if (!found) return undefined
+  const [signature, run] = found
+  requireSignature(name, signature, args, named)
+  const [file = '.', ...others] = args
+  const path = absolutePath(workingDirectory, stringArgument(name, file))
+  return orRaise(run(files(), path, others, named), file) ?? null
 }
-
-export const isOpenFile = (value: Value): value is readonly string[] => Array.isArray(value) && value[0] === OPEN_FILE
 
 export const FILE_METHODS: readonly string[] = ['read', 'readlines', 'write', 'flush', 'close']
 
@@ -93,17 +90,20 @@ export function callFileMethod(
   { files }: FileContext,
   [, path = '', mode = '']: readonly string[],
   name: string,
-  [text = '']: readonly Value[],
+  args: readonly Value[],
 ): Value {
+  requireSignature(name, name === 'write' ? [1, 1] : [0, 0], args, {})
   if (name === 'flush' || name === 'close') return null
   if ((name === 'write') === (mode[0] === 'r'))
-    raise(`io.UnsupportedOperation: not ${name === 'write' ? 'writable' : 'readable'}`)
+    fail(`io.UnsupportedOperation: not ${name === 'write' ? 'writable' : 'readable'}`)
   if (name !== 'write') {
     const content = orRaise(files().read(path), path)
     return name === 'read' ? content : (content.match(/[^\n]*\n|[^\n]+/g) ?? [])
   }
-  const content = (files().stat(path)?.text ?? '') + String(text)
+  const [text = null] = args
+  if (typeof text !== 'string') return fail(`TypeError: write() argument must be str, not ${typeName(text)}`)
+  const content = (files().stat(path)?.text ?? '') + text
   enforce(TEXT_LENGTH, content.length)
   orRaise(files().write(path, content), path)
-  return String(text).length
+  return [...text].length
 }

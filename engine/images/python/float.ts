@@ -16,6 +16,7 @@ export const unwrapFloat = <T>(value: T | WholeFloat): T | number => (isWholeFlo
 
 export function formatFloat(value: number): string {
   if (!Number.isFinite(value)) return String(value).toLowerCase().replace('infinity', 'inf')
+  if (Object.is(value, -0)) return '-0.0'
   const size = Math.abs(value)
   if (size >= 1e16 || (size > 0 && size < 1e-4)) return value.toExponential().replace(/e([-+])(\d)$/, 'e$10$2')
   return Number.isInteger(value) ? value.toFixed(1) : String(value)

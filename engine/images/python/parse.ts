@@ -1,8 +1,7 @@
 /**
  * Parses the subset of Python that manifests pass to `python3 -c` into a plain-data AST.
  *
- * Left out: functions, classes, exceptions, comprehensions, tuples, dictionaries, slices, format specifiers in
- * f-strings.
+ * Left out: functions, classes, exceptions, comprehensions, dictionaries, slices, and tuples other than after `%` and `in`.
  */
 import { enforce, type Limit, NESTING_DEPTH } from '../../std/budget.ts'
 import { getOwn, hasOwn, setOwn } from '../../std/own.ts'
@@ -11,7 +10,7 @@ import { toFloat, type WholeFloat } from './float.ts'
 export type Expression =
   | { readonly kind: 'value'; readonly value: string | number | WholeFloat | boolean | null }
   | { readonly kind: 'name'; readonly name: string }
-  | { readonly kind: 'list'; readonly items: readonly Expression[] }
+  | { readonly kind: 'list' | 'tuple'; readonly items: readonly Expression[] }
   | { readonly kind: 'attribute'; readonly operand: Expression; readonly name: string }
   | { readonly kind: 'index'; readonly operand: Expression; readonly at: Expression }
   | {
@@ -26,10 +25,12 @@ export type Expression =
 
 export type Statement =
   | { readonly kind: 'do'; readonly expression: Expression }
-  | { readonly kind: 'set'; readonly name: string; readonly value: Expression }
+  | { readonly kind: 'set'; readonly name: string; readonly value: Expression; readonly isInPlace?: boolean }
   | { readonly kind: 'if'; readonly test: Expression; readonly body: Block; readonly otherwise: Block }
   | { readonly kind: 'while'; readonly test: Expression; readonly body: Block }
   | { readonly kind: 'for'; readonly name: string; readonly iterable: Expression; readonly body: Block }
+  /** The words of an import, among which are the names that it binds. */
+  | { readonly kind: 'import'; readonly words: readonly string[] }
   | { readonly kind: 'break' | 'continue' | 'pass' }
 
 export type Block = readonly Statement[]
@@ -54,11 +55,28 @@ interface Token {
   readonly text: string
 }
 
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', '\\': '\\', "'": "'", '"': '"' }
+const ESCAPES: Readonly<Record<string, string>> = {
+  n: '\n',
+  r: '\r',
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  v: '\v',
+  t: '\t',
+  '\\': '\\',
+  "'": "'",
+  '"': '"',
+}
 
 function stringOf(prefix: string, quoted: string): string {
   const inside = quoted.startsWith('"""') ? quoted.slice(3, -3) : quoted.slice(1, -1)
-  return prefix === 'r' ? inside : inside.replace(/\\(.)/g, (whole, char) => ESCAPES[char] ?? whole)
+  if (prefix === 'r') return inside
+  return inside.replace(/\\(?:(x[\da-fA-F]{2}|u[\da-fA-F]{4})|([0-7]{1,3})|(.))/g, (whole, hex, octal, char) => {
+    if (hex) return String.fromCharCode(Number.parseInt(hex.slice(1), 16))
+    if (octal) return String.fromCharCode(Number.parseInt(octal, 8))
+    if ('xuUN'.includes(char)) throw { line: quoted } satisfies UnsupportedSyntax
+    return ESCAPES[char] ?? whole
+  })
 }
 
 function tokenize(line: string): readonly Token[] {
@@ -96,11 +114,13 @@ function expect(cursor: Cursor, text: string): void {
   if (!accept(cursor, text)) throw { line: cursor.line } satisfies UnsupportedSyntax
 }
 
+const COMPARISONS: readonly string[] = ['==', '!=', '<=', '>=', '<', '>', 'in', 'not in']
+
 /** Binary operators, from the lowest to the highest precedence. */
 const PRECEDENCE_LEVELS: readonly (readonly string[])[] = [
   ['or'],
   ['and'],
-  ['==', '!=', '<=', '>=', '<', '>', 'in', 'not in'],
+  COMPARISONS,
   ['+', '-'],
   ['*', '//', '/', '%'],
 ]
@@ -115,15 +135,22 @@ function parseBinary(cursor: Cursor, level = 0): Expression {
   const operators = PRECEDENCE_LEVELS[level]
   if (!operators) return parseUnary(cursor)
   let left = parseBinary(cursor, level + 1)
+  let previous: Expression | undefined
   for (;;) {
     const operator = operators.find((candidate) => acceptOperator(cursor, candidate))
     if (operator === undefined) return left
-    left = { kind: 'operation', operator, left, right: parseBinary(cursor, level + 1) }
+    const right = parseBinary(cursor, level + 1)
+    if (previous && operators === COMPARISONS) {
+      // `a < b < c` is `a < b and b < c`. No expression of the model gives another value the second time.
+      const next: Expression = { kind: 'operation', operator, left: previous, right }
+      left = { kind: 'operation', operator: 'and', left, right: next }
+    } else left = { kind: 'operation', operator, left, right }
+    previous = right
   }
 }
 
-const ZERO: Expression = { kind: 'value', value: 0 }
-const TRUE: Expression = { kind: 'value', value: true }
+/** The left operand of a unary operator. */
+const NONE: Expression = { kind: 'value', value: null }
 
 function parseUnary(cursor: Cursor): Expression {
   const { depth } = cursor
@@ -134,23 +161,35 @@ function parseUnary(cursor: Cursor): Expression {
 }
 
 function parseOperand(cursor: Cursor): Expression {
-  if (accept(cursor, '-')) return { kind: 'operation', operator: '-', left: ZERO, right: parseUnary(cursor) }
-  if (accept(cursor, 'not')) return { kind: 'operation', operator: 'not', left: TRUE, right: parseBinary(cursor, 2) }
+  if (accept(cursor, '-')) return { kind: 'operation', operator: 'negate', left: NONE, right: parseUnary(cursor) }
+  if (accept(cursor, 'not')) return { kind: 'operation', operator: 'not', left: NONE, right: parseBinary(cursor, 2) }
   return parsePostfix(cursor, parseAtom(cursor))
+}
+
+/** Other tuples stay unsupported, so that a script that binds `("", 8080)` is still taken for a server. */
+function parseParentheses(cursor: Cursor): Expression {
+  const allowsTuple = ['%', 'in'].includes(cursor.tokens[cursor.at - 2]?.text ?? '')
+  const first = parseBinary(cursor)
+  if (allowsTuple && accept(cursor, ',')) return { kind: 'tuple', items: [first, ...parseList(cursor, ')').args] }
+  expect(cursor, ')')
+  return first
+}
+
+function parseNumber({ line }: Cursor, text: string): Expression {
+  const value = Number(text)
+  if (text.includes('.')) return { kind: 'value', value: toFloat(value) }
+  if (!Number.isSafeInteger(value) || /^0+[1-9]/.test(text)) throw { line } satisfies UnsupportedSyntax
+  return { kind: 'value', value }
 }
 
 function parseAtom(cursor: Cursor): Expression {
   const { kind, text } = peek(cursor)
   if (accept(cursor, '[')) return { kind: 'list', items: parseList(cursor, ']').args }
-  if (accept(cursor, '(')) {
-    const inside = parseBinary(cursor)
-    expect(cursor, ')')
-    return inside
-  }
+  if (accept(cursor, '(')) return parseParentheses(cursor)
   cursor.at++
   if (kind === 'text') return { kind: 'value', value: text }
   if (kind === 'template') return parseFString(text)
-  if (kind === 'number') return { kind: 'value', value: text.includes('.') ? toFloat(Number(text)) : Number(text) }
+  if (kind === 'number') return parseNumber(cursor, text)
   if (kind === 'word')
     return hasOwn(CONSTANTS, text) ? { kind: 'value', value: CONSTANTS[text]! } : { kind: 'name', name: text }
   throw { line: cursor.line } satisfies UnsupportedSyntax
@@ -158,11 +197,18 @@ function parseAtom(cursor: Cursor): Expression {
 
 const CONSTANTS: Readonly<Record<string, boolean | null>> = { True: true, False: false, None: null }
 
+function parseFStringPart(part: string): Expression {
+  if (part === '{{' || part === '}}') return { kind: 'value', value: part[0]! }
+  if (!/[{}]/.test(part)) return { kind: 'value', value: part }
+  const [, expression, specification = ''] = /^\{([^:]+)(?::(.*))?\}$/s.exec(part) ?? []
+  if (expression === undefined) throw { line: part } satisfies UnsupportedSyntax
+  const right: Expression = { kind: 'value', value: specification }
+  return { kind: 'operation', operator: 'format', left: parseExpression(expression), right }
+}
+
 const parseFString = (text: string): Expression => ({
   kind: 'text',
-  parts: text
-    .split(/(\{[^}]*\})/)
-    .map((part) => (part.startsWith('{') ? parseExpression(part.slice(1, -1)) : { kind: 'value', value: part })),
+  parts: text.split(/(\{\{|\}\}|\{[^{}]*\})/).map(parseFStringPart),
 })
 
 function parseList(cursor: Cursor, end: string) {
@@ -203,11 +249,16 @@ const hasOpenBracket = (text: string): boolean => {
   return (signs.match(/[([]/g)?.length ?? 0) > (signs.match(/[)\]]/g)?.length ?? 0)
 }
 
+function withoutComment(line: string): string {
+  enforce(PYTHON_LINE, line.length)
+  return line.replace(/('(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*")|#.*/g, '$1')
+}
+
 function logicalLines(program: string): readonly Line[] {
   const lines: Line[] = []
   let open = ''
   for (const raw of program.split('\n')) {
-    const whole = open + (open ? ` ${raw.trim()}` : raw.replace(/(^|\s)#.*$/, '').trimEnd())
+    const whole = open + (open ? ` ${withoutComment(raw).trim()}` : withoutComment(raw).trimEnd())
     enforce(PYTHON_LINE, whole.length)
     open = hasOpenBracket(whole) ? whole : ''
     if (open || whole.trim() === '') continue
@@ -224,13 +275,14 @@ const SIMPLE: Readonly<Record<string, Statement>> = {
 }
 
 function parseSimpleStatement(text: string): Statement {
-  if (/^(?:import|from)\s/.test(text)) return { kind: 'pass' }
+  if (/^(?:import|from)\s/.test(text)) return { kind: 'import', words: text.split(/\W+/) }
   if (getOwn(SIMPLE, text)) return SIMPLE[text]!
   const [, name, operator = '', value = ''] = /^([A-Za-z_]\w*)\s*([-+*/]?)=(?!=)\s*(.*)$/s.exec(text) ?? []
   if (name === undefined) return { kind: 'do', expression: parseExpression(text) }
   const right = parseExpression(value)
   const left: Expression = { kind: 'name', name }
-  return { kind: 'set', name, value: operator ? { kind: 'operation', operator, left, right } : right }
+  if (!operator) return { kind: 'set', name, value: right }
+  return { kind: 'set', name, value: { kind: 'operation', operator, left, right }, isInPlace: true }
 }
 
 const parseSimpleStatements = (text: string): Block =>
@@ -288,7 +340,14 @@ function parseLine(reader: Reader): Block {
 
 function parseBlock(reader: Reader, minIndent: number): Block {
   const found: Statement[] = []
-  while ((reader.lines[reader.at]?.indent ?? -1) >= minIndent) found.push(...parseCompound(reader))
+  const indent = reader.lines[reader.at]?.indent
+  while ((reader.lines[reader.at]?.indent ?? -1) >= minIndent) {
+    const line = reader.lines[reader.at]!
+    // An `if` has consumed its own branches, so this one belongs to a loop or to nothing.
+    const isStrayBranch = /^(?:elif|else)\b/.test(line.text)
+    if (isStrayBranch || line.indent !== indent) throw { line: line.text } satisfies UnsupportedSyntax
+    found.push(...parseCompound(reader))
+  }
   return found
 }
 

@@ -13,7 +13,7 @@ const PROGRAMS: readonly (readonly [text: string, printed: string, exit: number]
   ['n = 0\nwhile True:\n  n += 1\n  if n > 3:\n    break\nelse_ = n\nprint(f"{else_} of {n + 1}")', '4 of 5\n', 0],
   ['import socket; print(socket.gethostname().upper())', 'WORKER-4\n', 0],
   ['x = "b"\nif x == "a":\n  print(1)\nelif x in ("b"):\n  print(2)\nelse:\n  print(3)', '2\n', 0],
-  ['print("%s has %d" % (["a", 2]))', 'a has 2\n', 0],
+  ['print("%s has %d" % ("a", 2))', 'a has 2\n', 0],
   ['print(4 / 2, 1.5 + 0.5, 7.0 // 2, [-1.0], float("3"), 1 / 100000)', '2.0 2.0 3.0 [-1.0] 3.0 1e-05\n', 0],
   ['print(int(4 / 2), 2.0 == 2, 2.0 in [2], not 0.0, "%d" % 2.5, 1.0 < 2)', '2 True True True 2 True\n', 0],
 ]

@@ -48,6 +48,13 @@ export function isSupportedScript(host: ProgramHost): boolean {
   return typeof script === 'string' ? !host.argv.includes('-m') : typeof tryParse(script.text) !== 'string'
 }
 
+/** The message about the syntax that keeps the script from running, if there is any. */
+export function syntaxRefusal(host: ProgramHost): string | undefined {
+  const script = loadScript(host)
+  const parsed = typeof script === 'string' ? undefined : tryParse(script.text)
+  return typeof parsed === 'string' ? parsed : undefined
+}
+
 /** A running program keeps its script, even if the file changes. */
 interface Sleeping {
   readonly script: Script

@@ -1,7 +1,7 @@
 /**
  * Interprets a Python program until it sleeps or exits. A sleeping program is saved as its variables and its position.
  *
- * Left out: negative zero; numbers beyond 2^53, which are an error.
+ * Left out: numbers beyond 2^53, which are an error. Whatever else the model lacks ends the program with a message that says so.
  */
 import {
   type Budget,
@@ -15,11 +15,36 @@ import {
 } from '../../std/budget.ts'
 import { getOwn } from '../../std/own.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { callFileFunction, callFileMethod, FILE_METHODS, type FileContext, isOpenFile } from './files.ts'
-import { formatFloat, isFloat, isWholeFloat, toFloat, unwrapFloat, type WholeFloat } from './float.ts'
+import {
+  callStringMethod,
+  convertToFloat,
+  convertToInteger,
+  isStringMethod,
+  type KeywordArgs,
+  lengthOfValue,
+  requireSignature,
+  type Signature,
+  stringArgument,
+} from './builtins.ts'
+import { callFileFunction, callFileMethod, FILE_METHODS, type FileContext } from './files.ts'
+import { applyOperator, itemAt, PYTHON_LIST } from './operators.ts'
 import type { Block, Expression, Statement } from './parse.ts'
-
-export type Value = string | number | WholeFloat | boolean | null | readonly Value[]
+import {
+  fail,
+  formatValue,
+  integerOf,
+  isImmutable,
+  isInteger,
+  isList,
+  isNumeric,
+  isOpenFile,
+  isTruthy,
+  itemsOf,
+  numberOf,
+  refuse,
+  typeName,
+  type Value,
+} from './values.ts'
 
 export interface ProcessContext extends FileContext {
   readonly environment: ReadonlyMap<string, string>
@@ -29,6 +54,7 @@ export interface ProcessContext extends FileContext {
 
 interface Interpreter extends ProcessContext {
   readonly names: Map<string, Value>
+  readonly imported: ReadonlySet<string>
   printed: string
   /** The sleeps still to skip, for a program that an earlier version saved as its number of sleeps. */
   sleeps: number
@@ -67,26 +93,10 @@ const PYTHON_STEPS: Limit = { what: 'steps of a Python program between two sleep
 
 export const newPythonBudget = (): Budget => newBudget(PYTHON_STEPS)
 
-const PYTHON_LIST: Limit = { what: 'items in a Python list', max: 1_000_000 }
-
-const fail = (error: string): never => {
-  throw { exit: 1, error } satisfies Outcome
-}
-
-const isTruthy = (value: Value): boolean => (Array.isArray(value) ? value.length > 0 : Boolean(unwrapFloat(value)))
-
-export function formatValue(value: Value, isRepr = false): string {
-  if (value === null) return 'None'
-  if (typeof value === 'boolean') return value ? 'True' : 'False'
-  if (typeof value === 'string') return isRepr ? `'${value}'` : value
-  if (isWholeFloat(value)) return formatFloat(value.float)
-  if (typeof value === 'number') return isFloat(value) ? formatFloat(value) : String(value)
-  return `[${value.map((element) => formatValue(element, true)).join(', ')}]`
-}
-
 /** Charges for the size of a value, which bounds whatever is done with it later. */
 function charged(run: Interpreter, value: Value, depth = 0): Value {
   if (typeof value === 'string') spend(run.budget, value.length >> 4)
+  if (isImmutable(value)) charged(run, value.items, depth)
   if (!Array.isArray(value)) return value
   enforce(NESTING_DEPTH, depth)
   spend(run.budget, value.length)
@@ -94,24 +104,9 @@ function charged(run: Interpreter, value: Value, depth = 0): Value {
   return value
 }
 
-function repeat(value: string | readonly Value[], count: number): Value {
-  const times = value.length === 0 ? 0 : Math.max(0, count)
-  enforce(typeof value === 'string' ? TEXT_LENGTH : PYTHON_LIST, value.length * times)
-  return typeof value === 'string'
-    ? value.repeat(times)
-    : Array.from({ length: value.length * times }, (_, at) => value[at % value.length]!)
-}
-
-function multiply(left: Value, right: Value): Value {
-  if (typeof left === 'string' || Array.isArray(left)) return repeat(left, Number(right))
-  return typeof right === 'string' || Array.isArray(right) ? repeat(right, Number(left)) : Number(left) * Number(right)
-}
-
-const divisor = (value: number): number => (Number(value) === 0 ? fail('ZeroDivisionError: division by zero') : value)
-
-function rangeOf(args: readonly Value[]): Sequence {
-  if (args.some(isFloat)) fail("TypeError: 'float' object cannot be interpreted as an integer")
-  const [from = 0, to = 0, step = 1] = (args.length === 1 ? [0, args[0]] : args).map(Number)
+function rangeOf(args: readonly Value[], named: KeywordArgs): Sequence {
+  requireSignature('range', [1, 3], args, named)
+  const [from = 0, to = 0, step = 1] = (args.length === 1 ? [0, ...args] : args).map(integerOf)
   if (step === 0) fail('ValueError: range() arg 3 must not be zero')
   return { from, step, length: Math.max(0, Math.ceil((to - from) / step)) || 0 }
 }
@@ -121,105 +116,57 @@ const lengthOf = (sequence: Sequence): number => ('items' in sequence ? sequence
 const itemOf = (sequence: Sequence, index: number): Value =>
   'items' in sequence ? sequence.items[index]! : sequence.from + index * sequence.step
 
-const equalityKey = (value: Value): string => JSON.stringify(value, (_key, part) => unwrapFloat(part))
-
-const contains = (all: Value, element: Value): boolean =>
-  typeof all === 'string'
-    ? all.includes(String(element))
-    : (all as readonly Value[]).some((it) => equalityKey(it) === equalityKey(element))
-
-const remainder = (left: number, right: number): number => ((left % divisor(right)) + right) % right
-
-const OPERATIONS: Readonly<Record<string, (left: never, right: never) => Value>> = {
-  '+': (left: number, right: number) => (Array.isArray(left) ? left.concat(right) : left + right),
-  '-': (left: number, right: number) => left - right,
-  '*': multiply,
-  '/': (left: number, right: number) => left / divisor(right),
-  '//': (left: number, right: number) => Math.floor(left / divisor(right)),
-  '%': remainder,
-  '==': (left: Value, right: Value) => equalityKey(left) === equalityKey(right),
-  '!=': (left: Value, right: Value) => equalityKey(left) !== equalityKey(right),
-  '<': (left: number, right: number) => left < right,
-  '>': (left: number, right: number) => left > right,
-  '<=': (left: number, right: number) => left <= right,
-  '>=': (left: number, right: number) => left >= right,
-  in: (left: Value, right: Value) => contains(right, left),
-  'not in': (left: Value, right: Value) => !contains(right, left),
-  not: (_left: Value, right: Value) => !isTruthy(right),
-}
-
-type KeywordArgs = Readonly<Record<string, Value>>
-
 type Builtin = (run: Interpreter, args: readonly Value[], named: KeywordArgs) => Value
 
-const end: Builtin = (_run, [code = 0]) => {
-  if (isFloat(code)) throw { exit: 1, error: formatValue(code) } satisfies Outcome
-  throw (typeof code === 'string' ? { exit: 1, error: code } : { exit: Number(code) & 255 }) satisfies Outcome
+const end: Builtin = (_run, [code = null]) => {
+  if (code === null || isInteger(code)) throw { exit: numberOf(code) & 255 } satisfies Outcome
+  return fail(formatValue(code))
 }
 
-const getVariable: Builtin = ({ environment }, [name, otherwise = null]) => environment.get(String(name)) ?? otherwise
+const getVariable: Builtin = ({ environment }, [name, otherwise = null], named) =>
+  environment.get(stringArgument('getenv', name!)) ?? named.default ?? otherwise
 
-const numberOf = (value: Value): number => Number(unwrapFloat(value))
-
-const convertToFloat: Builtin = (_run, [value = 0]) =>
-  Number.isNaN(numberOf(value)) || value === ''
-    ? fail(`ValueError: could not convert string to float: ${formatValue(value, true)}`)
-    : toFloat(numberOf(value))
-
-function toNumber(_run: Interpreter, [value = 0]: readonly Value[]): Value {
-  if (value === null)
-    return fail("TypeError: int() argument must be a string, a bytes-like object or a real number, not 'NoneType'")
-  const number = Math.trunc(numberOf(value))
-  return Number.isNaN(number)
-    ? fail(`ValueError: invalid literal for int() with base 10: ${formatValue(value, true)}`)
-    : number
+const print: Builtin = (run, args, { sep, end, file = null }) => {
+  const separator = stringArgument('print', sep ?? ' ')
+  enforce(TEXT_LENGTH, run.printed.length + args.length * separator.length)
+  const text = args.map((arg) => formatValue(arg)).join(separator) + stringArgument('print', end ?? '\n')
+  if (isOpenFile(file)) callFileMethod(run, file, 'write', [text])
+  else if (file === null) run.printed += text
+  else fail(`AttributeError: '${typeName(file)}' object has no attribute 'write'`)
+  return null
 }
 
-const FUNCTIONS: Readonly<Record<string, Builtin>> = {
-  print: (run, args, { sep = ' ', end = '\n', file = null }) => {
-    enforce(TEXT_LENGTH, run.printed.length + args.length * String(sep).length)
-    const text = args.map((arg) => formatValue(arg)).join(String(sep)) + String(end)
-    if (isOpenFile(file)) callFileMethod(run, file, 'write', [text])
-    else run.printed += text
-    return null
-  },
-  int: toNumber,
-  float: convertToFloat,
-  str: (_run, [value = '']) => formatValue(value),
-  len: (_run, [value = '']) => (value as string).length,
-  range: (_run, args) => {
-    const range = rangeOf(args)
-    enforce(PYTHON_LIST, lengthOf(range))
-    return Array.from({ length: lengthOf(range) }, (_, at) => itemOf(range, at))
-  },
-  exit: end,
-  quit: end,
-  'sys.exit': end,
-  'os._exit': end,
-  'os.getenv': getVariable,
-  'os.environ.get': getVariable,
-  'socket.gethostname': ({ hostname }) => hostname,
-  'sys.stdout.flush': () => null,
-  'time.sleep': (run, [time = 0]) => {
-    if (!(numberOf(time) >= 0)) fail('ValueError: sleep length must be non-negative')
-    if (run.sleeps > 0) Object.assign(run, { sleeps: run.sleeps - 1, printed: '' })
-    // At least a millisecond passes, so that a loop around `sleep(0)` lets the simulation advance.
-    else run.sleep = Math.max(seconds(numberOf(time)), 1)
-    return null
-  },
+const range: Builtin = (_run, args, named) => {
+  const sequence = rangeOf(args, named)
+  enforce(PYTHON_LIST, lengthOf(sequence))
+  return { type: 'range', items: Array.from({ length: lengthOf(sequence) }, (_, at) => itemOf(sequence, at)) }
 }
 
-const METHODS: Readonly<Record<string, (text: string, args: readonly Value[]) => Value>> = {
-  upper: (text) => text.toUpperCase(),
-  lower: (text) => text.toLowerCase(),
-  strip: (text) => text.trim(),
-  split: (text, [by]) => (by === undefined ? text.trim().split(/\s+/) : text.split(String(by))),
-  join: (text, [all]) => {
-    enforce(TEXT_LENGTH, text.length * (all as readonly Value[]).length)
-    return (all as readonly Value[]).join(text)
-  },
-  startswith: (text, [start]) => text.startsWith(String(start)),
-  endswith: (text, [last]) => text.endsWith(String(last)),
+const sleep: Builtin = (run, [time = 0]) => {
+  const duration = isNumeric(time) ? numberOf(time) : integerOf(time)
+  if (duration < 0) fail('ValueError: sleep length must be non-negative')
+  if (run.sleeps > 0) Object.assign(run, { sleeps: run.sleeps - 1, printed: '' })
+  // At least a millisecond passes, so that a loop around `sleep(0)` lets the simulation advance.
+  else run.sleep = Math.max(seconds(duration), 1)
+  return null
+}
+
+const FUNCTIONS: Readonly<Record<string, readonly [Signature, Builtin]>> = {
+  print: [[0, Number.POSITIVE_INFINITY, 'sep', 'end', 'file', 'flush'], print],
+  int: [[0, 1], (_run, [value = 0]) => convertToInteger(value)],
+  float: [[0, 1], (_run, [value = 0]) => convertToFloat(value)],
+  str: [[0, 1], (_run, [value = '']) => formatValue(value)],
+  len: [[1, 1], (_run, [value]) => lengthOfValue(value!)],
+  range: [[1, 3], range],
+  exit: [[0, 1], end],
+  quit: [[0, 1], end],
+  'sys.exit': [[0, 1], end],
+  'os._exit': [[1, 1], end],
+  'os.getenv': [[1, 2, 'default'], getVariable],
+  'os.environ.get': [[1, 2, 'default'], getVariable],
+  'socket.gethostname': [[0, 0], ({ hostname }) => hostname],
+  'sys.stdout.flush': [[0, 0], () => null],
+  'time.sleep': [[1, 1], sleep],
 }
 
 /** The dotted name of an attribute chain, such as `os.environ.get`. */
@@ -228,53 +175,56 @@ function dottedName(expression: Expression): string {
   return expression.kind === 'attribute' ? `${dottedName(expression.operand)}.${expression.name}` : ''
 }
 
-function call(run: Interpreter, { operand, args, named }: Extract<Expression, { kind: 'call' }>): Value {
+type Call = Extract<Expression, { kind: 'call' }>
+
+function argumentsOf(run: Interpreter, { args, named }: Call): readonly [readonly Value[], KeywordArgs] {
   const values = args.map((arg) => evaluate(run, arg))
-  const builtin = getOwn(FUNCTIONS, dottedName(operand))
-  const keywords = Object.fromEntries(Object.entries(named).map(([name, element]) => [name, evaluate(run, element)]))
-  const result = builtin ? builtin(run, values, keywords) : callFileFunction(run, dottedName(operand), values, keywords)
+  return [values, Object.fromEntries(Object.entries(named).map(([name, element]) => [name, evaluate(run, element)]))]
+}
+
+function call(run: Interpreter, expression: Call): Value {
+  const { operand } = expression
+  const name = dottedName(operand)
+  const [values, keywords] = argumentsOf(run, expression)
+  if (run.names.has(name)) return fail(`TypeError: '${typeName(run.names.get(name)!)}' object is not callable`)
+  const builtin = getOwn(FUNCTIONS, name)
+  if (builtin) {
+    const [signature, body] = builtin
+    requireSignature(name, signature, values, keywords)
+    return body(run, values, keywords)
+  }
+  const result = callFileFunction(run, name, values, keywords)
   if (result !== undefined) return result
   if (operand.kind === 'attribute' && FILE_METHODS.includes(operand.name) && operand.operand.kind !== 'attribute') {
     const file = evaluate(run, operand.operand)
     if (isOpenFile(file)) return callFileMethod(run, file, operand.name, values)
   }
-  const method = operand.kind === 'attribute' ? getOwn(METHODS, operand.name) : undefined
-  if (operand.kind !== 'attribute' || !method)
-    return fail(`NameError: kubefold does not support '${dottedName(operand)}'`)
-  return method(String(evaluate(run, operand.operand)), values)
+  if (operand.kind !== 'attribute' || !isStringMethod(operand.name))
+    return fail(`NameError: kubefold does not support '${name}'`)
+  return callStringMethod(evaluate(run, operand.operand), operand.name, values, keywords)
 }
 
 function elementOf(run: Interpreter, container: Expression, key: Value): Value {
   if (dottedName(container) === 'os.environ')
-    return run.environment.get(String(key)) ?? fail(`KeyError: ${formatValue(key, true)}`)
-  if (isFloat(key)) return fail('TypeError: list indices must be integers or slices, not float')
-  const all = dottedName(container) === 'sys.argv' ? run.argv : (evaluate(run, container) as readonly Value[])
-  return all.at(Number(key)) ?? fail('IndexError: list index out of range')
-}
-
-function percentFormat(format: string, value: Value): string {
-  const values = (Array.isArray(value) ? value : [value]).values()
-  return format.replace(/%[sd]/g, (verb) => {
-    const { done, value: next } = values.next()
-    if (done) return fail('TypeError: not enough arguments for format string')
-    return formatValue(verb === '%d' && isFloat(next) ? Math.trunc(numberOf(next)) : next)
-  })
+    return run.environment.get(stringArgument('getenv', key)) ?? fail(`KeyError: ${formatValue(key, true)}`)
+  return itemAt(evaluate(run, container), key)
 }
 
 function operation(run: Interpreter, { operator, left, right }: Extract<Expression, { kind: 'operation' }>): Value {
   const first = evaluate(run, left)
   if (operator === 'and') return isTruthy(first) ? evaluate(run, right) : first
   if (operator === 'or') return isTruthy(first) ? first : evaluate(run, right)
-  const second = evaluate(run, right)
-  if (operator === '+' && (typeof first === 'string') !== (typeof second === 'string'))
-    return fail('TypeError: can only concatenate str (not "int") to str')
-  if (operator === '%' && typeof first === 'string') return percentFormat(first, second)
-  const result = OPERATIONS[operator]!(unwrapFloat(first) as never, unwrapFloat(second) as never)
-  const isInexact = typeof result === 'number' && Math.abs(result) > Number.MAX_SAFE_INTEGER
-  if (isInexact) return fail('OverflowError: kubefold does not model numbers beyond 2**53')
-  return typeof result === 'number' && (operator === '/' || isFloat(first) || isFloat(second))
-    ? toFloat(result)
-    : result
+  return applyOperator(operator, first, evaluate(run, right))
+}
+
+/** Names that CPython defines, for which a NameError would be wrong. */
+const PREDEFINED_NAME = /^(?:__\w+__|print|int|float|str|len|range|list|dict|set|bool|type|exit|quit|open)$/
+
+function variable({ names, imported }: Interpreter, name: string): Value {
+  if (names.has(name)) return names.get(name) as Value
+  return PREDEFINED_NAME.test(name) || imported.has(name)
+    ? refuse(`'${name}' as a value`)
+    : fail(`NameError: name '${name}' is not defined`)
 }
 
 function evaluate(run: Interpreter, expression: Expression): Value {
@@ -290,9 +240,9 @@ function evaluateNode(run: Interpreter, expression: Expression): Value {
     case 'value':
       return expression.value
     case 'name':
-      return run.names.has(expression.name)
-        ? (run.names.get(expression.name) as Value)
-        : fail(`NameError: name '${expression.name}' is not defined`)
+      return variable(run, expression.name)
+    case 'tuple':
+      return { type: 'tuple', items: expression.items.map((item) => evaluate(run, item)) }
     case 'list':
       return expression.items.map((item) => evaluate(run, item))
     case 'text':
@@ -304,15 +254,16 @@ function evaluateNode(run: Interpreter, expression: Expression): Value {
     case 'call':
       return call(run, expression)
     case 'attribute':
+      if (dottedName(expression) === 'sys.argv') return run.argv
       return fail(`AttributeError: kubefold does not support '${dottedName(expression)}'`)
   }
 }
 
 function sequenceOf(run: Interpreter, over: Expression): Sequence {
-  if (over.kind === 'call' && dottedName(over.operand) === 'range')
-    return rangeOf(over.args.map((arg) => evaluate(run, arg)))
+  if (over.kind === 'call' && dottedName(over.operand) === 'range') return rangeOf(...argumentsOf(run, over))
   const value = evaluate(run, over)
-  return { items: [...((isOpenFile(value) ? callFileMethod(run, value, 'readlines', []) : value) as Iterable<Value>)] }
+  const items = itemsOf(isOpenFile(value) ? callFileMethod(run, value, 'readlines', []) : value)
+  return { items: items ?? fail(`TypeError: '${typeName(value)}' object is not iterable`) }
 }
 
 /** Records a position while the interpreter unwinds for a sleep. */
@@ -336,6 +287,13 @@ function executeLoop(run: Interpreter, loop: Extract<Statement, { kind: 'while' 
   }
 }
 
+function assign(run: Interpreter, { name, value, isInPlace }: Extract<Statement, { kind: 'set' }>): void {
+  const old = run.names.get(name) ?? null
+  const isShared = (): boolean => [...run.names].some(([other, held]) => other !== name && held === old)
+  if (isInPlace && isList(old) && isShared()) refuse('changing a list that has two names')
+  run.names.set(name, evaluate(run, value))
+}
+
 function executeStatement(run: Interpreter, statement: Statement): Jump {
   spend(run.budget)
   if (statement.kind === 'while' || statement.kind === 'for') return executeLoop(run, statement)
@@ -344,7 +302,7 @@ function executeStatement(run: Interpreter, statement: Statement): Jump {
     return passing(run, executeBlock(run, index ? statement.body : statement.otherwise), { index })
   }
   if (statement.kind === 'do') evaluate(run, statement.expression)
-  if (statement.kind === 'set') run.names.set(statement.name, evaluate(run, statement.value))
+  if (statement.kind === 'set') assign(run, statement)
   return statement.kind === 'break' || statement.kind === 'continue' ? statement.kind : undefined
 }
 
@@ -359,7 +317,7 @@ function executeBlock(run: Interpreter, body: Block): Jump {
 
 const OUTSIDE_LOOP_ERRORS = { break: "'break' outside loop", continue: "'continue' not properly in loop" } as const
 
-/** Operands are not type-checked, so a JavaScript error stands in for Python's TypeError. */
+/** A JavaScript error, such as a string that is too long, ends only the Python program. */
 function toOutcome(thrown: Outcome | Error): Outcome {
   if (!(thrown instanceof Error)) return thrown
   const { message } = thrown
@@ -378,6 +336,7 @@ export function runProgram(
     ...context,
     names: new Map<string, Value>(saved?.names ?? [['__name__', '__main__']]),
     path: [...(saved?.path ?? [])],
+    imported: new Set(program.flatMap((statement) => (statement.kind === 'import' ? statement.words : []))),
     printed: '',
     sleeps: typeof from === 'number' ? from : 0,
     sleep: undefined,

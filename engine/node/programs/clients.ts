@@ -8,7 +8,7 @@
 
 import { baseName } from '../../images/file-tree.ts'
 import type { ProgramOutput } from '../../images/program.ts'
-import { isSupportedScript, python } from '../../images/python/python.ts'
+import { isSupportedScript, python, syntaxRefusal } from '../../images/python/python.ts'
 import { mysql } from '../../images/sql/mysql.ts'
 import { psql } from '../../images/sql/psql.ts'
 import { htmlResponse, httpServer } from '../../images/web-server.ts'
@@ -79,7 +79,14 @@ const pythonOrServer: NodeProgram = {
   run: (state, input, host) => {
     if (host.argv.includes('http.server')) return (fileServer as NodeProgram).run(state, input, host)
     const isServer = (host.isPid1 || host.isChildOfInit) && !isSupportedScript(host)
-    return ((isServer ? anyProgram : python) as NodeProgram).run(state, input, host)
+    if (!isServer) return (python as NodeProgram).run(state, input, host)
+    const [next, output] = (anyProgram as NodeProgram).run(state, input, host)
+    const refusal = input.type === 'start' ? syntaxRefusal(host) : undefined
+    if (!refusal) return [next, output]
+    return [
+      next,
+      { ...output, stderr: `${refusal}python3: the script was not run, and a generic server stands in for it\n` },
+    ]
   },
 }
 
