@@ -16,7 +16,7 @@ import type { KubernetesVersion } from './versions/version.ts'
 
 /** A finding that the user has accepted, or that the old revision (`--base`) has too. It does not affect the exit code. */
 export interface AcceptedFinding extends Finding {
-  readonly acceptedBy: 'annotation' | 'ignore' | 'severity' | 'baseline' | 'base'
+  readonly acceptedBy: 'annotation' | 'ignore' | 'lints' | 'severity' | 'baseline' | 'base'
   readonly reason?: string
 }
 

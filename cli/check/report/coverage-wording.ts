@@ -39,7 +39,13 @@ export function problemText(report: Report): string {
   return problem ? `This run cannot pass, because ${problem}.` : ''
 }
 
-const ACCEPTORS = { annotation: 'annotations', ignore: 'ignore', severity: 'severity', baseline: 'the baseline' }
+const ACCEPTORS = {
+  annotation: 'annotations',
+  ignore: 'ignore',
+  lints: 'lints that are off',
+  severity: 'severity',
+  baseline: 'the baseline',
+}
 
 /** `Accepted 14 findings: 12 by the baseline, 2 by annotations. Not counted: 3 findings that the base has too.` */
 export function acceptedText(report: Report): string {

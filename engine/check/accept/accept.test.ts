@@ -75,6 +75,18 @@ test.each([
   expect([report.exit, report.findings.map(({ severity }) => severity)]).toEqual([exit, severities])
 })
 
+test.each([
+  ['single-replica: off', {}, ['lints']],
+  ['', { 'single-replica': false }, ['lints']],
+  ['single-replica: off', { 'single-replica': true }, []],
+  ['all: off', {}, []],
+  ['latest-tag: off', {}, []],
+])('lints: {%s} with the flags %j decides whether the finding of a scenario counts', (setting, lints, acceptors) => {
+  const files = { 'kubefold.yaml': `lints: {${setting}}`, 'a.yaml': web('web', PINNED) }
+  const { exit, accepted } = run(files, { static: false, scenarios: ['drain'], lints })
+  expect([exit, accepted.map(({ acceptedBy }) => acceptedBy)]).toEqual([acceptors.length > 0 ? 0 : 1, acceptors])
+})
+
 describe('annotations', () => {
   test.each(['single-replica', 'scenario-drain'])('ignore.kubefold/%s accepts the finding of a scenario', (rule) => {
     const manifest = web('web', { ...PINNED, annotations: `ignore.kubefold/${rule}: cannot run twice` })

@@ -1,11 +1,12 @@
 /**
- * Marks findings as accepted, so that they no longer fail `kubefold check`. It applies, in order: ignore annotations, `ignore` and
- * `severity` in kubefold.yaml (the Config), the baseline (a file of known findings), and the findings that the old revision (`--base`)
+ * Marks findings as accepted, so that they no longer fail `kubefold check`. It applies, in order: ignore annotations, `ignore`,
+ * `lints` and `severity` in kubefold.yaml (the Config), the baseline (a file of known findings), and the findings that the old revision (`--base`)
  * has too. A Check is a test that the user writes in YAML, with expectations about the simulated cluster.
  */
 import { groupBy } from '../../std/group-by.ts'
 import { type BaseFindings, findingsAlsoInBase, knownFindings } from '../changes/known-findings.ts'
 import type { Config, IgnoreEntry } from '../config/config.ts'
+import { isTurnedOffByName } from '../lints/lints.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
@@ -104,6 +105,10 @@ function withIgnores(report: Report, input: AcceptInput, used: UsedIgnores): Rep
       for (const one of [...annotations.map(annotationKey), ...entries]) used.add(one)
       if (annotations[0]) return { ...finding, acceptedBy: 'annotation', reason: annotations[0].reason }
       if (entries[0]) return { ...finding, acceptedBy: 'ignore', reason: entries[0].reason }
+      const turnedOff = finding.predictedBy?.find((lint) =>
+        isTurnedOffByName(lint, [options.lints, options.config.lints]),
+      )
+      if (turnedOff) return { ...finding, acceptedBy: 'lints', reason: `the lint ${turnedOff} is turned off` }
       return withSeverity(finding, options.config)
     }
   })

@@ -80,6 +80,13 @@ export function isEnabled(named: NamedLint, choices: readonly LintSelection[]): 
   return settings.find((setting) => setting !== undefined) ?? !named.lint.isOptional
 }
 
+/** Whether the lint is off, and a choice says so by its name. `all=off` and groups only select lints, and say nothing about one problem. */
+export function isTurnedOffByName(name: string, choices: readonly LintSelection[]): boolean {
+  const named = lintNamed(name)
+  if (!named || isEnabled(named, choices)) return false
+  return choices.some((choice) => namesOf(named).some((key) => getOwn(choice, key) === false))
+}
+
 /** What the lint finds, in one sentence. */
 export const descriptionOf = ({ description }: Lint): string => description
 
