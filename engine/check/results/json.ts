@@ -48,10 +48,10 @@ const seriesJson = ({ workload, points, outages }: ReplicaSeries) => ({
   outages: outages.map(({ from, until }) => ({ fromSeconds: from / 1000, untilSeconds: until / 1000 })),
 })
 
-const changeJson = ({ status, tool, plan, isIncomplete = false, duration, availability = [] }: ChangeResult) => ({
+const changeJson = ({ status, tool, plan, isIncomplete, duration, availability = [] }: ChangeResult) => ({
   status,
   tool,
-  isIncomplete,
+  isIncomplete: isIncomplete === true,
   steadyAfterSeconds: inSeconds(duration),
   plan: plan ? { ...plan, objects: plan.objects.map(({ place, ...change }) => ({ ...change, ...place })) } : null,
   availability: availability.map(seriesJson),
