@@ -17,6 +17,7 @@ import { objectsToInstall, type SchemaSources } from './custom-resources/sources
 import { validateCustomResources } from './custom-resources/validate.ts'
 import type { SameClusterApplications } from './environments.ts'
 import { ignoresUnknownFields } from './gitops/field-validation.ts'
+import { byChecking, byObject, downgradeIfGuessed } from './guessed-findings.ts'
 import { findLints } from './lints/find.ts'
 import type { LintSelection } from './lints/lints.ts'
 import type { AppliedManifest } from './manifests/apply.ts'
@@ -239,12 +240,6 @@ function withoutRepeatedLints(findings: readonly Finding[]): readonly Finding[] 
   return failed.size === 0 ? findings : findings.filter((one) => !one.lint || !failed.has(fieldOf(one)))
 }
 
-function asWarning(finding: Finding, chart: string | undefined): Finding {
-  if (chart === undefined || finding.severity !== 'error') return finding
-  const reason = `This follows from the defaults of ${chart}. List the chart with its real values under "sources" in kubefold.yaml.`
-  return { ...finding, severity: 'warning', because: [...(finding.because ?? []), reason] }
-}
-
 const EMPTY_OUTCOME: Outcome = {
   nodes: 0,
   readyAfter: undefined,
@@ -254,22 +249,36 @@ const EMPTY_OUTCOME: Outcome = {
   scenarios: [],
 }
 
-/** Lowers the severity of a finding that is caused by a chart's default or blank values rather than by the user's values. */
-export const downgradeIfFromChartDefaults = (application: Application, finding: Finding): Finding =>
-  asWarning(downgradeBlankValueError(application, finding), application.defaultsOf)
+/** Lowers the severity of a finding of an upgrade that rests on a guess, or on a chart's blank default values. */
+export const downgradeUpgradeFinding = (application: Application, finding: Finding): Finding =>
+  downgradeIfGuessed(application, downgradeBlankValueError(application, finding), byObject(application))
+
+/** Checks the application as if all its guesses were right. */
+function outcomeOf(application: Application, options: ApplicationOptions): Outcome {
+  const { manifests, builtImages } = application
+  const isIncomplete = application.findings.some(leavesInputUnread)
+  const limit = options.isStatic ? undefined : tooLarge(manifests)
+  const isStatic = options.isStatic === true || limit !== undefined
+  const outcome =
+    manifests.length === 0
+      ? EMPTY_OUTCOME
+      : validateOrSimulate(application, { ...options, isIncomplete, builtImages }, isStatic)
+  const findings = [...application.findings, ...(limit ? [limit] : []), ...withoutRepeatedLints(outcome.findings)]
+  return { ...outcome, findings: findings.map((one) => downgradeBlankValueError(application, one)) }
+}
 
 export function checkAndInstallApplication(
   application: Application,
   options: ApplicationOptions,
 ): ResultWithInstallation {
-  const { name, type, path, manifests, builtImages, environment, deployedBy } = application
-  const isIncomplete = application.findings.some(leavesInputUnread)
-  const limit = options.isStatic ? undefined : tooLarge(manifests)
-  const isStatic = options.isStatic === true || limit !== undefined
-  const { installation, ...outcome } =
-    manifests.length === 0
-      ? EMPTY_OUTCOME
-      : validateOrSimulate(application, { ...options, isIncomplete, builtImages }, isStatic)
+  const { name, type, path, environment, deployedBy, builtImages } = application
+  const { installation, ...outcome } = outcomeOf(application, options)
+  // A folder that is checked apart from those it was joined with must not see their objects as its neighbours.
+  const apart = deployedBy ? options : { ...options, neighbours: undefined }
+  const occursIn = byChecking(
+    outcome.findings,
+    (other) => outcomeOf({ ...other, environment, deployedBy, ...(builtImages && { builtImages }) }, apart).findings,
+  )
   const result = {
     ...outcome,
     name,
@@ -277,9 +286,7 @@ export function checkAndInstallApplication(
     path,
     ...(environment !== undefined && { environment }),
     ...(deployedBy && { deployedBy: titleOf(deployedBy) }),
-    findings: [...application.findings, ...(limit ? [limit] : []), ...withoutRepeatedLints(outcome.findings)].map(
-      (one) => downgradeIfFromChartDefaults(application, one),
-    ),
+    findings: outcome.findings.map((one) => downgradeIfGuessed(application, one, occursIn)),
     assumptions: [...application.assumptions, ...outcome.assumptions],
   }
   return { result, installation }

@@ -33,8 +33,9 @@ function problemKey(finding: Finding): string {
   return [ruleNameOf(finding), subject, message].join('\0')
 }
 
+/** An error is not new because the change states the fact that was guessed in the base. */
 const isNoWorse = (finding: Finding, earlier: Finding): boolean =>
-  LEVELS.indexOf(levelOf(finding)) >= LEVELS.indexOf(levelOf(earlier))
+  earlier.guesses !== undefined || LEVELS.indexOf(levelOf(finding)) >= LEVELS.indexOf(levelOf(earlier))
 
 /** Groups duplicate findings, the most severe first. */
 const instancesOf = (findings: readonly Finding[]): readonly (readonly Finding[])[] => [

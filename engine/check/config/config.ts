@@ -55,6 +55,13 @@ export interface SeveritySetting {
   readonly place: Place
 }
 
+/** Facts about what Flux and Argo CD deploy. One that is undefined is guessed. */
+export interface GitOpsConfig {
+  readonly repositoryUrls?: readonly string[] | undefined
+  readonly revisions?: readonly string[] | undefined
+  readonly commonValues?: readonly string[] | undefined
+}
+
 export interface Config {
   /** The file that it was loaded from, if any. */
   readonly file?: string
@@ -65,6 +72,7 @@ export interface Config {
   /** The folder that holds the file. */
   readonly directory: string
   readonly variables: Readonly<Record<string, string>>
+  readonly gitops?: GitOpsConfig
   /** `cluster.version`, or `--kubernetes-version`. */
   readonly version?: KubernetesVersion
   /** Not in the file: the command and the library add it for `version`. */

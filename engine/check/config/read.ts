@@ -61,12 +61,19 @@ function acceptanceOf(
 }
 
 function toConfig(fields: Fields, directory: string, placeOf: PlaceOf): Config {
-  const { sources, exclude, variables, cluster, images, scenarios } = fields
+  const { sources, exclude, variables, gitops, cluster, images, scenarios } = fields
   return {
     ...(sources && { sources: sources.map((source) => resolveSource(directory, source)) }),
     exclude: exclude ?? [],
     directory,
     variables: variables ?? {},
+    ...(gitops && {
+      gitops: {
+        repositoryUrls: gitops.repositoryUrls ?? undefined,
+        revisions: gitops.revisions ?? undefined,
+        commonValues: gitops.commonValues?.map((path) => resolvePath(directory, path)),
+      },
+    }),
     ...(cluster?.version && { version: cluster.version }),
     ...(cluster?.nodes && { nodes: cluster.nodes }),
     ...(cluster?.existing && { existing: cluster.existing.map((path) => resolvePath(directory, path)) }),
@@ -90,8 +97,9 @@ function sourceReferences(source: SourceConfig, index: number): readonly Referen
 const folderOfTemplate = (path: string): string =>
   isCatalog(path) ? resolvePath('.', path.slice(0, path.lastIndexOf('/', path.indexOf('{{')) + 1)) : path
 
-const referencesOf = ({ sources = [], existing = [], crds = [] }: Config): readonly Reference[] => [
+const referencesOf = ({ sources = [], existing = [], crds = [], gitops }: Config): readonly Reference[] => [
   ...sources.flatMap(sourceReferences),
+  ...(gitops?.commonValues ?? []).map((path, index): Reference => [path, `gitops.commonValues[${index}]`]),
   ...existing.map((path, index): Reference => [path, `cluster.existing[${index}]`]),
   ...crds.flatMap((one, index): Reference[] => (isUrl(one) ? [] : [[folderOfTemplate(one), `cluster.crds[${index}]`]])),
 ]

@@ -10,6 +10,7 @@ import { looseString } from '../schema/scalars.ts'
 import { parseKubernetesVersion, VERSION_RANGE } from '../versions/version.ts'
 import { ignoreEntry, severities } from './accept-schema.ts'
 import { crdLocation } from './crds-schema.ts'
+import { gitOps } from './gitops-schema.ts'
 import { imageRule } from './images-schema.ts'
 import { nodePools } from './nodes-schema.ts'
 import { filePath, source } from './sources-schema.ts'
@@ -94,6 +95,7 @@ export const configSchema = z
         description: 'Values for `${NAME}` placeholders in manifests.',
         examples: [{ CLUSTER_DOMAIN: 'example.com' }],
       }),
+    gitops: gitOps.nullish().describe('Facts about what Flux and Argo CD deploy, which are otherwise guessed.'),
     cluster: cluster.nullish().describe('The cluster that the applications are deployed to.'),
     images: z
       .array(imageRule)

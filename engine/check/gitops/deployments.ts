@@ -71,7 +71,7 @@ export function renderGitOpsApplications(
           assumptions,
           environment,
           deployedBy: gitOpsObject,
-          defaultsOf: target.defaultsOf,
+          guesses: target.guesses,
           delivery: target.delivery,
           release: target.release,
           chartValues: target.chartValues,

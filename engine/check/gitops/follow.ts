@@ -7,6 +7,7 @@ import { isLimitError, type Limit, limitMessage } from '../../std/budget.ts'
 import { kindOf, titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { catchInternalErrors, failedLoad, notChecked, type SourceLoadResult } from '../sources/application.ts'
+import { type Guess, withGuesses } from '../sources/guess.ts'
 import { withLocalPlaces } from '../sources/remote-parts.ts'
 import { withPostProcessing } from '../values/render/adjust.ts'
 import { apiVersionsOf } from './api-versions.ts'
@@ -65,8 +66,12 @@ function renderWithinLimits(gitOpsObject: GitOpsObject, scope: RenderScope): rea
 
 function renderedApplicationsOf(gitOpsObject: GitOpsObject, scope: RenderScope): readonly RenderedApplication[] {
   let targets: readonly RenderedApplication[] | undefined
+  const guesses = new Map<string, Guess>()
+  const addGuess = (guess: Guess): void => void guesses.set(guess.assumption.subject + guess.assumption.message, guess)
   const crash = catchInternalErrors(gitOpsObject.place.file, () => {
-    targets = renderWithinLimits(gitOpsObject, scope)
+    targets = renderWithinLimits(gitOpsObject, { ...scope, addGuess }).map((one) =>
+      withGuesses(one, [...guesses.values()]),
+    )
     return failedLoad([])
   })
   const located = (loaded: SourceLoadResult): SourceLoadResult => withLocalPlaces(loaded, () => gitOpsObject.place)
@@ -105,7 +110,13 @@ export function renderRecursively(
 ): readonly RenderedGitOpsObject[] {
   const { add, apis, deployedOfKind } = deployedObjects()
   const incompletelyRendered: GitOpsObject[] = []
-  const scopeNow = (): RenderScope => ({ ...baseScope, deployedOfKind, incompletelyRendered, apiVersions: [...apis] })
+  const scopeNow = (): RenderScope => ({
+    ...baseScope,
+    deployedOfKind,
+    incompletelyRendered,
+    apiVersions: [...apis],
+    addGuess: () => {},
+  })
   const [pending, clusters, enqueuedKeys] = [
     [] as GitOpsObject[],
     new Map<GitOpsObject, string | undefined>(),

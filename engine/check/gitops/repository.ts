@@ -1,4 +1,5 @@
-/** Decides whether the git URL in a Flux or Argo CD object names the repository that is being checked. */
+/** Decides whether the git URL in a Flux or Argo CD object names the repository that is being checked, and records it if that is a guess. */
+import type { Finding, Place } from '../manifests/finding.ts'
 import { isFolder } from '../sources/file-tree.ts'
 import { clean, join, nameOf } from '../sources/paths.ts'
 import type { RenderScope } from './tool.ts'
@@ -16,21 +17,64 @@ export const repositoryKey = (url: string): string =>
 /** A path in a source, as a path of the checked repository. It cannot leave the root. */
 export const pathInSource = (root: string, path: string): string => join(root, `.${clean(`/${path}`)}`)
 
+const remoteKeys = ({ context: { files }, root }: RenderScope): readonly string[] =>
+  (files.gitRemotes?.(root) ?? []).map(repositoryKey)
+
+/** Whether the URL names this repository, according to the remotes of the clone and the Config. Undefined if neither decides it. */
+export function isKnownAsThisRepository(scope: RenderScope, url: string): boolean | undefined {
+  const key = repositoryKey(url)
+  if (remoteKeys(scope).includes(key)) return true
+  return scope.context.config.gitops?.repositoryUrls?.some((stated) => repositoryKey(stated) === key)
+}
+
 /**
- * True if the URL is a remote of the clone. A fork, a mirror or an unpacked archive has another remote or none, so the URL also counts if
- * at least half of the paths that the input uses in it exist here.
+ * A fork, a mirror or an unpacked archive has another remote or none. A URL is then taken for this repository if at least half of the
+ * paths that the input uses in it exist here, or if it ends with the name of the root folder.
  *
  * @param paths Every path that a GitOps object uses in this repository.
  */
-export function isThisRepository(
+export function looksLikeThisRepository(
   { context: { files }, root }: RenderScope,
   url: string,
   paths: readonly string[],
 ): boolean {
-  const key = repositoryKey(url)
-  if (files.gitRemotes?.(root).some((remote) => repositoryKey(remote) === key)) return true
   const folders = [...new Set(paths.map((path) => pathInSource(root, path)))].filter((path) => path !== clean(root))
   const present = folders.filter((path) => isFolder(files, path))
   if (present.length > 0 && present.length * 2 >= folders.length) return true
-  return nameOf(key) === nameOf(files.realPath(root)).toLowerCase()
+  return nameOf(repositoryKey(url)) === nameOf(files.realPath(root)).toLowerCase()
+}
+
+/** A path that is missing here may exist in another repository or revision. A mistake in a file that is here is one in any case. */
+export const isMissingPath = ({ rule }: Finding): boolean => rule === 'path-not-found'
+
+/** The rules by which the values or patches of a GitOps object turn out not to fit a chart or folder. */
+const MISMATCH_RULES: readonly (string | undefined)[] = ['helm-render', 'invalid-manifest', 'kustomize-build']
+
+/** @param place Where a GitOps object uses the repository. */
+export function guessThisRepository(scope: RenderScope, url: string, place: Place): void {
+  const key = repositoryKey(url)
+  const remotes = remoteKeys(scope)
+  // A fork usually keeps its name. If no remote has that name, even a folder that exists here may be a different one.
+  const hasOtherName = remotes.length > 0 && remotes.every((remote) => nameOf(remote) !== nameOf(key))
+  const isMismatch = (finding: Finding): boolean =>
+    finding.place.file === place.file && MISMATCH_RULES.includes(finding.rule)
+  const message =
+    'is no remote of the clone, but was taken for this repository; list the URLs of this repository under "gitops.repositoryUrls" in kubefold.yaml'
+  scope.addGuess({
+    assumption: { topic: 'input', subject: key, message, place },
+    mayCause: (finding) => isMissingPath(finding) || (hasOtherName && isMismatch(finding)),
+  })
+}
+
+const DEFAULT_BRANCH = /^(|HEAD|(refs\/heads\/)?(main|master|trunk))$/
+
+/** Records that the work tree is checked in place of a branch, tag or commit, unless it is known to stand for that. */
+export function guessRevision(scope: RenderScope, title: string, revision: string, place: Place): void {
+  if (DEFAULT_BRANCH.test(revision) || scope.context.config.gitops?.revisions?.includes(revision)) return
+  const message =
+    'pins this repository to a revision; the work tree was checked instead; confirm it under "gitops.revisions" in kubefold.yaml'
+  scope.addGuess({
+    assumption: { topic: 'input', subject: `${title} (${revision})`, message, place },
+    mayCause: isMissingPath,
+  })
 }

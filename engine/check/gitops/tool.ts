@@ -7,6 +7,7 @@ import type { Finding } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Application, Skipped } from '../sources/application.ts'
 import type { DiscoveryContext } from '../sources/context.ts'
+import type { Guess } from '../sources/guess.ts'
 
 /** An object that makes a tool deploy something: a Flux Kustomization or HelmRelease, an Argo CD Application or ApplicationSet. */
 export type GitOpsObject = Manifest
@@ -25,6 +26,8 @@ export interface RenderScope {
   readonly incompletelyRendered: readonly GitOpsObject[]
   /** The custom APIs of the cluster, for Helm's `.Capabilities`: `cert-manager.io/v1`, `cert-manager.io/v1/Issuer`. */
   readonly apiVersions: readonly string[]
+  /** Records a guess for the applications of the GitOps object that is being rendered. */
+  readonly addGuess: (guess: Guess) => void
 }
 
 /**

@@ -12,4 +12,12 @@ export interface Assumption {
   readonly message: string
   /** The first place in the input that needed it. */
   readonly place: Place
+  /** For a placeholder, every field that got a stand-in for it. A finding at one of them rests on a guess. */
+  readonly standInPlaces?: readonly Place[]
+}
+
+/** Records that a field got a stand-in. `assumptions` has one entry for each placeholder. */
+export function addStandIn(assumptions: Map<string, Assumption>, assumption: Assumption): void {
+  const first = assumptions.get(assumption.subject) ?? assumption
+  assumptions.set(assumption.subject, { ...first, standInPlaces: [...(first.standInPlaces ?? []), assumption.place] })
 }

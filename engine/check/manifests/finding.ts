@@ -23,7 +23,12 @@ export interface Gap {
 /** What a finding means to later stages of the checker, which must not depend on the wording of its message. It is not reported. */
 export type Diagnosis =
   /** Helm cannot render the chart, or cannot without more values. `error` is Helm's text, which is removed when Secrets are masked. */
-  | { readonly type: 'helm-error' | 'needs-values'; readonly error?: string }
+  | {
+      readonly type: 'helm-error' | 'needs-values'
+      readonly error?: string
+      /** The chart itself refuses its values, through `required`, `fail` or its schema. */
+      readonly rejectsValues?: boolean
+    }
   /** A referenced object is not in the input. `missing-release-object`: its name suggests that the chart should create it. */
   | { readonly type: 'missing-object' | 'missing-release-object'; readonly object: string }
   | { readonly type: 'unknown-field'; readonly field: string }
@@ -59,6 +64,8 @@ export interface Finding {
   readonly baselineId?: string
   /** Details, one line each: Events, container states, a timeline. */
   readonly because?: readonly string[]
+  /** For an error that was lowered to a warning, the subjects of the assumptions on which it rests. */
+  readonly guesses?: readonly string[]
   /** What the user can do about it, as a sentence. */
   readonly fix?: string
   /** For a finding of `--search-values`, the values with which it occurs. */

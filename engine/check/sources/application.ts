@@ -10,6 +10,7 @@ import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Gap, Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { BuiltImage } from './built-images.ts'
+import type { Guess } from './guess.ts'
 import type { RenderedRelease } from './helm-revision.ts'
 import type { SetFlag } from './set-flags.ts'
 
@@ -37,8 +38,8 @@ export interface Application {
   readonly chartValues?: { readonly files: readonly string[]; readonly set: readonly SetFlag[] } | undefined
   /** The file in the chart's `ci/` folder that has its values. */
   readonly ciValues?: string | undefined
-  /** The chart whose default values generated this application, although its real values are unknown. Errors then count as warnings. */
-  readonly defaultsOf?: string | undefined
+  /** The guesses of discovery that it depends on. Each is also among `assumptions`. */
+  readonly guesses?: readonly Guess[] | undefined
   /** For a chart that was only discovered, the keys whose default value is blank, in lower case. */
   readonly blankValueKeys?: readonly string[] | undefined
   /** Manifests that this application needs, and that were copied from another application. */

@@ -26,7 +26,8 @@ import {
 } from './drafts.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
 import { type FoundSources, findSources } from './find.ts'
-import { groupFiles } from './grouping.ts'
+import { type ApplicationFiles, groupFiles, type JoinedFolder, joinGuess } from './grouping.ts'
+import { withGuesses } from './guess.ts'
 import { referenceFinder } from './kustomize-references.ts'
 import { toolGaps } from './other-tools.ts'
 import { clean, join } from './paths.ts'
@@ -97,7 +98,7 @@ function discover(context: DiscoveryContext, paths: readonly string[], isOneSet:
   const isStandaloneManifestFile = (file: SourceFile): boolean =>
     isPlainManifestFile(file) && isNotDeployedByGitOps(file.path)
   const read = [...named, ...looseFiles]
-  const groups = isOneSet
+  const groups: readonly ApplicationFiles[] = isOneSet
     ? [{ name: paths[0]!, path: paths[0]!, files: read.filter(isStandaloneManifestFile), assumptions: [] }].filter(
         (one) => one.files.length > 0,
       )
@@ -108,17 +109,29 @@ function discover(context: DiscoveryContext, paths: readonly string[], isOneSet:
       })
   const inEnvironment = (draft: UnpreparedApplication, file = ''): UnpreparedApplication =>
     environments.has(file) ? { ...draft, environment: environments.get(file) } : draft
-  const plain = groups.map((group) =>
-    inEnvironment(
-      unpreparedApplicationOf(context, 'manifests', group.path, mergeLoaded([...group.files, group]), group.name),
-      group.files[0]?.path,
-    ),
-  )
+  const prepared = (unprepared: readonly UnpreparedApplication[]): ReturnType<typeof prepareApplications> =>
+    prepareApplications(context, unprepared, (draft) => withStandIns(context, found, draft))
+  const loadAlone = ({ folder, files }: JoinedFolder): readonly Application[] =>
+    prepared([unpreparedApplicationOf(context, 'manifests', folder, mergeLoaded(files))]).applications
+  const plain = groups.map((group) => {
+    const draft = unpreparedApplicationOf(
+      context,
+      'manifests',
+      group.path,
+      mergeLoaded([...group.files, group]),
+      group.name,
+    )
+    // The folders of a Flux cluster go to that cluster in any case.
+    const placed = inEnvironment(draft, group.files[0]?.path)
+    return group.joinedFolders && !placed.environment
+      ? withGuesses(placed, [joinGuess(group.joinedFolders, loadAlone)])
+      : placed
+  })
   const left = built
     .filter((draft) => isNotDeployedByGitOps(mainFileOf(files, draft)))
     .map((draft) => inEnvironment(draft, mainFileOf(files, draft)))
   const drafts = [...plain, ...left, ...left.flatMap((draft) => ciDraftsOf(context, draft))].sort(byName)
-  const finished = prepareApplications(context, drafts, (draft) => withStandIns(context, found, draft))
+  const finished = prepared(drafts)
   const checkFiles = read.filter(({ hasCheck }) => hasCheck)
   const unused = [...read, ...parts].flatMap(({ skipped }) => skipped).filter(({ file }) => isNotDeployedByGitOps(file))
   return {

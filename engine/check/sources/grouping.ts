@@ -2,20 +2,30 @@
  * Groups files of plain manifests into applications. The files of a folder belong together, unless they define the same object
  * differently: then they are alternatives. Folders are joined if one needs what another provides.
  */
+import { lazy } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { type JsonObject, jsonEquals } from '../../std/json-value.ts'
 import type { Assumption } from '../manifests/assumption.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { titleOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import type { Application } from './application.ts'
 import type { SourceFile } from './classify.ts'
+import type { Guess } from './guess.ts'
 import { identityOf, namespaceOf, providedBy, requiredObjectsOf } from './links.ts'
 import { commonFolder, parentOf, segmentsOf, sharedDepth } from './paths.ts'
+import { startOf } from './positions.ts'
 
 export interface ApplicationFiles {
   readonly name: string
   readonly path: string
   readonly files: readonly SourceFile[]
   readonly assumptions: readonly Assumption[]
+  /** The files of each folder, if it is a guess that these folders are deployed together. */
+  readonly joinedFolders?: readonly JoinedFolder[]
 }
+
+export type JoinedFolder = Pick<FileSet, 'folder' | 'files'>
 
 type Definitions = ReadonlyMap<string, Manifest>
 
@@ -207,6 +217,29 @@ function nameOf(units: readonly FileSet[], sharesFolder: boolean): string | unde
   return variant ?? `${largest!.folder}${others.length > 0 ? ` and ${others.length} more` : ''}`
 }
 
+const JOINED =
+  'these folders refer to each other or share a namespace, and were taken for one application; list the applications under "sources" in kubefold.yaml'
+const MAX_NAMED_FOLDERS = 4
+
+/** The guess that folders are deployed together. In the other reading, `loadAlone` makes an application of each. */
+export function joinGuess(
+  folders: readonly JoinedFolder[],
+  loadAlone: (folder: JoinedFolder) => readonly Application[],
+): Guess {
+  const names = folders.slice(0, MAX_NAMED_FOLDERS).map(({ folder }) => folder)
+  const more = folders.length > names.length ? ` and ${folders.length - names.length} more` : ''
+  const place = startOf(folders[0]!.files[0]!.path)
+  const parts = folders.map((folder) => ({ files: folder.files, applications: lazy(() => loadAlone(folder)) }))
+  const isSubject = ({ path, manifests }: SourceFile, finding: Finding): boolean =>
+    path === finding.place.file || manifests.some((one) => titleOf(one) === finding.object)
+  const partsWith = (finding: Finding) => parts.filter(({ files }) => files.some((file) => isSubject(file, finding)))
+  return {
+    assumption: { topic: 'input', subject: names.join(' + ') + more, message: JOINED, place },
+    mayCause: (finding) => partsWith(finding).length > 0,
+    otherReading: (finding) => partsWith(finding).flatMap(({ applications }) => applications()),
+  }
+}
+
 /** Groups the files found in folders. The files that the user `named` stay together, whatever they define. */
 export function groupFiles(
   found: readonly SourceFile[],
@@ -229,18 +262,19 @@ export function groupFiles(
     const own = members.filter((unit) => groups.every((other) => other === members || !other.includes(unit)))
     const nameSources = own.length > 0 ? own : members
     const path = commonFolder(nameSources.map((unit) => unit.folder))
+    const sharesFolder = units.some((unit) => !members.includes(unit) && isBelow(unit, path))
+    // To name a folder, or each of its parts, is to ask for what `kubectl apply --recursive` would deploy.
+    const isWholeRoot = path !== '.' && roots.includes(path) && !sharesFolder
+    const isStated = members.length === 1 || isWholeRoot || members.every(({ isNamed }) => isNamed)
     return {
-      name:
-        nameOf(
-          nameSources,
-          units.some((unit) => !members.includes(unit) && isBelow(unit, path)),
-        ) ?? path,
+      name: nameOf(nameSources, sharesFolder) ?? path,
       path,
       files: withoutRepetitions(
         members.flatMap(({ files }) => files),
         named,
       ),
       assumptions: members.flatMap(({ assumptions }) => assumptions),
+      ...(!isStated && { joinedFolders: members }),
     }
   })
 }

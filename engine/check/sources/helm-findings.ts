@@ -192,6 +192,6 @@ export function helmErrorFinding(
     }
   const message = `Helm cannot render ${source.path}: ${cause}`
   const remedy = source.place ? DEPLOYER_FIX : fix
-  const diagnosis = { type: 'helm-error', error: String(cause) } as const
+  const diagnosis = { type: 'helm-error', error: String(cause), rejectsValues: needsValues } as const
   return { severity: 'error', rule: RULE, place, message, diagnosis, ...details, ...(needsValues && { fix: remedy }) }
 }

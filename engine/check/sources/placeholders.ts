@@ -11,7 +11,7 @@ import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { memoize } from '../../std/cache.ts'
 import type { JsonObject, JsonValue } from '../../std/json-value.ts'
 import { classifyImage } from '../images/classify.ts'
-import type { Assumption } from '../manifests/assumption.ts'
+import { type Assumption, addStandIn } from '../manifests/assumption.ts'
 import { builtInKindOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { SourceLoadResult } from './application.ts'
@@ -117,8 +117,7 @@ export function withoutPlaceholders<T extends SourceLoadResult>(
         : hasToken(text) && !isExplicitInput(manifest) && standInFor(manifest, text, path)
       if (value === false || value === undefined) return text
       const [topic, message] = isImage ? (['images', IMAGE_MESSAGE] as const) : (['input', VALUE_MESSAGE] as const)
-      if (!assumptions.has(text))
-        assumptions.set(text, { topic, subject: text, message, place: manifest.placeOf(path) })
+      addStandIn(assumptions, { topic, subject: text, message, place: manifest.placeOf(path) })
       return value
     })
     return withObject(manifest, replaced as JsonObject)

@@ -4,7 +4,7 @@
  */
 import { kindOfObject } from '../../api/schema-table.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
-import type { Assumption } from '../manifests/assumption.ts'
+import { type Assumption, addStandIn } from '../manifests/assumption.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Skipped, SourceLoadResult } from './application.ts'
 import { isCreatedByCluster, isDumped, lookupIn, withoutServerFields } from './dumps.ts'
@@ -32,16 +32,12 @@ interface Diagnostics {
 const titleOf = (object: JsonObject): string =>
   `${object.kind} ${[namespaceOf(object), jsonAtPath(object, 'metadata', 'name')].filter(Boolean).join('/')}`.trim()
 
-function assume(
-  { assumptions }: Diagnostics,
-  manifest: Manifest,
-  path: readonly string[],
-  subject: string,
-  message: string,
-): void {
-  if (!assumptions.has(subject))
-    assumptions.set(subject, { topic: 'input', subject, message, place: manifest.placeOf(path) })
-}
+const assumptionAt = (manifest: Manifest, path: readonly string[], subject: string, message: string): Assumption => ({
+  topic: 'input',
+  subject,
+  message,
+  place: manifest.placeOf(path),
+})
 
 function withoutClusterGeneratedData(manifests: readonly Manifest[], { skipped }: Diagnostics): readonly Manifest[] {
   if (!manifests.some(({ object }) => isDumped(object))) return manifests
@@ -108,21 +104,25 @@ export function prepare(
   { namespace, variables, keepsAllHooks }: PrepareOptions,
 ): SourceLoadResult & { readonly skipped: readonly Skipped[] } {
   const diagnostics: Diagnostics = { assumptions: new Map(), skipped: [] }
+  const { assumptions } = diagnostics
   const inNamespace = namespaceSetter(loaded.manifests, namespace)
   const resolved = withoutClusterGeneratedData(loaded.manifests, diagnostics).map((manifest) => {
     const object = inNamespace(manifest.object)
-    if (isEncrypted(object)) assume(diagnostics, manifest, [], titleOf(object), ENCRYPTED)
+    if (isEncrypted(object) && !assumptions.has(titleOf(object)))
+      assumptions.set(titleOf(object), assumptionAt(manifest, [], titleOf(object), ENCRYPTED))
     const plain = isEncrypted(object) ? withoutEncryption(object) : object
     if (!variables) return withObject(manifest, plain)
     return withObject(
       manifest,
-      withVariables(plain, variables, (name, path) => assume(diagnostics, manifest, path, `\${${name}}`, UNRESOLVED)),
+      withVariables(plain, variables, (name, path) =>
+        addStandIn(assumptions, assumptionAt(manifest, path, `\${${name}}`, UNRESOLVED)),
+      ),
     )
   })
   return {
     manifests: keepsAllHooks ? resolved.map(named) : selectHooks(resolved, diagnostics),
     findings: loaded.findings,
-    assumptions: [...loaded.assumptions, ...diagnostics.assumptions.values()],
+    assumptions: [...loaded.assumptions, ...assumptions.values()],
     skipped: diagnostics.skipped,
   }
 }

@@ -2,7 +2,7 @@
  * Merges the findings of a simulated upgrade from the base, the old revision, with those of a plain check of the new revision, so that each
  * problem is reported once. A plain check simulates a first installation.
  */
-import { downgradeIfFromChartDefaults } from '../../application.ts'
+import { downgradeUpgradeFinding } from '../../application.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -79,7 +79,7 @@ export function findingsOf(
   return {
     findings: [
       ...plainFindings,
-      ...shown.map((finding) => downgradeIfFromChartDefaults(to.application, finding)),
+      ...shown.map((finding) => downgradeUpgradeFinding(to.application, finding)),
       ...notDeployedNotes(change),
       ...(failures.length === 0 ? stoppedNotes(change) : []),
       ...unjudged,

@@ -7,7 +7,7 @@ import type { Manifest } from '../../manifests/manifest.ts'
 import { chartField } from '../../sources/chart-files.ts'
 import type { DiscoveryContext } from '../../sources/context.ts'
 import { type FileTree, isFolder } from '../../sources/file-tree.ts'
-import { join, nameOf, relative } from '../../sources/paths.ts'
+import { isWithin, join, nameOf, relative } from '../../sources/paths.ts'
 import { lazyManifest, startOf } from '../../sources/positions.ts'
 import { textOf } from '../../sources/text.ts'
 import type { DiscoveredSource } from '../entry-points.ts'
@@ -36,19 +36,43 @@ export function isAppOfAppsChart(
 }
 
 const VALUES_FILE = /^(?:values[-._/]([\w.-]+)|([\w.-]+)[-._]values)\.ya?ml$/
-const NOT_AN_ENVIRONMENT = /^(common|base|defaults?|global|shared|examples?|sample|secrets?|schema|template|ci|lint)$/
-const SHARED = /^(common|base|global|shared)$/
+const NOT_AN_ENVIRONMENT = /^(defaults?|examples?|sample|secrets?|schema|template|ci|lint)$/
+const USUALLY_COMMON = /^(common|base|global|shared)$/
 
-/** Paths relative to the chart, by environment. Files such as `values-common.yaml` come first in each. */
-function valuesByEnvironment(files: FileTree, chart: string): ReadonlyMap<string, readonly string[]> {
-  const named = entriesBelow(files, chart, 2).flatMap(({ path, isFolder }) => {
+/** The files such as `values-prod.yaml`, each with the name in it and its path relative to the chart. */
+const namedValuesFiles = (files: FileTree, chart: string): readonly { name: string; path: string }[] =>
+  entriesBelow(files, chart, 2).flatMap(({ path, isFolder }) => {
     const [, after, before] = VALUES_FILE.exec(path) ?? []
     return isFolder || !(after ?? before) ? [] : [{ name: (after ?? before)!, path }]
   })
-  const shared = named.filter(({ name }) => SHARED.test(name)).map(({ path }) => path)
-  return new Map(
-    named.filter(({ name }) => !NOT_AN_ENVIRONMENT.test(name)).map(({ name, path }) => [name, [...shared, path]]),
+
+/** The values files that apply first in every environment, relative to the chart, and those of them for which that is a guess. */
+export function commonValuesOf(
+  { files, config }: DiscoveryContext,
+  chart: string,
+): Record<'common' | 'uncertain', readonly string[]> {
+  const stated = config.gitops?.commonValues?.map((path) => files.realPath(files.normalize(path)))
+  if (stated) {
+    const folder = files.realPath(chart)
+    return {
+      common: stated.filter((path) => isWithin(folder, path)).map((path) => relative(folder, path)),
+      uncertain: [],
+    }
+  }
+  const byName = namedValuesFiles(files, chart).flatMap(({ name, path }) => (USUALLY_COMMON.test(name) ? [path] : []))
+  return { common: byName, uncertain: byName }
+}
+
+/** Paths relative to the chart, by environment. The `common` files come first in each. */
+function valuesByEnvironment(
+  files: FileTree,
+  chart: string,
+  common: readonly string[],
+): ReadonlyMap<string, readonly string[]> {
+  const own = namedValuesFiles(files, chart).filter(
+    ({ name, path }) => !NOT_AN_ENVIRONMENT.test(name) && !common.includes(path),
   )
+  return new Map(own.map(({ name, path }) => [name, [...common, path]]))
 }
 
 export interface Installation {
@@ -66,6 +90,7 @@ export function installationsOf(
   root: string,
   { path }: DiscoveredSource,
   others: readonly Manifest[],
+  common: readonly string[],
 ): readonly Installation[] {
   const isChart = (written: string): boolean => files.realPath(pathInSource(root, written)) === files.realPath(path)
   const bootstrap = others
@@ -78,7 +103,7 @@ export function installationsOf(
   const syncOptions = bootstrap
     ? itemsAt(at(bootstrap, 'spec'), 'syncPolicy', 'syncOptions').map((one) => textAt(one))
     : []
-  return [...valuesByEnvironment(files, path)].map(([environment, valueFiles]) => {
+  return [...valuesByEnvironment(files, path, common)].map(([environment, valueFiles]) => {
     const spec: JsonObject = {
       project: 'default',
       source: {

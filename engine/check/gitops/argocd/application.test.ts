@@ -147,7 +147,10 @@ test('a remote chart gets values from this repository, and is a gap until it is 
   const web = deployedBy(loadSources(files, { paths: ['.'] }), 'web')
   expect(asked).toEqual([{ type: 'chart', repository: 'oci://ghcr.io/acme', name: 'web', version: '1.x' }])
   expect(valuesOf(web)).toEqual({ a: 1 })
-  expect(web.assumptions).toMatchObject([{ subject: 'Application argocd/web (v1.2.0)', place: { line: 12 } }])
+  expect(web.assumptions).toMatchObject([
+    { subject: 'git.example.com/shop/deploy' },
+    { subject: 'Application argocd/web (v1.2.0)', place: { line: 12 } },
+  ])
 })
 
 test('a plugin and Jsonnet are gaps', () => {
@@ -244,9 +247,13 @@ test('a chart that deploys itself has known values', () => {
     'system/argocd/values-seed.yaml': '',
     'system/argocd/templates/self.yaml': application('argocd', 'path: system/argocd'),
   })
-  expect(sources.applications.map(({ name, environment, defaultsOf }) => [name, environment, defaultsOf])).toEqual([
-    ['Application argocd/argocd', 'in-cluster', undefined],
-  ])
+  expect(
+    sources.applications.map(({ name, environment, guesses }) => [
+      name,
+      environment,
+      guesses.map(({ assumption }) => assumption.subject),
+    ]),
+  ).toEqual([['Application argocd/argocd', 'in-cluster', ['git.example.com/shop/deploy']]])
 })
 
 test('a wrong value is reported where it is set', () => {

@@ -11,7 +11,14 @@ import { locateRemote } from '../../remote/locate.ts'
 import type { RemoteSource } from '../../remote/source.ts'
 import { isFile } from '../../sources/file-tree.ts'
 import { parentOf } from '../../sources/paths.ts'
-import { isThisRepository, pathInSource, repositoryKey } from '../repository.ts'
+import {
+  guessRevision,
+  guessThisRepository,
+  isKnownAsThisRepository,
+  looksLikeThisRepository,
+  pathInSource,
+  repositoryKey,
+} from '../repository.ts'
 import type { RenderScope } from '../tool.ts'
 import { at, fieldOf, itemsAt, type LocatedValue, placeAt, textAt } from './field.ts'
 import { fixedFolderOf, isGlob, nearestPath } from './tree.ts'
@@ -82,8 +89,7 @@ const usesOf = memoize((gitOpsObject: Manifest): readonly PathReference[] => {
 
 const SAMPLED_PATHS = 40
 
-function isLocal(scope: RenderScope, url: string): boolean {
-  if (url === THIS_REPOSITORY) return true
+function looksLocal(scope: RenderScope, url: string): boolean {
   const { root, context } = scope
   const key = repositoryKey(url)
   const uses = ['Application', 'ApplicationSet']
@@ -95,7 +101,7 @@ function isLocal(scope: RenderScope, url: string): boolean {
   // A typing error in a nested path must not make the repository look like another one.
   const corrected = (path: string): string => (path.includes('/') && nearestPath(context.files, root, path, 0)) || path
   const folders = sample.map((use) => corrected(use.isFile ? parentOf(use.path) : use.path))
-  return (sample.length > 0 && hasAllFiles) || isThisRepository(scope, url, folders)
+  return (sample.length > 0 && hasAllFiles) || looksLikeThisRepository(scope, url, folders)
 }
 
 const isRange = (revision: string): boolean => /[*^~<>=|, ]|^v?\d+(\.\d+)?\.[xX]/.test(revision)
@@ -108,24 +114,18 @@ function remoteOf(url: string, chart: string, revision: string): RemoteSource {
   return { type: 'oci', url, [revision.startsWith('sha256:') ? 'digest' : isRange(revision) ? 'semver' : 'tag']: given }
 }
 
-const DEFAULT_BRANCH = /^(|HEAD|(refs\/heads\/)?(main|master|trunk))$/
-
 /** The root of the repository of a source or a git generator. For a `chart`, the folder of that chart. */
 export function locateRepository(
-  { scope, title, assumptions }: ArgoContext,
+  { scope, title }: ArgoContext,
   source: LocatedValue,
   revisionKey = 'targetRevision',
 ): string | Finding {
   const [url, chart, revision] = [textAt(source, 'repoURL'), textAt(source, 'chart'), textAt(source, revisionKey)]
   const remote = remoteOf(url, chart, revision)
-  if (remote.type !== 'git' || !isLocal(scope, url))
+  const isKnown = url === THIS_REPOSITORY || isKnownAsThisRepository(scope, url)
+  if (remote.type !== 'git' || !(isKnown ?? looksLocal(scope, url)))
     return locateRemote(scope.context.files, remote, placeAt(source, chart ? 'chart' : 'repoURL'), title)
-  if (!DEFAULT_BRANCH.test(revision))
-    assumptions.push({
-      topic: 'input',
-      subject: `${title} (${revision})`,
-      message: 'pins this repository to a revision; the work tree was checked instead',
-      place: placeAt(source, revisionKey),
-    })
+  if (!isKnown) guessThisRepository(scope, url, placeAt(source, 'repoURL'))
+  guessRevision(scope, title, revision, placeAt(source, revisionKey))
   return scope.root
 }

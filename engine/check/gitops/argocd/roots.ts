@@ -8,11 +8,14 @@ import { groupBy } from '../../../std/group-by.ts'
 import { kindOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { DiscoveryContext } from '../../sources/context.ts'
+import { withGuesses } from '../../sources/guess.ts'
 import { join, nameOf, parentOf } from '../../sources/paths.ts'
-import { type DiscoveredSource, type EntryPoint, renderEntryPoints, repositoryRoot } from '../entry-points.ts'
+import { startOf } from '../../sources/positions.ts'
+import { type DiscoveredSource, type EntryPoint, renderEntryPoints } from '../entry-points.ts'
 import type { RenderedGitOpsObject } from '../follow.ts'
-import { hasInlineValues, installationsOf, isAppOfAppsChart } from './app-of-apps.ts'
+import { hasInlineValues, isAppOfAppsChart } from './app-of-apps.ts'
 import { fieldOf, itemsAt, type LocatedValue, textAt } from './field.ts'
+import { renderInstallations } from './installations.ts'
 import { isApplicationOrSet, sourcesOf } from './repositories.ts'
 
 const readsFile = ({ files }: DiscoveryContext, { filesRead }: EntryPoint, file: string): boolean =>
@@ -48,28 +51,16 @@ function renderSelfManaged(
   return renderEntryPoints(context, plain, [chart]).filter(({ rendered }) => rendered.some(hasDefaults))
 }
 
-/** One entry point for each environment that a chart has a values file for. */
-function renderInstallations(
-  context: DiscoveryContext,
-  plain: readonly DiscoveredSource[],
-  charts: readonly DiscoveredSource[],
-  chart: DiscoveredSource,
-): readonly EntryPoint[] {
-  const others = charts.filter((one) => one !== chart).flatMap(({ manifests }) => manifests)
-  return installationsOf(context, repositoryRoot(context.files, chart.path), chart, others).flatMap(
-    ({ environment, gitOpsObject }) =>
-      renderEntryPoints(context, plain, [{ ...chart, manifests: [gitOpsObject] }]).map((entry) => ({
-        ...entry,
-        environment,
-      })),
-  )
-}
+const FROM_DEFAULTS =
+  'the Applications of this chart were rendered with its default values; list it with its real values under "sources" in kubefold.yaml'
 
 /**
  * For a chart rendered with its default values: drops the results that are deployed elsewhere with real values, and marks those that
  * depend on the defaults.
  */
 function fromDefaults(entry: EntryPoint, deployedPaths: ReadonlySet<string>): EntryPoint {
+  const place = startOf(entry.sources[0]!.file)
+  const assumption = { topic: 'input', subject: entry.label, message: FROM_DEFAULTS, place } as const
   const rendered = entry.rendered.map(({ gitOpsObject, applications, ...rest }): RenderedGitOpsObject => {
     const left = applications.filter(({ path }) => !deployedPaths.has(path))
     const isFromChart = /(^|\/)templates\//.test(gitOpsObject.place.file)
@@ -79,7 +70,7 @@ function fromDefaults(entry: EntryPoint, deployedPaths: ReadonlySet<string>): En
       ...rest,
       gitOpsObject,
       applications: left.map((one) =>
-        restsOnDefaults(one.manifests.length > 0) ? { ...one, defaultsOf: entry.label } : one,
+        withGuesses(one, [{ assumption, mayCause: () => restsOnDefaults(one.manifests.length > 0) }]),
       ),
     }
   })

@@ -13,6 +13,7 @@ import type { RenderScope } from '../tool.ts'
 import {
   findDeclared,
   findDeployed,
+  guessDefinition,
   isClusterFullyRendered,
   mapAt,
   nameHint,
@@ -87,7 +88,13 @@ export function findData(
   const deployed = findDeployed(scope, reference)
   if (deployed) return deployed
   const written = isClusterFullyRendered(scope, from) ? [] : findDeclared(scope, reference)
-  if (written.length === 1) return written[0]!
+  if (written.length === 1) {
+    const lacksValue = ({ rule, place, diagnosis }: Finding): boolean =>
+      (rule === 'missing-key' && place.file === from.place.file) ||
+      (diagnosis?.type === 'helm-error' && diagnosis.rejectsValues === true)
+    guessDefinition(scope, reference, written[0]!, lacksValue)
+    return written[0]!
+  }
   const [severity, fix] = (isOptional(reference) ? undefined : evidenceOfMistake(scope, reference)) ?? []
   const message = `${pathText(path)}: ${referencedTitle(reference)} is not deployed to this cluster`
   if (severity)

@@ -6,6 +6,7 @@ import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../.
 import { type FieldPath, groupOf, kindOf, nameOf, namespaceOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { similarName } from '../../manifests/similar-name.ts'
+import type { Guess } from '../../sources/guess.ts'
 import type { RenderScope } from '../tool.ts'
 
 /** The name that `flux bootstrap` gives to its namespace, its GitRepository and its Kustomization. */
@@ -91,6 +92,19 @@ export const findDeclared = (
       nameOf(one) === name &&
       ((textAt(one, 'metadata', 'namespace') ?? namespace) === namespace || !textAt(from, 'metadata', 'namespace')),
   )
+
+/** Records that a definition from elsewhere in the input is used for an object that the cluster is not known to have. */
+export function guessDefinition(
+  scope: RenderScope,
+  reference: Reference,
+  { place }: Manifest,
+  mayCause: Guess['mayCause'],
+): void {
+  const message =
+    'is not known to be in the cluster, so a definition from elsewhere in the input was used; add the right one to "cluster.existing" in kubefold.yaml'
+  const subject = `${referencedTitle(reference)} (${place.file})`
+  scope.addGuess({ assumption: { topic: 'input', subject, message, place }, mayCause })
+}
 
 /** A deployed object with nearly the name of a missing one. */
 export function nameHint(

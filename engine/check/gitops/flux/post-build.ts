@@ -7,6 +7,7 @@
 import { type Budget, newBudget } from '../../../std/budget.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { formatYaml, parseYaml } from '../../../std/yaml.ts'
+import { type Assumption, addStandIn } from '../../manifests/assumption.ts'
 import type { Severity } from '../../manifests/finding.ts'
 import { findingAt, nameOf, pathText, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -61,6 +62,8 @@ interface Substitution {
   readonly diagnostics: Diagnostics
   /** The variables that have been reported. */
   readonly reported: Set<string>
+  /** An assumption for each variable of unknown value. */
+  readonly standIns: Map<string, Assumption>
   readonly budget: Budget
   readonly manifest: Manifest
   hasMadeUpValues: boolean
@@ -82,7 +85,7 @@ function report(
 }
 
 function lookUp(state: Substitution, path: readonly string[], name: string, hasDefault: boolean): string | undefined {
-  const { kustomization, variables, diagnostics, reported, manifest } = state
+  const { kustomization, variables, reported, manifest } = state
   const value = variables.values.get(name)
   if (value !== undefined || hasDefault) return value ?? ''
   // Flux's own CRDs mention variables in their descriptions.
@@ -90,13 +93,10 @@ function lookUp(state: Substitution, path: readonly string[], name: string, hasD
   const isUnknown = variables.mayHaveUnknownVariables || variables.values.has(name)
   const isFirst = !reported.has(name)
   reported.add(name)
-  if (isFirst && isUnknown)
-    diagnostics.assumptions.push({
-      topic: 'input',
-      subject: `\${${name}}`,
-      message: UNRESOLVED,
-      place: manifest.placeOf(path),
-    })
+  if (isUnknown) {
+    const subject = `\${${name}}`
+    addStandIn(state.standIns, { topic: 'input', subject, message: UNRESOLVED, place: manifest.placeOf(path) })
+  }
   if (isFirst && !isUnknown) {
     const meant = similarName(name, [...variables.values.keys()])
     const message = `Kustomization "${nameOf(kustomization)}" does not set \${${name}}, so Flux replaces it with nothing, or fails in strict mode`
@@ -172,7 +172,8 @@ export function substituted(
   diagnostics: Diagnostics,
 ): readonly { readonly manifest: Manifest; readonly hasMadeUpValues: boolean }[] {
   const [reported, budget] = [new Set<string>(), newBudget(SUBSTITUTION)]
-  return manifests.map((manifest) => {
+  const standIns = new Map<string, Assumption>()
+  const results = manifests.map((manifest) => {
     const { object } = manifest
     if (isSubstitutionDisabled(object) || !hasExpression(object)) return { manifest, hasMadeUpValues: false }
     const state: Substitution = {
@@ -180,6 +181,7 @@ export function substituted(
       variables,
       diagnostics,
       reported,
+      standIns,
       budget,
       manifest,
       hasMadeUpValues: false,
@@ -187,6 +189,8 @@ export function substituted(
     const result = substituteIn(state, object, []) as JsonObject
     return { manifest: withObject(manifest, result), hasMadeUpValues: state.hasMadeUpValues }
   })
+  diagnostics.assumptions.push(...standIns.values())
+  return results
 }
 
 function hasExpression(value: JsonValue | undefined): boolean {

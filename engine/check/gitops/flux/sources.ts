@@ -14,7 +14,14 @@ import { coverageGap } from '../../sources/application.ts'
 import { type FileTree, isFolder, sortedNames } from '../../sources/file-tree.ts'
 import { clean, join, parentOf, segmentsOf, sharedDepth } from '../../sources/paths.ts'
 import { refusedPath } from '../../sources/refused-paths.ts'
-import { isThisRepository, pathInSource } from '../repository.ts'
+import {
+  guessRevision,
+  guessThisRepository,
+  isKnownAsThisRepository,
+  isMissingPath,
+  looksLikeThisRepository,
+  pathInSource,
+} from '../repository.ts'
 import type { RenderScope } from '../tool.ts'
 import { generatedArtifact } from './artifact-generator.ts'
 import type { Diagnostics } from './data-objects.ts'
@@ -22,6 +29,7 @@ import {
   FLUX_SYSTEM,
   findDeclared,
   findDeployed,
+  guessDefinition,
   isClusterFullyRendered,
   isReachedFromClusterRoot,
   listAt,
@@ -77,13 +85,18 @@ export function findSource(scope: RenderScope, reference: Reference, diagnostics
   if (deployed || (isKnown && namespaceHint(scope, reference))) return deployed
   const { file } = reference.from.place
   const nearness = ({ place }: Manifest): number => sharedDepth(segmentsOf(place.file), segmentsOf(file))
-  const [nearest] = findDeclared(scope, reference).toSorted((a, b) => nearness(b) - nearness(a))
+  const [nearest, ...others] = findDeclared(scope, reference).toSorted((a, b) => nearness(b) - nearness(a))
   if (nearest && isKnown && kindOf(reference.from) === 'HelmRelease' && reference.name !== FLUX_SYSTEM) {
     const severity = parentOf(nearest.place.file) === parentOf(file) ? 'error' : 'warning'
     diagnostics.findings.push(
       notDeployed(reference, severity, `Add ${nearest.place.file} to a kustomization of this cluster.`),
     )
   }
+  const urlOf = (source: Manifest): string | undefined => textAt(source, 'spec', 'url')
+  const mayCause = (finding: Finding): boolean =>
+    (isMissingPath(finding) || finding.rule === 'source-not-found') &&
+    others.some((one) => urlOf(one) !== urlOf(nearest!))
+  if (nearest) guessDefinition(scope, reference, nearest, mayCause)
   return nearest
 }
 
@@ -148,10 +161,10 @@ function pathsIn({ deployedOfKind }: RenderScope, reference: Reference): readonl
   return [...paths].flatMap((path) => (path === undefined || path.includes('${') ? [] : path))
 }
 
-/** If the source is the checked repository, returns its root: that of the work tree, or else the working directory. */
+/** If the source looks like the checked repository, returns its root: that of the work tree, or else the working directory. */
 function localRoot(scope: RenderScope, reference: Reference, url: string, path: string): string | undefined {
   const paths = [path, ...pathsIn(scope, reference)]
-  return [scope.root, '.'].find((root) => isThisRepository({ ...scope, root }, url, paths))
+  return [scope.root, '.'].find((root) => looksLikeThisRepository({ ...scope, root }, url, paths))
 }
 
 /** The existing path that differs from a missing one only by misspelt names. */
@@ -196,13 +209,14 @@ function uncommittedSource(
   const isGit = isBootstrap || reference.kind === 'GitRepository' || reference.name === ''
   const root = isGit ? (localRoot(scope, reference, '?', path) ?? (mayBeHere ? scope.root : undefined)) : undefined
   if (root === undefined || missing.severity === 'error') diagnostics.findings.push(missing)
-  else if (reference.name !== '')
-    diagnostics.assumptions.push({
-      topic: 'input',
-      subject: referencedTitle(reference),
-      message: 'is not in the input and was assumed to be this repository',
-      place: missing.place,
+  else if (reference.name !== '') {
+    const message =
+      'is not in the input and was assumed to be this repository; add it to "cluster.existing" in kubefold.yaml'
+    scope.addGuess({
+      assumption: { topic: 'input', subject: referencedTitle(reference), message, place: missing.place },
+      mayCause: isMissingPath,
     })
+  }
   return root === undefined ? undefined : { root, ignore: [] }
 }
 
@@ -214,17 +228,19 @@ function repositoryFolder(
   diagnostics: Diagnostics,
 ): string | undefined {
   const remote = remoteOf(source)
-  const root = localRoot(scope, reference, remote.url, path)
+  const isKnown = isKnownAsThisRepository(scope, remote.url)
+  const knownRoot = isKnown ? scope.root : undefined
+  const root = isKnown === undefined ? localRoot(scope, reference, remote.url, path) : knownRoot
   const ref = (field: string): string => textAt(source, 'spec', 'ref', field) ?? ''
   const isPinned =
     remote.type === 'oci' || ['tag', 'semver', 'commit'].some(ref) || ref('name').startsWith('refs/tags/')
-  if (root !== undefined && !isPinned) return root
   const place = source.placeOf(['spec', 'ref'])
-  const folder = root === undefined ? undefined : pathInSource(root, path)
-  if (folder === undefined || folder === root || !scope.context.files.stat(folder))
+  const isHere = (folder: string): boolean => folder !== root && scope.context.files.stat(folder) !== undefined
+  if (root === undefined || (isPinned && !isHere(pathInSource(root, path))))
     return locate(scope, remote, reference.from, place, diagnostics)
-  const message = 'names a published version of this repository; the working tree was checked in its place'
-  diagnostics.assumptions.push({ topic: 'input', subject: titleOf(source), message, place })
+  if (!isKnown) guessThisRepository(scope, remote.url, reference.from.placeOf(reference.path.map(String)))
+  const revision = ['commit', 'digest', 'name', 'semver', 'tag', 'branch'].map(ref).find(Boolean)
+  guessRevision(scope, titleOf(source), revision ?? (isPinned ? 'latest' : ''), place)
   return root
 }
 

@@ -1,0 +1,84 @@
+/**
+ * Lowers the errors that rest on a guess (see `sources/guess.ts`) to warnings, which name that guess. An error that also occurs if the
+ * guess is wrong does not rest on it.
+ */
+import { jsonEquals } from '../std/json-value.ts'
+import type { Assumption } from './manifests/assumption.ts'
+import { type Finding, type Gap, placeText } from './manifests/finding.ts'
+import { kindOf, titleOf } from './manifests/identity.ts'
+import { unknownFieldIn } from './manifests/unknown-field.ts'
+import type { Application } from './sources/application.ts'
+import { failsToBuild, type Guess } from './sources/guess.ts'
+
+/** Whether the problem also occurs in `other`, which is the application under another reading. */
+export type OccursIn = (other: Application, finding: Finding) => boolean
+
+const isSameProblem = (one: Finding, other: Finding): boolean =>
+  one.rule === other.rule &&
+  one.object === other.object &&
+  (one.message === other.message || placeText(one.place) === placeText(other.place))
+
+/**
+ * Compares by checking the other reading. An object that fails there for another reason fails under either reading: a Pod that lacks a key
+ * of a ConfigMap does not start without that ConfigMap either.
+ */
+export function byChecking(findings: readonly Finding[], check: (other: Application) => readonly Finding[]): OccursIn {
+  const checked = new Map<Application, readonly Finding[]>()
+  return (other, finding) => {
+    const errors = checked.get(other) ?? check(other).filter(({ severity }) => severity === 'error')
+    checked.set(other, errors)
+    const failsInstead = (error: Finding): boolean =>
+      error.object !== undefined &&
+      error.object === finding.object &&
+      !findings.some((one) => isSameProblem(one, error))
+    return errors.some((error) => isSameProblem(error, finding) || failsInstead(error))
+  }
+}
+
+/** For the findings of an upgrade, which is not simulated again: the problem occurs wherever its object is the same. */
+export function byObject(application: Application): OccursIn {
+  return (other, finding) => {
+    const objectIn = ({ manifests }: Application) => manifests.find((one) => titleOf(one) === finding.object)?.object
+    return jsonEquals(objectIn(application) ?? null, objectIn(other) ?? null)
+  }
+}
+
+/** A stand-in is a guess at the value of a placeholder. It may also be the name of an object that is reported as missing. */
+function standInGuess({ manifests }: Application, assumption: Assumption): readonly Guess[] {
+  if (!assumption.standInPlaces) return []
+  const places = new Set(assumption.standInPlaces.map(placeText))
+  const mayBeRenamed = (title: string): boolean =>
+    manifests.some(
+      (one) => title.startsWith(`${kindOf(one)} `) && places.has(placeText(one.placeOf(['metadata', 'name']))),
+    )
+  const mayCause = ({ place, diagnosis, message }: Finding): boolean => {
+    if (diagnosis?.type === 'unknown-field' || unknownFieldIn(message) !== undefined) return false
+    return places.has(placeText(place)) || (diagnosis?.type === 'missing-object' && mayBeRenamed(diagnosis.object))
+  }
+  return [{ assumption, mayCause }]
+}
+
+const NOT_BUILT: Gap = {
+  reason: 'an application does not build as kubefold guessed it',
+  remedy: 'state the facts in kubefold.yaml',
+}
+
+export function downgradeIfGuessed(application: Application, finding: Finding, occursIn: OccursIn): Finding {
+  if (finding.severity !== 'error') return finding
+  const guesses = [
+    ...(application.guesses ?? []),
+    ...application.assumptions.flatMap((assumption) => standInGuess(application, assumption)),
+  ]
+  const isCause = ({ mayCause, otherReading }: Guess): boolean =>
+    mayCause(finding) && !otherReading?.(finding).some((other) => failsToBuild(other) || occursIn(other, finding))
+  const causes = guesses.filter(isCause).map(({ assumption }) => assumption)
+  if (causes.length === 0) return finding
+  const reasons = causes.map(({ subject, message }) => `This rests on a guess about ${subject}: ${message}.`)
+  return {
+    ...finding,
+    severity: 'warning',
+    because: [...(finding.because ?? []), ...new Set(reasons)],
+    guesses: [...new Set(causes.map(({ subject }) => subject))],
+    ...(failsToBuild(application) && { gap: NOT_BUILT }),
+  }
+}
