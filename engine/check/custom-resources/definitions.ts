@@ -63,6 +63,8 @@ const clusterWith = memoize((definition: Manifest): History | undefined => {
   return applied.length > 0 ? history : undefined
 })
 
+export const isValidCrd = (definition: Manifest): boolean => clusterWith(definition) !== undefined
+
 const kindIn = ({ server }: World, resource: Manifest): ServedKind | undefined =>
   kindsIn(server.store).find(({ group, version, kind }) => `${group}/${version}/${kind}` === typeKeyOf(resource))
 

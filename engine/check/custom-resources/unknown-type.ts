@@ -4,11 +4,15 @@ import type { Finding, Severity } from '../manifests/finding.ts'
 import { findingAt, groupOf, kindOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { isMisspelling } from '../manifests/similar-name.ts'
-import { definedKindOf, servedVersionsOf, versionOf } from './definitions.ts'
+import { definedKindOf, isValidCrd, servedVersionsOf, versionOf } from './definitions.ts'
 import type { BundledKind } from './schemas.ts'
 import type { SchemaSources } from './sources.ts'
 
-type KnownType = Omit<BundledKind, 'schema'> & { readonly isDefined?: true }
+type KnownType = Omit<BundledKind, 'schema'> & { readonly isDefined?: true; readonly definition?: Manifest }
+
+/** The error of an invalid CRD is reported where it is deployed, and not again for each of its custom resources. */
+const hasInvalidCrd = (type: KnownType | undefined): boolean =>
+  type?.definition !== undefined && !isValidCrd(type.definition)
 
 const definedTypes = ({ definitions }: SchemaSources): readonly KnownType[] =>
   definitions
@@ -19,6 +23,7 @@ const definedTypes = ({ definitions }: SchemaSources): readonly KnownType[] =>
           ...{ group, version, kind: definedKindOf(definition) },
           origin: `the CRD in ${definition.place.file}`,
           isDefined: true as const,
+          definition,
         })),
       ),
     )
@@ -41,11 +46,13 @@ export function unknownTypeFinding(manifest: Manifest, sources: SchemaSources): 
   const [preferred] = versions
   // The CRD that serves this version is invalid, which is reported where it is deployed.
   if (versions.some(({ version }) => version === versionOf(manifest))) return undefined
+  if (hasInvalidCrd(preferred)) return undefined
   if (preferred) {
     const message = `${preferred.origin} has no version "${versionOf(manifest)}" of ${kind}`
     return report(preferred.isDefined ? 'error' : 'warning', 'apiVersion', message, useVersion(preferred))
   }
   const meant = inGroup.find((one) => isMisspelling(kind, one.kind) && !isOtherWord(kind, one.kind))
+  if (hasInvalidCrd(meant)) return undefined
   if (meant)
     return report('error', 'kind', `${meant.origin} has no kind "${kind}" in ${group}`, `Did you mean "${meant.kind}"?`)
   const isNear = (other: string): boolean =>

@@ -2,9 +2,10 @@
 
 import type { ServedKind } from '../../api/schema.ts'
 import type { Status } from '../../api/status.ts'
+import { findingsByMistake, type RejectionCause, writtenField } from '../custom-resources/definition-errors.ts'
 import { describeUndecodable, undecodableFields } from './decode-error.ts'
 import type { Finding } from './finding.ts'
-import { findingAt } from './identity.ts'
+import { findingAt, isBuiltIn } from './identity.ts'
 import { fieldPath, type Manifest } from './manifest.ts'
 import { fieldFix, unknownFieldIn } from './unknown-field.ts'
 
@@ -13,6 +14,18 @@ const GO_FIELD = /Go struct field \w*\.([\w.]+) of type (\S+)/
 
 const invalid = (manifest: Manifest, field: string, message: string, fix?: string): Finding =>
   findingAt(manifest, fieldPath(field), 'error', { rule: 'invalid-manifest', message, ...(fix && { fix }) })
+
+function causeFindings(
+  manifest: Manifest,
+  causes: readonly RejectionCause[],
+  fixFor: (field: string) => string | undefined,
+): readonly Finding[] {
+  if (!isBuiltIn(manifest, 'CustomResourceDefinition'))
+    return causes.map(({ field, message }) => invalid(manifest, field, message, fixFor(field)))
+  return findingsByMistake(causes, ({ field, message }) =>
+    invalid(manifest, writtenField(field), message, fixFor(field)),
+  )
+}
 
 export function rejectionFindings(
   manifest: Manifest,
@@ -24,11 +37,13 @@ export function rejectionFindings(
     return undecodable.map((field) =>
       findingAt(manifest, field.path, 'error', { rule: 'invalid-manifest', ...describeUndecodable(field, served) }),
     )
-  const causes = details?.causes ?? []
-  if (causes.length > 0)
-    return causes.map(({ field = '', message: why = '' }) => invalid(manifest, field, field ? `${field}: ${why}` : why))
-  const strict = [...message.matchAll(STRICT)]
-  if (strict.length > 0) return strict.map(([text, field]) => invalid(manifest, field!, text, fieldFix(served, field!)))
+  const causes = (details?.causes ?? []).map(({ field = '', message: why = '' }) => ({
+    field,
+    message: field ? `${field}: ${why}` : why,
+  }))
+  if (causes.length > 0) return causeFindings(manifest, causes, () => undefined)
+  const strict = [...message.matchAll(STRICT)].map(([text, field]) => ({ field: field!, message: text }))
+  if (strict.length > 0) return causeFindings(manifest, strict, (field) => fieldFix(served, field))
   const [, field, type] = GO_FIELD.exec(message) ?? []
   if (field === undefined) return [invalid(manifest, 'metadata', message)]
   const isScalar = type === 'string' && /cannot unmarshal (?:number|bool)/.test(message)
