@@ -93,10 +93,10 @@ export function closedCalls(before: DesiredState, after: DesiredState): readonly
     const end = denial && { to: DNS, ports: ['53/UDP', '53/TCP'], cause: policyTitle(denial.policies[0]!) }
     return end ? [closed(attempt, blockedLookup(attempt.call, denial), end)] : []
   })
-  return [...lasting.flatMap((one) => closedCall(one, earlier.get(keyOf(one))!, next)), ...lookups]
+  return [...lookups, ...lasting.flatMap((one) => closedCall(one, earlier.get(keyOf(one))!, next))]
 }
 
-/** The connections that are in use come first, so that a short plan shows them. */
+/** Adds the closed calls, and marks the connections that they use. */
 export function withClosedCalls(
   changes: readonly ConnectionChange[],
   calls: readonly ClosedCall[],

@@ -358,6 +358,16 @@ describe('connections', () => {
     ])
   })
 
+  test('a closed connection to DNS comes before all others', () => {
+    const servers = Array.from({ length: 12 }, (_, index) => workload(`w${index}`))
+    const lines = connections(
+      [web(), db, ...servers],
+      [web(), db, ...servers, admits('app: none'), policy('w11', 'egress: [{ports: [{port: 1}]}]')],
+    )
+    expect(lines.length).toBeGreaterThan(10)
+    expect(lines[0]).toBe('closed w11 > the cluster DNS 53/UDP,53/TCP')
+  })
+
   test('many neighbours are counted', () => {
     const neighbours = Array.from({ length: 30 }, (_, index) => workload(`w${index}`))
     expect(connections(db, [db, admits('app: web')], { neighbours }).slice(-1)).toEqual([

@@ -12,6 +12,7 @@ import { isDeletedAfterInstall } from '../../sources/hooks.ts'
 import type { ChangePlan, FieldChange, ObjectChange } from '../result.ts'
 import type { AppliedChange } from '../transition.ts'
 import { closedCalls, withClosedCalls } from './calls.ts'
+import { inOrderOfImportance } from './connection-order.ts'
 import { policyChanges } from './connections.ts'
 import { exposureChanges } from './exposure.ts'
 import { type PlannedObjectChange, plannedObjects } from './objects.ts'
@@ -92,11 +93,12 @@ export function plannedChange(appliedChange: AppliedChange, known?: Secrets): Pl
     after.world,
   )
   const calls = closedCalls(from, to)
+  const exposures = exposureChanges(from, to)
   const plan = {
     objects: objects.map(toObjectChange),
     restarts: restartsOf(appliedChange, objects, from, to),
     requests: { before: requestsOf(from), after: requestsOf(to, from) },
-    connections: withClosedCalls([...exposureChanges(from, to), ...policyChanges(from, to)], calls),
+    connections: inOrderOfImportance(withClosedCalls([...exposures, ...policyChanges(from, to)], calls), exposures),
     permissions: changesAccess(before.manifests, after.manifests) ? permissionChanges(from, to) : [],
   }
   return { plan, findings: calls.map(({ finding }) => finding) }
