@@ -7,7 +7,14 @@ import { stableMessage, stableText, withoutValues } from '../../../engine/check/
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import type { Report } from '../../../engine/check/report.ts'
 import { isGapNote } from '../../../engine/check/results/coverage.ts'
-import { allFindings, bySeverity, findingKey, levelOf } from '../../../engine/check/results/findings.ts'
+import {
+  allFindings,
+  bySeverity,
+  findingKey,
+  levelOf,
+  type ReportedFinding,
+} from '../../../engine/check/results/findings.ts'
+import { byImportance, importanceRank } from '../../../engine/check/results/importance.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { foldKey, shortList } from './wording.ts'
@@ -47,14 +54,29 @@ function mergedByLine(groups: readonly (readonly Finding[])[]): readonly (readon
   return merged
 }
 
-/** The most severe come first. Notes about gaps are left to the coverage. */
+/** By severity, and then by the most important application that has them. Notes about gaps are left to the coverage. */
+export function rankedFindings(report: Report): readonly ReportedFinding[] {
+  const ranks = new Map<string, number>()
+  for (const application of byImportance(report.applications).toReversed()) {
+    const rank = importanceRank(application)
+    for (const finding of application.findings) ranks.set(findingKey(finding), rank)
+  }
+  const lowest = Math.max(0, ...new Set(ranks.values()))
+  const ofInput = new Set(report.findings.map(findingKey))
+  const rankOf = (key: string): number => (ofInput.has(key) ? -1 : (ranks.get(key) ?? lowest))
+  const ranked = allFindings(report)
+    .filter((finding) => !isGapNote(finding))
+    .map((finding) => ({ finding, rank: rankOf(findingKey(finding)) }))
+    .sort((one, other) => one.rank - other.rank)
+  return bySeverity(ranked.map(({ finding }) => finding))
+}
+
 export function causesOf(report: Report): readonly Cause[] {
   const sightings = groupBy(
     report.applications.flatMap((application) => application.findings.map((finding) => ({ finding, application }))),
     ({ finding }) => findingKey(finding),
   )
-  const findings = bySeverity(allFindings(report).filter((finding) => !isGapNote(finding)))
-  return mergedByLine([...groupBy(findings, problemKey).values()]).map((group) => {
+  return mergedByLine([...groupBy(rankedFindings(report), problemKey).values()]).map((group) => {
     const owners = group.flatMap((one) => sightings.get(findingKey(one)) ?? []).map(({ application }) => application)
     return {
       findings: group,

@@ -9,6 +9,7 @@ import { allAccepted } from '../../../engine/check/results/findings.ts'
 import { minorText, SIMULATED_MINOR } from '../../../engine/check/versions/version.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
+import { shortList } from './wording.ts'
 
 const share = (part: number, whole: number, noun: string): string =>
   part === whole ? counted(whole, noun) : `${part} of ${counted(whole, noun)}`
@@ -30,9 +31,17 @@ export function versionText({ kubernetesVersion }: Report): string {
   return `${checked}. The simulated behavior is that of ${minorText(SIMULATED_MINOR)}.`
 }
 
-/** `Left out 3 sources: a remote source has not been fetched (add --fetch).` */
-export const leftOutText = ({ count, unit, reason, remedy, accepted }: LeftOut): string =>
-  `Left out ${counted(count, unit)}${accepted ? ', as accepted' : ''}: ${reason} (${remedy}).`
+const NAMES_WIDTH = 120
+
+/** `Left out 2 sources: a remote source has not been fetched (add --fetch). Not checked: HelmRelease shop/web and 1 more.` */
+function leftOutText({ count, unit, reason, remedy, accepted, names }: LeftOut, namesWidth: number): string {
+  const subject = `${counted(count, unit)}${accepted ? ', as accepted' : ''}`
+  return `Left out ${subject}: ${reason} (${remedy}). Not checked: ${shortList(names, namesWidth)}.`
+}
+
+/** One line for each reason. Unless `namesAll` is set, a long list of names is cut. */
+export const leftOutLines = (report: Report, namesAll = false): readonly string[] =>
+  coverageOf(report).leftOut.map((gap) => leftOutText(gap, namesAll ? Number.POSITIVE_INFINITY : NAMES_WIDTH))
 
 export function problemText(report: Report): string {
   const problem = coverageProblem(report)

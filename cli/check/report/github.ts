@@ -1,12 +1,11 @@
 /** Workflow commands that make GitHub Actions show findings next to the code. */
 import type { Finding } from '../../../engine/check/manifests/finding.ts'
 import type { Report } from '../../../engine/check/report.ts'
-import { coverageOf, isGapNote } from '../../../engine/check/results/coverage.ts'
 import { outcomeOf } from '../../../engine/check/results/exit-code.ts'
-import { allFindings, bySeverity, levelOf, type ReportedFinding } from '../../../engine/check/results/findings.ts'
+import { levelOf, type ReportedFinding } from '../../../engine/check/results/findings.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
-import { lineKey } from './causes.ts'
-import { leftOutText, problemText, versionText } from './coverage-wording.ts'
+import { lineKey, rankedFindings } from './causes.ts'
+import { leftOutLines, problemText, versionText } from './coverage-wording.ts'
 import { hosted, portablePath } from './paths.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { ruleIdOf } from './rules.ts'
@@ -52,9 +51,9 @@ const summaryAnnotation = (command: string, text: string): string =>
 
 /** Errors come first, because GitHub shows only the first annotations of a step. What was left out is counted. */
 export function annotations(report: Report): readonly string[] {
-  const findings = bySeverity(allFindings(report).filter((finding) => !isGapNote(finding)))
+  const findings = rankedFindings(report)
   const problem = outcomeOf(report) === 'inconclusive' ? problemText(report) : ''
-  const gaps = [versionText(report), ...coverageOf(report).leftOut.map(leftOutText)].filter(Boolean).join(' ')
+  const gaps = [versionText(report), ...leftOutLines(report)].filter(Boolean).join(' ')
   return [
     ...[...groupBy(findings, lineKey).values()].map(lineAnnotation),
     ...(problem ? [summaryAnnotation('warning', problem)] : []),

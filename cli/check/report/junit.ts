@@ -5,12 +5,13 @@
  */
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, ObjectResult, Report } from '../../../engine/check/report.ts'
-import { coverageOf, coverageProblem, isGapNote } from '../../../engine/check/results/coverage.ts'
-import { environmentsOf } from '../../../engine/check/results/environments.ts'
-import { levelOf, uniqueNames } from '../../../engine/check/results/findings.ts'
+import { coverageProblem, isGapNote } from '../../../engine/check/results/coverage.ts'
+import { findingKey, levelOf, uniqueNames } from '../../../engine/check/results/findings.ts'
+import { environmentsByImportance } from '../../../engine/check/results/importance.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
-import { acceptedText, leftOutText, versionText } from './coverage-wording.ts'
+import { distinctBy } from '../../../engine/std/lists.ts'
+import { acceptedText, leftOutLines, versionText } from './coverage-wording.ts'
 import { withoutUnchanged } from './plan-wording.ts'
 import { printable, printableLines } from './printable.ts'
 import { searchText, searchTitle } from './search-wording.ts'
@@ -77,18 +78,39 @@ export function junitXml(suites: readonly Suite[]): string {
   ].join('\n')
 }
 
-function caseOf(name: string, findings: readonly Finding[], strict: boolean): TestCase {
-  const sectionOf = (finding: Finding): keyof TestCase => {
-    if (levelOf(finding) === 'error' || (strict && finding.severity === 'warning')) return 'failure'
-    return finding.isInconclusive || isGapNote(finding) ? 'skipped' : 'output'
+/** Decides which findings are failures, so that the file has as many failures as the other formats have errors. */
+interface Failures {
+  /** Warnings fail too. */
+  readonly strict: boolean
+  /** The findings that an earlier test case fails with. */
+  readonly reported: Set<string>
+}
+
+const findingText = (finding: Finding): string => `${messageOf(finding)}\nat ${placeText(finding.place)}`
+
+/** The case of an object. Each further failure gets a numbered case, and one that an earlier suite has is not repeated. */
+function casesOf(
+  name: string,
+  findings: readonly Finding[],
+  { strict, reported }: Failures,
+): readonly [TestCase, ...TestCase[]] {
+  const failures: string[] = []
+  const skipped: string[] = []
+  const output: string[] = []
+  for (const finding of distinctBy(findings, findingKey)) {
+    const fails = levelOf(finding) === 'error' || (strict && finding.severity === 'warning')
+    const text = findingText(finding)
+    if (fails && reported.has(findingKey(finding))) skipped.push(`Already reported as a failure above: ${text}`)
+    else if (fails) failures.push(text)
+    else if (finding.isInconclusive || isGapNote(finding)) skipped.push(text)
+    else output.push(text)
+    if (fails) reported.add(findingKey(finding))
   }
-  const sections = groupBy(findings, sectionOf)
-  const text = (section: keyof TestCase): string | undefined =>
-    sections
-      .get(section)
-      ?.map((finding) => `${messageOf(finding)}\nat ${placeText(finding.place)}`)
-      .join('\n\n')
-  return { name, failure: text('failure'), skipped: text('skipped'), output: text('output') }
+  const [failure, ...others] = failures
+  return [
+    { name, failure, skipped: skipped.join('\n\n') || undefined, output: output.join('\n\n') },
+    ...others.map((text, index) => ({ name: `${name} (${index + 2})`, failure: text })),
+  ]
 }
 
 const UNPROVEN: Readonly<Partial<Record<ObjectResult['verdict'], string>>> = {
@@ -100,30 +122,30 @@ const unprovenText = ({ verdict, isValidated }: ObjectResult): string | undefine
   isValidated === false ? 'It was not validated, because there is no schema for its kind.' : UNPROVEN[verdict]
 
 /** A finding without an object, such as a syntax error, is named after its place. */
-function objectCases(objects: readonly ObjectResult[], findings: readonly Finding[], strict: boolean): TestCase[] {
+function objectCases(objects: readonly ObjectResult[], findings: readonly Finding[], failures: Failures): TestCase[] {
   const bySubject = groupBy(findings, ({ object, place }) => object ?? placeText(place))
   const verdicts = new Map(objects.map((one) => [one.object, unprovenText(one)]))
-  return [...new Set([...verdicts.keys(), ...bySubject.keys()])].map((name) => {
-    const testCase = caseOf(name, bySubject.get(name) ?? [], strict)
-    return { ...testCase, skipped: testCase.skipped ?? verdicts.get(name) }
+  return [...new Set([...verdicts.keys(), ...bySubject.keys()])].flatMap((name) => {
+    const [testCase, ...others] = casesOf(name, bySubject.get(name) ?? [], failures)
+    return [{ ...testCase, skipped: testCase.skipped ?? verdicts.get(name) }, ...others]
   })
 }
 
-function applicationSuite(application: ApplicationResult, strict: boolean): Suite {
+function applicationSuite(application: ApplicationResult, failures: Failures): Suite {
   const { name, environment, objects, findings, scenarios, assumptions } = application
   const unassigned = new Set(findings)
   const scenarioCases = scenarios.flatMap(({ scenario, skipped, workloads }): readonly TestCase[] => [
     ...(skipped ? [{ name: scenario, skipped }] : []),
-    ...workloads.map((outcome) => {
+    ...workloads.flatMap((outcome) => {
       const own = findings.filter(({ rule, object }) => rule === `scenario/${scenario}` && object === outcome.workload)
       for (const finding of own) unassigned.delete(finding)
-      const testCase = caseOf(`${scenario}: ${outcome.workload}`, own, strict)
+      const [testCase, ...others] = casesOf(`${scenario}: ${outcome.workload}`, own, failures)
       const result = `${SCENARIO_LEGEND}: ${outcomeText(outcome)}${outcome.cause ? `: ${outcome.cause}` : ''}`
-      return isDisrupted(outcome) ? { ...testCase, skipped: testCase.skipped ?? result } : testCase
+      return [isDisrupted(outcome) ? { ...testCase, skipped: testCase.skipped ?? result } : testCase, ...others]
     }),
   ])
   const output = assumptions.map(assumptionText).join('\n')
-  return { name, cases: [...objectCases(objects, [...unassigned], strict), ...scenarioCases], output, environment }
+  return { name, cases: [...objectCases(objects, [...unassigned], failures), ...scenarioCases], output, environment }
 }
 
 function expectationCase(expectation: ExpectationResult, failure: string | undefined): TestCase {
@@ -134,8 +156,8 @@ function expectationCase(expectation: ExpectationResult, failure: string | undef
 }
 
 /** The errors of a Check belong to its broken expectation. If there is none, they get a case of their own. */
-function checkSuite({ name, expectations, findings, assumptions, isWaived }: CheckResult, strict: boolean): Suite {
-  const others = objectCases([], findings, strict)
+function checkSuite({ name, expectations, findings, assumptions, isWaived }: CheckResult, failures: Failures): Suite {
+  const others = objectCases([], findings, failures)
   const isBroken = !isWaived && expectations.some(({ verdict }) => verdict === 'broken')
   const own = isBroken ? others.find((testCase) => testCase.name === `Check ${name}`) : undefined
   const cases = expectations.map((expectation) =>
@@ -159,22 +181,21 @@ function searchSuite({ searches = [] }: Report): readonly Suite[] {
 /** Only present if the coverage keeps the run from passing, if findings were accepted, or if a Kubernetes version was given. */
 function coverageSuite(report: Report): readonly Suite[] {
   const [problem, accepted] = [coverageProblem(report), acceptedText(report)]
-  const output = [versionText(report), ...coverageOf(report).leftOut.map(leftOutText), accepted]
-    .filter(Boolean)
-    .join('\n')
+  const output = [versionText(report), ...leftOutLines(report), accepted].filter(Boolean).join('\n')
   const cases = [{ name: 'coverage', skipped: problem && `Inconclusive: ${problem}` }]
   return problem || accepted || report.kubernetesVersion ? [{ name: 'coverage', cases, output }] : []
 }
 
 export function junit(whole: Report, exit: number): string {
-  const [report, strict] = [withoutUnchanged(whole), failsOnWarnings(whole, exit)]
+  const report = withoutUnchanged(whole)
+  const failures: Failures = { strict: failsOnWarnings(whole, exit), reported: new Set() }
   const names = uniqueNames(report.applications)
   const named = report.applications.map((one, index) => ({ ...one, name: names[index]! }))
-  const applications = environmentsOf({ ...report, applications: named }).flatMap((one) => one.applications)
+  const applications = environmentsByImportance({ ...report, applications: named }).flatMap((one) => one.applications)
   const suites = [
-    ...(report.findings.length > 0 ? [{ name: 'input', cases: objectCases([], report.findings, strict) }] : []),
-    ...applications.map((application) => applicationSuite(application, strict)),
-    ...report.checks.map((check) => checkSuite(check, strict)),
+    ...(report.findings.length > 0 ? [{ name: 'input', cases: objectCases([], report.findings, failures) }] : []),
+    ...applications.map((application) => applicationSuite(application, failures)),
+    ...report.checks.map((check) => checkSuite(check, failures)),
     ...searchSuite(whole),
     ...coverageSuite(whole),
   ]

@@ -5,9 +5,9 @@
  */
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
-import { coverageOf } from '../../../engine/check/results/coverage.ts'
-import { environmentsOf } from '../../../engine/check/results/environments.ts'
-import { allAssumptions, levelOf } from '../../../engine/check/results/findings.ts'
+import { countsOf } from '../../../engine/check/results/counts.ts'
+import { levelOf } from '../../../engine/check/results/findings.ts'
+import { byImportance, environmentsByImportance } from '../../../engine/check/results/importance.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
@@ -15,14 +15,14 @@ import { type Cause, causesOf, reachText, ruleCounts, sectionOf } from './causes
 import {
   acceptedText,
   coverageText,
-  leftOutText,
+  leftOutLines,
   outcomeCounts,
   problemText,
   versionText,
   withOutcome,
 } from './coverage-wording.ts'
 import { details, fenced, inline, preformatted, section, table } from './markdown-syntax.ts'
-import { PLAN_LIMITS, type PlanLimits, type PlanLine, planLines } from './plan-lines.ts'
+import { limitsAt, PLAN_LIMITS, type PlanLimits, type PlanLine, planLines } from './plan-lines.ts'
 import { baseText, planCounts, plannedApplications, planTitle, withoutUnchanged } from './plan-wording.ts'
 import { searchLines } from './search-wording.ts'
 import {
@@ -38,6 +38,7 @@ import {
   scenarioTable,
   scopeText,
   shortList,
+  skippedNames,
   skippedText,
   verdictText,
 } from './wording.ts'
@@ -73,18 +74,22 @@ function coverageBlocks(report: Report): readonly string[] {
   const text = [versionText(report), coverageText(report), acceptedText(report), problemText(report)]
     .filter(Boolean)
     .join(' ')
-  const gaps = coverageOf(report).leftOut.map((gap) => `- ${inline(leftOutText(gap))}`)
+  const gaps = leftOutLines(report).map((line) => `- ${inline(line)}`)
   return [inline(text), ...searchLines(report).map(inline), gaps.join('\n')].filter(Boolean)
 }
 
 /** A line for each environment, and a row for each application that did not pass. */
 function applicationSection(report: Report): readonly string[] {
   if (report.applications.length < 2) return []
-  return environmentsOf(report).flatMap(({ name, applications }) => {
-    const notPassed = [...withOutcome(applications, 'failed'), ...withOutcome(applications, 'inconclusive')]
+  return environmentsByImportance(report).flatMap(({ name, applications }) => {
+    const notPassed = (['failed', 'inconclusive', 'not checked'] as const).flatMap((outcome) =>
+      withOutcome(applications, outcome),
+    )
     const rows = notPassed.slice(0, MAX_ROWS).map((one) => [one.name, one.type, applicationText(one)])
     const title = name === undefined ? 'Applications' : `Applications of ${name}`
-    return section(title, [`${outcomeCounts(applications)}.`], table(['Application', 'Type', 'Result'], rows))
+    const hidden = notPassed.length - rows.length
+    const rest = hidden > 0 ? [`And ${counted(hidden, 'more application')} that did not pass.`] : []
+    return section(title, [`${outcomeCounts(applications)}.`], table(['Application', 'Type', 'Result'], rows), rest)
   })
 }
 
@@ -108,7 +113,7 @@ function findingSections(report: Report, maxCauses: number): readonly string[] {
 
 /** Of many applications, only those with a disruption get a table. */
 function scenarioSections({ applications }: Report): readonly string[] {
-  const tested = applications.filter(({ scenarios }) => scenarios.length > 0)
+  const tested = byImportance(applications).filter(({ scenarios }) => scenarios.length > 0)
   const disrupted = tested.filter(({ scenarios }) => scenarios.some(({ workloads }) => workloads.some(isDisrupted)))
   const shown = tested.length > MAX_ROWS ? disrupted.slice(0, MAX_ROWS) : tested
   const hidden = tested.length - shown.length
@@ -142,7 +147,7 @@ const assumptionItems = (report: Report): readonly string[] =>
 
 function assumptionBlocks(report: Report): readonly string[] {
   const items = assumptionItems(report)
-  return items.length > 0 ? [details(counted(allAssumptions(report).length, 'assumption'), items)] : []
+  return items.length > 0 ? [details(counted(countsOf(report).assumptions, 'assumption'), items)] : []
 }
 
 const diffLine = ({ sign, text, isField }: PlanLine): string =>
@@ -151,8 +156,9 @@ const diffLine = ({ sign, text, isField }: PlanLine): string =>
 /** A few plans are open; many are folded. */
 function planSection(report: Report, limits: PlanLimits): readonly string[] {
   const applications = plannedApplications(report)
-  const blocks = applications.slice(0, limits.applications).map((one) => {
-    const [title, lines] = [`${planTitle(one)}: ${planCounts(one.change)}`, planLines(one.change, limits)]
+  const blocks = applications.slice(0, limits.applications).map((one, index) => {
+    const title = `${planTitle(one)}: ${planCounts(one.change)}`
+    const lines = planLines(one.change, limitsAt(index, limits))
     if (lines.length === 0) return [`- ${inline(title)}`]
     return [details(title, fenced('diff', lines.map(diffLine)), applications.length <= MAX_OPEN_PLANS)]
   })
@@ -164,7 +170,11 @@ function blocksOf(whole: Report, exit: number, limits: PlanLimits, maxCauses: nu
   const report = withoutUnchanged(whole)
   return [
     `### kubefold check: ${verdictText(whole, exit)}`,
-    [inline(baseText(whole)), scopeText(report), report.skipped.length > 0 && `${skippedText(report)}.`]
+    [
+      inline(baseText(whole)),
+      scopeText(report),
+      report.skipped.length > 0 && inline(`${skippedText(report)}: ${skippedNames(report)}.`),
+    ]
       .filter(Boolean)
       .join(' '),
     ...coverageBlocks(whole),

@@ -2,6 +2,7 @@
  * Turns a plan into diff-like lines, which the text and Markdown reports escape and print. A plan lists what an application's change from
  * the old revision (`--base`) would create, update, delete and restart.
  */
+import { closesNeededConnection } from '../../../engine/check/changes/plan/connection-order.ts'
 import type { ChangeResult, FieldChange, ObjectChange } from '../../../engine/check/changes/result.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import {
@@ -26,6 +27,8 @@ export interface PlanLine {
 /** How much of the plans a report shows. */
 export interface PlanLimits {
   readonly applications: number
+  /** Only this many plans keep their details, and the others get a title. Default: all. */
+  readonly detailed?: number
   readonly objects: number
   readonly fields: number
   /** For each of restarts, connections and permissions. */
@@ -42,8 +45,18 @@ export const PLAN_LIMITS: readonly PlanLimits[] = [
   { applications: ALL, objects: 40, fields: 6, effects: 10 },
   { applications: ALL, objects: 15, fields: 3, effects: 5 },
   { applications: 20, objects: 8, fields: 0, effects: 3 },
+  { applications: 20, detailed: 3, objects: 8, fields: 0, effects: 3 },
+  { applications: 20, detailed: 1, objects: 8, fields: 0, effects: 3 },
   { applications: 20, objects: 0, fields: 0, effects: 0 },
 ]
+
+const FIELDS_OF_FIRST_PLAN = 3
+
+/** The limits for the plan at this position. The first is the most important, and shows fields as long as it shows objects. */
+export function limitsAt(index: number, limits: PlanLimits): PlanLimits {
+  if (index >= (limits.detailed ?? ALL)) return PLAN_LIMITS.at(-1)!
+  return index === 0 && limits.fields === 0 ? { ...limits, fields: FIELDS_OF_FIRST_PLAN } : limits
+}
 
 const OBJECT_SIGNS = { create: '+', update: '~', replace: '!', delete: '-', leave: '!' } as const
 
@@ -127,11 +140,13 @@ export function planLines(change: ChangeResult, limits: PlanLimits): readonly Pl
   if (!change.plan) return []
   const { objects, restarts, requests, connections, permissions } = change.plan
   const { effects } = limits
+  // Even the shortest plan shows the first connection that is needed and closes.
+  const maxConnections = Math.max(effects, Number(connections.some(closesNeededConnection)))
   return [
     ...allObjectLines(objects, limits),
     ...listed(restarts, effects, 'restart', (one) => ({ sign: '', text: restartText(one) })),
     ...remark(effects > 0 ? requestsText(requests) : ''),
-    ...listed(connections, effects, 'connection', (one) => ({
+    ...listed(connections, maxConnections, 'connection', (one) => ({
       sign: one.change === 'opened' ? '+' : '-',
       text: connectionText(one),
     })),

@@ -3,6 +3,8 @@
  * revision (`--base`) would create, update, delete and restart. An application is a kustomization, a chart or a set of manifests that is
  * checked in its own simulated cluster.
  */
+
+import { closesNeededConnection } from '../../../engine/check/changes/plan/connection-order.ts'
 import type {
   ChangePlan,
   ChangeResult,
@@ -14,6 +16,9 @@ import type {
   Restart,
 } from '../../../engine/check/changes/result.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { countActions } from '../../../engine/check/results/counts.ts'
+import { levelOf } from '../../../engine/check/results/findings.ts'
+import { importanceRank } from '../../../engine/check/results/importance.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { quantityText } from '../../../engine/std/quantity.ts'
@@ -21,19 +26,38 @@ import { roundedTime } from './wording.ts'
 
 export type ChangedApplication = ApplicationResult & { readonly change: ChangeResult }
 
-/** The applications that `--base` found to be added, changed or removed. */
+/** What a reviewer must not miss: a rejected or deleted object, or a connection that is needed and closes. */
+function isHazardous({ plan }: ChangeResult): boolean {
+  const isLost = ({ action, isRejected, isSkipped }: ObjectChange): boolean =>
+    isRejected === true || (!isSkipped && (action === 'delete' || action === 'replace'))
+  return plan !== undefined && (plan.objects.some(isLost) || plan.connections.some(closesNeededConnection))
+}
+
+const changesNothing = ({ plan, isIncomplete }: ChangeResult): boolean =>
+  !isIncomplete && !plan?.objects.length && !plan?.connections.length && !plan?.restarts.length
+
+/** The applications that `--base` found to be added, changed or removed, with the most important first. */
 export const changedApplications = ({ applications }: Report): readonly ChangedApplication[] =>
-  applications.filter((one): one is ChangedApplication => one.change !== undefined && one.change.status !== 'unchanged')
+  applications
+    .filter((one): one is ChangedApplication => one.change !== undefined && one.change.status !== 'unchanged')
+    .sort(
+      (one, other) =>
+        Number(changesNothing(one.change)) - Number(changesNothing(other.change)) ||
+        importanceRank(one) - importanceRank(other) ||
+        Number(isHazardous(other.change)) - Number(isHazardous(one.change)),
+    )
 
 export type PlannedApplication = ChangedApplication & { readonly change: { readonly plan: ChangePlan } }
 
 export const plannedApplications = (report: Report): readonly PlannedApplication[] =>
   changedApplications(report).filter((one): one is PlannedApplication => one.change.plan !== undefined)
 
-/** Applications that did not change were not examined, so reports only count them. */
+/** Applications that did not change were not examined, so reports only count them, unless they have a finding that counts. */
 export const withoutUnchanged = (report: Report): Report => ({
   ...report,
-  applications: report.applications.filter(({ change }) => change?.status !== 'unchanged'),
+  applications: report.applications.filter(
+    ({ change, findings }) => change?.status !== 'unchanged' || findings.some((one) => levelOf(one) !== 'note'),
+  ),
 })
 
 const SHORT_COMMIT = 8
@@ -70,9 +94,9 @@ const ACTIONS: Readonly<Record<ObjectChange['action'], string>> = {
 
 /** `1 to create, 2 to change` */
 export function planCounts({ plan, isIncomplete }: ChangeResult): string {
-  const objects = plan?.objects ?? []
+  const byAction = countActions(plan)
   const counts = Object.entries(ACTIONS).flatMap(([action, words]) => {
-    const count = objects.filter((one) => one.action === action && !one.isSkipped).length
+    const count = byAction[action as ObjectChange['action']]
     return count > 0 ? [`${count} ${words}`] : []
   })
   const unknown = isIncomplete ? ['unknown for the objects that could not be rendered'] : []

@@ -425,7 +425,10 @@ describe('user text stays text', () => {
 
   test('in GitHub annotations', () => {
     const [line, ...others] = annotations(result)
-    expect(others).toEqual([expect.stringMatching(/^::notice title=kubefold coverage::Left out 1 Check: [\w ().]+$/)])
+    expect(others).toEqual([
+      expect.stringMatching(/^::notice title=kubefold coverage::Left out 1 Check: [\w ().]+ Not checked: [ -~]+$/),
+    ])
+    expect(others[0]).not.toContain('##[')
     expect(line).toMatch(
       /^::error file=[^:,]*a b#1%2C\\n.yaml,line=1,col=1,title=kubefold invalid-manifest::.*5%25%0A.*$/,
     )

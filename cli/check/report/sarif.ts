@@ -4,15 +4,11 @@ import { isAbsolute } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Finding, Place } from '../../../engine/check/manifests/finding.ts'
 import type { Report } from '../../../engine/check/report.ts'
+import { countsOf } from '../../../engine/check/results/counts.ts'
 import { coverageOf, isGapNote } from '../../../engine/check/results/coverage.ts'
 import { environmentsOf } from '../../../engine/check/results/environments.ts'
-import {
-  allAccepted,
-  allAssumptions,
-  allFindings,
-  type ReportedFinding,
-} from '../../../engine/check/results/findings.ts'
-import { leftOutText, problemText, versionText } from './coverage-wording.ts'
+import { allAssumptions, allFindings, type ReportedFinding } from '../../../engine/check/results/findings.ts'
+import { leftOutLines, problemText, versionText } from './coverage-wording.ts'
 import { hosted, hostedPlace, portablePath } from './paths.ts'
 import { jsonText, printable } from './printable.ts'
 import { ruleIdOf, ruleOf } from './rules.ts'
@@ -78,7 +74,7 @@ const result = (finding: ReportedFinding, ruleIndex: number, fingerprint: string
 const coverageNotifications = (report: Report) => [
   ...[problemText(report)].filter(Boolean).map((text) => ({ level: 'warning', message: message(text) })),
   ...[versionText(report)].filter(Boolean).map((text) => ({ level: 'note', message: message(text) })),
-  ...coverageOf(report).leftOut.map((gap) => ({ level: 'note', message: message(printable(leftOutText(gap))) })),
+  ...leftOutLines(report).map((line) => ({ level: 'note', message: message(printable(line)) })),
 ]
 
 const invocation = (report: Report, exitCode: number) => ({
@@ -104,9 +100,10 @@ export function sarif(report: Report, exit: number): string {
     tool: { driver: { name: 'kubefold', rules: ruleIds.map(descriptor) } },
     invocations: [invocation(report, exit)],
     properties: {
+      counts: countsOf(report),
       coverage: coverageOf(report),
       environments: environmentsOf(report).flatMap(({ name }) => name ?? []),
-      accepted: allAccepted(report).length,
+      accepted: countsOf(report).accepted,
     },
     columnKind: 'utf16CodeUnits',
     results: findings.map((finding, index) =>

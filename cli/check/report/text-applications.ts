@@ -4,7 +4,8 @@
  * its own simulated cluster.
  */
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
-import { applicationOutcome, environmentsOf } from '../../../engine/check/results/environments.ts'
+import { applicationOutcome } from '../../../engine/check/results/environments.ts'
+import { environmentsByImportance } from '../../../engine/check/results/importance.ts'
 import { outcomeCounts } from './coverage-wording.ts'
 import { printable } from './printable.ts'
 import type { Colorize, TextStyle } from './style.ts'
@@ -46,7 +47,7 @@ function blocksOf(applications: readonly ApplicationResult[], format: Format, pa
 export function applicationBlocks(report: Report, format: Format, paint: Colorize): readonly Paragraph[] {
   const [only, second] = report.applications
   if (only?.type === 'manifests' && !second && only.environment === undefined) return format(only.findings)
-  const environments = environmentsOf(report)
+  const environments = environmentsByImportance(report)
   return environments.flatMap(({ name, applications }) => {
     const title = name === undefined ? 'Outside any environment' : `Environment ${printable(name)}`
     const hasTitle = name !== undefined || environments.length > 1

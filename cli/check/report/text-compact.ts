@@ -5,8 +5,9 @@
  */
 import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import type { Report } from '../../../engine/check/report.ts'
-import { type EnvironmentResult, environmentsOf } from '../../../engine/check/results/environments.ts'
+import type { EnvironmentResult } from '../../../engine/check/results/environments.ts'
 import { allAssumptions, levelOf } from '../../../engine/check/results/findings.ts'
+import { environmentsByImportance } from '../../../engine/check/results/importance.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { type Cause, reachText, ruleCounts, sectionOf } from './causes.ts'
@@ -144,13 +145,13 @@ function environmentLine({ name, applications }: EnvironmentResult, isOnly: bool
   )
   const tone = failed!.length > 0 ? 'error' : open!.length > 0 || passed!.length === 0 ? 'inconclusive' : 'passed'
   const title = isOnly && name === undefined ? '' : `${paint('bold', printable(name ?? 'No environment'))}: `
-  const names =
-    passed!.length === applications.length
-      ? `: ${shortList(
-          passed!.map((one) => one.name),
-          80,
-        )}`
-      : ''
+  // The line names the applications if all passed, and else those that were not checked, whose count ends it.
+  const named = passed!.length === applications.length ? applications : withOutcome(applications, 'not checked')
+  const list = shortList(
+    named.map((one) => one.name),
+    80,
+  )
+  const names = list && `: ${list}`
   return `${sign(tone, paint)} ${title}${outcomeCounts(applications)}${printable(names)}`
 }
 
@@ -161,7 +162,7 @@ export function overviewBlock(report: Report, { lines }: Detail, paint: Colorize
     ...withOutcome(applications, 'failed'),
     ...withOutcome(applications, 'inconclusive'),
   ]
-  const all = environmentsOf(report).toSorted(
+  const all = environmentsByImportance(report).toSorted(
     (a, b) => Number(notPassed(b).length > 0) - Number(notPassed(a).length > 0),
   )
   const environments = all.length > 2 * lines + 1 ? all.slice(0, 2 * lines) : all

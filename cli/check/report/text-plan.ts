@@ -5,7 +5,7 @@
  */
 import type { Report } from '../../../engine/check/report.ts'
 import { counted } from '../../../engine/std/plural.ts'
-import { PLAN_LIMITS, type PlanLimits, type PlanLine, planLines, WHOLE_PLAN } from './plan-lines.ts'
+import { limitsAt, PLAN_LIMITS, type PlanLimits, type PlanLine, planLines, WHOLE_PLAN } from './plan-lines.ts'
 import { planCounts, plannedApplications, planTitle } from './plan-wording.ts'
 import { printable } from './printable.ts'
 import type { Colorize, TextStyle } from './style.ts'
@@ -30,13 +30,14 @@ function formatPlans(report: Report, limits: PlanLimits, paint: Colorize): reado
   const applications = plannedApplications(report)
   const blocks = applications
     .slice(0, limits.applications)
-    .map((one) => [
+    .map((one, index) => [
       `${paint('bold', `Plan for ${printable(planTitle(one))}`)}: ${planCounts(one.change)}`,
-      ...planLines(one.change, limits).map((line) => lineText(line, paint)),
+      ...planLines(one.change, limitsAt(index, limits)).map((line) => lineText(line, paint)),
     ])
   const hidden = applications.length - blocks.length
   const rest = hidden > 0 ? [paint('dim', `… and ${counted(hidden, 'more plan')}`)] : []
-  return limits.objects === 0 ? [[...blocks.flat(), ...rest]] : [...blocks, rest]
+  const detailed = limits.objects === 0 ? 0 : (limits.detailed ?? blocks.length)
+  return [...blocks.slice(0, detailed), [...blocks.slice(detailed).flat(), ...rest]]
 }
 
 export function planBlocks(report: Report, { verbose, paint }: FindingStyle): readonly Paragraph[] {

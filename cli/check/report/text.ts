@@ -5,7 +5,6 @@
  */
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
-import { coverageOf } from '../../../engine/check/results/coverage.ts'
 import { exitCodeOf, outcomeAt } from '../../../engine/check/results/exit-code.ts'
 import { allAccepted } from '../../../engine/check/results/findings.ts'
 import type { WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
@@ -13,7 +12,7 @@ import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { causesOf } from './causes.ts'
-import { acceptedText, coverageText, leftOutText, problemText, versionText, withOutcome } from './coverage-wording.ts'
+import { acceptedText, coverageText, leftOutLines, problemText, versionText, withOutcome } from './coverage-wording.ts'
 import { baseText, withoutUnchanged } from './plan-wording.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { searchLines, unreachedLines, unreachedTitle } from './search-wording.ts'
@@ -44,6 +43,7 @@ import {
   SCENARIO_LEGEND,
   scenarioTable,
   scopeText,
+  skippedNames,
   skippedText,
   verdictText,
 } from './wording.ts'
@@ -152,7 +152,7 @@ function skippedBlock(report: Report, { verbose, paint }: FindingStyle): Paragra
       reasons.length > 1 ? `${reason} (${new Set(same.map(({ file }) => file)).size})` : reason,
     )
   const list = printable([...commonest, ...(reasons.length > 3 ? ['…'] : [])].join('; '))
-  return [paint('dim', `${skippedText(report)}: ${list}. --verbose lists them.`)]
+  return [paint('dim', `${skippedText(report)}: ${list}. Not checked: ${printable(skippedNames(report))}.`)]
 }
 
 const WORKLOAD = /^(Deployment|StatefulSet|DaemonSet|ReplicaSet) /
@@ -191,13 +191,13 @@ function summaryBlock(
   { paint, verbose }: FindingStyle,
   maxGaps = Number.POSITIVE_INFINITY,
 ): Paragraph {
-  const gaps = coverageOf(report).leftOut.map((gap) => printable(leftOutText(gap)))
+  const gaps = leftOutLines(report, verbose).map(printable)
   const outcome = outcomeAt(report, exit)
   const offer = 'Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node.'
   return [
     ...(report.configFile ? [paint('dim', `Configured by ${printable(report.configFile)}.`)] : []),
     ...[printable(baseText(report))].filter(Boolean),
-    scopeText(withoutUnchanged(report)),
+    scopeText(report),
     ...[
       versionText(report),
       coverageText(report),

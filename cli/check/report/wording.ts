@@ -8,10 +8,11 @@ import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import type { Assumption, AssumptionTopic } from '../../../engine/check/manifests/assumption.ts'
 import type { Finding } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { countFindings, countsOf, type FindingCounts } from '../../../engine/check/results/counts.ts'
 import { wasSimulated } from '../../../engine/check/results/coverage.ts'
 import { applicationOutcome } from '../../../engine/check/results/environments.ts'
 import { outcomeAt } from '../../../engine/check/results/exit-code.ts'
-import { allAssumptions, allFindings, type Level, levelOf } from '../../../engine/check/results/findings.ts'
+import { allAssumptions, type Level, levelOf } from '../../../engine/check/results/findings.ts'
 import type { ScenarioResult, WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
 import type { ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { formatDuration } from '../../../engine/std/duration.ts'
@@ -58,17 +59,12 @@ export const messageOf = (finding: Finding): string =>
     .join('\n')
 
 /** `['2 errors', '1 warning']` */
-export function findingCounts(findings: readonly Finding[]): readonly string[] {
-  const phrase = (level: Level, noun: string): string | false => {
-    const count = findings.filter((finding) => levelOf(finding) === level).length
-    return count > 0 && counted(count, noun)
-  }
-  return present([
-    phrase('error', 'error'),
-    phrase('inconclusive', 'inconclusive result'),
-    phrase('warning', 'warning'),
+const findingCounts = ({ errors, inconclusive, warnings }: FindingCounts): readonly string[] =>
+  present([
+    errors > 0 && counted(errors, 'error'),
+    inconclusive > 0 && counted(inconclusive, 'inconclusive result'),
+    warnings > 0 && counted(warnings, 'warning'),
   ])
-}
 
 /** Whether the run failed only because of `--strict`. */
 export const failsOnWarnings = (report: Report, exit: number): boolean =>
@@ -78,8 +74,8 @@ const OUTCOME_WORDS = { passed: 'Passed', failed: 'Failed', inconclusive: 'Incon
 
 /** `Failed: 2 errors, 1 warning, 3 assumptions` */
 export function verdictText(report: Report, exit: number): string {
-  const assumptions = allAssumptions(report).length
-  const counts = present([...findingCounts(allFindings(report)), assumptions > 0 && counted(assumptions, 'assumption')])
+  const { assumptions, ...findings } = countsOf(report)
+  const counts = present([...findingCounts(findings), assumptions > 0 && counted(assumptions, 'assumption')])
   const word = `${OUTCOME_WORDS[outcomeAt(report, exit)]}${failsOnWarnings(report, exit) ? ' with --strict' : ''}`
   return counts.length > 0 ? `${word}: ${counts.join(', ')}` : word
 }
@@ -102,7 +98,7 @@ function readinessText(applications: readonly ApplicationResult[]): string | und
 export function applicationText(application: ApplicationResult): string {
   const { objects, nodes, findings } = application
   const isUnchecked = applicationOutcome(application) === 'not checked'
-  const counts = findingCounts(findings)
+  const counts = findingCounts(countFindings(findings))
   return present([
     isUnchecked && 'not checked',
     (objects.length > 0 || (counts.length === 0 && !isUnchecked)) && counted(objects.length, 'object'),
@@ -112,9 +108,10 @@ export function applicationText(application: ApplicationResult): string {
   ]).join(', ')
 }
 
-/** `Checked 12 objects from 5 files on 3 nodes: ready after 23s (simulated, seed 1).` */
+/** `Checked 12 objects from 5 files on 3 nodes: ready after 23s (simulated, seed 1).` Unchanged applications do not count. */
 export function scopeText(report: Report): string {
-  const { applications, checks, files, seed, isStatic } = report
+  const { checks, files, seed, isStatic } = report
+  const applications = report.applications.filter(({ change }) => change?.status !== 'unchanged')
   const objects = applications.flatMap((application) => application.objects)
   const what = present([
     objects.length > 0 && counted(objects.length, 'object'),
@@ -217,9 +214,10 @@ export function assumptionGroups(report: Report): readonly AssumptionGroup[] {
   return Object.entries(TOPICS).flatMap(([topic, title]) => groupsOf(title, byTopic.get(topic) ?? []))
 }
 
-/** Counts files, since several documents of one file may be skipped. */
-export const skippedText = ({ skipped }: Report): string =>
-  `Skipped ${counted(new Set(skipped.map(({ file }) => file)).size, 'file')}`
+export const skippedText = (report: Report): string => `Skipped ${counted(countsOf(report).skippedFiles, 'file')}`
+
+export const skippedNames = ({ skipped }: Report): string =>
+  shortList([...new Set(skipped.map(({ file }) => file))], 100)
 
 /** Findings that have the same explanation form a group. */
 export function foldedGroups(findings: readonly Finding[]): readonly (readonly Finding[])[] {

@@ -11,6 +11,8 @@ import { allAccepted, allFindings, levelOf } from './findings.ts'
 
 export interface LeftOut extends Gap {
   readonly count: number
+  /** The objects, files, Checks or charts. One that several environments leave out is named once. */
+  readonly names: readonly string[]
   /** What is counted, in the singular. */
   readonly unit: 'source' | 'object' | 'workload' | 'scenario' | 'Check' | 'chart'
   /** The user has accepted it, so `--require-coverage` allows it. */
@@ -58,7 +60,7 @@ export function gapOf({ gap, isInconclusive, rule = 'manifest', fix }: Finding):
 /** True for a note that only describes a gap. Reports count these instead of printing them. */
 export const isGapNote = (finding: Finding): boolean => finding.gap !== undefined && levelOf(finding) === 'note'
 
-type GapItem = Omit<LeftOut, 'count'>
+type GapItem = Omit<LeftOut, 'count' | 'names'> & { readonly name: string }
 
 const UNBUILT_RULES = [
   'invalid-yaml',
@@ -79,22 +81,28 @@ function findingItem(finding: Finding): readonly GapItem[] {
     gapOf(finding) ??
     (isBuildFailure(finding) && { reason: 'it could not be read or built', remedy: 'correct its error' })
   const unit = rule === 'not-ready' ? 'object' : rule === 'check-not-run' ? 'Check' : 'source'
-  return gap ? [{ reason: gap.reason, remedy: gap.remedy, unit }] : []
+  return gap ? [{ reason: gap.reason, remedy: gap.remedy, unit, name: finding.object ?? finding.place.file }] : []
 }
 
-function scenarioItems({ scenarios, objects }: ApplicationResult): readonly GapItem[] {
+function scenarioItems({ name, scenarios, objects }: ApplicationResult): readonly GapItem[] {
   const isRelevant = objects.some(({ object }) => /^(Deployment|StatefulSet|DaemonSet) /.test(object))
   return scenarios.flatMap(({ scenario, skipped, gap }): readonly GapItem[] => {
     if (!skipped || !isRelevant || scenario === 'rollback') return []
-    return [{ ...(gap ?? { reason: skipped, remedy: 'make the workloads ready' }), unit: 'scenario' }]
+    return [
+      {
+        ...(gap ?? { reason: skipped, remedy: 'make the workloads ready' }),
+        unit: 'scenario',
+        name: `${scenario} for ${name}`,
+      },
+    ]
   })
 }
 
-function searchItem({ problem, unexamined }: ValuesSearch): readonly GapItem[] {
+function searchItem({ name, problem, unexamined }: ValuesSearch): readonly GapItem[] {
   const gap: Gap = problem
     ? { reason: `its values were not searched, because ${problem}`, remedy: 'supply values with which it renders' }
     : { reason: 'some failures of its search were not examined', remedy: 'fix the others, or raise --runs' }
-  return problem || unexamined > 0 ? [{ ...gap, unit: 'chart' }] : []
+  return problem || unexamined > 0 ? [{ ...gap, unit: 'chart', name }] : []
 }
 
 const hasSearched = ({ searches = [] }: Report): boolean => searches.some(({ problem }) => !problem)
@@ -113,13 +121,15 @@ function itemsOf(report: Report, objects: readonly ObjectResult[]): readonly Gap
     ...allFindings(report).flatMap(findingItem),
     ...objects
       .filter(({ isValidated }) => isValidated === false)
-      .map((): GapItem => ({ ...NO_SCHEMA, unit: 'object' })),
+      .map(({ object }): GapItem => ({ ...NO_SCHEMA, unit: 'object', name: object })),
     ...objects
       .filter((one) => isWorkload(one) && one.verdict === 'unjudged')
-      .map((): GapItem => ({ ...NO_PODS, unit: 'workload' })),
+      .map(({ object }): GapItem => ({ ...NO_PODS, unit: 'workload', name: object })),
     ...report.applications.flatMap(scenarioItems),
     ...(report.searches ?? []).flatMap(searchItem),
-    ...open.map(({ isWaived }): GapItem => ({ ...OPEN_CHECK, unit: 'Check', ...(isWaived && { accepted: true }) })),
+    ...open.map(
+      ({ name, isWaived }): GapItem => ({ ...OPEN_CHECK, unit: 'Check', name, ...(isWaived && { accepted: true }) }),
+    ),
     ...allAccepted(report)
       .flatMap(findingItem)
       .map((item): GapItem => ({ ...item, accepted: true })),
@@ -127,10 +137,15 @@ function itemsOf(report: Report, objects: readonly ObjectResult[]): readonly Gap
 }
 
 /** If the remedies differ, such as commands that name a path, the first is an example. */
-function leftOutOf([first, ...others]: readonly GapItem[]): LeftOut {
-  const { remedy } = first!
-  const isShared = others.every((one) => one.remedy === remedy)
-  return { ...first!, remedy: isShared ? remedy : `for example: ${remedy}`, count: others.length + 1 }
+function leftOutOf(items: readonly GapItem[]): LeftOut {
+  const { name: _, ...first } = items[0]!
+  const isShared = items.every(({ remedy }) => remedy === first.remedy)
+  return {
+    ...first,
+    remedy: isShared ? first.remedy : `for example: ${first.remedy}`,
+    count: items.length,
+    names: [...new Set(items.map(({ name }) => name))],
+  }
 }
 
 export function coverageOf(report: Report): Coverage {

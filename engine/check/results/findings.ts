@@ -19,7 +19,7 @@ export const LEVELS: readonly Level[] = ['error', 'inconclusive', 'warning', 'no
 export const levelOf = ({ severity, isInconclusive }: Finding): Level => (isInconclusive ? 'inconclusive' : severity)
 
 /** A stable sort, so that root causes stay ahead of what the checker found after them. */
-export const bySeverity = (findings: readonly Finding[]): readonly Finding[] =>
+export const bySeverity = <One extends Finding>(findings: readonly One[]): readonly One[] =>
   findings.toSorted((a, b) => LEVELS.indexOf(levelOf(a)) - LEVELS.indexOf(levelOf(b)))
 
 export const findingKey = (finding: Finding): string =>

@@ -10,10 +10,11 @@ import type { ApplicationResult, Report } from '../report.ts'
 import type { ReplicaSeries, WorkloadOutcome } from '../scenarios/result.ts'
 import type { CheckResult, Counterexample } from '../spec/result.ts'
 import { minorText, SIMULATED_MINOR } from '../versions/version.ts'
+import { countActions, countFindings, countsOf } from './counts.ts'
 import { coverageOf, coverageProblem } from './coverage.ts'
 import { applicationOutcome, environmentsOf } from './environments.ts'
 import { outcomeAt } from './exit-code.ts'
-import { allAccepted, allFindings, levelOf, type ReportedFinding, uniqueNames } from './findings.ts'
+import { allAccepted, allFindings, type ReportedFinding, uniqueNames } from './findings.ts'
 
 const DEFAULT_NODES = 3
 
@@ -54,12 +55,12 @@ const changeJson = ({ status, tool, plan, isIncomplete, duration, availability =
   isIncomplete: isIncomplete === true,
   steadyAfterSeconds: inSeconds(duration),
   plan: plan ? { ...plan, objects: plan.objects.map(({ place, ...change }) => ({ ...change, ...place })) } : null,
+  counts: countActions(plan),
   availability: availability.map(seriesJson),
 })
 
 function applicationJson(application: ApplicationResult) {
   const { name, type, path, environment, deployedBy, nodes, readyAfter, objects, findings, change } = application
-  const count = (level: string): number => findings.filter((finding) => levelOf(finding) === level).length
   return {
     name,
     type,
@@ -70,9 +71,7 @@ function applicationJson(application: ApplicationResult) {
     nodes,
     readyAfterSeconds: inSeconds(readyAfter),
     objects: objects.length,
-    errors: count('error'),
-    inconclusive: count('inconclusive'),
-    warnings: count('warning'),
+    ...countFindings(findings),
     ...(change && { change: changeJson(change) }),
   }
 }
@@ -126,6 +125,7 @@ export function reportJson(report: Report, exit: number) {
   return {
     exit,
     outcome: outcomeAt(report, exit),
+    counts: countsOf(report),
     files: report.files,
     nodes: nodesOf(report),
     seed: report.seed,

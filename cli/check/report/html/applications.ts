@@ -6,11 +6,8 @@
 import type { ComponentChildren } from 'preact'
 import type { GraphNode } from '../../../../engine/check/graph/result.ts'
 import type { ApplicationResult, ObjectResult, Report } from '../../../../engine/check/report.ts'
-import {
-  type ApplicationOutcome,
-  applicationOutcome,
-  environmentsOf,
-} from '../../../../engine/check/results/environments.ts'
+import { type ApplicationOutcome, applicationOutcome } from '../../../../engine/check/results/environments.ts'
+import { environmentsByImportance } from '../../../../engine/check/results/importance.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import type { Tone } from '../../../ui/object-card.ts'
@@ -84,7 +81,7 @@ const rankOf = (application: ApplicationResult): number =>
   Object.keys(OUTCOME_TONES).indexOf(applicationOutcome(application))
 
 export function applicationsSection(report: Report, links: FindingLinks): Section {
-  const environments = environmentsOf(report)
+  const environments = environmentsByImportance(report)
   const isOpen = report.applications.length <= MAX_OPEN
   const content = environments.map(({ name, applications }) => [
     (name !== undefined || environments.length > 1) &&

@@ -4,7 +4,8 @@
  */
 import { ruleNameOf } from '../../../../engine/check/accept/rules.ts'
 import type { Report } from '../../../../engine/check/report.ts'
-import { allAccepted, allAssumptions } from '../../../../engine/check/results/findings.ts'
+import { countsOf } from '../../../../engine/check/results/counts.ts'
+import { allAccepted } from '../../../../engine/check/results/findings.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { acceptedText } from '../coverage-wording.ts'
 import { assumptionGroups, skippedText } from '../wording.ts'
@@ -27,7 +28,7 @@ export function assumptionsSection(report: Report): Section {
     el('code', 'kubefold init'),
     ' and edit kubefold.yaml.',
   )
-  return { title: 'Assumptions', count: allAssumptions(report).length, content: [hint, topics] }
+  return { title: 'Assumptions', count: countsOf(report).assumptions, content: [hint, topics] }
 }
 
 export function acceptedSection(report: Report): Section {
@@ -49,5 +50,5 @@ export function skippedSection(report: Report): Section {
     { isOpen: false, title: `${skippedText(report)}.` },
     table('Skipped files', ['File', 'Reason'], rows),
   )
-  return { title: 'Skipped', count: new Set(report.skipped.map(({ file }) => file)).size, content }
+  return { title: 'Skipped', count: countsOf(report).skippedFiles, content }
 }

@@ -3,14 +3,13 @@ import { createHash } from 'node:crypto'
 import { type ComponentChildren, h } from 'preact'
 import { renderToString } from 'preact-render-to-string'
 import type { Report } from '../../../../engine/check/report.ts'
-import { coverageOf } from '../../../../engine/check/results/coverage.ts'
+import { countsOf } from '../../../../engine/check/results/counts.ts'
 import { outcomeAt } from '../../../../engine/check/results/exit-code.ts'
-import { allFindings, levelOf } from '../../../../engine/check/results/findings.ts'
 import { replayLink } from '../../../../engine/check/spec/link.ts'
 import manifest from '../../../../package.json' with { type: 'json' }
 import { reportStyles } from '../../../../scripts/build/report-styles.js'
 import { causesOf } from '../causes.ts'
-import { acceptedText, coverageText, leftOutText, problemText, versionText } from '../coverage-wording.ts'
+import { acceptedText, coverageText, leftOutLines, problemText, versionText } from '../coverage-wording.ts'
 import type { ReportContext } from '../files.ts'
 import { baseText, withoutUnchanged } from '../plan-wording.ts'
 import { printable } from '../printable.ts'
@@ -58,13 +57,13 @@ function summary(report: Report, exit: number): ComponentChildren {
     ...searchLines(report),
   ]
   const outcome = outcomeAt(report, exit)
-  const hasWarnings = allFindings(report).some((finding) => levelOf(finding) === 'warning')
+  const hasWarnings = countsOf(report).warnings > 0
   return el(
     `header.verdict.tone-${outcome === 'passed' && hasWarnings ? 'warning' : OUTCOME_TONES[outcome]}`,
     el('p.product', 'kubefold check'),
     el('h1', verdictText(report, exit)),
     lines.map((line) => line && el('p', line)),
-    list(coverageOf(report).leftOut.map(leftOutText)),
+    list(leftOutLines(report, true)),
   )
 }
 
