@@ -83,10 +83,7 @@ const pythonOrServer: NodeProgram = {
     const [next, output] = (anyProgram as NodeProgram).run(state, input, host)
     const refusal = input.type === 'start' ? syntaxRefusal(host) : undefined
     if (!refusal) return [next, output]
-    return [
-      next,
-      { ...output, stderr: `${refusal}python3: the script was not run, and a generic server stands in for it\n` },
-    ]
+    return [next, { ...output, stderr: `${refusal}python3: the script was not run\n` }]
   },
 }
 
