@@ -4,12 +4,7 @@ import { EXIT, type ParsedArgs, type Subcommand } from './command.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
 import { startStoredServer } from './serve/data.ts'
 import { CLUSTER_FLAGS, clusterText, initialWorld } from './serve/initial-world.ts'
-import {
-  removeDefaultKubeconfig,
-  useKubeconfigCommand,
-  writeDefaultKubeconfig,
-  writeKubeconfig,
-} from './serve/kubeconfig.ts'
+import { useKubeconfigCommand, writeDefaultKubeconfig, writeKubeconfig } from './serve/kubeconfig.ts'
 import { type Server, type ServerOptions, startServer } from './serve/server.ts'
 import { readTokenFile } from './serve/token-file.ts'
 import { WEBHOOK_FLAGS, webhookOptionsOf } from './serve/webhooks-flags.ts'
@@ -63,8 +58,6 @@ async function run(args: ParsedArgs): Promise<number> {
     const stopped = shutdownSignal()
     printInstructions(cluster, server, kubeconfig, folder)
     await stopped
-    // This happens while the port is still taken, so the file cannot be that of the next server.
-    if (chosen === undefined && folder === undefined) removeDefaultKubeconfig(kubeconfig)
   } finally {
     await server.close()
   }

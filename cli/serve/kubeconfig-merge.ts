@@ -62,12 +62,9 @@ function put(document: Document, section: Section, entry: Entry): void {
   else list.items.push(node)
 }
 
-/** False for a text that is not a kubeconfig. */
-export function hasOnlyCluster(text: string, name: string): boolean {
-  const document = parseDocument(text, { schema: 'failsafe' })
-  const clusters = document.errors.length === 0 && document.get('clusters', true)
-  return isSeq(clusters) && clusters.items.every((entry) => isMap(entry) && entry.get('name') === name)
-}
+/** True for a kubeconfig with entries, even a damaged one. Zero bytes are dropped, so that UTF-16 is recognised too. */
+export const resemblesKubeconfig = (text: string): boolean =>
+  /\b(clusters|contexts|users)["']?\s*:/.test(text.replaceAll('\0', ''))
 
 /** Replaces the entries of an earlier server, keeps all others, and selects the new context. Throws if `existing` is unusable. */
 export function mergeKubeconfig(existing: string, own: string): string {

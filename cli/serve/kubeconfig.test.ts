@@ -19,7 +19,7 @@ import { KubeConfig } from '@kubernetes/client-node'
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { parse } from 'yaml'
 import { generateCertificates } from './certificates.ts'
-import { kubeconfigText, removeDefaultKubeconfig, writeDefaultKubeconfig, writeKubeconfig } from './kubeconfig.ts'
+import { kubeconfigText, writeDefaultKubeconfig, writeKubeconfig } from './kubeconfig.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'kubefold-kubeconfig-'))
 afterAll(() => rmSync(root, { recursive: true }))
@@ -80,9 +80,7 @@ test('JSON stays JSON', async () => {
 test.each([
   ['clusters: [', 'not one YAML document'],
   [`${KUBEADM}---\n${KUBEADM}`, 'not one YAML document'],
-  ['my notes', 'not a kubeconfig'],
-  ['replicas: 3', 'not a kubeconfig'],
-  ['apiVersion: v1\nkind: Pod', 'not a kubeconfig'],
+  ['kind: Other\nusers: []', 'not a kubeconfig'],
   ['kind: Config\nusers: {jane: 1}', '"users" is not a list'],
   [KUBEADM.replace('name: work', 'name: kubefold'), 'not one that kubefold wrote'],
 ])('an unusable file is left unchanged (%#)', async (text, message) => {
@@ -90,6 +88,21 @@ test.each([
   await expect(writeKubeconfig(path, own())).rejects.toThrow(message)
   expect([read(), readdirSync(folder)]).toEqual([text, ['config']])
 })
+
+test.each(['my notes', 'replicas: 3', 'apiVersion: v1\nkind: Pod'])(
+  'a file that is no kubeconfig is replaced, and kept as a copy (%#)',
+  async (text) => {
+    const warn = vi.spyOn(console, 'error').mockImplementation(() => {})
+    onTestFinished(() => warn.mockRestore())
+    const { path, read } = fileWith(text)
+    writeFileSync(`${path}.bak`, 'an earlier copy')
+    await writeKubeconfig(path, own())
+    expect(read()).toBe(own())
+    expect(readFileSync(`${path}.bak`, 'utf8')).toBe('an earlier copy')
+    expect(readFileSync(`${path}.bak.2`, 'utf8')).toBe(text)
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining(`${path}.bak.2`))
+  },
+)
 
 test("another program's lock is respected", async () => {
   const { folder, path, read } = fileWith(KUBEADM)
@@ -131,7 +144,6 @@ describe.skipIf(process.platform === 'win32')('on POSIX', () => {
     const { folder, path, read, usual } = temporaryDirectory()
     prepare(path, usual)
     await expect(writeDefaultKubeconfig(1, own())).rejects.toThrow('not a regular file of yours')
-    removeDefaultKubeconfig(usual)
     expect([read(), readdirSync(folder).sort()]).toEqual([KUBEADM, ['config', 'kubefold-1.kubeconfig']])
   })
 
@@ -142,26 +154,16 @@ describe.skipIf(process.platform === 'win32')('on POSIX', () => {
     expect(await written).toBe(usual)
   })
 
-  test('a default file with another cluster is not removed', async () => {
-    const { usual } = temporaryDirectory()
-    writeFileSync(usual, KUBEADM)
-    removeDefaultKubeconfig(await writeDefaultKubeconfig(1, own()))
-    expect(parse(readFileSync(usual, 'utf8')).clusters).toMatchObject([{ name: 'work' }, { name: 'kubefold' }])
-  })
-
-  test.each([
-    [[], false],
-    [['--data=data'], true],
-  ])('after serve %j, the default file exists: %s', { timeout: 120_000 }, async (flags, isKept) => {
+  test('the default file outlasts the server', { timeout: 120_000 }, async () => {
     const { folder } = temporaryDirectory()
     const args = [fileURLToPath(new URL('../bin/kubefold.js', import.meta.url)), 'serve', '--port=0', '--nodes=1']
-    const server = spawn(process.execPath, [...args, ...flags], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] })
+    const server = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] })
     onTestFinished(() => void server.kill('SIGKILL'))
     const [, port] = /127\.0\.0\.1:(\d+)/.exec(String(await once(server.stdout, 'data')))!
     const path = join(folder, `kubefold-${port}.kubeconfig`)
     expect(existsSync(path)).toBe(true)
     server.kill('SIGTERM')
     expect(await once(server, 'exit')).toEqual([0, null])
-    expect(existsSync(path)).toBe(isKept)
+    expect(existsSync(path)).toBe(true)
   })
 })

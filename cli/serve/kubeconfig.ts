@@ -2,6 +2,7 @@
 import {
   accessSync,
   constants,
+  copyFileSync,
   existsSync,
   lstatSync,
   mkdirSync,
@@ -17,7 +18,7 @@ import { shellWord } from '../../engine/std/shell-word.ts'
 import { UsageError } from '../command.ts'
 import { replaceFile } from '../replace-file.ts'
 import type { Certificates } from './certificates.ts'
-import { hasOnlyCluster, mergeKubeconfig } from './kubeconfig-merge.ts'
+import { mergeKubeconfig, resemblesKubeconfig } from './kubeconfig-merge.ts'
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
@@ -59,13 +60,26 @@ async function lock(path: string): Promise<string> {
   }
 }
 
+/** Copies a file to `PATH.bak`, or to `PATH.bak.2` and so on. No earlier copy is overwritten. */
+function backUp(path: string): string {
+  let backup = `${path}.bak`
+  for (let number = 2; lstatSync(backup, { throwIfNoEntry: false }); number++) backup = `${path}.bak.${number}`
+  copyFileSync(path, backup, constants.COPYFILE_EXCL)
+  return backup
+}
+
+/** A file that is no kubeconfig at all is replaced. A damaged kubeconfig is not, because it has the user's credentials. */
 function mergedText(path: string, text: string): string {
   if (!existsSync(path)) return text
   accessSync(path, constants.R_OK | constants.W_OK)
+  const existing = readFileSync(path)
   try {
-    return mergeKubeconfig(new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(path)), text)
+    return mergeKubeconfig(new TextDecoder('utf-8', { fatal: true }).decode(existing), text)
   } catch (error) {
-    throw new Error(`${(error as Error).message}. It was left unchanged. Choose another file with --write-kubeconfig`)
+    if (resemblesKubeconfig(existing.toString()))
+      throw new Error(`${(error as Error).message}. It was left unchanged. Choose another file with --write-kubeconfig`)
+    console.error(`warning: "${path}" was not a kubeconfig. Its contents are now in "${backUp(path)}".`)
+    return text
   }
 }
 
@@ -108,11 +122,6 @@ export async function writeDefaultKubeconfig(port: number, text: string): Promis
     throw new UsageError(`"${path}" is not a regular file of yours. Choose another file with --write-kubeconfig`)
   await writeKubeconfig(path, text)
   return path
-}
-
-/** A tool such as kind may have added its cluster to the file, which then stays. */
-export function removeDefaultKubeconfig(path: string): void {
-  if (isOwnFile(path) && hasOnlyCluster(readFileSync(path, 'utf8'), 'kubefold')) rmSync(path, { force: true })
 }
 
 /** The command that points kubectl at `path`: for PowerShell on Windows, and for a POSIX shell elsewhere. */
