@@ -125,7 +125,10 @@ async function judgeFaultFree(run: ActiveRun): Promise<void> {
   const writes = run.steps.flatMap((step) => step.writes)
   const worlds = run.steps.flatMap(({ end }) => end ?? [])
   const problemsAt = (world: World): readonly Problem[] =>
-    faultFreeProblems({ start: run.steps[0]!.start, worlds: worlds.with(-1, world), writes, later })
+    faultFreeProblems(
+      { start: run.steps[0]!.start, worlds: worlds.with(-1, world), writes, later },
+      { podsStart: true },
+    )
   const { live } = run.session.server
   const { quiet, patience } = run.prepared.spec.timing
   if (problemsAt(live.now()).length > 0) {

@@ -223,6 +223,12 @@ describe('Pods start', () => {
     expect(findings(controller, { health: { podsStart: false }, faultTypes: [] })).toEqual([])
   })
 
+  test('an image that kubefold has no model of is a failure only on request', () => {
+    const controller = workload('Deployment', container({ image: 'ghcr.io/acme/db:1.0' }))
+    expect(findings(controller, { faultTypes: [] })).toEqual([])
+    expect(findings(controller, { faultTypes: [], health: { podsStart: true } })).toEqual(only(/ImagePull/))
+  })
+
   test('does not accuse slow Pods, or those of the user', () => {
     const slow = { initContainers: [{ name: 'wait', image: 'busybox:1.37', command: ['sleep', '300'] }] }
     const broken = ({ run }) => run('kubectl run mine --image=nginx:no-such-tag')

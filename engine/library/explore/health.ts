@@ -2,8 +2,11 @@
 import { controllerOf, isDeleting, type KubeObject, keyFor, keyOf, type ResourceName } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { explain, statusesOf } from '../../check/manifests/pod-problems.ts'
-import { storeOf, type World } from '../../cluster/world.ts'
+import { machineOf, storeOf, type World } from '../../cluster/world.ts'
 import { changesByListing, getObject, listObjects, type Store } from '../../etcd/store.ts'
+import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
+import { pullResultFromSettings } from '../../images/registry/registry.ts'
+import { hasSorted } from '../../std/sorted.ts'
 import type { KubernetesObject } from '../resource-types.ts'
 import type { HealthChecks } from './types.ts'
 import { isRemoval, type ObservedWrite, type Problem } from './writes.ts'
@@ -59,13 +62,35 @@ const lacksStorage = (store: Store, { metadata, spec }: Pod): boolean =>
     return getObject(store, 'persistentvolumeclaims', key)?.status?.phase === 'Pending'
   })
 
+const PULL_ERRORS: readonly (string | undefined)[] = ['ErrImagePull', 'ImagePullBackOff']
+
+/** An image such as `ghcr.io/acme/db:1.0` may well exist, and fails here only because kubefold has no model of it. */
+function lacksImageModel(world: World, pod: Pod): boolean {
+  const { nodeName = '' } = pod.spec
+  if (world.imageSettings || !hasSorted(world.machines, nodeName)) return false
+  const { mirror } = machineOf(world, nodeName)
+  const imageSettings = { unknownImages: 'stand-in', rules: [] } as const
+  const wouldRunAsStandIn = (image: string): boolean => {
+    const reference = parseImage(image)
+    if (isInvalidReference(reference)) return false
+    return pullResultFromSettings(reference, { mirror, imageSettings }, undefined) !== undefined
+  }
+  const failedPulls = statusesOf(pod).filter(({ state }) => PULL_ERRORS.includes(state?.waiting?.reason))
+  return failedPulls.length > 0 && failedPulls.every(({ image }) => wouldRunAsStandIn(image))
+}
+
 function wantsPods({ kind, spec, status }: KubernetesObject): boolean {
   if (kind === 'DaemonSet') return status?.desiredNumberScheduled > 0
   if (kind === 'Job') return !spec.suspend && !status?.conditions?.length && spec.parallelism !== 0
   return spec.replicas > 0
 }
 
-function podProblem(world: World, workload: KubeObject, all: readonly KubeObject[]): Problem | undefined {
+function podProblem(
+  world: World,
+  workload: KubeObject,
+  all: readonly KubeObject[],
+  checks: HealthChecks,
+): Problem | undefined {
   const withDependents = (owner: KubeObject): readonly KubeObject[] => [
     owner,
     ...all.filter((object) => controllerOf(object)?.uid === owner.metadata.uid).flatMap(withDependents),
@@ -73,7 +98,9 @@ function podProblem(world: World, workload: KubeObject, all: readonly KubeObject
   const family = withDependents(workload)
   const pods = family.filter((object): object is KubeObject & Pod => object.kind === 'Pod')
   const owners = family.filter(({ kind }) => kind !== 'Pod')
-  const waiting = pods.filter((pod) => hasNotStarted(pod) && !lacksStorage(storeOf(world), pod))
+  const isExcused = (pod: Pod): boolean =>
+    lacksStorage(storeOf(world), pod) || (checks.podsStart !== true && lacksImageModel(world, pod))
+  const waiting = pods.filter((pod) => hasNotStarted(pod) && !isExcused(pod))
   if (waiting.length === 0 && (pods.length > 0 || !wantsPods(workload as KubernetesObject))) return undefined
   const { because } = explain(world, waiting, waiting.length > 0 ? [] : owners)
   const subject = `${workload.kind} ${keyOf(workload)}`
@@ -82,7 +109,11 @@ function podProblem(world: World, workload: KubeObject, all: readonly KubeObject
 }
 
 /** For each workload of the controllers that exists, why its Pods have not started; undefined if they have. */
-function podProblems(world: World, writes: readonly ObservedWrite[]): ReadonlyMap<string, Problem | undefined> {
+function podProblems(
+  world: World,
+  writes: readonly ObservedWrite[],
+  checks: HealthChecks,
+): ReadonlyMap<string, Problem | undefined> {
   const store = storeOf(world)
   const written = new Set(
     writes.filter(definesPods).flatMap(({ resource, key }) => getObject(store, resource, key) ?? []),
@@ -92,7 +123,7 @@ function podProblems(world: World, writes: readonly ObservedWrite[]): ReadonlyMa
   return new Map(
     [...written]
       .filter((workload) => !isDeleting(workload))
-      .map((workload) => [`${workload.kind} ${keyOf(workload)}`, podProblem(world, workload, all)]),
+      .map((workload) => [`${workload.kind} ${keyOf(workload)}`, podProblem(world, workload, all, checks)]),
   )
 }
 
@@ -108,13 +139,13 @@ export interface FaultFreeRun {
 }
 
 /** A later step may supply what Pods wait for, so each workload is judged after the last step at which it exists. */
-function stuckPods({ worlds, writes, later }: FaultFreeRun): readonly Problem[] {
+function stuckPods({ worlds, writes, later }: FaultFreeRun, checks: HealthChecks): readonly Problem[] {
   const judged = new Set<string>()
   return worlds.toReversed().flatMap((world) => {
-    const found = [...podProblems(world, writes)].filter(([title]) => !judged.has(title))
+    const found = [...podProblems(world, writes, checks)].filter(([title]) => !judged.has(title))
     for (const [title] of found) judged.add(title)
     const stuck = found.filter(([, problem]) => problem)
-    const remaining = stuck.length > 0 && later ? podProblems(later(world), writes) : new Map(stuck)
+    const remaining = stuck.length > 0 && later ? podProblems(later(world), writes, checks) : new Map(stuck)
     return stuck.flatMap(([title]) => remaining.get(title) ?? [])
   })
 }
@@ -127,6 +158,6 @@ export function faultFreeProblems(run: FaultFreeRun, checks: HealthChecks = {}):
   const remaining = stuck.length > 0 && later ? stuckDeletions(later(end), start) : stuck
   return [
     ...remaining.filter(({ symptom }) => stuck.some((one) => one.symptom === symptom)),
-    ...(checks.podsStart === false ? [] : stuckPods(run)),
+    ...(checks.podsStart === false ? [] : stuckPods(run, checks)),
   ]
 }

@@ -17,7 +17,10 @@ export interface HealthChecks {
   readonly writesStop?: boolean | undefined
   /** Nothing stays Terminating after the last step. */
   readonly deletionsFinish?: boolean | undefined
-  /** The Pods that the controllers create, directly or through a workload, start. */
+  /**
+   * The Pods that the controllers create, directly or through a workload, start. Unless it is set to true, a Pod may
+   * wait for an image that kubefold has no model of.
+   */
   readonly podsStart?: boolean | undefined
 }
 
