@@ -20,6 +20,8 @@ export interface RevisionOptions extends SourceOptions {
   readonly config: Config
   readonly nodeCount: number | undefined
   readonly isStatic: boolean
+  /** Test data is checked if the paths hold nothing else. */
+  readonly fallsBackToTestData?: boolean
 }
 
 export interface Revision {
@@ -55,10 +57,16 @@ export function loadEnvironment(
   return { environment: { config, existing: manifests, ...(nodeCount && { nodeCount }) }, findings }
 }
 
+const isEmpty = ({ applications, emptyCharts, checkFiles, findings }: Sources): boolean =>
+  applications.length + emptyCharts.length + checkFiles.length + findings.length === 0
+
 export function loadRevision(files: FileTree, options: RevisionOptions): Revision {
   const { config, nodeCount, isStatic } = options
   const { environment, findings } = loadEnvironment(files, config, nodeCount)
-  const sources = loadSources(files, { ...options, existing: environment.existing })
+  const sourceOptions = { ...options, existing: environment.existing }
+  const deployable = loadSources(files, sourceOptions)
+  const readsTestData = options.fallsBackToTestData && isEmpty(deployable)
+  const sources = readsTestData ? loadSources(files, { ...sourceOptions, readsTestData }) : deployable
   const applications = [
     ...sources.applications,
     ...(isStatic ? sources.checkFiles.map(applicationOfCheckFile) : []),

@@ -160,6 +160,7 @@ export function checkSources(files: FileTree, requestedOptions: RunOptions): Rep
     ...options,
     installed,
     skipsCiValues: options.skipsCiValues || base !== undefined,
+    fallsBackToTestData: base === undefined && !options.allowsEmpty,
   })
   const { sources, applications } = revision
   if (base && options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')

@@ -36,6 +36,8 @@ export interface SourceOptions {
   readonly set?: readonly SetFlag[] | undefined
   /** The files `ci/*-values.yaml` of charts are not checked. */
   readonly skipsCiValues?: boolean | undefined
+  /** Folders of test data are discovered like any others. */
+  readonly readsTestData?: boolean | undefined
   /** The name of Helm releases. */
   readonly release?: string | undefined
   /** Further APIs that `.Capabilities` lists. */

@@ -46,7 +46,7 @@ function addFolder(context: DiscoveryContext, found: FoundSources, path: string)
   // A source of the Config is exactly one application, so nothing nested in it is discovered.
   if (source && isChart(files, path)) found.charts.push(path)
   else if (source && kustomizationFile(files, path)) found.kustomizations.push(path)
-  else walkFolder(files, path, excludesOf(context, path), found)
+  else walkFolder(files, path, excludesOf(context, path), found, context.options.readsTestData)
 }
 
 function addPath(context: DiscoveryContext, found: FoundSources, path: string): void {

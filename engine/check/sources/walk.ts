@@ -51,7 +51,11 @@ interface Walk {
   readonly links: (() => void)[]
   /** Below a folder of test data, charts and kustomizations are only files to count. */
   readonly isFixture?: boolean
+  readonly readsTestData: boolean
 }
+
+const isSkippedTestData = ({ files, readsTestData }: Walk, folder: string): boolean =>
+  !readsTestData && isTestData(files, folder)
 
 function visitFolder(walk: Walk, folder: string, inherited: readonly IgnoreRules[], outerChart?: string): void {
   const { files, excludes, inventory: contents, isFixture } = walk
@@ -79,7 +83,7 @@ function visitFolder(walk: Walk, folder: string, inherited: readonly IgnoreRules
     if (isExcluded(name, info.isFolder) || isGoVendorFolder(files, path)) continue
     const visit = (): void => {
       if (info.isFolder)
-        visitFolder({ ...walk, isFixture: isFixture || isTestData(files, path) }, path, gitignores, chart)
+        visitFolder({ ...walk, isFixture: isFixture || isSkippedTestData(walk, path) }, path, gitignores, chart)
       else if (input) contents.toolInputs.push(input)
       else addFile(files, contents, { path, chart, isFixture })
     }
@@ -100,9 +104,10 @@ export function walkFolder(
   folder: string,
   excludes: readonly IgnoreRules[],
   contents: FolderContents,
+  readsTestData = false,
 ): void {
   const above = gitignoresAbove(files, folder)
-  const walk: Walk = { files, excludes, inventory: contents, links: [] }
+  const walk: Walk = { files, excludes, inventory: contents, links: [], readsTestData }
   visitFolder(walk, folder, matches(above, files.realPath(folder), true) ? [] : above)
   for (const follow of walk.links) follow()
 }
