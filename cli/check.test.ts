@@ -41,6 +41,13 @@ const checkOf = (expectation: string, more = '') =>
 
 const config = (text: string) => `apiVersion: kubefold/v1\nkind: Config\n${text}\n`
 
+test('test data is checked only if the folder holds nothing else', async () => {
+  const namesIn = async (files: Files) =>
+    (await jsonOf(files, '--static')).applications.map(({ name }: { name: string }) => name)
+  expect(await namesIn({ 'testdata/web.yaml': NGINX })).toEqual(['testdata'])
+  expect(await namesIn({ 'deploy/web.yaml': NGINX })).toEqual(['deploy'])
+})
+
 describe('exit codes', () => {
   test('0 for an application that becomes ready, with its assumptions and the offer of scenarios', async () => {
     const { code, text } = await checkFolder({ 'web.yaml': deployment(), 'service.yaml': service() })
@@ -174,6 +181,15 @@ describe('lints', () => {
 
   const lintsIn = async (files: Files, ...flags: readonly string[]) =>
     (await jsonOf(files, ...flags)).findings.map(({ lint }: { lint?: string }) => lint).sort()
+
+  test('--strict fails on a host namespace by default', async () => {
+    const { code, text } = await checkFolder(
+      { 'a.yaml': deployment({ image: 'nginx:1.27', pod: 'hostPID: true' }) },
+      '--static',
+      '--strict',
+    )
+    expect([code, text]).toEqual([1, expect.stringContaining('[host-namespace]')])
+  })
 
   test('are turned on and off by flag, Config, Check and annotation', async () => {
     expect(await lintsIn({ 'a.yaml': CARELESS })).toEqual(['latest-tag', 'unconfined-container'])

@@ -143,7 +143,6 @@ export const PERMISSIONS: Lints = {
     why: 'Secrets often hold more powerful credentials, so this is a path to privilege escalation.',
     fix: 'Use RoleBindings in the namespaces that need it, or restrict the rule with resourceNames.',
     field: 'subjects',
-    isOptional: true,
     check: grants('cluster', READ_SECRETS),
   },
   'cluster-wide-exec': {

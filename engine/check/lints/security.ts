@@ -109,7 +109,6 @@ export const SECURITY: Lints = {
     why: "Its containers can observe and interfere with the node's processes or traffic.",
     fix: 'Remove the field unless the Pod is a node agent. Use a Service to expose ports.',
     field: 'spec',
-    isOptional: true,
     check: ({ spec }) => {
       const fields = HOST_NAMESPACES.filter((field) => spec[field])
       const shared = fields.length > 1 ? 'namespaces' : 'a namespace'
@@ -132,7 +131,6 @@ export const SECURITY: Lints = {
     why: "It can expose the kubelet's credentials and the Secrets of other Pods on the node.",
     fix: 'Mount only the required file or subdirectory, with readOnly: true.',
     field: 'spec.volumes',
-    isOptional: true,
     check: hostPaths(SENSITIVE_PATH, 'the sensitive host path'),
   },
   'unconfined-container': {
