@@ -44,7 +44,8 @@ export function succeed(command: string, args: readonly string[], cwd = PROJECT)
   return stdout
 }
 
-export const kubefold = (args: readonly string[], input = ''): Result => run(COMMAND, args, { input })
+export const kubefold = (args: readonly string[], input = '', cwd = PROJECT): Result =>
+  run(COMMAND, args, { input, cwd })
 
 export function write(path: string, text: string): void {
   mkdirSync(dirname(join(PROJECT, path)), { recursive: true })

@@ -5,6 +5,7 @@ import { json } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { installedFiles, installPackage, kubefold, PROJECT, ROOT, succeed, withServer, write } from './consumer.ts'
+import { checkExample, SOURCE_EXAMPLES } from './sources.ts'
 
 /** The last major version of vitest, and of its vite, that supports every Node 20. */
 const TEST_TOOLS = ['vitest@3.2.4', 'vite@6', 'typescript@5.9.3', '@types/node@20']
@@ -131,6 +132,15 @@ describe('the command', () => {
       status: 1,
       stdout: expect.stringContaining('does not match template'),
     })
+  })
+
+  test.each(SOURCE_EXAMPLES)('check reads $kind', (example) => {
+    const { status, stdout, stderr } = checkExample(example)
+    expect(status, stdout + stderr).toBe(example.exit ?? 0)
+    const report: { objects: { object: string }[]; findings: { ruleName: string }[] } = JSON.parse(stdout)
+    const configMaps = report.objects.flatMap(({ object }) => /^ConfigMap (.*)/.exec(object)?.[1] ?? [])
+    expect(configMaps.sort()).toEqual(example.configMaps)
+    expect(report.findings.map(({ ruleName }) => ruleName)).toEqual(example.rules ?? [])
   })
 
   test('shell runs kubectl explain with its texts', () => {
