@@ -11,6 +11,7 @@ import { withFieldTables } from '../../engine/check/schema/field-table.ts'
 import { jsonSchemaOf, jsonSchemaText } from '../../engine/check/schema/json-schema.ts'
 import { UsageError } from '../command.ts'
 import { loadConfig } from './config.ts'
+import { errorText } from './report/printable.ts'
 
 function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'kubefold-config-'))
@@ -42,6 +43,16 @@ describe('loadConfig', () => {
     const paths = [join(root, 'a'), join(root, 'b')]
     await expect(loadConfig(paths)).rejects.toThrow('choose one with --config')
     expect((await loadConfig(paths, join(root, 'b/kubefold.yaml'))).exclude).toEqual(['b'])
+  })
+
+  test('the escape sequences of an invalid file do not reach the terminal', async () => {
+    const root = folderWith({ 'kubefold.yaml': 'kind: Config\n"\\e[8mhidden": 1\nsources: [\\x1b[31m]' })
+    const other = folderWith({ 'kubefold.yaml': 'kind: Config\n"\\e[8mhidden": 1' })
+    for (const folder of [root, other]) {
+      const error = await loadConfig([folder]).catch((thrown) => thrown)
+      expect(errorText(error.message)).toContain('is not a valid Config')
+      expect(errorText(error.message)).not.toContain('\x1b')
+    }
   })
 
   test('reports an invalid or missing file as a usage problem', async () => {

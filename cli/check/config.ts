@@ -6,7 +6,6 @@ import { UsageError } from '../command.ts'
 import { diskFiles } from './files.ts'
 import { findConfig } from './find-config.ts'
 import { sourceReader } from './report/source-lines.ts'
-import { wantsColor } from './report/style.ts'
 import { findingsText } from './report/text.ts'
 
 function configText(files: FileTree, file: string): string {
@@ -27,7 +26,7 @@ export async function configLoader(file: string | undefined): Promise<(files: Fi
     const exists = (path: string): boolean => files.stat(path) !== undefined
     const result = readConfig(configText(files, file), files.normalize(file), { exists, refusal: files.refusal })
     if ('config' in result) return { ...result.config, file }
-    const style = { color: wantsColor(process.stderr), readSource: sourceReader(undefined, files) }
+    const style = { color: false, readSource: sourceReader(undefined, files) }
     throw new UsageError(`${file} is not a valid Config\n\n${findingsText(result.findings, style)}\n`)
   }
 }

@@ -14,7 +14,6 @@ import type { ImageRule } from '../../engine/images/registry/image-settings.ts'
 import type { MachineSpecification } from '../../engine/node/machine-state.ts'
 import { loadConfig } from '../check/config.ts'
 import { diskFiles } from '../check/files.ts'
-import { wantsColor } from '../check/report/style.ts'
 import { findingsText } from '../check/report/text.ts'
 import { UsageError } from '../command.ts'
 
@@ -28,7 +27,7 @@ export interface Described {
 
 function report(findings: readonly Finding[]): void {
   if (findings.length === 0) return
-  const text = findingsText(findings, { color: wantsColor(process.stderr) })
+  const text = findingsText(findings, { color: false })
   if (findings.some(({ severity }) => severity === 'error'))
     throw new UsageError(`cannot create the objects of cluster.existing\n\n${text}\n`)
   console.error(text)

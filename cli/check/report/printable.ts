@@ -19,11 +19,8 @@ export const printableLines = (text: string): readonly string[] => text.split(/\
 export const withoutWorkflowCommand = (line: string): string =>
   line.replace(/^(\s*)::/, '$1\\::').replace(/##(vso)?\[/gi, '##$1\\[')
 
-/** An error may quote the name of an untrusted file. It keeps its colours, because an invalid Config is shown with a code frame. */
-export const errorText = (message: string): string =>
-  printableLines(message)
-    .map((line) => withoutWorkflowCommand(line).replace(/\\x1b(?=\[[\d;]+m)/g, '\x1b'))
-    .join('\n')
+/** An error may quote an untrusted file. Colours cannot be told from the file's own escape sequences, so an error has none. */
+export const errorText = (message: string): string => printableLines(message).map(withoutWorkflowCommand).join('\n')
 
 /** JSON whose strings have the same values, but cannot act on a terminal or a CI runner. */
 export const jsonText = (value: unknown, indent = 2): string =>

@@ -2,7 +2,6 @@
 import type { Finding } from '../../../engine/check/manifests/finding.ts'
 import { type FieldProblem, problemFindings } from '../../../engine/check/schema/problems.ts'
 import { problemAt } from '../../../engine/check/spec/check-file.ts'
-import { wantsColor } from '../../check/report/style.ts'
 import { findingsText } from '../../check/report/text.ts'
 import { UsageError } from '../../command.ts'
 import type { Exploration } from './spec.ts'
@@ -12,13 +11,12 @@ type Source = Pick<Exploration, 'file' | 'placeOf'>
 /** Throws if a finding is an error. */
 export function requireNoErrors(title: string, findings: readonly Finding[]): void {
   const errors = findings.filter(({ severity }) => severity === 'error')
-  if (errors.length > 0)
-    throw new UsageError(`${title}\n\n${findingsText(errors, { color: wantsColor(process.stderr) })}\n`)
+  if (errors.length > 0) throw new UsageError(`${title}\n\n${findingsText(errors, { color: false })}\n`)
 }
 
 export function rejectProblems({ file, placeOf }: Source, problems: readonly FieldProblem[]): never {
   const findings = problemFindings(problems, placeOf, { rule: 'invalid-exploration' })
-  throw new UsageError(`cannot run ${file}\n\n${findingsText(findings, { color: wantsColor(process.stderr) })}\n`)
+  throw new UsageError(`cannot run ${file}\n\n${findingsText(findings, { color: false })}\n`)
 }
 
 export function rejectField(source: Source, path: readonly string[], cause: string, fix: string): never {
