@@ -141,6 +141,7 @@ export async function optionsOf(args: ParsedArgs): Promise<Options> {
     baseline: args.text('baseline'),
     writesBaseline: args.text('write-baseline') !== undefined,
     page: args.text('page')!,
+    linksSecrets: args.isSet('link-secrets'),
   }
   const stdin = workerThreadData()?.stdin ?? readStandardInput([...args.positionals, args.text('base') ?? ''])
   const input = await openInput(args, [], stdin)

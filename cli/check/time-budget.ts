@@ -6,6 +6,7 @@
 import type { Finding } from '../../engine/check/manifests/finding.ts'
 import type { Report } from '../../engine/check/report.ts'
 import type { CheckResult } from '../../engine/check/spec/result.ts'
+import { hasCounterexample } from '../../engine/check/spec/run-checks.ts'
 import type { ValuesSearch } from '../../engine/check/values/result.ts'
 
 function noteFor({ name, place, runs }: CheckResult, time: string, maxRuns: number): Finding {
@@ -35,7 +36,7 @@ export const withTimeNotes = (report: Report, time: string, maxRuns: number): Re
     ...(report.searches ?? []).filter(({ runs }) => runs > 0).map((one) => searchNote(one, time)),
   ],
   checks: report.checks.map((check) =>
-    check.runs === 0 || check.shared
+    check.runs === 0 || hasCounterexample(check)
       ? check
       : { ...check, findings: [...check.findings, noteFor(check, time, maxRuns)] },
   ),

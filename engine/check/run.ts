@@ -28,7 +28,8 @@ import { type Finding, placeText } from './manifests/finding.ts'
 import type { ApplicationResult, Report } from './report.ts'
 import { loadRevision, type Revision } from './revision.ts'
 import type { ScenarioName } from './scenarios/result.ts'
-import { maskingExecutor, maskResult, secretsOfInput } from './secrets/mask-results.ts'
+import { secretsOfInput } from './secrets/input-secrets.ts'
+import { maskingExecutor, maskResult } from './secrets/mask-results.ts'
 import type { Secrets } from './secrets/secrets.ts'
 import type { Application } from './sources/application.ts'
 import type { SourceOptions, Sources } from './sources/discover.ts'
@@ -83,6 +84,8 @@ export interface RunOptions extends SourceOptions {
   readonly buildsGraphs?: boolean
   /** The page that the link to a counterexample opens. */
   readonly page: string
+  /** `--link-secrets` */
+  readonly linksSecrets?: boolean
   readonly onProgress?: (text: string) => void
 }
 

@@ -3,6 +3,7 @@
 import type { Finding } from '../../../engine/check/manifests/finding.ts'
 import { isSeparator } from '../../../engine/check/secrets/mask-source.ts'
 import { printable } from './printable.ts'
+import type { SourceLines } from './source-lines.ts'
 import type { Colorize, TextStyle } from './style.ts'
 
 const LINES_BEFORE = 2
@@ -39,16 +40,15 @@ export interface Excerpt {
   readonly mark: readonly [start: number, end: number]
 }
 
-type SourceLines = (file: string) => readonly string[]
-
 /** Undefined if the line is missing or minified, or if `lineReader` hides it. */
 export function excerptOf({ place, object }: Finding, sourceLines: SourceLines): Excerpt | undefined {
   if (object?.startsWith('Secret ')) return undefined
-  const [lines, index] = [sourceLines(place.file), place.line - 1]
+  const { lines, columnOf } = sourceLines(place.file)
+  const index = place.line - 1
   const target = lines[index] ?? ''
   if (target.length > MINIFIED_LENGTH || !target.trim() || isSeparator(target)) return undefined
   const [first, last] = rangeAround(lines, index)
-  const column = Math.min(Math.max(place.column - 1, target.search(/\S/)), target.length)
+  const column = Math.min(Math.max(columnOf(index, place.column - 1), target.search(/\S/)), target.length)
   const offset = column < MAX_WIDTH - 20 ? 0 : column - MAX_WIDTH / 2
   const shown = lines.slice(first, last + 1).flatMap((line, position) => {
     const current = first + position

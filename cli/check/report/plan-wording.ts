@@ -120,7 +120,8 @@ export function objectChangeText({ object, action, isRejected, isSkipped, hook, 
 }
 
 /** `spec.replicas: 2 → 3` */
-export function fieldText({ path, before, after, isSecret }: FieldChange): string {
+export function fieldText({ path, before, after, change, isSecret, isChartValue }: FieldChange): string {
+  if (isChartValue) return `${path}: (${change})`
   if (isSecret) return `${path}: (secret value)`
   return `${path}: ${[before, after].filter((value) => value !== undefined).join(' → ')}`
 }

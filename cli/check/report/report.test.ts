@@ -249,7 +249,8 @@ describe('the text', () => {
   })
 
   test('a reference to a Secret keeps its code frame', () => {
-    const source = 'kind: Gateway\ncertificateRefs:\n- kind: Secret\n  name: tls'
+    const source =
+      'kind: Gateway\ncertificateRefs:\n- kind: Secret\n  name: tls\napiVersion: gateway.networking.k8s.io/v1'
     expect(text(reportOf(ERROR), { readSource: () => source })).toContain('4 |   name: tls')
   })
 })

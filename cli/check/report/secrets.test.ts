@@ -1,53 +1,13 @@
 /** No format shows the value of a Secret, and masking leaves the rest of a report readable. */
 import { describe, expect, test } from 'vitest'
-import '../../../engine/parts/index.ts'
-import { DEFAULT_CONFIG } from '../../../engine/check/config/config.ts'
-import { IN_ORDER } from '../../../engine/check/executor.ts'
 import { readManifests } from '../../../engine/check/manifests/manifest.ts'
-import { checkSources } from '../../../engine/check/run.ts'
 import { secretsOf } from '../../../engine/check/secrets/secrets.ts'
-import { memoryFiles } from '../../../engine/check/sources/file-tree.ts'
-import { reportFiles } from './files.ts'
+import { outputsOf } from '../../../tests/report-outputs.ts'
 import { lineReader } from './source-lines.ts'
-import { reportText } from './text.ts'
 
 const secret = (data) => `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {${data}}\n`
 
 const configMap = (rest) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\n${rest}\n`
-
-/** All formats, and the results that a shard would record. */
-async function outputsOf(contents, old, more = {}) {
-  const recorded = []
-  const executor = {
-    *results(batch) {
-      for (const item of IN_ORDER.results(batch)) {
-        recorded.push(item)
-        yield item
-      }
-    },
-  }
-  const common = { paths: ['app'], config: DEFAULT_CONFIG }
-  const base = old && {
-    ...{ ...common, info: { type: 'folder', name: 'old' }, files: memoryFiles(old), values: [] },
-    nameOf: (path) => `old/${path}`,
-  }
-  const options = {
-    ...common,
-    base,
-    executor,
-    isStatic: true,
-    seed: 1,
-    timeout: 60_000,
-    lints: { all: false },
-    page: '',
-    ...more,
-  }
-  const report = checkSources(memoryFiles(contents), options)
-  const context = { readSource: (file) => contents[file] ?? old?.[file.slice('old/'.length)], page: '' }
-  const files = reportFiles('a.json,a.md,a.sarif,a.xml,a.html').map(({ format }) => format(report, 1, context))
-  const text = reportText(report, { ...context, color: false, verbose: true })
-  return { report, text, all: [text, JSON.stringify(recorded), ...(await Promise.all(files))].join('\n') }
-}
 
 describe('reports', () => {
   test("a copy in the API server's message and in the quoted line", async () => {
@@ -99,6 +59,48 @@ describe('reports', () => {
     expect(all).not.toContain('first-marker')
   })
 
+  test('a file of values shows those that the chart uses outside its Secrets', async () => {
+    const { text } = await outputsOf({
+      ...chart('login: one\nunread: two\nport: 99999\n'),
+      'app/templates/a.yaml': secret('a: {{ .Values.login | sha256sum }} '),
+      'app/templates/b.yaml':
+        'apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec:\n  ports:\n  - port: {{ .Values.port }}',
+    })
+    expect(text).toMatch(/1 \| login: \*\*\*\n +2 \| unread: \*\*\*\n +3 \| port: 99999/)
+  })
+
+  test("a chart's own message keeps the values that reach no Secret", async () => {
+    const { text } = await outputsOf({
+      ...chart('password: sunshine\nmode: turbo\n'),
+      'app/templates/a.yaml': secret('a: {{ .Values.password }} '),
+      'app/templates/b.yaml': '{{ fail (printf "mode %s rejects the password %s" .Values.mode .Values.password) }}',
+    })
+    expect(text).toContain('mode turbo rejects the password ***')
+  })
+
+  test("the plan names the changed keys of an Application's values", async () => {
+    const revision = (values) => ({
+      'app/a.yaml': `apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: a}\nspec:\n  project: default\n  destination: {name: in-cluster}\n  source:\n    repoURL: https://charts.example.com\n    chart: a\n    targetRevision: 1.0.0\n    helm:\n      values: ${JSON.stringify(values)}`,
+      'app/kustomization.yaml': 'resources: [a.yaml]',
+    })
+    const { text } = await outputsOf(revision('mail: {login: two, port: 1}'), revision('mail: {login: one}'))
+    expect(text).toContain('~ spec.source.helm.values.mail.login: (changed)')
+    expect(text).toContain('+ spec.source.helm.values.mail.port: (added)')
+  })
+
+  test.each([
+    ['a Secret', `${secret('a: first marker!')}---\n`, '[]'],
+    ['a step that creates one', '', `[{run: "kubectl create secret generic db --from-literal='a=first marker!'"}]`],
+  ])('the link to a counterexample with %s is printed only on request', async (_name, before, steps) => {
+    const check = `apiVersion: kubefold/v1\nkind: Check\nmetadata: {name: a}\nspec:\n  runs: 1\n  steps: ${steps}\n  expect: [{eventually: 'false'}]`
+    const contents = { 'app/a.yaml': `${before}${configMap('')}---\n${check}` }
+    const options = { isStatic: false, page: 'http://localhost/' }
+    const { all } = await outputsOf(contents, undefined, options)
+    expect(all).toContain('Add --link-secrets')
+    expect(all).not.toMatch(/#s=|first marker/)
+    expect((await outputsOf(contents, undefined, { ...options, linksSecrets: true })).text).toContain('localhost/#s=')
+  })
+
   test('a password that is a common word', async () => {
     const { text } = await outputsOf({
       'app/a.yaml': `${secret('password: settings, token: value')}---\n${configMap('data: 1')}`,
@@ -110,17 +112,23 @@ describe('reports', () => {
 
 describe('quoted source', () => {
   const data = 'a: "prefix-first-marker", b: "host=db;pwd=Second2", user: admin'
-  const secrets = secretsOf(readManifests(secret(data), 'a.yaml').manifests)
-  const shown = (source) => lineReader(() => source, { secrets })('values.yaml').join('\n')
+  const secrets = secretsOf({ manifests: readManifests(secret(data), 'a.yaml').manifests })
+  const quoted = (source, file = 'a.yaml') => lineReader(() => source, { secrets })(file)
+  const shown = (fields) => quoted(`apiVersion: v1\n${fields}`).lines.slice(1).join('\n')
 
   test.each([
     ['a: first-marker # note', 'a: ***'],
-    ['a: "admin"\nb: the admin page', 'a: ***\nb: the admin page'],
+    ['a: "admin"\nb: the admin page', 'a: "***"\nb: the admin page'],
     ['dsn: x/Second2/y', 'dsn: x/***/y'],
     [`a: ${btoa('prefix-first-marker')}`, 'a: ***=='],
     ['password: |\n  one\n  b: two\nnext: 1', 'password: |\n  ***\n  ***\nnext: 1'],
-    ['- name: TOKEN\n  value: >-\n    one\n- name: B', '- name: TOKEN\n  value: >-\n    ***\n- name: B'],
-    ['- --password\n- one', '- --password\n- ***'],
+    ['a:\n- name: TOKEN\n  value: >-\n    one\n- name: B', 'a:\n- name: TOKEN\n  value: >-\n    ***\n- name: B'],
+    ['a:\n- name: TOKEN\n  # note\n  value: one', 'a:\n- name: TOKEN\n\n  value: ***'],
+    ['a: [{value: one, name: TOKEN}, {name: B, value: two}]', 'a: [{value: ***, name: TOKEN}, {name: B, value: two}]'],
+    ['a:\n- --password\n- one', 'a:\n- --password\n- ***'],
+    ['a: [--password, one, --token=two, --user, bob]', 'a: [--password, ***, --token=***, --user, bob]'],
+    ['spec:\n  interval: 1m\n  values: {a: one, b: true}', 'spec:\n  interval: 1m\n  values: {a: ***, b: true}'],
+    ['a: one\n b: two\nc: |\n  d: three\ne:\n- four', 'a: ***\n b: ***\nc: |\n  ***\ne:\n- ***'],
     [
       'a: |\n  -----BEGIN PRIVATE KEY-----\n  one\n  -----END PRIVATE KEY-----',
       'a: |\n  -----BEGIN PRIVATE KEY-----\n  ***\n  -----END PRIVATE KEY-----',
@@ -133,13 +141,23 @@ describe('quoted source', () => {
     ['postgres://app:one@db/x?sig=two', 'dsn: postgres://app:one@db/x?sig=two', 'dsn: ***'],
     ['user=bob password=one', 'dsn: user=bob password=one', 'dsn: ***'],
     ['supersecret', 'run: redis-cli -a supersecret ping', 'run: redis-cli -a *** ping'],
-    ['one&two', 'a: {"b":"one\\u0026two"}', 'a: {"b":"***"}'],
+    ['one&two', 'a: {"b":"one\\u0026two"}', 'a: {"b":***}'],
     ['first-marker', `a: ${btoa('bob:first-marker')}`, 'a: Ym9iOm***g=='],
     ['unused', 'a: redis://app:one@two@db/0', 'a: redis://app:***@db/0'],
     ['unused', 'a: oci://host:5000/chart@sha256:1', 'a: oci://host:5000/chart@sha256:1'],
   ])('the password %j and %j', (password, source, expected) => {
-    const known = secretsOf(readManifests(secret(`password: "${password}"`), 'a.yaml').manifests)
-    expect(lineReader(() => configMap(source), { secrets: known })('a.yaml')[4]).toBe(expected)
+    const known = secretsOf({ manifests: readManifests(secret(`password: "${password}"`), 'a.yaml').manifests })
+    expect(lineReader(() => configMap(source), { secrets: known })('a.yaml').lines[4]).toBe(expected)
+  })
+
+  test('a template keeps its actions, and a caret stays under its field', () => {
+    const template =
+      'apiVersion: v1\n{{- if .Values.a }}\nb: {{ .Values.b }}\ntoken: {{ .Values.c | default "one" }}\n{{- end }}'
+    expect(quoted(template, 'c/templates/a.yaml').lines).toEqual(
+      template.replace(/token: .*/, 'token: ***').split('\n'),
+    )
+    const { lines, columnOf } = quoted('apiVersion: v1\na: {password: a-long-password, port: x}')
+    expect(lines[1].slice(columnOf(1, 'a: {password: a-long-password, '.length))).toBe('port: x}')
   })
 
   test('a value that a message has cut short', () => {
@@ -148,8 +166,10 @@ describe('quoted source', () => {
 })
 
 test('a Secret with all the values of a chart hides no constant of the API, and its checksum is masked', () => {
-  const secrets = secretsOf(readManifests(secret('values: "type: Recreate, word: Sunshine"'), 'a.yaml').manifests)
-  const source = `type: Recreate\nword: Sunshine\nchecksum/secret-core: ${'a'.repeat(64)}`
-  const lines = lineReader(() => source, { secrets })('values.yaml')
-  expect(lines).toEqual(['type: Recreate', 'word: ***', 'checksum/secret-core: ***'])
+  const secrets = secretsOf({
+    manifests: readManifests(secret('values: "type: Recreate, word: Sunshine"'), 'a.yaml').manifests,
+  })
+  const source = `apiVersion: v1\ntype: Recreate\nword: Sunshine\nchecksum/secret-core: ${'a'.repeat(64)}`
+  const { lines } = lineReader(() => source, { secrets })('a.yaml')
+  expect(lines).toEqual(['apiVersion: v1', 'type: Recreate', 'word: ***', 'checksum/secret-core: ***'])
 })

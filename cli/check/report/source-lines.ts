@@ -4,8 +4,8 @@
  */
 import type { Base, SourceBase } from '../../../engine/check/changes/base.ts'
 import type { Report } from '../../../engine/check/report.ts'
-import { maskSource } from '../../../engine/check/secrets/mask-source.ts'
-import { secretsOf } from '../../../engine/check/secrets/secrets.ts'
+import { maskSource, type QuotableSource } from '../../../engine/check/secrets/mask-source.ts'
+import { NO_SECRETS } from '../../../engine/check/secrets/secrets.ts'
 import { STDIN_NAME } from '../../../engine/check/sources/discover.ts'
 import { type FileTree, isFile } from '../../../engine/check/sources/file-tree.ts'
 import { decodeText } from '../../../engine/check/sources/text.ts'
@@ -32,12 +32,11 @@ export const sourceReader =
     return typeof stdin === 'string' ? stdin : decodeText(stdin)
   }
 
+export type SourceLines = (file: string) => QuotableSource
+
 /** The lines of a file, without credentials and without the values of the report's Secrets. */
-export function lineReader(
-  readSource: ReadSource,
-  { secrets = secretsOf([]) }: Pick<Report, 'secrets'>,
-): (file: string) => readonly string[] {
-  const cache = new Map<string, readonly string[]>()
+export function lineReader(readSource: ReadSource, { secrets = NO_SECRETS }: Pick<Report, 'secrets'>): SourceLines {
+  const cache = new Map<string, QuotableSource>()
   return (file) => {
     if (!cache.has(file)) cache.set(file, maskSource(file, readSource(file) ?? '', secrets))
     return cache.get(file)!

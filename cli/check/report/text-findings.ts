@@ -10,6 +10,7 @@ import { bySeverity, findingKey, levelOf } from '../../../engine/check/results/f
 import { counted } from '../../../engine/std/plural.ts'
 import { codeFrame, excerptOf } from './code-frame.ts'
 import { printable, printableLines } from './printable.ts'
+import type { SourceLines } from './source-lines.ts'
 import type { Colorize } from './style.ts'
 import { foldedGroups, foldKey } from './wording.ts'
 
@@ -19,7 +20,7 @@ export type Paragraph = readonly string[]
 export interface FindingStyle {
   readonly paint: Colorize
   readonly verbose: boolean
-  readonly sourceLines: (file: string) => readonly string[]
+  readonly sourceLines: SourceLines
 }
 
 const MAX_REPEATS = 4

@@ -24,7 +24,10 @@ export interface FieldChange {
   /** Absent if the field is removed, or if the value is secret. */
   readonly after?: string
   readonly change: 'added' | 'removed' | 'changed'
+  /** Its values are not shown. */
   readonly isSecret?: true
+  /** It is one of the values that a HelmRelease or an Application gives to its chart. These are never shown, so `isSecret` is set too. */
+  readonly isChartValue?: true
   /** A label that only carries the version of the chart or the application. These come last, and a report may fold them. */
   readonly isVersionLabel?: true
 }

@@ -1,4 +1,5 @@
 /** A problem that the checker reports: its place, severity, object, cause and fix. */
+import type { ChartInput } from '../secrets/chart-values.ts'
 import type { Trigger } from '../values/result.ts'
 
 export type Severity = 'error' | 'warning' | 'note'
@@ -28,6 +29,8 @@ export type Diagnosis =
       readonly error?: string
       /** The chart itself refuses its values, through `required`, `fail` or its schema. */
       readonly rejectsValues?: boolean
+      /** Tells which values are secret, although there is no Secret. It is removed with `error`. */
+      readonly chartInput?: () => ChartInput
     }
   /** A referenced object is not in the input. `missing-release-object`: its name suggests that the chart should create it. */
   | { readonly type: 'missing-object' | 'missing-release-object'; readonly object: string }

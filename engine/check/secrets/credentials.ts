@@ -1,4 +1,7 @@
-/** Recognises credentials by their position: under a key such as `password`, after a flag such as `--token`, or in a URL. */
+/**
+ * Recognises credentials that never reach a Secret, by their names: under a key such as `password`, after a flag such as `--token`, or
+ * in a URL.
+ */
 import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
 
 export const MASK = '***'
@@ -13,7 +16,7 @@ export const isCredentialKey = (key: string): boolean =>
   (CREDENTIAL_KEY.test(key) || /[a-z](?:Pass|Pwd)$/.test(key)) && !REFERENCE_KEY.test(key)
 
 /** `checksum/secret-core`: a weak password can be guessed from its digest. */
-const isSecretDigest = (key: string, value: unknown): boolean =>
+export const isSecretDigest = (key: string, value: unknown): boolean =>
   typeof value === 'string' &&
   /secret|credential|password|token/i.test(key) &&
   /^["']?(?:sha\d+[:-])?[0-9a-f]{32,}\b/i.test(value)
@@ -63,7 +66,7 @@ function isCredentialVariable(lines: readonly string[], index: number): boolean 
   return namesCredential(line) || namesCredential(sibling)
 }
 
-const isCredentialFlag = (text: string): boolean => /^--?[\w.-]+$/.test(text) && isCredentialKey(text)
+export const isCredentialFlag = (text: string): boolean => /^--?[\w.-]+$/.test(text) && isCredentialKey(text)
 
 const followsCredentialFlag = (lines: readonly string[], index: number): boolean =>
   /^\s*- (?!["']?-)/.test(lines[index]!) &&

@@ -4,29 +4,10 @@
  */
 import { getOwn } from '../../std/own.ts'
 import { baselineIdOf } from '../accept/baseline-file.ts'
-import type { Base } from '../changes/base.ts'
 import type { Executor } from '../executor.ts'
 import type { Finding } from '../manifests/finding.ts'
-import { readManifests } from '../manifests/manifest.ts'
-import type { Revision } from '../revision.ts'
-import { type Secrets, secretsOf } from './secrets.ts'
-import { maskToolError } from './tool-errors.ts'
-
-/**
- * Collects the Secrets of all input: the checked manifests, `cluster.existing`, test files (Checks), and `kubectl get` output given as
- * `--base`.
- */
-export const secretsOfInput = (revisions: readonly Revision[], base: Base | undefined): Secrets =>
-  secretsOf([
-    ...revisions.flatMap(({ applications, environment, sources }) => [
-      ...applications.flatMap(({ manifests }) => manifests),
-      ...environment.existing,
-      ...sources.checkFiles.flatMap(({ path, text }) =>
-        text.includes('Secret') ? readManifests(text, path).manifests : [],
-      ),
-    ]),
-    ...(base && 'dump' in base ? base.dump : []),
-  ])
+import type { Secrets } from './secrets.ts'
+import { maskParserError } from './tool-errors.ts'
 
 /**
  * Fields that are never masked, because they identify something or programs read them. `shared` holds the data that replays a failed
@@ -43,14 +24,14 @@ const KEYWORD = /^[a-z]{0,9}$/i
 const isFinding = (result: object): result is Finding =>
   'severity' in result && 'message' in result && 'place' in result
 
-/** Drops the copy of Helm's error in `diagnosis`. It can quote a part of a Secret, and only the message is masked for that. */
+/** Drops Helm's error and input from the diagnosis. Only the message is masked completely. */
 function withoutHelmError(finding: Finding): Finding {
   const { diagnosis } = finding
   return diagnosis && 'error' in diagnosis ? { ...finding, diagnosis: { type: diagnosis.type } } : finding
 }
 
 function maskFinding(finding: Finding, secrets: Secrets): Finding {
-  const masked = maskToolError(maskFields(withoutHelmError(finding), secrets))
+  const masked = maskFields(withoutHelmError(maskParserError(finding)), secrets)
   return masked.message === finding.message ? masked : { ...masked, baselineId: baselineIdOf(finding) }
 }
 

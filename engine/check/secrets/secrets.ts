@@ -1,96 +1,141 @@
 /**
- * Finds the values of Secrets in any text and masks them. A value that cannot be an ordinary word is masked wherever it occurs, and a
- * short word or number only where it is a whole value. Text that is also part of an object's name is not masked, because that would
- * garble the report and reveal the value; `credentials.ts` still hides it under a key such as `password`.
+ * Knows which values are secret, by their origin: a value is secret if it comes from a Secret or ends up in one, whole or as a part.
+ * What a value or its key looks like can only add to that (`credentials.ts`).
  */
 import { lazy } from '../../std/cache.ts'
-import { groupBy } from '../../std/group-by.ts'
+import { isMap } from '../../std/json-value.ts'
+import { builtInKindOf, kindOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import {
+  allValuesOf,
+  type ChartInput,
+  defaultsInSecrets,
+  destinationsOf,
+  userValuesInSecrets,
+  type ValueDestinations,
+} from './chart-values.ts'
+import { copiesOf, isConstant, isDistinctive, isShortWord } from './copies.ts'
 import { MASK, withoutUrlPasswords } from './credentials.ts'
-import { publicNamesOf, type SecretValue, secretValuesOf } from './secret-values.ts'
+import { chartValuesOf, variablesOf } from './inline-values.ts'
+import { publicNameTest } from './public-names.ts'
+import { asWholeValue, copyReplacer } from './replace-copies.ts'
+import { entryOfScalar, type SecretEntry, secretDataIn } from './secret-data.ts'
 
 export interface Secrets {
-  /** The text with each value masked. Its lines keep their numbers. */
+  /** The text with each copy of a secret masked. Its lines keep their numbers. */
   readonly mask: (text: string) => string
-  /** Whether a Secret holds this text, alone or within a longer value. Then a chart may have put it there. */
-  readonly containsSecret: (text: string) => boolean
+  /** Whether a value that is given to a chart is known to end up outside Secrets, and only there. */
+  readonly isPublicValue: (text: string) => boolean
 }
 
-const MIN_LENGTH = 4
-const MIN_PART_LENGTH = 8
-const MIN_PASSWORD_LENGTH = 10
-
-/** `admin`, `Production`, `5432`, `a-b` */
-const isWord = (text: string): boolean =>
-  text.length < 6 || /^(?:[A-Z]?[a-z]{1,15}|[A-Z]{1,15}|[\d.]{1,15})$/.test(text)
-
-const isSwitch = (text: string): boolean => /^(?:true|false|null|none|enabled|disabled|default)$/i.test(text)
-
-/** Constants of the Kubernetes API. A Secret that holds all the values of a chart has these too. */
-const API_CONSTANT =
-  /^(?:Recreate|RollingUpdate|OnDelete|OrderedReady|Parallel|IfNotPresent|OnFailure|ClusterIP|NodePort|LoadBalancer|ExternalName|ClusterFirst|Read(?:Write|Only)(?:Once|OncePod|Many)|Filesystem|RuntimeDefault|NoSchedule|NoExecute|DoNotSchedule|ScheduleAnyway|ImplementationSpecific)$/
-
-/** A short user name or port is as likely to be a coincidence as a copy. */
-const isWorthMasking = ({ text, isCredential }: SecretValue): boolean =>
-  isCredential || !isWord(text) || text.length > MIN_PART_LENGTH
-
-const mayBeOrdinary = ({ text, isCredential }: SecretValue): boolean =>
-  isWord(text) && !(isCredential && text.length >= MIN_PASSWORD_LENGTH)
-
-/** Whether the range is all that is quoted, or all that follows a key or a list marker. */
-function isWholeValue(text: string, start: number, end: number): boolean {
-  const [before, after] = [text.slice(Math.max(0, start - 2), start), text.slice(end, end + 2)]
-  if (/["']$/.test(before)) return /^\\?["']/.test(after)
-  return /(?:^|=|[:=-] |\n)$/.test(before) && /^(?:$|[\r\n,;&}\]"']| #)/.test(after)
+/** A Helm release, with the objects that it renders. Without them, the chart does not render. */
+export interface ReleaseOrigin extends ChartInput {
+  readonly manifests?: readonly Manifest[]
 }
 
-/** How much of the text at `start` is the value. A message may have cut the value short. */
-function matchLength(text: string, start: number, secret: SecretValue): number {
-  const value = secret.text
-  if (text.startsWith(value, start))
-    return !mayBeOrdinary(secret) || isWholeValue(text, start, start + value.length) ? value.length : 0
-  let length = MIN_LENGTH
-  while (length < value.length && text[start + length] === value[length]) length++
-  return length >= MIN_PART_LENGTH && /^(?:\.\.\.|…)/.test(text.slice(start + length, start + length + 3)) ? length : 0
+export interface SecretOrigins {
+  readonly manifests: readonly Manifest[]
+  readonly releases?: () => readonly ReleaseOrigin[]
+  /** Data of Secrets that is in none of the manifests, such as the files of a Check's steps. */
+  readonly entries?: () => readonly SecretEntry[]
 }
 
-/** `index` has the values by their first characters. */
-function maskValues(text: string, index: ReadonlyMap<string, readonly SecretValue[]>): string {
-  let [masked, copied] = ['', 0]
-  for (let start = 0; index.size > 0 && start + MIN_LENGTH <= text.length; start++) {
-    const candidates = index.get(text.slice(start, start + MIN_LENGTH))
-    const length = candidates?.reduce((longest, value) => Math.max(longest, matchLength(text, start, value)), 0)
-    if (!length) continue
-    masked += text.slice(copied, start) + text.slice(start, start + length).replace(/[^\r\n]+/g, MASK)
-    copied = start + length
-    start = copied - 1
+const isCustom = (manifest: Manifest): boolean =>
+  builtInKindOf(manifest) === undefined && kindOf(manifest) !== 'CustomResourceDefinition'
+
+/** Of the built-in kinds, only a Secret has such data. */
+const dataOfSecrets = (manifests: readonly Manifest[]): readonly SecretEntry[] =>
+  manifests.filter((one) => kindOf(one) === 'Secret' || isCustom(one)).flatMap(({ object }) => secretDataIn(object))
+
+/** Returns a test of whether a value is all or part of one of the entries. */
+function partTest(entries: readonly SecretEntry[]): (text: string) => boolean {
+  // Flux removes the line breaks of a variable.
+  const inOneLine = (text: string): string => text.replace(/[\r\n]/g, '').trim()
+  const joined = entries.map(({ text }) => inOneLine(text)).join('\n')
+  return (text) => joined.includes(inOneLine(text))
+}
+
+function secretValuesOf(release: ReleaseOrigin): readonly SecretEntry[] {
+  const data = dataOfSecrets(release.manifests ?? [])
+  if (data.length === 0) return userValuesInSecrets(release)
+  const isInData = partTest(data)
+  const found = allValuesOf(release).filter(({ text }) => isInData(text))
+  return [...found.map(entryOfScalar), ...userValuesInSecrets(release), ...defaultsInSecrets(release.chart)]
+}
+
+/** The values of charts and the variables that end up in the data of Secrets. */
+function inputsOf(data: readonly SecretEntry[], { manifests, releases }: SecretOrigins): readonly SecretEntry[] {
+  const isInData = partTest(data)
+  const objects = data.length === 0 ? [] : manifests.filter(isCustom).map(({ object }) => object)
+  // A release in one corner of a repository has many short words in common with the Secrets of the others.
+  const chartValues = objects.flatMap(chartValuesOf).filter(({ text }) => !isShortWord(text))
+  const inlineSecrets = [...chartValues, ...objects.flatMap(variablesOf)].filter(({ text }) => isInData(text))
+  return [...(releases?.() ?? []).flatMap(secretValuesOf), ...inlineSecrets].filter(isDistinctive)
+}
+
+/** The keys of Secrets are named in messages, and a configuration file in a Secret may mention them. */
+const keysOfSecrets = (manifests: readonly Manifest[]): ReadonlySet<string> =>
+  new Set(
+    manifests
+      .filter((manifest) => kindOf(manifest) === 'Secret')
+      .flatMap(({ object }) => [object.data, object.stringData])
+      .flatMap((data) => (isMap(data) ? Object.keys(data) : [])),
+  )
+
+const MIN_CONTAINED_LENGTH = 10
+
+/** A Secret that holds a manifest or a file of values has the names of many fields. */
+const FIELD_NAME = /^[a-z][A-Za-z]*$/
+
+/** What a message quotes. */
+const QUOTED = /(?<=")(?:[^"\\\n]|\\.)+(?=")/g
+
+function maskerOf(origins: SecretOrigins): (text: string) => string {
+  const { manifests } = origins
+  const data = [...dataOfSecrets(manifests), ...(origins.entries?.() ?? [])]
+  const entries = [...data, ...inputsOf(data, origins)]
+  if (entries.length === 0) return (text) => text
+  const isPublicName = publicNameTest(manifests)
+  const distinct = new Map(entries.map((entry) => [`${entry.key}=${entry.text}`, entry]))
+  const copies = [...distinct.values()].flatMap(copiesOf).filter((text) => !isPublicName(text))
+  const replaceCopies = copyReplacer(copies, asWholeValue)
+  const isInData = partTest(data)
+  const keys = keysOfSecrets(manifests)
+  // No input tells that kustomize's replacements or an unknown chart's values have put a text into a Secret, but its data does.
+  const isPart = (text: string): boolean =>
+    text.trim().length >= MIN_CONTAINED_LENGTH &&
+    !FIELD_NAME.test(text) &&
+    !isConstant(text) &&
+    !keys.has(text) &&
+    isInData(text) &&
+    !isPublicName(text)
+  return (text) => {
+    if (isPart(text)) return text.replace(/[^\r\n]+/g, MASK)
+    return replaceCopies(text).replace(QUOTED, (quoted) => (isPart(quoted) ? MASK : quoted))
   }
-  return masked + text.slice(copied)
 }
 
-/** Nothing is computed until a text is masked. The values of `others` are masked too. */
-export function secretsOf(manifests: readonly Manifest[], others?: Secrets): Secrets {
-  const known = lazy(() => {
-    const values = secretValuesOf(manifests).filter(({ text }) => text.length >= MIN_LENGTH && !isSwitch(text))
-    const names = values.length > 0 ? publicNamesOf(manifests) : ''
-    const isPublic = (text: string): boolean => /^[\w./:-]{1,253}$/.test(text) && names.includes(text)
-    const masked = new Map(values.filter(isWorthMasking).map((one) => [`${one.isCredential} ${one.text}`, one]))
-    const texts = new Set(values.map(({ text }) => text))
-    const index = groupBy(
-      [...masked.values()].filter(({ text }) => !isPublic(text)),
-      ({ text }) => text.slice(0, MIN_LENGTH),
-    )
-    return { index, texts, joined: [...texts].join('\n'), isPublic }
-  })
+function destinationsOfRelease(release: ReleaseOrigin): ValueDestinations {
+  const { manifests } = release
+  return destinationsOf(release, manifests && dataOfSecrets(manifests).length > 0)
+}
+
+function publicValuesOf(releases: readonly ReleaseOrigin[]): ReadonlySet<string> {
+  const destinations = releases.map(destinationsOfRelease)
+  const secret = new Set(destinations.flatMap((one) => one.secret).map(({ text }) => text))
+  return new Set(destinations.flatMap((one) => one.public).filter((text) => !secret.has(text)))
+}
+
+/** Nothing is computed until a text is masked. The secrets of `others` are masked too. */
+export function secretsOf(origins: SecretOrigins, others?: Secrets): Secrets {
+  const masker = lazy(() => maskerOf(origins))
+  const publicValues = lazy(() => publicValuesOf(origins.releases?.() ?? []))
+  // Values come first: one that contains a URL would no longer match without its password.
+  const mask = (text: string): string => (others?.mask ?? withoutUrlPasswords)(masker()(text))
   return {
-    // Values come first: one that contains a URL would no longer match without its password.
-    mask: (text) => (others?.mask ?? withoutUrlPasswords)(maskValues(text, known().index)),
-    containsSecret(text) {
-      const { texts, joined, isPublic } = known()
-      return (
-        (texts.has(text) || (text.length >= MIN_PART_LENGTH && !API_CONSTANT.test(text) && joined.includes(text))) &&
-        !isPublic(text)
-      )
-    },
+    mask,
+    isPublicValue: (text) => (publicValues().has(text) || others?.isPublicValue(text) === true) && mask(text) === text,
   }
 }
+
+export const NO_SECRETS: Secrets = { mask: withoutUrlPasswords, isPublicValue: () => false }

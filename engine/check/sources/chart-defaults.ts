@@ -85,11 +85,13 @@ export function withDefaultsOnly(
   const incomplete = incompleteImage(chart, loaded, leaves)
   if (incomplete) return { ...failedLoad([incomplete]), ...(loaded.rendered && { needsValues: loaded.rendered }) }
   const findings = loaded.findings.map((finding) => {
-    const { place, because } = finding
+    const { place, because, diagnosis } = finding
     const cause = finding.isInconclusive
       ? finding.diagnosis?.type === 'needs-values' && helmErrorOf(finding)
       : finding.severity === 'error' && isSetElsewhere(files, chart, finding) && causeOf(finding)
-    return cause ? { ...needsValues(chart, place, cause), ...(because && { because }) } : finding
+    return cause
+      ? { ...needsValues(chart, place, cause), ...(because && { because }), ...(diagnosis && { diagnosis }) }
+      : finding
   })
   return { ...loaded, findings, blankValueKeys: leaves.flatMap(([key, isBlank]) => (isBlank ? key.toLowerCase() : [])) }
 }

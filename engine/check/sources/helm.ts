@@ -17,6 +17,8 @@ import type { Finding, Place } from '../manifests/finding.ts'
 import { kindOf, nameOf } from '../manifests/identity.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { isRemotePath } from '../remote/source.ts'
+import type { ChartInput } from '../secrets/chart-values.ts'
+import { maskHelmError } from '../secrets/tool-errors.ts'
 import { withPostProcessing } from '../values/render/adjust.ts'
 import { type CandidateRenderInput, chartRenderer } from '../values/render/chart-renderer.ts'
 import { chartReads } from '../values/unused/chart-reads.ts'
@@ -217,6 +219,11 @@ function renderWithDependencies(
   return failedLoad(mayExplain ? findingsFor(unfetched.values()) : [...missing, fault()])
 }
 
+const withMaskedErrors = <Loaded extends SourceLoadResult>(loaded: Loaded, input: ChartInput): Loaded => ({
+  ...loaded,
+  findings: loaded.findings.map((finding) => maskHelmError(finding, input)),
+})
+
 function renderFirst(
   files: FileTree,
   source: ChartOrigin,
@@ -240,7 +247,10 @@ function renderFirst(
   }
   const renderAgain = (revision: Revision): SourceLoadResult => {
     const next = revision.isNextVersion ? { ...parsed, chart: withNextVersion(chart, isOwn) } : parsed
-    return orFinding(() => renderWithDependencies(files, source, next, values, [release, newRenderState(revision)]))
+    const loaded = orFinding(() =>
+      renderWithDependencies(files, source, next, values, [release, newRenderState(revision)]),
+    )
+    return withMaskedErrors(loaded, { chart, values })
   }
   const renderVariation = (variation: CandidateRenderInput): SourceLoadResult => {
     const varied = { ...release, apiVersions: [...(release.apiVersions ?? []), ...variation.apiVersions] }
@@ -307,6 +317,7 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
     kubeVersion: release.kubeVersion,
   }
   let chart: Chart | undefined
+  let input: ChartInput | undefined
   const loaded = catchTemplateOrLimitError(() => {
     const read = cachedChart(files, path)
     source = { ...source, files: read.files }
@@ -321,6 +332,7 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
       ...source,
       locatedValues: lazy(() => locateValues([...own, ...layers], mergeMaps(defaults, values), isRead)),
     }
+    input = { chart, values }
     const rendered = renderFirst(files, source, read.parsed(), values, release)
     const flags: UserValuesLayer = {
       values: mergedValues(files, [], release.set),
@@ -333,10 +345,8 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
   const fileCount = [...source.files].filter(
     ([name, file]) => file.source && /(^|\/)(templates|crds)\/|^(Chart|values)\.yaml$/.test(name),
   ).length
-  return {
-    ...(isTemplateError(loaded)
-      ? failedLoad([helmErrorFinding(source, chart, hasValuesIn(release), loaded.message)])
-      : loaded),
-    fileCount,
-  }
+  const result = isTemplateError(loaded)
+    ? failedLoad([helmErrorFinding(source, chart, hasValuesIn(release), loaded.message)])
+    : loaded
+  return { ...(input ? withMaskedErrors(result, input) : result), fileCount }
 }

@@ -8,6 +8,8 @@ import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { isRemotePath } from '../remote/source.ts'
+import { secretsOfKustomization } from '../secrets/kustomize-input.ts'
+import { maskKustomizeError } from '../secrets/tool-errors.ts'
 import { catchInternalErrors, failedLoad, notChecked, type SourceLoadResult } from './application.ts'
 import { isGitIgnored } from './exclusions.ts'
 import { type FileTree, isFile } from './file-tree.ts'
@@ -168,7 +170,11 @@ function build(
   const strict = buildResources(session, '.', { charts: CHARTS, copies })
   const leavesRoot = isKubectlError(strict) && messageOf(strict).includes('security; file')
   const built = leavesRoot ? buildResources(session, '.', { charts: CHARTS, copies, isFree: true }) : strict
-  if (isKubectlError(built)) return failedLoad(buildFindings(files, local, root, references, messageOf(built)))
+  if (isKubectlError(built)) {
+    const secrets = secretsOfKustomization(files, kustomizationFile(files, root) ?? root, references)
+    const findings = buildFindings(files, local, root, references, messageOf(built))
+    return failedLoad(findings.map((finding) => maskKustomizeError(finding, secrets)))
+  }
   const assumption: Assumption = {
     topic: 'input',
     subject: root,

@@ -10,11 +10,14 @@ import { BATCH_IDS, type Executor, IN_ORDER, mapWith } from '../executor.ts'
 import type { LintSelection } from '../lints/lints.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
+import { maskResult } from '../secrets/mask-results.ts'
+import type { Secrets } from '../secrets/secrets.ts'
 import type { SourceOptions, Sources } from '../sources/discover.ts'
 import type { FileTree } from '../sources/file-tree.ts'
 import { isCheck, readCheckFile } from './check-file.ts'
+import { type CheckSecrets, secretsOfCheck } from './check-secrets.ts'
 import { inputSource } from './input-source.ts'
-import { type InputSource, inputsFor } from './inputs.ts'
+import { type InputSource, inputsFor, type LoadedInputs } from './inputs.ts'
 import { replayLink } from './link.ts'
 import type { CheckResult } from './result.ts'
 import { runCheck } from './run-check.ts'
@@ -30,6 +33,10 @@ export interface CheckFlags
   readonly lints: LintSelection
   /** The address of the playground, for links. */
   readonly page: string
+  /** `--link-secrets`: a link is printed even if it contains a Secret. */
+  readonly linksSecrets?: boolean
+  /** The secrets of the whole input. */
+  readonly secrets?: Secrets
   readonly environment?: Environment
   readonly timeout: Millis
   readonly onProgress?: (text: string) => void
@@ -37,15 +44,29 @@ export interface CheckFlags
 
 const REPLAYABLE_RULES = ['check/broken', 'check/step-failed']
 
-function withLink(result: CheckResult, page: string, embedded: readonly string[]): CheckResult {
-  if (!result.shared) return result
-  const link = `Replay it in the browser: ${replayLink(result.shared, page)}`
-  const contents = `The link contains the objects and files from ${embedded.join(', ')}, including any Secrets in them.`
-  const linked = (finding: Finding): Finding =>
-    REPLAYABLE_RULES.includes(finding.rule ?? '')
-      ? { ...finding, because: [...(finding.because ?? []), link, contents] }
-      : finding
-  return { ...result, findings: result.findings.map(linked) }
+const isReplayable = ({ rule = '' }: Finding): boolean => REPLAYABLE_RULES.includes(rule)
+
+export const hasCounterexample = ({ findings }: CheckResult): boolean => findings.some(isReplayable)
+
+function withReplayDetails(result: CheckResult, details: readonly string[]): CheckResult {
+  const extended = (finding: Finding): Finding =>
+    isReplayable(finding) ? { ...finding, because: [...(finding.because ?? []), ...details] } : finding
+  return { ...result, findings: result.findings.map(extended) }
+}
+
+const LINK_WITHHELD =
+  'The link that replays this in the browser would contain a Secret. Add --link-secrets to print it.'
+
+/** @param embedded The files that the Check has read. */
+function withLink(result: CheckResult, flags: CheckFlags, embedded: readonly string[], own: CheckSecrets): CheckResult {
+  const { shared, ...withoutRecording } = result
+  if (!shared) return result
+  const hasSecret = own.areIn(shared)
+  if (hasSecret && !flags.linksSecrets) return withReplayDetails(withoutRecording, [LINK_WITHHELD])
+  return withReplayDetails(result, [
+    `Replay it in the browser: ${replayLink(shared, flags.page)}`,
+    `The link contains the objects and files from ${embedded.join(', ')}${hasSecret ? ', including Secrets' : ''}.`,
+  ])
 }
 
 export interface FoundCheck {
@@ -73,13 +94,23 @@ export function readInputs(files: FileTree, found: FoundCheck, flags: CheckFlags
   if (check) inputsFor(check, sourceOf(files, found, flags))
 }
 
-function runOne(files: FileTree, found: FoundCheck, flags: CheckFlags, scheduling: Scheduling): CheckResult {
+interface CheckRun {
+  readonly result: CheckResult
+  /** Undefined if the Check is invalid. */
+  readonly inputs: LoadedInputs | undefined
+}
+
+function runOne(files: FileTree, found: FoundCheck, flags: CheckFlags, scheduling: Scheduling): CheckRun {
   const { seed, runs, lints, environment, onProgress } = flags
   const [{ manifest }, source] = [found, sourceOf(files, found, flags)]
   const { file } = manifest.place
-  return runCheck({
+  let inputs: LoadedInputs | undefined
+  const result = runCheck({
     manifest,
-    inputsOf: (check) => inputsFor(check, source),
+    inputsOf(check) {
+      inputs = inputsFor(check, source)
+      return inputs
+    },
     seed,
     timeout: flags.timeout,
     lints,
@@ -88,6 +119,7 @@ function runOne(files: FileTree, found: FoundCheck, flags: CheckFlags, schedulin
     ...(runs !== undefined && { runs }),
     onRun: (done, total) => onProgress?.(`${file}: ${done <= total ? `run ${done} of ${total}` : 'shrinking'}…`),
   })
+  return { result, inputs }
 }
 
 const recordingReads = (files: FileTree, read: Set<string>): FileTree => ({
@@ -124,9 +156,11 @@ export function runFoundChecks(
   const { executor = IN_ORDER, stopAfter } = flags
   const run = (check: FoundCheck, scheduling: Scheduling): CheckResult => {
     const read = new Set([check.path])
-    const result = runOne(recordingReads(files, read), check, flags, { ...scheduling, stopAfter })
+    const { result, inputs } = runOne(recordingReads(files, read), check, flags, { ...scheduling, stopAfter })
     const outsideFiles = filesOutside(files, [...read].slice(1), flags.paths)
-    return withLink({ ...result, ...(outsideFiles.length > 0 && { outsideFiles }) }, flags.page, [...read])
+    const own = secretsOfCheck(check.documents, inputs, flags.environment?.existing ?? [], flags.secrets)
+    const masked = maskResult({ ...result, ...(outsideFiles.length > 0 && { outsideFiles }) }, own.secrets)
+    return withLink(masked, flags, [...read], own)
   }
   if (checks.length >= (executor.wholeChecksFrom ?? Number.POSITIVE_INFINITY))
     return mapWith(executor, BATCH_IDS.checks, checks, (check) => run(check, {}))

@@ -22,6 +22,7 @@ import type { Revision } from '../revision.ts'
 import type { RunOptions } from '../run.ts'
 import { maskResult } from '../secrets/mask-results.ts'
 import { secretsOf } from '../secrets/secrets.ts'
+import { maskHelmError } from '../secrets/tool-errors.ts'
 import type { Application, SourceLoadResult } from '../sources/application.ts'
 import type { RenderedRelease } from '../sources/helm-revision.ts'
 import { join } from '../sources/paths.ts'
@@ -130,7 +131,10 @@ function findingsOf(target: ChartToSearch, bugs: readonly Bug[], options: RunOpt
     const { changes, failure } = bug
     const candidate = candidateOf(changes)
     const rendered = renderer.render(candidate)
-    const secrets = secretsOf(rendered.manifests, target.options().secrets)
+    const { chart, values } = application.release!
+    const { manifests } = rendered
+    const secrets = secretsOf({ manifests, releases: () => [{ chart, values, manifests }] }, target.options().secrets)
+    const finding = maskResult(maskHelmError(failure.finding, { chart, values }), secrets)
     const context = {
       application,
       release: application.release!,
@@ -138,7 +142,7 @@ function findingsOf(target: ChartToSearch, bugs: readonly Bug[], options: RunOpt
       secrets,
       needsSearch: !isPlainFinding(target, rendered, failure.finding),
     }
-    return { ...withCommands(context, candidate, maskResult(failure.finding, secrets)), ...acceptanceOf(bug) }
+    return { ...withCommands(context, candidate, finding), ...acceptanceOf(bug) }
   })
 }
 

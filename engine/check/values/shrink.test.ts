@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { fewest } from '../../search/shrink.ts'
-import { secretsOf } from '../secrets/secrets.ts'
+import { NO_SECRETS } from '../secrets/secrets.ts'
 import { applySetFlag, setFlagsOf } from '../sources/set-flags.ts'
 import { valuesWith } from './render/chart-renderer.ts'
 import { flagsFor, remainingFlags } from './set-flags.ts'
@@ -49,6 +49,6 @@ test('the flags of an override give its value back', () => {
 test("the user's flags lose what an override replaces, and their credentials", () => {
   const flags = ['a=1,b.c=2', 'd[0]=x', 'auth.password=hunter2']
   const values = flags.reduce(applySetFlag, {})
-  const remaining = remainingFlags(flags, values, [{ path: ['b'], value: {} }], secretsOf([]))
+  const remaining = remainingFlags(flags, values, [{ path: ['b'], value: {} }], NO_SECRETS)
   expect(remaining.map(({ argument }) => argument)).toEqual(['a=1', 'd[0]=x', 'auth.password=***'])
 })

@@ -10,10 +10,11 @@ import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import { type Cause, reachText } from '../causes.ts'
 import { type Excerpt, excerptOf } from '../code-frame.ts'
+import type { SourceLines } from '../source-lines.ts'
 import { badge, el, folded, LEVEL_TONES, link, list, panel, placeOf, prose, type Section } from './elements.ts'
 
 export interface FindingContext {
-  readonly sourceLines: (file: string) => readonly string[]
+  readonly sourceLines: SourceLines
   /** The links that replay counterexamples. No other text becomes a link. */
   readonly replayLinks: readonly string[]
 }

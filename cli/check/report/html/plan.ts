@@ -40,9 +40,10 @@ function cappedList(items: readonly ComponentChildren[]): ComponentChildren {
   return [list(items.slice(0, MAX_ITEMS)), rest.length > 0 && folded(`${rest.length} more`, list(rest))]
 }
 
-function fieldRow({ path, before, after, change, isSecret }: FieldChange): ComponentChildren {
+function fieldRow({ path, before, after, change, isSecret, isChartValue }: FieldChange): ComponentChildren {
   const values = [before !== undefined && el('del', `− ${before}`), after !== undefined && el('ins', `+ ${after}`)]
-  return [el('code.path', path), el('span.values', isSecret ? el('i', `secret value ${change}`) : values)]
+  const hidden = isChartValue ? change : `secret value ${change}`
+  return [el('code.path', path), el('span.values', isSecret ? el('i', hidden) : values)]
 }
 
 const objectItem = (change: ObjectChange): ComponentChildren => [

@@ -1,18 +1,22 @@
 /** Lists the fields that differ between two versions of an object, each as one short line. Secret values and credentials are masked. */
 import type { ServedKind } from '../../../api/schema.ts'
 import { stringifyJson } from '../../../std/int64.ts'
-import { type JsonObject, type JsonValue, withoutKey } from '../../../std/json-value.ts'
+import { isList, isMap, type JsonObject, type JsonValue, withoutKey } from '../../../std/json-value.ts'
 import { builtInKindOf, kindOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { MASK, mapCredentials, maskCredentials } from '../../secrets/credentials.ts'
+import { isInChartValues, isValuesText } from '../../secrets/inline-values.ts'
+import { collectionsIn } from '../../secrets/scalars.ts'
 import type { Secrets } from '../../secrets/secrets.ts'
-import { mapStrings } from '../../sources/strings.ts'
+import { hasString, mapStrings } from '../../sources/strings.ts'
 import type { FieldChange } from '../result.ts'
 import { comparableOf } from './defaulted.ts'
 import { changedPositions, type Difference, differencesOf, type Position } from './differences.ts'
 
 /** Starts a string that is compared, but never shown. */
 const HIDDEN = '\0hidden\0'
+
+const CHART_VALUE = `${HIDDEN}chart\0`
 
 const MAX_WIDTH = 120
 const CONTEXT_WIDTH = 30
@@ -58,9 +62,14 @@ function withShortDigests(values: readonly (string | undefined)[]): readonly (st
   return short[0] === short[1] ? values : short
 }
 
+function changeOf(before: unknown, after: unknown): FieldChange['change'] {
+  if (before === undefined) return 'added'
+  return after === undefined ? 'removed' : 'changed'
+}
+
 function fieldChange(path: string, old: string | undefined, next: string | undefined): FieldChange {
   const [before, after] = withShortDigests([old, next])
-  const change = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed'
+  const change = changeOf(before, after)
   if (before === MASK || after === MASK || (before === after && before?.includes(MASK)))
     return { path, change, isSecret: true }
   return {
@@ -89,6 +98,8 @@ const isVisibleText = (value: JsonValue | undefined): value is string =>
 
 function describe({ path: fullPath, before, after, isOrder }: Difference, secrets: Secrets): readonly FieldChange[] {
   const path = secrets.mask(fullPath.replace(/\0hidden\0[^\]]*/g, MASK))
+  if ([before, after].some((value) => hasString(value, (text) => text.startsWith(CHART_VALUE))))
+    return [{ path, change: changeOf(before, after), isSecret: true, isChartValue: true }]
   if (isVisibleText(before) && isVisibleText(after) && `${before}${after}`.includes('\n'))
     return lineChanges(path, before, after, secrets)
   const [old, next] = [shownText(before, secrets), shownText(after, secrets)]
@@ -97,6 +108,21 @@ function describe({ path: fullPath, before, after, isOrder }: Difference, secret
     return [fieldChange(path, one, other)]
   }
   return [fieldChange(isOrder ? `${path} (order)` : path, old, next)]
+}
+
+/** An Application can have its values as one text. The plan names their keys, not their lines. */
+const withParsedChartValues = (fields: JsonObject): JsonObject =>
+  mapStrings(fields, (text, path) => (isValuesText(path) ? (collectionsIn(text)[0] ?? text) : text)) as JsonObject
+
+/** Any value of a chart may end up in a Secret, so none is shown. The objects that the chart renders show its effect. */
+function withMarkedChartValues(value: JsonValue, path: readonly string[] = []): JsonValue {
+  if (isList(value)) return value.map((item, index) => withMarkedChartValues(item, [...path, String(index)]))
+  if (isMap(value))
+    return Object.fromEntries(
+      Object.entries(value).map(([key, inner]) => [key, withMarkedChartValues(inner!, [...path, key])]),
+    )
+  const isNameOfItem = path.at(-1) === 'name' && /^\d+$/.test(path.at(-2) ?? '')
+  return isInChartValues(path) && !isNameOfItem ? CHART_VALUE + stringifyJson(value) : value
 }
 
 /** @param customKindOf The kind that the CRD of a custom resource defines. */
@@ -111,13 +137,15 @@ export function changedFields(
   const [old, next] = [before, after].map((manifest) =>
     comparableOf(manifest, isCustom ? customKindOf(manifest) : undefined),
   )
-  const hidden = (fields: JsonObject): JsonObject =>
+  const withoutCredentials = (fields: JsonObject): JsonObject =>
     kind === 'CustomResourceDefinition'
       ? fields
       : withoutKey(
           mapCredentials({ ...fields, kind }, isCustom, (text) => HIDDEN + text),
           'kind',
         )
+  const hidden = (fields: JsonObject): JsonValue =>
+    isCustom ? withMarkedChartValues(withoutCredentials(withParsedChartValues(fields))) : withoutCredentials(fields)
   const root = { path: '', shape: next!.shape, isOrdered: orderOf(kind) }
   const differences = differencesOf(hidden(old!.fields), hidden(next!.fields), root)
   const fields = differences.flatMap((difference) => describe(difference, secrets))

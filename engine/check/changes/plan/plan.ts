@@ -72,7 +72,8 @@ export interface PlannedChange {
 /** @param known The Secrets of the whole input. Values of a HelmRelease may go into the Secret of another application. */
 export function plannedChange(appliedChange: AppliedChange, known?: Secrets): PlannedChange {
   const { before, after, delivery, otherClusterObjects } = appliedChange
-  const secrets = secretsOf([...before.manifests, ...after.manifests, ...(known ? [] : otherClusterObjects)], known)
+  const manifests = [...before.manifests, ...after.manifests, ...(known ? [] : otherClusterObjects)]
+  const secrets = secretsOf({ manifests }, known)
   const steps = stepsOf(appliedChange)
   const old = splitObjectsAndHooks(before.manifests, delivery.steps('upgrade', before.manifests, before.manifests))
   const next = splitObjectsAndHooks(after.manifests, steps)
