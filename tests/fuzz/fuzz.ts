@@ -34,13 +34,20 @@ export function mutations(samples: readonly string[], tokens: readonly string[])
   )
 }
 
+/** The parameters of fast-check. `share` scales the number of runs of a slow target. */
+export const runParameters = (share = 1) => ({
+  numRuns: Math.ceil(RUNS * share),
+  seed: SEED,
+  includeErrorInReport: true,
+})
+
 /** Declares a test in which `check` must not throw for any input. `share` scales the number of runs of a slow target. */
 export function fuzz<Input>(name: string, inputs: fc.Arbitrary<Input>, check: (input: Input) => void, share = 1): void {
-  const numRuns = Math.ceil(RUNS * share)
-  test(`${name} (${numRuns} inputs)`, { timeout: 0 }, () =>
+  const parameters = runParameters(share)
+  test(`${name} (${parameters.numRuns} inputs)`, { timeout: 0 }, () =>
     fc.assert(
       fc.property(inputs, (input) => void check(input)),
-      { numRuns, seed: SEED, includeErrorInReport: true },
+      parameters,
     ),
   )
 }

@@ -1,0 +1,92 @@
+/** A value that reaches a Secret is in no report, whatever is broken or changed near it. docs/secrets.md promises what this tests. */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { outputsOf } from '../report-outputs.ts'
+import { runParameters } from './fuzz.ts'
+import { FAULTS, ROUTES, WRITES } from './secret-routes.ts'
+
+/** No report has these for another reason. A report must not have even one word of a marker. */
+const WORDS = ['zorvik', 'plenth', 'Quambo', 'пароль', '秘密の合言葉', 'größer', '839201']
+
+const SEPARATORS = [' ', '-', '\n', ',', ': ', ' #', '"', "'", '\\', '=', '&', '$', '*', '!', '@', '/', '%', '{', ']']
+
+const marker = fc
+  .tuple(
+    fc.constantFrom('', '', '', '*', '!', '&', '{', '['),
+    fc.shuffledSubarray(WORDS, { minLength: 1, maxLength: 3 }),
+    fc.constantFrom(...SEPARATORS),
+  )
+  .map(([start, words, separator]) => start + words.join(separator))
+
+const block = (header) => (text, indent) => `${header}\n${text.replace(/^/gm, ' '.repeat(indent))}`
+
+const STYLES = {
+  double: (text) => JSON.stringify(text),
+  escaped: (text) =>
+    JSON.stringify(text).replace(/[^ -~]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`),
+  single: (text) => (text.includes('\n') ? JSON.stringify(text) : `'${text.replaceAll("'", "''")}'`),
+  literal: block('|-'),
+  plain: (text) => (/^[\p{L}][\p{L} -]*$/u.test(text) ? text : JSON.stringify(text)),
+}
+
+/** Each changes one line. */
+const DAMAGE = {
+  none: (line) => line,
+  indented: (line) => ` ${line}`,
+  outdented: (line) => line.replace(/^ /, ''),
+  tab: (line) => `\t${line}`,
+  unquoted: (line) => line.replace(/["']/g, ''),
+  'quote left open': (line) => line.replace(/["']([^"']*)$/, '$1'),
+  'no colon': (line) => line.replace(':', ''),
+  repeated: (line) => `${line}\n${line}`,
+  'commented out': (line) => `#${line}\n${line}`,
+  'unknown field': (line) => `${line}\n${/^ */.exec(line)[0]}unknown: 1`,
+  separator: (line) => `---\n${line}`,
+}
+
+const hasWord = (line) => WORDS.some((word) => line.includes(word))
+
+function damaged(text, damage, distance) {
+  const lines = text.split('\n')
+  const index = Math.max(0, lines.findIndex(hasWord) + distance)
+  return lines.map((line, at) => (at === index ? DAMAGE[damage](line) : line)).join('\n')
+}
+
+const setups = fc.record({
+  value: marker,
+  oldValue: fc.option(marker, { freq: 2, nil: undefined }),
+  style: fc.constantFrom(...Object.keys(STYLES)),
+  isFlow: fc.boolean(),
+  fault: fc.constantFrom(...FAULTS),
+  write: fc.constantFrom(...WRITES),
+  damage: fc.oneof(fc.constant('none'), fc.constantFrom(...Object.keys(DAMAGE))),
+  distance: fc.integer({ min: -2, max: 1 }),
+})
+
+/** The reports, or the usage error. */
+async function printed(route, setup) {
+  const scalar = STYLES[setup.style]
+  const { files, options, damaged: path } = route({ ...setup, scalar })
+  const contents = path ? { ...files, [path]: damaged(files[path], setup.damage, setup.distance) } : files
+  const old = setup.oldValue && route({ ...setup, scalar, value: setup.oldValue, fault: 'none' }).files
+  try {
+    return (await outputsOf(contents, old, { paths: ['.'], ...options })).all
+  } catch (error) {
+    if (error.constructor !== Error) throw error
+    return error.message
+  }
+}
+
+const spellingsOf = (value) => [
+  ...WORDS.flatMap((word) => [word, encodeURIComponent(word), STYLES.escaped(word).slice(1, -1)]),
+  Buffer.from(value).toString('base64').replace(/=+$/, ''),
+]
+
+test.each(Object.keys(ROUTES))('a secret that takes the route "%s" is in no report', { timeout: 0 }, async (name) => {
+  const property = fc.asyncProperty(setups, async (setup) => {
+    const lines = (await printed(ROUTES[name], setup)).split('\n')
+    const spellings = spellingsOf(setup.value)
+    expect(lines.find((line) => spellings.some((spelling) => line.includes(spelling)))).toBeUndefined()
+  })
+  await fc.assert(property, runParameters(0.1))
+})
