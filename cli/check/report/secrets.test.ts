@@ -118,7 +118,6 @@ describe('quoted source', () => {
 
   test.each([
     ['a: first-marker # note', 'a: ***'],
-    ['a: "admin"\nb: the admin page', 'a: "***"\nb: the admin page'],
     ['dsn: x/Second2/y', 'dsn: x/***/y'],
     [`a: ${btoa('prefix-first-marker')}`, 'a: ***=='],
     ['password: |\n  one\n  b: two\nnext: 1', 'password: |\n  ***\n  ***\nnext: 1'],
@@ -148,6 +147,11 @@ describe('quoted source', () => {
   ])('the password %j and %j', (password, source, expected) => {
     const known = secretsOf({ manifests: readManifests(secret(`password: "${password}"`), 'a.yaml').manifests })
     expect(lineReader(() => configMap(source), { secrets: known })('a.yaml').lines[4]).toBe(expected)
+  })
+
+  test('a user name is masked in a file of values, and is a coincidence in a manifest', () => {
+    expect(quoted('a: "admin"', 'values.yaml').lines).toEqual(['a: ***'])
+    expect(shown('a: "admin"\nb: the admin page')).toBe('a: "admin"\nb: the admin page')
   })
 
   test('a template keeps its actions, and a caret stays under its field', () => {
