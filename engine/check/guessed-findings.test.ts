@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import '../parts/index.ts'
+import { check as checkWithLibrary } from '../library/check.ts'
 import { checkApplications } from './applications.ts'
 import { readConfig } from './config/read.ts'
 import { application, chart, URL } from './gitops/argocd/fixtures.ts'
@@ -61,6 +62,11 @@ describe('a values file that may be common to all environments', () => {
   test('is common if the repository builds either way', () =>
     expect(check(BUILDS_EITHER_WAY, { remotes }).deployed).toEqual(['prod root', 'prod queue', 'prod web']))
 
+  test('is an environment if fewer applications fail then', () => {
+    const { 'apps/web/prod.yaml': _, ...broken } = SITES
+    expect(check(broken, { remotes }).problems).toEqual(['error path-not-found'])
+  })
+
   test('is judged apart from another such file', () => {
     const { problems, deployed } = check({ ...SITES, 'root/values-common.yaml': 'site: other\n' }, { remotes })
     expect(problems).toEqual([])
@@ -96,6 +102,31 @@ describe('a values file that may be common to all environments', () => {
   ])('a mistake in %s is an error under either reading', (_, repository, rule) =>
     expect(check(repository, { remotes }).problems).toEqual([`error ${rule}`]),
   )
+
+  describe('with a base', () => {
+    const under = (root, repository) =>
+      Object.entries({ ...repository, '.git/HEAD': '' }).map(([path, text]) => [`${root}/${path}`, text])
+    const change = (before, after) =>
+      checkWithLibrary(
+        { files: Object.fromEntries([...under('old', before), ...under('new', after)]), paths: ['new'] },
+        { static: true, base: 'old' },
+      )
+
+    test('a change is read like its base, although it builds only under the other reading', () => {
+      const { findings, applications } = change(BUILDS_EITHER_WAY, SITES)
+      expect(applications.filter(({ environment }) => environment === 'base')).toEqual([])
+      expect(findings.find(({ ruleName }) => ruleName === 'path-not-found').guesses).toContain(`new/${BASE}`)
+    })
+
+    test('to state the fact makes no known error new', () => {
+      const { 'apps/web/prod.yaml': _, ...broken } = SITES
+      const { exit, accepted } = change(broken, { ...broken, 'kubefold.yaml': `gitops: {repositoryUrls: ['${URL}']}` })
+      expect(exit).toBe(0)
+      expect(accepted).toContainEqual(
+        expect.objectContaining({ ruleName: 'path-not-found', severity: 'error', acceptedBy: 'base' }),
+      )
+    })
+  })
 
   test('the Config states the reading', () => {
     const common = check(SITES, { remotes, settings: { gitops: { commonValues: [BASE] } } })

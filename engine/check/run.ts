@@ -34,6 +34,7 @@ import type { Secrets } from './secrets/secrets.ts'
 import type { Application } from './sources/application.ts'
 import type { SourceOptions, Sources } from './sources/discover.ts'
 import type { FileTree } from './sources/file-tree.ts'
+import { choicesOf } from './sources/guess.ts'
 import { NOT_EVALUATED } from './sources/other-tools.ts'
 import type { CheckResult } from './spec/result.ts'
 import { runChecks } from './spec/run-checks.ts'
@@ -151,6 +152,19 @@ function checkAgainstBase(base: Base, [before, after]: Revisions, options: Maske
   return checkRevisions(base, [before, after], options, (revision) => applicationOptionsOf(revision, options))
 }
 
+/** Loads the input, and the base if there is one. A change is read like its base, or the plan would show a new guess as a change. */
+function loadInput(files: FileTree, options: RunOptions): { revision: Revision; revisions: Revisions | undefined } {
+  const { base } = options
+  const revision = loadRevision(files, options)
+  if (base && options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')
+  const revisions = base && loadBase(base, revision, options)
+  const choices = choicesOf(revisions?.[0].applications ?? [])
+  const isReadAlike = [...choicesOf(revision.applications)].every(
+    ([subject, choice]) => (choices.get(subject) ?? choice) === choice,
+  )
+  return isReadAlike || options.choices ? { revision, revisions } : loadInput(files, { ...options, choices })
+}
+
 export function checkSources(files: FileTree, requestedOptions: RunOptions): Report {
   const options = {
     ...requestedOptions,
@@ -159,15 +173,13 @@ export function checkSources(files: FileTree, requestedOptions: RunOptions): Rep
   const { config, seed, timeout, nodeCount, isStatic, base } = options
   const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
   const installed = base && 'dump' in base ? defaultsFrom(files, base.dump) : undefined
-  const revision = loadRevision(files, {
+  const { revision, revisions } = loadInput(files, {
     ...options,
     installed,
     skipsCiValues: options.skipsCiValues || base !== undefined,
     fallsBackToTestData: base === undefined && !options.allowsEmpty,
   })
   const { sources, applications } = revision
-  if (base && options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')
-  const revisions = base && loadBase(base, revision, options)
   const secrets = secretsOfInput(revisions ?? [revision], base)
   const before = base && 'dump' in base ? undefined : revisions?.[0]
   const optionsOf = (one: Revision): ApplicationOptions => applicationOptionsOf(one, { ...options, secrets })

@@ -59,7 +59,7 @@ export function guessThisRepository(scope: RenderScope, url: string, place: Plac
   const isMismatch = (finding: Finding): boolean =>
     finding.place.file === place.file && MISMATCH_RULES.includes(finding.rule)
   const message =
-    'is no remote of the clone, but was taken for this repository; list the URLs of this repository under "gitops.repositoryUrls" in kubefold.yaml'
+    'this URL is not a remote of the clone, but was taken for this repository; list the URLs of this repository under "gitops.repositoryUrls" in kubefold.yaml'
   scope.addGuess({
     assumption: { topic: 'input', subject: key, message, place },
     mayCause: (finding) => isMissingPath(finding) || (hasOtherName && isMismatch(finding)),
@@ -69,12 +69,12 @@ export function guessThisRepository(scope: RenderScope, url: string, place: Plac
 const DEFAULT_BRANCH = /^(|HEAD|(refs\/heads\/)?(main|master|trunk))$/
 
 /** Records that the work tree is checked in place of a branch, tag or commit, unless it is known to stand for that. */
-export function guessRevision(scope: RenderScope, title: string, revision: string, place: Place): void {
+export function guessRevision(scope: RenderScope, subject: string, revision: string, place: Place): void {
   if (DEFAULT_BRANCH.test(revision) || scope.context.config.gitops?.revisions?.includes(revision)) return
   const message =
-    'pins this repository to a revision; the work tree was checked instead; confirm it under "gitops.revisions" in kubefold.yaml'
+    'this pins the repository to a revision, and the work tree was checked instead; list the revision under "gitops.revisions" in kubefold.yaml'
   scope.addGuess({
-    assumption: { topic: 'input', subject: `${title} (${revision})`, message, place },
+    assumption: { topic: 'input', subject, message, place },
     mayCause: isMissingPath,
   })
 }

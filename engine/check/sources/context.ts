@@ -45,6 +45,8 @@ export interface SourceOptions {
   /** The namespace of objects that specify none, and of Helm releases. */
   readonly namespace?: string | undefined
   readonly installed?: ExistingInstallation | undefined
+  /** Readings that are already chosen, by the subject of their guess. */
+  readonly choices?: ReadonlyMap<string, string> | undefined
   readonly stdin?: string | Uint8Array | undefined
   /** The objects of `cluster.existing`. */
   readonly existing?: readonly Manifest[] | undefined

@@ -10,6 +10,8 @@ import type { Application } from './application.ts'
 export interface Guess {
   /** Its message also says how to state the fact. */
   readonly assumption: Assumption
+  /** Names the reading, if it was chosen among several by how well the repository builds. */
+  readonly choice?: string
   /** Whether a wrong guess could lead to the finding. */
   readonly mayCause: (finding: Finding) => boolean
   /**
@@ -30,6 +32,14 @@ export function withGuesses<One extends Pick<Application, 'assumptions' | 'guess
     guesses: [...(application.guesses ?? []), ...guesses],
   }
 }
+
+/** The `choice` of each guess that has one, by its subject. */
+export const choicesOf = (applications: readonly Application[]): ReadonlyMap<string, string> =>
+  new Map(
+    applications
+      .flatMap(({ guesses = [] }) => guesses)
+      .flatMap(({ assumption, choice }) => (choice === undefined ? [] : [[assumption.subject, choice] as const])),
+  )
 
 /** Whether the application could not be read, built or rendered at all. */
 export const failsToBuild = ({ manifests, findings }: Pick<Application, 'manifests' | 'findings'>): boolean =>

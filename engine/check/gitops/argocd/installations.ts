@@ -22,20 +22,27 @@ interface Reading {
 const applicationsOf = ({ rendered }: EntryPoint): readonly RenderedApplication[] =>
   rendered.flatMap(({ applications }) => applications)
 
-/** Counts places, so that a mistake in a common file weighs the same in one environment as in all. */
-function failureCount({ entries }: Reading): number {
-  const findings = entries()
-    .flatMap(applicationsOf)
-    .flatMap((application) => application.findings)
-  return new Set(findings.filter(({ severity }) => severity === 'error').map(({ place }) => placeText(place))).size
+const errorsOf = (entry: EntryPoint): readonly Finding[] =>
+  applicationsOf(entry).flatMap(({ findings }) => findings.filter(({ severity }) => severity === 'error'))
+
+/** Errors are not summed over the environments, because a mistake in a common file must weigh the same in one of them as in all. */
+function failuresOf({ entries }: Reading): Record<'places' | 'inWorstEnvironment', number> {
+  const errors = entries().map(errorsOf)
+  return {
+    places: new Set(errors.flat().map(({ place }) => placeText(place))).size,
+    inWorstEnvironment: Math.max(0, ...errors.map(({ length }) => length)),
+  }
 }
 
 /** The first reading wins a tie. If it builds, the others are not rendered. */
 function bestOf(readings: readonly Reading[]): Reading {
-  let best = readings[0]!
-  for (const reading of readings.slice(1))
-    if (failureCount(best) > 0 && failureCount(reading) < failureCount(best)) best = reading
-  return best
+  return readings.reduce((best, reading) => {
+    const before = failuresOf(best)
+    if (before.places === 0) return best
+    const after = failuresOf(reading)
+    const difference = after.places - before.places || after.inWorstEnvironment - before.inWorstEnvironment
+    return difference < 0 ? reading : best
+  })
 }
 
 /** What becomes of an application in another reading: it stays in its environment, moves to a new one, or its chart fails to render. */
@@ -57,8 +64,8 @@ function counterparts(
 }
 
 const STATE_COMMON = 'list the common files under "gitops.commonValues" in kubefold.yaml'
-const AS_COMMON = `was taken for values that are common to all environments; ${STATE_COMMON}`
-const AS_ENVIRONMENT = `was taken for one environment, because more fails to build if it is common to all; ${STATE_COMMON}`
+const AS_COMMON = `this file was taken for values that are common to all environments; ${STATE_COMMON}`
+const AS_ENVIRONMENT = `this file was taken for the values of one environment, and not for values that are common to all; ${STATE_COMMON}`
 const INSTALLED =
   'no Application deploys this chart, so each of its values files was taken for all values of one environment; list its installations under "sources" in kubefold.yaml'
 
@@ -90,20 +97,25 @@ export function renderInstallations(
   })
   const toggled = (files: readonly string[], file: string): readonly string[] =>
     common.filter((one) => (one === file ? !files.includes(one) : files.includes(one)))
-  const readings = [common, ...uncertain.map((file) => toggled(common, file))].map(readingWith)
+  const choiceFor = (file: string): string | undefined => context.options.choices?.get(join(chart.path, file))
+  const first = common.filter((file) => choiceFor(file) !== 'environment')
+  const open = uncertain.filter((file) => choiceFor(file) === undefined)
+  const readings = [first, ...open.map((file) => toggled(first, file))].map(readingWith)
   const chosen = bestOf(readings)
   const alternatives = uncertain.map((file) => {
     const files = toggled(chosen.common, file)
     const other = readings.find((one) => one.common.join() === files.join()) ?? readingWith(files)
     const subject = join(chart.path, file)
-    const message = chosen.common.includes(file) ? AS_COMMON : AS_ENVIRONMENT
-    return { other, assumption: { topic: 'input', subject, message, place: startOf(subject) } as const }
+    const choice = chosen.common.includes(file) ? 'common' : 'environment'
+    const message = choice === 'common' ? AS_COMMON : AS_ENVIRONMENT
+    return { other, choice, assumption: { topic: 'input', subject, message, place: startOf(subject) } as const }
   })
   return chosen.entries().map((entry) => {
     const guessed = (application: RenderedApplication): RenderedApplication => {
       const guesses = alternatives.map(
-        ({ other, assumption }): Guess => ({
+        ({ other, choice, assumption }): Guess => ({
           assumption,
+          choice,
           mayCause: () => true,
           otherReading: () => counterparts(application.name, entry, chosen, other),
         }),

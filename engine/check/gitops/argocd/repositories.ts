@@ -126,6 +126,6 @@ export function locateRepository(
   if (remote.type !== 'git' || !(isKnown ?? looksLocal(scope, url)))
     return locateRemote(scope.context.files, remote, placeAt(source, chart ? 'chart' : 'repoURL'), title)
   if (!isKnown) guessThisRepository(scope, url, placeAt(source, 'repoURL'))
-  guessRevision(scope, title, revision, placeAt(source, revisionKey))
+  guessRevision(scope, `${title} (${revision})`, revision, placeAt(source, revisionKey))
   return scope.root
 }

@@ -101,7 +101,7 @@ export function guessDefinition(
   mayCause: Guess['mayCause'],
 ): void {
   const message =
-    'is not known to be in the cluster, so a definition from elsewhere in the input was used; add the right one to "cluster.existing" in kubefold.yaml'
+    'this object is not known to be in the cluster, so a definition from elsewhere in the input was used; add the right one to "cluster.existing" in kubefold.yaml'
   const subject = `${referencedTitle(reference)} (${place.file})`
   scope.addGuess({ assumption: { topic: 'input', subject, message, place }, mayCause })
 }

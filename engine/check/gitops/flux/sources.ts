@@ -211,7 +211,7 @@ function uncommittedSource(
   if (root === undefined || missing.severity === 'error') diagnostics.findings.push(missing)
   else if (reference.name !== '') {
     const message =
-      'is not in the input and was assumed to be this repository; add it to "cluster.existing" in kubefold.yaml'
+      'this source is not in the input and was assumed to be this repository; add it to "cluster.existing" in kubefold.yaml'
     scope.addGuess({
       assumption: { topic: 'input', subject: referencedTitle(reference), message, place: missing.place },
       mayCause: isMissingPath,
