@@ -115,7 +115,12 @@ describe('a values file that may be common to all environments', () => {
     test('a change is read like its base, although it builds only under the other reading', () => {
       const { findings, applications } = change(BUILDS_EITHER_WAY, SITES)
       expect(applications.filter(({ environment }) => environment === 'base')).toEqual([])
-      expect(findings.find(({ ruleName }) => ruleName === 'path-not-found').guesses).toContain(`new/${BASE}`)
+      expect(findings.find(({ ruleName }) => ruleName === 'path-not-found').guesses).toEqual([`new/${BASE}`])
+    })
+
+    test('a path that the change removes is an error if the base had all paths', () => {
+      const { 'apps/web/prod.yaml': _, ...broken } = SITES
+      expect(change(SITES, broken).exit).toBe(1)
     })
 
     test('to state the fact makes no known error new', () => {

@@ -26,7 +26,7 @@ import { withGraphs } from './graph/graph.ts'
 import type { LintSelection } from './lints/lints.ts'
 import { type Finding, placeText } from './manifests/finding.ts'
 import type { ApplicationResult, Report } from './report.ts'
-import { loadRevision, type Revision } from './revision.ts'
+import { loadRevision, type Revision, type RevisionOptions } from './revision.ts'
 import type { ScenarioName } from './scenarios/result.ts'
 import { secretsOfInput } from './secrets/input-secrets.ts'
 import { maskingExecutor, maskResult } from './secrets/mask-results.ts'
@@ -153,7 +153,10 @@ function checkAgainstBase(base: Base, [before, after]: Revisions, options: Maske
 }
 
 /** Loads the input, and the base if there is one. A change is read like its base, or the plan would show a new guess as a change. */
-function loadInput(files: FileTree, options: RunOptions): { revision: Revision; revisions: Revisions | undefined } {
+function loadInput(
+  files: FileTree,
+  options: RunOptions & RevisionOptions,
+): { revision: Revision; revisions: Revisions | undefined } {
   const { base } = options
   const revision = loadRevision(files, options)
   if (base && options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')

@@ -12,6 +12,7 @@ import type { Report } from '../report.ts'
 import { loadRevision, type Revision } from '../revision.ts'
 import type { RunOptions } from '../run.ts'
 import { shareCharts } from '../sources/chart-cache.ts'
+import { withoutConfirmedGuesses } from '../sources/guess.ts'
 import type { CheckFlags } from '../spec/run-checks.ts'
 import { withKubernetesVersion } from '../versions/with-target.ts'
 import { type Base, type DumpBase, inBase } from './base.ts'
@@ -56,7 +57,8 @@ export function loadBase(base: Base, after: Revision, options: RunOptions): Revi
   const emptied = after.sources.emptyCharts.filter(({ path }) =>
     before.applications.some((old) => old.path === path && old.type === 'helm' && !old.deployedBy),
   )
-  return [before, emptied.length > 0 ? { ...after, applications: [...after.applications, ...emptied] } : after]
+  const applications = [...withoutConfirmedGuesses(after.applications, before.applications), ...emptied]
+  return [before, { ...after, applications }]
 }
 
 export const checkFlagsOf = ({ environment }: Revision, options: RunOptions): CheckFlags => ({

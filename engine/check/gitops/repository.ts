@@ -62,6 +62,7 @@ export function guessThisRepository(scope: RenderScope, url: string, place: Plac
     'this URL is not a remote of the clone, but was taken for this repository; list the URLs of this repository under "gitops.repositoryUrls" in kubefold.yaml'
   scope.addGuess({
     assumption: { topic: 'input', subject: key, message, place },
+    isConfirmedByBase: true,
     mayCause: (finding) => isMissingPath(finding) || (hasOtherName && isMismatch(finding)),
   })
 }

@@ -12,6 +12,8 @@ export interface Guess {
   readonly assumption: Assumption
   /** Names the reading, if it was chosen among several by how well the repository builds. */
   readonly choice?: string
+  /** With `--base`, it counts as a fact if nothing in the base speaks against it. */
+  readonly isConfirmedByBase?: boolean
   /** Whether a wrong guess could lead to the finding. */
   readonly mayCause: (finding: Finding) => boolean
   /**
@@ -40,6 +42,26 @@ export const choicesOf = (applications: readonly Application[]): ReadonlyMap<str
       .flatMap(({ guesses = [] }) => guesses)
       .flatMap(({ assumption, choice }) => (choice === undefined ? [] : [[assumption.subject, choice] as const])),
   )
+
+/**
+ * Drops the guesses that the base confirms; they stay listed as assumptions. If the base had every path that it used with a URL, a path that
+ * is missing now is a mistake of the change.
+ */
+export function withoutConfirmedGuesses(
+  applications: readonly Application[],
+  base: readonly Application[],
+): readonly Application[] {
+  const uses = base.flatMap(({ guesses = [], findings }) =>
+    guesses
+      .filter(({ isConfirmedByBase }) => isConfirmedByBase)
+      .map(({ assumption, mayCause }) => ({ subject: assumption.subject, isDoubtful: findings.some(mayCause) })),
+  )
+  const confirmed = new Set(uses.map(({ subject }) => subject))
+  for (const { subject, isDoubtful } of uses) if (isDoubtful) confirmed.delete(subject)
+  const isOpen = ({ isConfirmedByBase, assumption }: Guess): boolean =>
+    !isConfirmedByBase || !confirmed.has(assumption.subject)
+  return applications.map((one) => (one.guesses ? { ...one, guesses: one.guesses.filter(isOpen) } : one))
+}
 
 /** Whether the application could not be read, built or rendered at all. */
 export const failsToBuild = ({ manifests, findings }: Pick<Application, 'manifests' | 'findings'>): boolean =>

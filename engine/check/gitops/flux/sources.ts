@@ -214,6 +214,7 @@ function uncommittedSource(
       'this source is not in the input and was assumed to be this repository; add it to "cluster.existing" in kubefold.yaml'
     scope.addGuess({
       assumption: { topic: 'input', subject: referencedTitle(reference), message, place: missing.place },
+      isConfirmedByBase: true,
       mayCause: isMissingPath,
     })
   }
