@@ -16,7 +16,7 @@ import { kustomizationFile } from './walk.ts'
 const FIELDS: Readonly<Record<string, string>> = {
   ConfigMapGenerator: 'configMapGenerator:',
   SecretGenerator: 'secretGenerator:',
-  HelmChartInflationGenerator: 'helmCharts:',
+  HelmChartInflationGenerator: 'helmChart',
   PatchStrategicMergeTransformer: 'patchesStrategicMerge:',
   PatchTransformer: 'patches:',
   PatchJson6902Transformer: 'patchesJson6902:',

@@ -1,5 +1,6 @@
 /** Lists what a kustomization refers to, without building it: bases, components, resource files, patches and remote content. */
 
+import { withDeprecatedChartsConverted } from '../../kubectl/kustomize/deprecated-charts.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { getOwn } from '../../std/own.ts'
 import { parseYaml } from '../../std/yaml.ts'
@@ -31,7 +32,7 @@ const FOLDER_FIELDS: readonly string[] = [...RESOURCE_FIELDS, 'generators', 'tra
 export function readKustomization(files: FileTree, folder: string): JsonObject {
   const file = kustomizationFile(files, folder)
   const parsed = file === undefined ? undefined : parseYaml(textOf(files, file), { allowsRepeated: true })
-  return parsed?.ok && isMap(parsed.value) ? parsed.value : {}
+  return parsed?.ok && isMap(parsed.value) ? withDeprecatedChartsConverted(parsed.value) : {}
 }
 
 const itemsOf = (value: JsonValue | undefined): readonly JsonValue[] => (isList(value) ? value : value ? [value] : [])

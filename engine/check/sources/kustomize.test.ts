@@ -114,6 +114,23 @@ test('a local chart in helmCharts is rendered as part of the kustomization', () 
   expect(layoutOf(sources)).toEqual({ app: ['ConfigMap/given'] })
 })
 
+test.each([
+  ['chartHome: vendor, releaseNamespace: ignored, values: given.yaml', '', ['r-default-file']],
+  ['chartHome: vendor, valuesLocal: {name: inline}', '', ['r-default-inline']],
+  ['chartHome: ignored', 'helmGlobals: {chartHome: vendor}', ['r-default-own']],
+  ['chartHome: vendor', 'helmCharts: [{name: c, releaseName: s}]', ['r-default-own', 's-default-own']],
+])('helmChartInflationGenerator is rendered with {%s} and {%s}', (fields, more, names) => {
+  const sources = load({
+    'app/kustomization.yaml': `helmChartInflationGenerator: [{chartName: c, releaseName: r, ${fields}}]\n${more}`,
+    'app/vendor/c/Chart.yaml': 'apiVersion: v2\nname: c\nversion: 1.0.0',
+    'app/vendor/c/values.yaml': 'name: own',
+    'app/vendor/c/templates/c.yaml': configMap('{{ .Release.Name }}-{{ .Release.Namespace }}-{{ .Values.name }} '),
+    'app/given.yaml': 'name: file',
+  })
+  expect(findingsOf(sources)).toEqual([])
+  expect(layoutOf(sources)).toEqual({ app: names.map((name) => `ConfigMap/${name}`) })
+})
+
 describe('helmCharts, if only the repository may be read', () => {
   const CHART = {
     'app/charts/c/Chart.yaml': 'apiVersion: v2\nname: c\nversion: 1.0.0',

@@ -8,6 +8,7 @@ import { parseYaml } from '../../std/yaml.ts'
 import { type KubectlError, kubectlError } from '../errors.ts'
 import { absolutePath, joinPath, readFile } from '../paths.ts'
 import { type Session, writeStderr } from '../session.ts'
+import { withDeprecatedChartsConverted } from './deprecated-charts.ts'
 import { FIELD_NAMES, validateStruct } from './schema.ts'
 
 const FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
@@ -68,5 +69,5 @@ export function readKustomization(session: Session, path: string): JsonObject | 
   const decodeError = validateStruct(kustomization)
   if (decodeError) return kubectlError(`invalid Kustomization: json: ${decodeError}`)
   warnDeprecatedFields(session, kustomization)
-  return validateTypeMeta(kustomization, directory) ?? kustomization
+  return validateTypeMeta(kustomization, directory) ?? withDeprecatedChartsConverted(kustomization)
 }
