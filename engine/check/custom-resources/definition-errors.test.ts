@@ -67,3 +67,17 @@ test('two mistakes are two errors', () => {
   const text = ONE_VERSION.replace('min: {type', 'mni: {type').replace('plural: pools', 'plural: Pools')
   expect(errorsOf(text)).toHaveLength(2)
 })
+
+const COSTLY_LIST = `{type: array, items: {type: string}, x-kubernetes-validations: [{rule: 'self.all(a, self.all(b, a.contains(b)))'}]}`
+const WITHOUT_SIZE = `{type: object, properties: {x: {type: integer}}, x-kubernetes-validations: [{rule: self.size > 1}]}`
+
+test.each([COSTLY_LIST, WITHOUT_SIZE])('the same mistake in two unrelated fields is two errors: %s', (schema) => {
+  const fields = `a: ${schema}\n              b: ${schema}`
+  expect(errorsOf(crd(version('v1', fields)))).toMatchObject([{ line: 26 }, { line: 27 }])
+})
+
+test('a list without a bound is one error for the rules of all its fields', () => {
+  const text = `{type: string, maxLength: 999, x-kubernetes-validations: [{rule: "self.matches('^[a-z]+$')"}]}`
+  const list = `a: {type: array, items: {type: object, properties: {x: ${text}, z: ${text}}}}`
+  expect(errorsOf(crd(version('v1', list)))).toHaveLength(1)
+})
