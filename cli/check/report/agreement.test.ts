@@ -147,3 +147,8 @@ test('what was not checked is named without --verbose', () => {
     'Pool shop/main',
   ])
 })
+
+test('JUnit keeps an inconclusive result of an object that also has an error', () => {
+  const findings = [finding('a wrong field'), finding('an open question', { isInconclusive: true })]
+  expect(junit(reportOf(application('web', { findings })), 1)).toContain('an open question')
+})

@@ -107,6 +107,8 @@ function casesOf(
     if (fails) reported.add(findingKey(finding))
   }
   const [failure, ...others] = failures
+  // A case has one verdict, so one that fails shows what was skipped in its output.
+  if (failure) output.unshift(...skipped.splice(0))
   return [
     { name, failure, skipped: skipped.join('\n\n') || undefined, output: output.join('\n\n') },
     ...others.map((text, index) => ({ name: `${name} (${index + 2})`, failure: text })),
