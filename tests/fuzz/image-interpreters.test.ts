@@ -8,8 +8,8 @@ import '../../engine/parts/index.ts'
 import { fuzz, mutations } from './fuzz.ts'
 
 const PYTHON = [
-  'for i in range(3):\n  if i % 2 == 0: print(f"{i}", [i] * 2, sep="-")\n  else: time.sleep(1)',
-  'x = os.environ.get("A", "a b").split()\nprint("%s" % x[0], not x, -len(x))',
+  'import time\nfor i in range(3):\n  if i % 2 == 0: print(f"{i}", [i] * 2, sep="-")\n  else: time.sleep(1)',
+  'import os\nx = os.environ.get("A", "a b").split()\nprint("%s" % x[0], not x, -len(x))',
 ]
 
 fuzz('Python survives mutated programs', mutations(PYTHON, [...'()[].,:"{}*\n ', 'not ', ' in ']), (text) => {

@@ -217,9 +217,11 @@ function parseList(cursor: Cursor, end: string) {
   while (!accept(cursor, end)) {
     const { kind, text } = peek(cursor)
     if (kind === 'word' && cursor.tokens[cursor.at + 1]?.text === '=') {
+      if (end === ']') throw { line: cursor.line } satisfies UnsupportedSyntax
       cursor.at += 2
       setOwn(named, text, parseBinary(cursor))
-    } else args.push(parseBinary(cursor))
+    } else if (Object.keys(named).length > 0) throw { line: cursor.line } satisfies UnsupportedSyntax
+    else args.push(parseBinary(cursor))
     if (!accept(cursor, ',') && peek(cursor).text !== end) throw { line: cursor.line } satisfies UnsupportedSyntax
   }
   return { args, named }
@@ -279,6 +281,7 @@ function parseSimpleStatement(text: string): Statement {
   if (getOwn(SIMPLE, text)) return SIMPLE[text]!
   const [, name, operator = '', value = ''] = /^([A-Za-z_]\w*)\s*([-+*/]?)=(?!=)\s*(.*)$/s.exec(text) ?? []
   if (name === undefined) return { kind: 'do', expression: parseExpression(text) }
+  if (hasOwn(CONSTANTS, name)) throw { line: text } satisfies UnsupportedSyntax
   const right = parseExpression(value)
   const left: Expression = { kind: 'name', name }
   if (!operator) return { kind: 'set', name, value: right }
@@ -300,8 +303,10 @@ interface Reader {
 const COMPOUND = /^(if|elif|else|while|for|with(?= open\())\b(.*?):(?!=)\s*((?:[^:'"]|'[^']*'|"[^"]*")*)$/s
 
 /** Parses the body of a compound statement, either after the colon or as an indented block. */
-function parseBody(reader: Reader, { indent }: Line, rest: string): Block {
-  return rest ? parseSimpleStatements(rest) : parseBlock(reader, indent + 1)
+function parseBody(reader: Reader, { indent, text }: Line, rest: string): Block {
+  const body = rest ? parseSimpleStatements(rest) : parseBlock(reader, indent + 1)
+  if (body.length === 0) throw { line: text } satisfies UnsupportedSyntax
+  return body
 }
 
 function parseElse(reader: Reader, indent: number): Block {

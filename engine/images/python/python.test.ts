@@ -50,7 +50,7 @@ test.each(['for x in 5: print(x)', 'print(5[0])', 'print("a".join(5))', 'break']
 
 test('a program resumes inside nested loops and branches', () => {
   const text =
-    'n = 0\nwhile n < 2:\n  n += 1\n  for i in range(1000000000):\n    if i == 2: break\n    else: time.sleep(1)\n    print(n, i)'
+    'import time\nn = 0\nwhile n < 2:\n  n += 1\n  for i in range(1000000000):\n    if i == 2: break\n    else: time.sleep(1)\n    print(n, i)'
   const printed: string[] = []
   for (let from: SleepingProgram | number | undefined = 0; from !== undefined; ) {
     const [out, outcome] = run(text, from)

@@ -62,6 +62,8 @@ interface Interpreter extends ProcessContext {
   sleep: Millis | undefined
   /** The rest of the way to the position at which the program resumes, innermost first. */
   readonly path: Position[]
+  /** What the running loops iterate over. */
+  readonly iterated: Value[]
   readonly budget: Budget
   depth: number
 }
@@ -175,6 +177,15 @@ function dottedName(expression: Expression): string {
   return expression.kind === 'attribute' ? `${dottedName(expression.operand)}.${expression.name}` : ''
 }
 
+const MODULES: readonly string[] = ['os', 'socket', 'sys', 'time']
+
+/** @param name A dotted name, such as `time.sleep`. */
+function requireImported({ imported, names }: Interpreter, name: string): void {
+  const [module = ''] = name.split('.')
+  if (MODULES.includes(module) && !imported.has(module) && !names.has(module))
+    fail(`NameError: name '${module}' is not defined`)
+}
+
 type Call = Extract<Expression, { kind: 'call' }>
 
 function argumentsOf(run: Interpreter, { args, named }: Call): readonly [readonly Value[], KeywordArgs] {
@@ -185,6 +196,7 @@ function argumentsOf(run: Interpreter, { args, named }: Call): readonly [readonl
 function call(run: Interpreter, expression: Call): Value {
   const { operand } = expression
   const name = dottedName(operand)
+  requireImported(run, name)
   const [values, keywords] = argumentsOf(run, expression)
   if (run.names.has(name)) return fail(`TypeError: '${typeName(run.names.get(name)!)}' object is not callable`)
   const builtin = getOwn(FUNCTIONS, name)
@@ -205,6 +217,7 @@ function call(run: Interpreter, expression: Call): Value {
 }
 
 function elementOf(run: Interpreter, container: Expression, key: Value): Value {
+  requireImported(run, dottedName(container))
   if (dottedName(container) === 'os.environ')
     return run.environment.get(stringArgument('getenv', key)) ?? fail(`KeyError: ${formatValue(key, true)}`)
   return itemAt(evaluate(run, container), key)
@@ -218,11 +231,17 @@ function operation(run: Interpreter, { operator, left, right }: Extract<Expressi
 }
 
 /** Names that CPython defines, for which a NameError would be wrong. */
-const PREDEFINED_NAME = /^(?:__\w+__|print|int|float|str|len|range|list|dict|set|bool|type|exit|quit|open)$/
+const PREDEFINED_NAME = /^(?:__\w+__|[A-Z]\w*(?:Error|Warning)|Exception|KeyboardInterrupt|SystemExit)$/
+
+const BUILTIN_FUNCTIONS: ReadonlySet<string> = new Set(
+  `abs all any bin bool bytearray bytes chr dict dir divmod enumerate eval exec exit filter float format getattr hash hex id input int
+  isinstance iter len list map max min next object oct open ord pow print quit range repr reversed round set sorted str sum tuple type
+  vars zip`.split(/\s+/),
+)
 
 function variable({ names, imported }: Interpreter, name: string): Value {
   if (names.has(name)) return names.get(name) as Value
-  return PREDEFINED_NAME.test(name) || imported.has(name)
+  return PREDEFINED_NAME.test(name) || BUILTIN_FUNCTIONS.has(name) || imported.has(name)
     ? refuse(`'${name}' as a value`)
     : fail(`NameError: name '${name}' is not defined`)
 }
@@ -254,6 +273,7 @@ function evaluateNode(run: Interpreter, expression: Expression): Value {
     case 'call':
       return call(run, expression)
     case 'attribute':
+      requireImported(run, dottedName(expression))
       if (dottedName(expression) === 'sys.argv') return run.argv
       return fail(`AttributeError: kubefold does not support '${dottedName(expression)}'`)
   }
@@ -281,16 +301,34 @@ function executeLoop(run: Interpreter, loop: Extract<Statement, { kind: 'while' 
       if (loop.kind === 'for' ? index >= lengthOf(sequence) : !isTruthy(evaluate(run, loop.test))) return undefined
       if (loop.kind === 'for') run.names.set(loop.name, itemOf(sequence, index))
     }
+    run.iterated.push('items' in sequence ? sequence.items : null)
     const jump = executeBlock(run, loop.body)
+    run.iterated.pop()
     if (jump === 'break') return undefined
     if (jump === 'sleep') return passing(run, jump, { index, sequence })
   }
 }
 
+const holdsList = (holder: Value, list: Value): boolean =>
+  holder === list || (isList(holder) && holder.some((item) => holdsList(item, list)))
+
+/** CPython changes a list in place. The model makes a new one, which is the same only if nothing else refers to the list. */
+function requireUnshared(run: Interpreter, name: string, list: Value): void {
+  if (run.iterated.includes(list)) refuse('changing a list in a loop over it')
+  for (const [other, held] of run.names)
+    if (other !== name && holdsList(charged(run, held), list)) refuse('changing a list that has two names')
+}
+
 function assign(run: Interpreter, { name, value, isInPlace }: Extract<Statement, { kind: 'set' }>): void {
   const old = run.names.get(name) ?? null
-  const isShared = (): boolean => [...run.names].some(([other, held]) => other !== name && held === old)
-  if (isInPlace && isList(old) && isShared()) refuse('changing a list that has two names')
+  if (isInPlace && isList(old) && value.kind === 'operation') {
+    requireUnshared(run, name, old)
+    const operand = evaluate(run, value.right)
+    // Unlike `+`, `+=` extends a list by any sequence.
+    const right = value.operator === '+' ? (itemsOf(operand) ?? operand) : operand
+    run.names.set(name, charged(run, applyOperator(value.operator, old, right)))
+    return
+  }
   run.names.set(name, evaluate(run, value))
 }
 
@@ -324,6 +362,13 @@ function toOutcome(thrown: Outcome | Error): Outcome {
   return { exit: 1, error: isLimitError(thrown) ? `python3: ${message}` : `TypeError: kubefold: ${message}` }
 }
 
+const importedWords = (block: Block): readonly string[] =>
+  block.flatMap((statement) => {
+    if (statement.kind === 'import') return statement.words
+    if (statement.kind === 'if') return importedWords([...statement.body, ...statement.otherwise])
+    return 'body' in statement ? importedWords(statement.body) : []
+  })
+
 /** Runs a program from a saved position, or from its start while skipping a number of sleeps. */
 export function runProgram(
   program: Block,
@@ -336,10 +381,11 @@ export function runProgram(
     ...context,
     names: new Map<string, Value>(saved?.names ?? [['__name__', '__main__']]),
     path: [...(saved?.path ?? [])],
-    imported: new Set(program.flatMap((statement) => (statement.kind === 'import' ? statement.words : []))),
+    imported: new Set(importedWords(program)),
     printed: '',
     sleeps: typeof from === 'number' ? from : 0,
     sleep: undefined,
+    iterated: [],
     budget,
     depth: 0,
   }
