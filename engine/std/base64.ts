@@ -99,4 +99,5 @@ export function textOfUtf8(bytes: ArrayLike<number>): string {
   return text + String.fromCodePoint(...codes)
 }
 
-export const textOfBase64 = (text: string): string => textOfUtf8(decodeBase64(text))
+/** Like Go, it ignores line breaks, which kustomize puts into the data of a Secret. */
+export const textOfBase64 = (text: string): string => textOfUtf8(decodeBase64(text.replace(/[\r\n]/g, '')))

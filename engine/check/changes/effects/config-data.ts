@@ -20,7 +20,11 @@ export const dataOf = (object: unknown): ReadonlyMap<string, string> =>
   new Map(
     DATA_FIELDS.flatMap((field) => {
       const values = jsonAtPath(object, field)
-      const stored = (value: unknown): string => (field === 'stringData' ? base64OfText(String(value)) : String(value))
+      const isBase64 = field === 'binaryData' || jsonAtPath(object, 'kind') === 'Secret'
+      // kustomize breaks base64 into lines, which the API server joins.
+      const unwrapped = (text: string): string => (isBase64 ? text.replace(/[\r\n]/g, '') : text)
+      const stored = (value: unknown): string =>
+        field === 'stringData' ? base64OfText(String(value)) : unwrapped(String(value))
       return Object.entries(isMap(values) ? values : {}).map(([key, value]) => [key, stored(value ?? '')] as const)
     }),
   )
@@ -65,13 +69,13 @@ function filesIn(volume: Volume | undefined, { entry, keys }: ChangedData): read
 function containerUses({ spec }: Workload, container: Container, changed: ChangedData): readonly ConfigKeyUse[] {
   const { env = [], envFrom = [], volumeMounts = [] } = container
   const { entry, keys } = changed
-  const isSecret = kindOf(entry.manifest) === 'Secret'
+  const isBase64 = kindOf(entry.manifest) === 'Secret'
   const named = env.flatMap(({ valueFrom }) => {
     const source = isSecret ? valueFrom?.secretKeyRef : valueFrom?.configMapKeyRef
     return source?.name === entry.name && keys.includes(source.key) ? source.key : []
   })
   const imported = envFrom
-    .filter(({ secretRef, configMapRef }) => (isSecret ? secretRef : configMapRef)?.name === entry.name)
+    .filter(({ secretRef, configMapRef }) => (isBase64 ? secretRef : configMapRef)?.name === entry.name)
     .flatMap(({ prefix = '' }) => keys.filter((key) => !env.some(({ name }) => name === prefix + key)))
   const mounted = volumeMounts.map(({ name, subPath, subPathExpr }): ConfigKeyUse => {
     const files = filesIn(

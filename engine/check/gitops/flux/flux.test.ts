@@ -319,6 +319,16 @@ describe('HelmRelease', () => {
     expect([first('web').object.data, reported]).toEqual([{ a: 'map', b: 'inline', c: 'path' }, []])
   })
 
+  test('valuesFrom reads a Secret whose base64 kustomize has broken into lines', () => {
+    const long = 'x'.repeat(80)
+    const wrapped = JSON.stringify(btoa(`a: ${long}`).replace(/.{1,70}/g, '$&\n'))
+    const { first, reported } = cluster(
+      release('web', LOCAL, SKIP, 'valuesFrom: [{kind: Secret, name: s}]') +
+        data('Secret', 's', `data: {values.yaml: ${wrapped}}`),
+    )
+    expect([first('web').object.data.a, reported]).toEqual([long, []])
+  })
+
   test.each([
     ['targetPath: c', 'first,hunter2'],
     ['optional: false', 'a: *hunter2'],
