@@ -8,7 +8,30 @@ import { FAULTS, ROUTES, WRITES } from './secret-routes.ts'
 /** No report has these for another reason. A report must not have even one word of a marker. */
 const WORDS = ['zorvik', 'plenth', 'Quambo', 'пароль', '秘密の合言葉', 'größer', '839201']
 
-const SEPARATORS = [' ', '-', '\n', ',', ': ', ' #', '"', "'", '\\', '=', '&', '$', '*', '!', '@', '/', '%', '{', ']']
+const SEPARATORS = [
+  ' ',
+  '-',
+  '\n',
+  ',',
+  ': ',
+  ' #',
+  '"',
+  "'",
+  '\\',
+  '=',
+  '&',
+  '$',
+  '*',
+  '!',
+  '@',
+  '/',
+  '%',
+  '{',
+  ']',
+  ',a[',
+  '{{',
+  '}}',
+]
 
 const marker = fc
   .tuple(

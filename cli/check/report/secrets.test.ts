@@ -101,6 +101,36 @@ describe('reports', () => {
     expect((await outputsOf(contents, undefined, { ...options, linksSecrets: true })).text).toContain('localhost/#s=')
   })
 
+  test('a part of a Secret that is copied is masked in the plan', async () => {
+    const revision = (word) => ({
+      'app/a.yaml': `${secret(`a: "deployer:${word}"`)}---\n${configMap(`data: {a: ${word}}`)}`,
+    })
+    const { text, all } = await outputsOf(revision('tundraocelot'), revision('glacierwombat'))
+    expect(text).toMatch(/ConfigMap default\/settings\n.*data.a: \(secret value\)/)
+    expect(all).not.toMatch(/ocelot|wombat/)
+  })
+
+  test('a secret on which tpl fails', async () => {
+    const { text, all } = await outputsOf({
+      ...chart('login: tapir{{bassoon}}kumquat'),
+      'app/templates/a.yaml': secret('a: {{ tpl .Values.login . }} '),
+    })
+    expect(text).toContain('function "***" not defined')
+    expect(all).not.toMatch(/tapir|bassoon|kumquat/)
+  })
+
+  test('a value that the step of a Check gives to a chart', async () => {
+    const steps = "[{run: 'helm install shop ./c --set login=osprey-gnocchi --wiat'}]"
+    const contents = {
+      'app/c/Chart.yaml': '{apiVersion: v2, name: a, version: 1.0.0}',
+      'app/c/templates/a.yaml': secret('a: {{ .Values.login | quote }} '),
+      'app/a.yaml': `apiVersion: kubefold/v1\nkind: Check\nmetadata: {name: a}\nspec:\n  runs: 1\n  steps: ${steps}\n  expect: [{always: 'true'}]\n---\n${configMap('')}`,
+    }
+    const { text, all } = await outputsOf(contents, undefined, { isStatic: false, paths: ['app/a.yaml'] })
+    expect(text).toContain('--set login=***')
+    expect(all).not.toMatch(/osprey|gnocchi/)
+  })
+
   test('a password that is a common word', async () => {
     const { text } = await outputsOf({
       'app/a.yaml': `${secret('password: settings, token: value')}---\n${configMap('data: 1')}`,
@@ -124,6 +154,10 @@ describe('quoted source', () => {
     ['a:\n- name: TOKEN\n  value: >-\n    one\n- name: B', 'a:\n- name: TOKEN\n  value: >-\n    ***\n- name: B'],
     ['a:\n- name: TOKEN\n  # note\n  value: one', 'a:\n- name: TOKEN\n\n  value: ***'],
     ['a: [{value: one, name: TOKEN}, {name: B, value: two}]', 'a: [{value: ***, name: TOKEN}, {name: B, value: two}]'],
+    ['a: &b one\nenv: [{name: TOKEN, value: *b}]', 'a: &b ***\nenv: [{name: TOKEN, value: *b}]'],
+    ['a: &labels {b: c}\nd: *lables\ne: *one', 'a: &labels {b: c}\nd: *lables\ne: ***'],
+    ['variables: {A: one}', 'variables: {A: ***}'],
+    ['helm:\n  parameters: [{name: a.b, value: one}]', 'helm:\n  parameters: [{name: a.b, value: ***}]'],
     ['a:\n- --password\n- one', 'a:\n- --password\n- ***'],
     ['a: [--password, one, --token=two, --user, bob]', 'a: [--password, ***, --token=***, --user, bob]'],
     ['spec:\n  interval: 1m\n  values: {a: one, b: true}', 'spec:\n  interval: 1m\n  values: {a: ***, b: true}'],

@@ -26,7 +26,7 @@ export interface FieldChange {
   readonly change: 'added' | 'removed' | 'changed'
   /** Its values are not shown. */
   readonly isSecret?: true
-  /** It is one of the values that a HelmRelease or an Application gives to its chart. These are never shown, so `isSecret` is set too. */
+  /** It is one of the values that a HelmRelease or an Application gives to its chart, or a variable. These are never shown, so `isSecret` is set too. */
   readonly isChartValue?: true
   /** A label that only carries the version of the chart or the application. These come last, and a report may fold them. */
   readonly isVersionLabel?: true

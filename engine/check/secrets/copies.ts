@@ -52,9 +52,18 @@ function innerValuesOf(text: string): readonly SecretEntry[] {
 export const isDistinctive = ({ key, text }: SecretEntry): boolean =>
   text.trim().length >= MIN_PART_LENGTH || isCredentialKey(key)
 
-function withParts(entry: SecretEntry): readonly string[] {
-  const text = entry.text.trim()
-  return [text, ...innerValuesOf(text).filter(isDistinctive).flatMap(withParts)]
+/** A file in a Secret can hold another file, as a file of values holds a program's configuration. */
+const MAX_NESTING = 3
+
+function withParts(value: string): ReadonlySet<string> {
+  let level: readonly string[] = [value.trim()]
+  const parts = new Set(level)
+  for (let depth = 0; depth < MAX_NESTING; depth++) {
+    const inner = level.flatMap(innerValuesOf).filter(isDistinctive)
+    level = [...new Set(inner.map(({ text }) => text.trim()))].filter((text) => !parts.has(text))
+    for (const text of level) parts.add(text)
+  }
+  return parts
 }
 
 const percentEncoded = (text: string): string => encodeURIComponent(text.replace(/\p{Cs}/gu, ''))
@@ -112,7 +121,7 @@ const isCommonplace = (entry: SecretEntry): boolean =>
 
 export function copiesOf(entry: SecretEntry): readonly string[] {
   if (isCommonplace(entry)) return []
-  const texts = [...withParts(entry), ...credentialsInText(entry.text), ...generatedWordsIn(entry.text)]
+  const texts = [...withParts(entry.text), ...credentialsInText(entry.text), ...generatedWordsIn(entry.text)]
   const secrets = [...new Set(texts)].filter((text) => text.length >= MIN_LENGTH && !isConstant(text))
   return secrets.length === 0 ? [] : [unpaddedBase64(entry.text), ...secrets.flatMap(encodingsOf)]
 }

@@ -13,6 +13,7 @@ const CHART_VALUES: ReadonlySet<string> = new Set([
   'helm.valuesObject',
   'helm.parameters',
   'spec.valuesContent',
+  'spec.set',
   'helmCharts.valuesInline',
 ])
 
@@ -25,9 +26,10 @@ function startsAnywhere(path: readonly string[], fields: ReadonlySet<string>): b
 }
 
 /** The name of an Argo CD parameter is the key of its value. */
-const isParameterName = (path: readonly string[]): boolean => path.at(-3) === 'parameters' && path.at(-1) === 'name'
+export const isParameterName = (path: readonly string[]): boolean =>
+  path.at(-3) === 'parameters' && path.at(-1) === 'name'
 
-export const isInChartValues = (path: readonly string[]): boolean =>
+const isInChartValues = (path: readonly string[]): boolean =>
   startsAnywhere(path, CHART_VALUES) && !isParameterName(path)
 
 export const isInlineValue = (path: readonly string[]): boolean =>

@@ -14,9 +14,9 @@ export const asWholeValue: WordRule = (text, start, end) => {
   return /(?:^|=|[:=-] |\n)$/.test(before) && /^(?:$|[\r\n,;&}\]"']| #)/.test(after)
 }
 
-/** The word is not part of a longer word or of a path. */
+/** The word is not part of a longer word, of a field path or of a file name. */
 export const asWord: WordRule = (text, start, end) =>
-  !/[\w./-]/.test(text[start - 1] ?? '') && !/^(?:[\w/-]|\.\w)/.test(text.slice(end, end + 2))
+  !/[\w.]/.test(text[start - 1] ?? '') && !/^\.?\w/.test(text.slice(end, end + 2))
 
 const MIN_CUT_LENGTH = 8
 

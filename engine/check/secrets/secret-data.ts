@@ -64,14 +64,18 @@ function literalsOfGenerators(generators: JsonValue | undefined): readonly Secre
 
 export const CREATES_SECRET = /\bcreate\s+secret\b/
 
-/** The value of a flag, which may be quoted as a whole or in parts. */
-const SECRET_FLAG = /--(?:from-literal|docker-password)[= ]((?:"[^"]*"|'[^']*'|[^\s"'])+)/g
+/** Matches one of the flags. The group is its argument, which may be quoted as a whole or in parts. */
+const flagPattern = (names: string): RegExp => new RegExp(`--(?:${names})[= ]((?:"[^"]*"|'[^']*'|[^\\s"'])+)`, 'g')
 
-function entriesOfCommand(command: string): readonly SecretEntry[] {
-  if (!CREATES_SECRET.test(command)) return []
-  const unquoted = (word: string): string => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2')
-  return Array.from(command.matchAll(SECRET_FLAG), ([, word]) => entryOfAssignment(unquoted(word!)))
-}
+const SECRET_FLAG = flagPattern('from-literal|docker-password')
+
+export const HELM_SET_FLAG: RegExp = flagPattern('set|set-string|set-json|set-literal')
+
+export const flagArgumentsIn = (command: string, flag: RegExp): readonly string[] =>
+  Array.from(command.matchAll(flag), ([, word]) => word!.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'))
+
+const entriesOfCommand = (command: string): readonly SecretEntry[] =>
+  CREATES_SECRET.test(command) ? flagArgumentsIn(command, SECRET_FLAG).map(entryOfAssignment) : []
 
 /** A patch may have no kind, and the kind may be the mistake that is reported. */
 const isSecret = ({ kind, stringData }: JsonObject): boolean =>

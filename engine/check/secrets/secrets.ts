@@ -84,11 +84,8 @@ const keysOfSecrets = (manifests: readonly Manifest[]): ReadonlySet<string> =>
 
 const MIN_CONTAINED_LENGTH = 10
 
-/** A Secret that holds a manifest or a file of values has the names of many fields. */
-const FIELD_NAME = /^[a-z][A-Za-z]*$/
-
 /** What a message quotes. */
-const QUOTED = /(?<=")(?:[^"\\\n]|\\.)+(?=")/g
+const QUOTED = /"((?:[^"\\\n]|\\.)*)(")?/g
 
 function maskerOf(origins: SecretOrigins): (text: string) => string {
   const { manifests } = origins
@@ -101,17 +98,21 @@ function maskerOf(origins: SecretOrigins): (text: string) => string {
   const replaceCopies = copyReplacer(copies, asWholeValue)
   const isInData = partTest(data)
   const keys = keysOfSecrets(manifests)
+  // A Secret that holds a manifest or a file of values has the names of many fields.
+  const isKeyInData = (text: string): boolean => /^\w+$/.test(text) && (isInData(`${text}:`) || isInData(`${text}":`))
   // No input tells that kustomize's replacements or an unknown chart's values have put a text into a Secret, but its data does.
   const isPart = (text: string): boolean =>
     text.trim().length >= MIN_CONTAINED_LENGTH &&
-    !FIELD_NAME.test(text) &&
     !isConstant(text) &&
     !keys.has(text) &&
     isInData(text) &&
+    !isKeyInData(text) &&
     !isPublicName(text)
   return (text) => {
     if (isPart(text)) return text.replace(/[^\r\n]+/g, MASK)
-    return replaceCopies(text).replace(QUOTED, (quoted) => (isPart(quoted) ? MASK : quoted))
+    return replaceCopies(text).replace(QUOTED, (whole, quoted, closing) =>
+      closing && isPart(quoted) ? `"${MASK}"` : whole,
+    )
   }
 }
 

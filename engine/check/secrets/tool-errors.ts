@@ -19,12 +19,13 @@ const UNPARSED_TEXT: readonly RegExp[] = [
   // `--set` reads what follows a comma in a value as the next key.
   /(?<=key (?:map )?")(?:[^"\\]|\\.)*(?=" has no value)/g,
   /(?<=end of array index: ")(?:[^"\\]|\\.)*(?=")/g,
+  /(?<=strconv\.Atoi: parsing ")(?:[^"\\]|\\.)*(?=")|(?<=negative )-\d+(?= index)|(?<=index of )\d+(?= is greater)/g,
   // kustomize lists all literals of a generator if one of them is invalid.
   /(?<=literal sources \[).*(?=\]: )/gs,
   /(?<=invalid literal source ).*?(?=, expected)/gs,
 ]
 
-export const withoutUnparsedText = (error: string): string =>
+const withoutUnparsedText = (error: string): string =>
   UNPARSED_TEXT.reduce((text, pattern) => text.replace(pattern, MASK), error)
 
 /** kustomize quotes patches and whole objects. Those that may have the data of a Secret or the values of a chart are hidden. */
@@ -51,6 +52,12 @@ function withMaskedText(finding: Finding, mask: (text: string) => string): Findi
   }
 }
 
+/** If `tpl` fails on a secret that has `{{` in it, the rest of the error quotes parts of that secret. */
+const withoutPartsOfTemplate = (error: string): string =>
+  error.replace(/(?<=(?:cannot parse template|tpl function execution for) "\*\*\*").+/s, (rest) =>
+    rest.replace(/"[^"\n]*"|<[^>\n]*>|'[^'\n]*'/g, (quoted) => quoted[0] + MASK + quoted.at(-1)),
+  )
+
 /** Masks Helm's error, if the finding has one. Call it where the error enters, because later stages copy it into other findings. */
 export function maskHelmError(finding: Finding, input: ChartInput): Finding {
   const { diagnosis } = finding
@@ -58,10 +65,11 @@ export function maskHelmError(finding: Finding, input: ChartInput): Finding {
   // With a default such as `passwordKey: password`, the chart's own "password is required" must stay readable.
   const isWordOfChart = (text: string): boolean => isShortWord(text) && isInTemplates(input.chart, text)
   const copies = destinationsOf(input).secret.flatMap(copiesOf)
-  const mask = copyReplacer(
+  const replaceCopies = copyReplacer(
     copies.filter((text) => !isWordOfChart(text)),
     asWord,
   )
+  const mask = (text: string): string => withoutPartsOfTemplate(replaceCopies(text))
   const error = mask(diagnosis.error ?? '')
   return { ...withMaskedText(finding, mask), diagnosis: { ...diagnosis, error, chartInput: () => input } }
 }

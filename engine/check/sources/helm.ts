@@ -219,11 +219,6 @@ function renderWithDependencies(
   return failedLoad(mayExplain ? findingsFor(unfetched.values()) : [...missing, fault()])
 }
 
-const withMaskedErrors = <Loaded extends SourceLoadResult>(loaded: Loaded, input: ChartInput): Loaded => ({
-  ...loaded,
-  findings: loaded.findings.map((finding) => maskHelmError(finding, input)),
-})
-
 function renderFirst(
   files: FileTree,
   source: ChartOrigin,
@@ -247,10 +242,7 @@ function renderFirst(
   }
   const renderAgain = (revision: Revision): SourceLoadResult => {
     const next = revision.isNextVersion ? { ...parsed, chart: withNextVersion(chart, isOwn) } : parsed
-    const loaded = orFinding(() =>
-      renderWithDependencies(files, source, next, values, [release, newRenderState(revision)]),
-    )
-    return withMaskedErrors(loaded, { chart, values })
+    return orFinding(() => renderWithDependencies(files, source, next, values, [release, newRenderState(revision)]))
   }
   const renderVariation = (variation: CandidateRenderInput): SourceLoadResult => {
     const varied = { ...release, apiVersions: [...(release.apiVersions ?? []), ...variation.apiVersions] }
@@ -348,5 +340,6 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
   const result = isTemplateError(loaded)
     ? failedLoad([helmErrorFinding(source, chart, hasValuesIn(release), loaded.message)])
     : loaded
-  return { ...(input ? withMaskedErrors(result, input) : result), fileCount }
+  const findings = result.findings.map((finding) => (input ? maskHelmError(finding, input) : finding))
+  return { ...result, findings, fileCount }
 }

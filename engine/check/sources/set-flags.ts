@@ -8,7 +8,6 @@ import { parseInto, typedValue } from '../../helm/chart/strvals.ts'
 import { fromJson } from '../../helm/functions/formats.ts'
 import { fail } from '../../lang/go-template/errors.ts'
 import { MASK } from '../secrets/credentials.ts'
-import { withoutUnparsedText } from '../secrets/tool-errors.ts'
 
 export interface NamedSetFlag {
   readonly name: 'set' | 'set-json' | 'set-string'
@@ -45,14 +44,16 @@ export function applySetFlag(table: Table, flag: SetFlag): Table {
 }
 
 /** The first key of a flag. What follows could not be parsed, so nothing tells whether it is meant for a Secret. */
-const withoutValues = (argument: string): string =>
+const firstKeyOnly = (argument: string): string =>
   argument.replace(/^([\w.[\]-]*=?)(.*)$/s, (_, key, rest) => key + (rest && MASK))
 
 export function setFlagError(flag: SetFlag, fault: string): string {
   const { name, argument } = namedFlag(flag)
   const form = name === 'set-json' ? 'key=JSON' : 'key=value'
-  const shown = withoutValues(argument)
-  const cause = (shown === argument ? fault : withoutUnparsedText(fault)) || 'the value is not JSON'
+  const shown = firstKeyOnly(argument)
+  // The parser's message quotes a part of the argument.
+  const hiddenCause = name === 'set-json' ? 'the value is not JSON' : 'Helm cannot parse it'
+  const cause = shown === argument && fault ? fault : hiddenCause
   const commaHint = name !== 'set-json' && argument.includes(',') ? ', and a comma in a value as "\\,"' : ''
   return `--${name} "${shown}" is invalid: ${cause}. Write it as ${form}${commaHint}`
 }

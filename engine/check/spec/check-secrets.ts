@@ -1,5 +1,7 @@
 /** Finds the secrets that a Check uses. Its manifests and the files of its steps need not be part of the checked input. */
 import type { ReplayRecording } from '../../cluster/history.ts'
+import { catchTemplateOrLimitError, isTemplateError } from '../../lang/go-template/errors.ts'
+import type { ValueMap } from '../../lang/go-template/values.ts'
 import { kindOf } from '../manifests/identity.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { releasesOf } from '../secrets/input-secrets.ts'
@@ -7,17 +9,30 @@ import { collectionsIn, scalarsIn } from '../secrets/scalars.ts'
 import {
   CREATES_SECRET,
   entriesOfEnvFile,
+  flagArgumentsIn,
+  HELM_SET_FLAG,
   holdsSecret,
   type SecretEntry,
   secretDataIn,
 } from '../secrets/secret-data.ts'
 import { type ReleaseOrigin, type Secrets, secretsOf } from '../secrets/secrets.ts'
+import { applySetFlag } from '../sources/set-flags.ts'
 import type { LoadedInputs } from './inputs.ts'
 
 export interface CheckSecrets {
   readonly secrets: Secrets
   /** Whether the recording of a run has a Secret of the user's, or a copy of a secret. */
   readonly areIn: (recording: ReplayRecording) => boolean
+}
+
+/** The release as it is, and with each `--set` of the commands. Which command installs which chart is not known here. */
+function withSetFlags(release: ReleaseOrigin, commands: readonly string[]): readonly ReleaseOrigin[] {
+  const flags = commands.flatMap((command) => flagArgumentsIn(command, HELM_SET_FLAG))
+  const valuesOf = (argument: string): ValueMap => {
+    const values = catchTemplateOrLimitError(() => applySetFlag({}, { name: 'set-string', argument }))
+    return isTemplateError(values) ? {} : values
+  }
+  return [release, ...flags.map((argument) => ({ chart: release.chart, values: valuesOf(argument) }))]
 }
 
 /**
@@ -39,7 +54,10 @@ export function secretsOfCheck(
     commands.some((command) => command.includes(path))
       ? [{ key: path, text }, ...entriesOfEnvFile(text)]
       : secretDataIn(collectionsIn(text))
-  const releases = (): readonly ReleaseOrigin[] => (inputs?.releases ?? []).flatMap(releasesOf)
+  const releases = (): readonly ReleaseOrigin[] => [
+    ...(inputs?.applications ?? []).flatMap(releasesOf),
+    ...(inputs?.chartsOfSteps ?? []).flatMap(releasesOf).flatMap((release) => withSetFlags(release, texts)),
+  ]
   const secrets = secretsOf({ manifests, releases, entries: () => files.flatMap(secretsInFile) }, known)
   const usesSecret = (): boolean =>
     commands.length > 0 ||

@@ -58,6 +58,7 @@ export function inputSource(
       ]),
       findings: applications.flatMap(({ findings }) => findings),
       assumptions: applications.flatMap(({ assumptions }) => assumptions),
+      applications,
       releases: applications.filter(({ delivery }) => delivery?.release),
     }
   }

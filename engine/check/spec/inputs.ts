@@ -23,6 +23,7 @@ export interface LoadedManifests {
   /** Problems with reading them. */
   readonly findings: readonly Finding[]
   readonly assumptions?: readonly Assumption[]
+  readonly applications?: readonly Application[]
   /** The Helm charts from which some of the manifests were rendered. */
   readonly releases?: readonly Application[]
 }
@@ -30,6 +31,8 @@ export interface LoadedManifests {
 export interface LoadedInputs extends CheckInputs, LoadedManifests {
   /** The objects of the charts that steps deploy. */
   readonly fromCharts?: readonly Manifest[]
+  /** Those charts, with the values files of the steps. */
+  readonly chartsOfSteps?: readonly Application[]
   /** Why files of the steps could not be copied. */
   readonly problems?: readonly Problem[]
 }
@@ -91,6 +94,12 @@ export function inputsFor(check: CheckFile, { own, load, find }: InputSource): L
   const { files, charts, problems } = find(check)
   const loaded = check.manifests.length > 0 ? load(check.manifests) : own
   // The steps themselves report what is wrong with these charts.
-  const fromCharts = charts.length > 0 ? load(charts).manifests : []
-  return { ...loaded, files, fromCharts, problems }
+  const ofSteps = charts.length > 0 ? load(charts) : undefined
+  return {
+    ...loaded,
+    files,
+    fromCharts: ofSteps?.manifests ?? [],
+    chartsOfSteps: ofSteps?.applications ?? [],
+    problems,
+  }
 }

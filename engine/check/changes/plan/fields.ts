@@ -5,7 +5,7 @@ import { isList, isMap, type JsonObject, type JsonValue, withoutKey } from '../.
 import { builtInKindOf, kindOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { MASK, mapCredentials, maskCredentials } from '../../secrets/credentials.ts'
-import { isInChartValues, isValuesText } from '../../secrets/inline-values.ts'
+import { isInlineValue, isValuesText } from '../../secrets/inline-values.ts'
 import { collectionsIn } from '../../secrets/scalars.ts'
 import type { Secrets } from '../../secrets/secrets.ts'
 import { hasString, mapStrings } from '../../sources/strings.ts'
@@ -114,7 +114,7 @@ function describe({ path: fullPath, before, after, isOrder }: Difference, secret
 const withParsedChartValues = (fields: JsonObject): JsonObject =>
   mapStrings(fields, (text, path) => (isValuesText(path) ? (collectionsIn(text)[0] ?? text) : text)) as JsonObject
 
-/** Any value of a chart may end up in a Secret, so none is shown. The objects that the chart renders show its effect. */
+/** Any value of a chart, and any variable, may end up in a Secret, so none is shown. The rendered objects show its effect. */
 function withMarkedChartValues(value: JsonValue, path: readonly string[] = []): JsonValue {
   if (isList(value)) return value.map((item, index) => withMarkedChartValues(item, [...path, String(index)]))
   if (isMap(value))
@@ -122,7 +122,7 @@ function withMarkedChartValues(value: JsonValue, path: readonly string[] = []): 
       Object.entries(value).map(([key, inner]) => [key, withMarkedChartValues(inner!, [...path, key])]),
     )
   const isNameOfItem = path.at(-1) === 'name' && /^\d+$/.test(path.at(-2) ?? '')
-  return isInChartValues(path) && !isNameOfItem ? CHART_VALUE + stringifyJson(value) : value
+  return isInlineValue(path) && !isNameOfItem ? CHART_VALUE + stringifyJson(value) : value
 }
 
 /** @param customKindOf The kind that the CRD of a custom resource defines. */

@@ -1,0 +1,111 @@
+/** Gives each scalar of a parsed document the role that its position implies. The role decides whether a report may quote it. */
+import { isAlias, isMap, isScalar, isSeq, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml'
+import { isCredentialFlag, isCredentialKey, isSecretDigest } from './credentials.ts'
+import { isInlineValue, isParameterName, isValuesText } from './inline-values.ts'
+
+/**
+ * - `key` and `field`: it is shown, except for the copies of secrets in it;
+ * - `value`: it may end up in a Secret, and is shown only if it is known not to;
+ * - `document`: it is YAML text itself, such as a patch;
+ * - `credential`: it is masked.
+ */
+export type Role = 'key' | 'field' | 'value' | 'document' | 'credential'
+
+export interface SourceScalar {
+  readonly node: Scalar.Parsed
+  readonly role: Role
+}
+
+interface Position {
+  readonly path: readonly string[]
+  /** The role of a scalar here. */
+  readonly role: Role
+  /** Whether the position is inside the values of a chart or the like. */
+  readonly isInValues: boolean
+}
+
+/** The fields of a mapping that decide the roles of its other fields. */
+interface Owner {
+  /** The name of a variable or parameter, or the last key in the path of a JSON patch. */
+  readonly name: string
+  readonly kind: unknown
+  readonly isPatchOperation: boolean
+}
+
+const ownerOf = (map: YAMLMap): Owner => ({
+  name: String(map.get('name') ?? String(map.get('path')).split('/').at(-1)),
+  kind: map.get('kind'),
+  isPatchOperation: map.has('op'),
+})
+
+function isCredential(owner: Owner, key: string, value: unknown): boolean {
+  if (key.endsWith('last-applied-configuration')) return true
+  return isCredentialKey(key === 'value' ? owner.name : key) || (isScalar(value) && isSecretDigest(key, value.source))
+}
+
+/** `data` may be that of a Secret whose kind is misspelt, and `variables` of the Config are substituted into any object. */
+const isValuesRoot = (owner: Owner, [key, ...below]: readonly string[]): boolean =>
+  below.length === 0 && (key === 'variables' || (key === 'data' && owner.kind !== 'ConfigMap'))
+
+function positionOfField(outer: Position, owner: Owner, key: string, value: unknown): Position {
+  const path = [...outer.path, key]
+  const isInValues = outer.isInValues || isInlineValue(path) || isValuesRoot(owner, path)
+  const withRole = (role: Role): Position => ({ path, role, isInValues })
+  if (isCredential(owner, key, value)) return withRole('credential')
+  if (isParameterName(path) || (owner.isPatchOperation && key !== 'value')) return withRole('field')
+  if (outer.isInValues) return withRole('value')
+  if (isValuesText(path) || key === 'patch' || /values[^/]{0,99}\.ya?ml$/.test(key)) return withRole('document')
+  return withRole(isInValues ? 'value' : 'field')
+}
+
+interface Walk {
+  readonly scalars: SourceScalar[]
+  /** The anchors whose alias is in the position of a credential. */
+  readonly credentialAnchors: Set<string>
+}
+
+function visitItems(walk: Walk, { items }: YAMLSeq, outer: Position): void {
+  for (const [index, item] of items.entries()) {
+    const previous = items[index - 1]
+    const followsFlag = isScalar(previous) && isCredentialFlag(String(previous.value)) && !String(item).startsWith('-')
+    const ordinaryRole = outer.isInValues ? 'value' : 'field'
+    const role = followsFlag || outer.role === 'credential' ? 'credential' : ordinaryRole
+    visit(walk, item, { ...outer, path: [...outer.path, String(index)], role })
+  }
+}
+
+function visitFields(walk: Walk, map: YAMLMap, outer: Position): void {
+  const owner = ownerOf(map)
+  for (const { key, value } of map.items) {
+    const position = positionOfField(outer, owner, String(key), value)
+    // In `password: {abc}` and `{password: a,bc}`, YAML reads the password, or a part of it, as a key without a value.
+    const isKey = isScalar(key) && value !== null
+    visit(walk, key, { path: position.path, role: isKey ? 'key' : 'value', isInValues: true })
+    visit(walk, value, position)
+  }
+}
+
+function visit(walk: Walk, node: unknown, position: Position): void {
+  if (isScalar(node)) walk.scalars.push({ node: node as Scalar.Parsed, role: position.role })
+  else if (isSeq(node)) visitItems(walk, node, position)
+  else if (isMap(node)) visitFields(walk, node, position)
+  else if (isAlias(node) && position.role === 'credential') walk.credentialAnchors.add(node.source)
+}
+
+/** A document without a type is a file of values, a JSON patch, or something unknown. */
+const isObject = (root: unknown): boolean =>
+  isMap(root) && (root.has('apiVersion') || (root.has('kind') && root.has('metadata')))
+
+/**
+ * The scalars of a document, in the order of the text.
+ *
+ * @param isConfiguration The document has fields, although it may have no `apiVersion`.
+ */
+export function scalarsWithRoles(root: unknown, isConfiguration: boolean): readonly SourceScalar[] {
+  const walk: Walk = { scalars: [], credentialAnchors: new Set() }
+  const isInValues = !isConfiguration && !isObject(root)
+  visit(walk, root, { path: [], role: isInValues ? 'value' : 'field', isInValues })
+  return walk.scalars.map((scalar) =>
+    walk.credentialAnchors.has(scalar.node.anchor ?? '') ? { ...scalar, role: 'credential' } : scalar,
+  )
+}
