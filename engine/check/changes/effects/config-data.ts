@@ -69,13 +69,13 @@ function filesIn(volume: Volume | undefined, { entry, keys }: ChangedData): read
 function containerUses({ spec }: Workload, container: Container, changed: ChangedData): readonly ConfigKeyUse[] {
   const { env = [], envFrom = [], volumeMounts = [] } = container
   const { entry, keys } = changed
-  const isBase64 = kindOf(entry.manifest) === 'Secret'
+  const isSecret = kindOf(entry.manifest) === 'Secret'
   const named = env.flatMap(({ valueFrom }) => {
     const source = isSecret ? valueFrom?.secretKeyRef : valueFrom?.configMapKeyRef
     return source?.name === entry.name && keys.includes(source.key) ? source.key : []
   })
   const imported = envFrom
-    .filter(({ secretRef, configMapRef }) => (isBase64 ? secretRef : configMapRef)?.name === entry.name)
+    .filter(({ secretRef, configMapRef }) => (isSecret ? secretRef : configMapRef)?.name === entry.name)
     .flatMap(({ prefix = '' }) => keys.filter((key) => !env.some(({ name }) => name === prefix + key)))
   const mounted = volumeMounts.map(({ name, subPath, subPathExpr }): ConfigKeyUse => {
     const files = filesIn(
