@@ -156,6 +156,10 @@ describe('quoted source', () => {
     ['a: [{value: one, name: TOKEN}, {name: B, value: two}]', 'a: [{value: ***, name: TOKEN}, {name: B, value: two}]'],
     ['a: &b one\nenv: [{name: TOKEN, value: *b}]', 'a: &b ***\nenv: [{name: TOKEN, value: *b}]'],
     ['a: &labels {b: c}\nd: *lables\ne: *one', 'a: &labels {b: c}\nd: *lables\ne: ***'],
+    [
+      'helmChartInflationGenerator: [{valuesLocal: {a: one}}]',
+      'helmChartInflationGenerator: [{valuesLocal: {a: ***}}]',
+    ],
     ['variables: {A: one}', 'variables: {A: ***}'],
     ['helm:\n  parameters: [{name: a.b, value: one}]', 'helm:\n  parameters: [{name: a.b, value: ***}]'],
     ['a:\n- --password\n- one', 'a:\n- --password\n- ***'],

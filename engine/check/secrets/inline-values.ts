@@ -15,6 +15,7 @@ const CHART_VALUES: ReadonlySet<string> = new Set([
   'spec.valuesContent',
   'spec.set',
   'helmCharts.valuesInline',
+  'helmChartInflationGenerator.valuesLocal',
 ])
 
 /** Other fields whose values are put into objects. */

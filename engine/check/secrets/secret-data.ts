@@ -64,12 +64,9 @@ function literalsOfGenerators(generators: JsonValue | undefined): readonly Secre
 
 export const CREATES_SECRET = /\bcreate\s+secret\b/
 
-/** Matches one of the flags. The group is its argument, which may be quoted as a whole or in parts. */
-const flagPattern = (names: string): RegExp => new RegExp(`--(?:${names})[= ]((?:"[^"]*"|'[^']*'|[^\\s"'])+)`, 'g')
-
-const SECRET_FLAG = flagPattern('from-literal|docker-password')
-
-export const HELM_SET_FLAG: RegExp = flagPattern('set|set-string|set-json|set-literal')
+/** In both patterns, the group is the argument of the flag, which may be quoted as a whole or in parts. */
+const SECRET_FLAG = /--(?:from-literal|docker-password)[= ]((?:"[^"]*"|'[^']*'|[^\s"'])+)/g
+export const HELM_SET_FLAG = /--set(?:-string|-json|-literal)?[= ]((?:"[^"]*"|'[^']*'|[^\s"'])+)/g
 
 export const flagArgumentsIn = (command: string, flag: RegExp): readonly string[] =>
   Array.from(command.matchAll(flag), ([, word]) => word!.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'))
