@@ -111,16 +111,12 @@ function discover(context: DiscoveryContext, paths: readonly string[], isOneSet:
     environments.has(file) ? { ...draft, environment: environments.get(file) } : draft
   const prepared = (unprepared: readonly UnpreparedApplication[]): ReturnType<typeof prepareApplications> =>
     prepareApplications(context, unprepared, (draft) => withStandIns(context, found, draft))
+  const draftOf = (path: string, loaded: Parameters<typeof mergeLoaded>[0], name?: string): UnpreparedApplication =>
+    unpreparedApplicationOf(context, 'manifests', path, mergeLoaded(loaded), name)
   const loadAlone = ({ folder, files }: JoinedFolder): readonly Application[] =>
-    prepared([unpreparedApplicationOf(context, 'manifests', folder, mergeLoaded(files))]).applications
+    prepared([draftOf(folder, files)]).applications
   const plain = groups.map((group) => {
-    const draft = unpreparedApplicationOf(
-      context,
-      'manifests',
-      group.path,
-      mergeLoaded([...group.files, group]),
-      group.name,
-    )
+    const draft = draftOf(group.path, [...group.files, group], group.name)
     // The folders of a Flux cluster go to that cluster in any case.
     const placed = inEnvironment(draft, group.files[0]?.path)
     return group.joinedFolders && !placed.environment
