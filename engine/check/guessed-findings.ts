@@ -3,12 +3,11 @@
  * guess is wrong does not rest on it.
  */
 import { jsonEquals } from '../std/json-value.ts'
-import type { Assumption } from './manifests/assumption.ts'
 import { type Finding, type Gap, placeText } from './manifests/finding.ts'
-import { kindOf, titleOf } from './manifests/identity.ts'
-import { unknownFieldIn } from './manifests/unknown-field.ts'
+import { titleOf } from './manifests/identity.ts'
 import type { Application } from './sources/application.ts'
 import { failsToBuild, type Guess } from './sources/guess.ts'
+import { standInGuesses } from './sources/stand-in-guesses.ts'
 
 /** Whether the problem also occurs in `other`, which is the application under another reading. */
 export type OccursIn = (other: Application, finding: Finding) => boolean
@@ -43,21 +42,6 @@ export function byObject(application: Application): OccursIn {
   }
 }
 
-/** A stand-in is a guess at the value of a placeholder. It may also be the name of an object that is reported as missing. */
-function standInGuess({ manifests }: Application, assumption: Assumption): readonly Guess[] {
-  if (!assumption.standInPlaces) return []
-  const places = new Set(assumption.standInPlaces.map(placeText))
-  const mayBeRenamed = (title: string): boolean =>
-    manifests.some(
-      (one) => title.startsWith(`${kindOf(one)} `) && places.has(placeText(one.placeOf(['metadata', 'name']))),
-    )
-  const mayCause = ({ place, diagnosis, message }: Finding): boolean => {
-    if (diagnosis?.type === 'unknown-field' || unknownFieldIn(message) !== undefined) return false
-    return places.has(placeText(place)) || (diagnosis?.type === 'missing-object' && mayBeRenamed(diagnosis.object))
-  }
-  return [{ assumption, mayCause }]
-}
-
 const NOT_BUILT: Gap = {
   reason: 'an application does not build as kubefold guessed it',
   remedy: 'state the facts in kubefold.yaml',
@@ -65,10 +49,7 @@ const NOT_BUILT: Gap = {
 
 export function downgradeIfGuessed(application: Application, finding: Finding, occursIn: OccursIn): Finding {
   if (finding.severity !== 'error') return finding
-  const guesses = [
-    ...(application.guesses ?? []),
-    ...application.assumptions.flatMap((assumption) => standInGuess(application, assumption)),
-  ]
+  const guesses = [...(application.guesses ?? []), ...standInGuesses(application)]
   const isCause = ({ mayCause, otherReading }: Guess): boolean =>
     mayCause(finding) && !otherReading?.(finding).some((other) => failsToBuild(other) || occursIn(other, finding))
   const causes = guesses.filter(isCause).map(({ assumption }) => assumption)

@@ -1,5 +1,7 @@
 /** Something that the checker had to guess, because the input does not specify it. */
+import { jsonAtPath } from '../../std/json-value.ts'
 import type { Place } from './finding.ts'
+import type { Manifest } from './manifest.ts'
 
 /** Assumptions are grouped by topic in reports. */
 export type AssumptionTopic = 'images' | 'nodes' | 'objects' | 'custom-resources' | 'add-ons' | 'input' | 'behavior'
@@ -13,11 +15,26 @@ export interface Assumption {
   /** The first place in the input that needed it. */
   readonly place: Place
   /** For a placeholder, every field that got a stand-in for it. A finding at one of them rests on a guess. */
-  readonly standInPlaces?: readonly Place[]
+  readonly standInFields?: readonly StandInField[]
 }
 
-/** Records that a field got a stand-in. `assumptions` has one entry for each placeholder. */
-export function addStandIn(assumptions: Map<string, Assumption>, assumption: Assumption): void {
-  const first = assumptions.get(assumption.subject) ?? assumption
-  assumptions.set(assumption.subject, { ...first, standInPlaces: [...(first.standInPlaces ?? []), assumption.place] })
+export interface StandInField {
+  readonly path: readonly string[]
+  readonly place: Place
+  /** If the field is the name of the object, that name with its placeholder. */
+  readonly writtenName?: string
+}
+
+/** Records that the field at `path` got a stand-in. `assumptions` has one entry for each placeholder. */
+export function addStandIn(
+  assumptions: Map<string, Assumption>,
+  manifest: Manifest,
+  path: readonly string[],
+  assumption: Omit<Assumption, 'place'>,
+): void {
+  const place = manifest.placeOf(path)
+  const isName = path.join('.') === 'metadata.name'
+  const field = { path: [...path], place, ...(isName && { writtenName: String(jsonAtPath(manifest.object, ...path)) }) }
+  const first = assumptions.get(assumption.subject) ?? { ...assumption, place }
+  assumptions.set(assumption.subject, { ...first, standInFields: [...(first.standInFields ?? []), field] })
 }

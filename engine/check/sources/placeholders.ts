@@ -117,7 +117,7 @@ export function withoutPlaceholders<T extends SourceLoadResult>(
         : hasToken(text) && !isExplicitInput(manifest) && standInFor(manifest, text, path)
       if (value === false || value === undefined) return text
       const [topic, message] = isImage ? (['images', IMAGE_MESSAGE] as const) : (['input', VALUE_MESSAGE] as const)
-      addStandIn(assumptions, { topic, subject: text, message, place: manifest.placeOf(path) })
+      addStandIn(assumptions, manifest, path, { topic, subject: text, message })
       return value
     })
     return withObject(manifest, replaced as JsonObject)

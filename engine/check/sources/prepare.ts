@@ -32,13 +32,6 @@ interface Diagnostics {
 const titleOf = (object: JsonObject): string =>
   `${object.kind} ${[namespaceOf(object), jsonAtPath(object, 'metadata', 'name')].filter(Boolean).join('/')}`.trim()
 
-const assumptionAt = (manifest: Manifest, path: readonly string[], subject: string, message: string): Assumption => ({
-  topic: 'input',
-  subject,
-  message,
-  place: manifest.placeOf(path),
-})
-
 function withoutClusterGeneratedData(manifests: readonly Manifest[], { skipped }: Diagnostics): readonly Manifest[] {
   if (!manifests.some(({ object }) => isDumped(object))) return manifests
   const find = lookupIn(manifests.map(({ object }) => object))
@@ -109,13 +102,18 @@ export function prepare(
   const resolved = withoutClusterGeneratedData(loaded.manifests, diagnostics).map((manifest) => {
     const object = inNamespace(manifest.object)
     if (isEncrypted(object) && !assumptions.has(titleOf(object)))
-      assumptions.set(titleOf(object), assumptionAt(manifest, [], titleOf(object), ENCRYPTED))
+      assumptions.set(titleOf(object), {
+        topic: 'input',
+        subject: titleOf(object),
+        message: ENCRYPTED,
+        place: manifest.placeOf([]),
+      })
     const plain = isEncrypted(object) ? withoutEncryption(object) : object
     if (!variables) return withObject(manifest, plain)
     return withObject(
       manifest,
       withVariables(plain, variables, (name, path) =>
-        addStandIn(assumptions, assumptionAt(manifest, path, `\${${name}}`, UNRESOLVED)),
+        addStandIn(assumptions, manifest, path, { topic: 'input', subject: `\${${name}}`, message: UNRESOLVED }),
       ),
     )
   })

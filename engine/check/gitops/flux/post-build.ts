@@ -95,7 +95,7 @@ function lookUp(state: Substitution, path: readonly string[], name: string, hasD
   reported.add(name)
   if (isUnknown) {
     const subject = `\${${name}}`
-    addStandIn(state.standIns, { topic: 'input', subject, message: UNRESOLVED, place: manifest.placeOf(path) })
+    addStandIn(state.standIns, manifest, path, { topic: 'input', subject, message: UNRESOLVED })
   }
   if (isFirst && !isUnknown) {
     const meant = similarName(name, [...variables.values.keys()])
