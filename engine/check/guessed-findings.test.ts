@@ -28,6 +28,14 @@ function check(repository, { settings = {}, remotes = [], paths = ['.'] } = {}) 
   }
 }
 
+const under = (root, repository) =>
+  Object.entries({ ...repository, '.git/HEAD': '' }).map(([path, text]) => [`${root}/${path}`, text])
+const change = (before, after) =>
+  checkWithLibrary(
+    { files: Object.fromEntries([...under('old', before), ...under('new', after)]), paths: ['new'] },
+    { static: true, base: 'old' },
+  )
+
 const invalid = (name) => deployment(name).replace('replicas: 1', 'replicas: -1')
 
 describe('a values file that may be common to all environments', () => {
@@ -104,14 +112,6 @@ describe('a values file that may be common to all environments', () => {
   )
 
   describe('with a base', () => {
-    const under = (root, repository) =>
-      Object.entries({ ...repository, '.git/HEAD': '' }).map(([path, text]) => [`${root}/${path}`, text])
-    const change = (before, after) =>
-      checkWithLibrary(
-        { files: Object.fromEntries([...under('old', before), ...under('new', after)]), paths: ['new'] },
-        { static: true, base: 'old' },
-      )
-
     test('a change is read like its base, although it builds only under the other reading', () => {
       const { findings, applications } = change(BUILDS_EITHER_WAY, SITES)
       expect(applications.filter(({ environment }) => environment === 'base')).toEqual([])
@@ -121,6 +121,12 @@ describe('a values file that may be common to all environments', () => {
     test('a path that the change removes is an error if the base had all paths', () => {
       const { 'apps/web/prod.yaml': _, ...broken } = SITES
       expect(change(SITES, broken).exit).toBe(1)
+    })
+
+    test('a required value that the change removes is an error', () => {
+      const before = { ...BUILDS_EITHER_WAY, 'root/templates/token.yaml': '# {{ required "a token" .Values.token }}' }
+      const withToken = { ...before, 'root/values-prod.yaml': 'site: prod\ntoken: a\n', [BASE]: 'site: base\n' }
+      expect(change(withToken, { ...withToken, 'root/values-prod.yaml': 'site: prod\n' }).exit).toBe(1)
     })
 
     test('to state the fact makes no known error new', () => {
@@ -199,6 +205,12 @@ describe.each([
     expect(findings.filter(({ rule }) => rule === 'path-not-found')).toEqual([])
   })
 
+  test('a change that removes a path which a branch needs is an error', () => {
+    const after = { 'clusters/prod/apps.yaml': objects(['web', 'queue'], 'develop'), 'apps/web/a.yaml': configMap('a') }
+    const { findings } = change({ ...after, 'apps/queue/b.yaml': configMap('b') }, after)
+    expect(findings.find(({ ruleName }) => ruleName === 'path-not-found').severity).toBe('error')
+  })
+
   test('a path may exist on another branch, unless the work tree stands for it', () => {
     const severity = (settings) => check(halfHere('release'), { remotes: [URL], settings }).findings[1].severity
     expect([severity({}), severity({ gitops: { revisions: ['release'] } })]).toEqual(['warning', 'error'])
@@ -216,6 +228,21 @@ test('values that do not fit a local chart rest on the guess if the remotes have
     'warning invalid-manifest git.example.com/shop/deploy',
   ])
   expect(problems('https://git.example.com/fork/deploy.git')).toEqual(['error invalid-manifest'])
+})
+
+test.each([
+  ['v1.0.0', 'HEAD', '§values/prod.yaml', 'error'],
+  ['HEAD', 'v1.0.0', '§values/prod.yaml', 'warning'],
+  ['v1.0.0', 'HEAD', 'prod.yaml', 'warning'],
+  ['HEAD', 'v1.0.0', 'prod.yaml', 'error'],
+])('with a chart at %s and values at %s, a missing %s has severity %s', (chartAt, valuesAt, file, severity) => {
+  const sources = `  sources:
+  - {repoURL: '${URL}', path: chart, targetRevision: ${chartAt}, helm: {valueFiles: [${file}]}}
+  - {repoURL: '${URL}', ref: values, targetRevision: ${valuesAt}}
+`
+  const repository = { ...chart('chart'), 'argo/web.yaml': application('web', '').split('  source:')[0] + sources }
+  expect(check(repository, { remotes: [URL] }).findings).toMatchObject([{ rule: 'path-not-found', severity }])
+  expect(check(repository).findings[0].guesses).toContain('git.example.com/shop/deploy')
 })
 
 test('a path rests on the guess that an uncommitted Flux source is this repository', () =>
@@ -265,6 +292,27 @@ describe('a stand-in', () => {
       `warning ${problem.replace('§', '$')}`,
     ]),
   )
+
+  test('in a name excuses only a missing object that could have that name', () => {
+    const objects = `${configMap("'flags-§{ENV}'")}---\n${configMap('db')}---\n${configMap('flags-prd')}---\n`
+    const problems = (name) => check({ 'app/all.yaml': objects + reading('configMap', name, 'host') }).problems
+    expect(problems('dbb')).toEqual(['error missing-object'])
+    expect(problems('flags-prod')).toEqual([expect.stringMatching(/^warning missing-object .*ENV/)])
+  })
+
+  test('in the output of an include excuses only its own field', () => {
+    const included = (text) => ({
+      ...chart('chart'),
+      'chart/templates/all.yaml': '{{ include "all" . }}',
+      'chart/templates/_all.tpl': `{{ define "all" }}\n${text}{{ end }}`,
+    })
+    const withImage = deployment('web', '__IMAGE__').replace('replicas: 1', 'replicas: -1')
+    expect(check(included(withImage)).problems).toEqual(['error invalid-manifest'])
+    const withName = `${configMap('db', '{host: a}')}---\n${reading('configMap', '__DB__', 'host')}`
+    expect(check(included(withName.replace('name: db', 'name: dbs'))).problems).toEqual([
+      'warning missing-object __DB__',
+    ])
+  })
 
   test('does not excuse another field, a misspelt field or the real value', () => {
     expect(check({ 'app/web.yaml': invalid("'§{NAME}'") }).problems).toEqual(['error invalid-manifest'])

@@ -69,13 +69,26 @@ export function guessThisRepository(scope: RenderScope, url: string, place: Plac
 
 const DEFAULT_BRANCH = /^(|HEAD|(refs\/heads\/)?(main|master|trunk))$/
 
+/** Argo CD does not say whether a revision is a branch. Versions, ranges, digests and commits are taken for revisions that do not move. */
+const FIXED_REVISION = /^refs\/tags\/|\d\.[\dxX]|^v\d+$|[*^~<>=:]|^[\da-f]{7,40}$/
+
+export const looksLikeBranch = (revision: string): boolean => !FIXED_REVISION.test(revision)
+
+export interface UsedRevision {
+  readonly name: string
+  /** A change to the work tree will reach a branch, but not a tag or a commit. */
+  readonly isBranch: boolean
+  readonly place: Place
+}
+
 /** Records that the work tree is checked in place of a branch, tag or commit, unless it is known to stand for that. */
-export function guessRevision(scope: RenderScope, subject: string, revision: string, place: Place): void {
-  if (DEFAULT_BRANCH.test(revision) || scope.context.config.gitops?.revisions?.includes(revision)) return
+export function guessRevision(scope: RenderScope, subject: string, { name, isBranch, place }: UsedRevision): void {
+  if (DEFAULT_BRANCH.test(name) || scope.context.config.gitops?.revisions?.includes(name)) return
   const message =
     'this pins the repository to a revision, and the work tree was checked instead; list the revision under "gitops.revisions" in kubefold.yaml'
   scope.addGuess({
     assumption: { topic: 'input', subject, message, place },
+    isConfirmedByBase: isBranch,
     mayCause: isMissingPath,
   })
 }

@@ -34,6 +34,8 @@ export type Diagnosis =
     }
   /** A referenced object is not in the input. `missing-release-object`: its name suggests that the chart should create it. */
   | { readonly type: 'missing-object' | 'missing-release-object'; readonly object: string }
+  /** A source of an Argo CD Application lacks a folder or a file. */
+  | { readonly type: 'missing-path'; readonly repository: string; readonly revision: string }
   | { readonly type: 'unknown-field'; readonly field: string }
   /** A probe uses a port that the container is not known to serve. */
   | { readonly type: 'unserved-port'; readonly port: number }

@@ -31,7 +31,7 @@ import { loadDirectorySource } from './directory-source.ts'
 import { at, errorAt, fieldOf, isFinding, itemsAt, type LocatedValue, placeAt, textAt, textsByKey } from './field.ts'
 import { loadHelmSource } from './helm-source.ts'
 import { loadKustomizeSource } from './kustomize-source.ts'
-import { type ArgoContext, locateRepository, sourcesOf } from './repositories.ts'
+import { type ArgoContext, locateRepository, missingIn, sourcesOf } from './repositories.ts'
 import { type Source, withOverrides } from './source.ts'
 import { missingPath } from './tree.ts'
 import { resolveFiles } from './value-files.ts'
@@ -121,7 +121,10 @@ function loadSource(context: ArgoContext, application: LocatedValue, written: Lo
   const folder = chart ? root : pathInSource(root, path)
   if (!isFolder(files, folder))
     return failedLoad([
-      missingPath(files, { folder: root, written: path }, placeAt(written, 'path'), `${title}: the folder`),
+      missingIn(
+        written,
+        missingPath(files, { folder: root, written: path }, placeAt(written, 'path'), `${title}: the folder`),
+      ),
     ])
   const settings = withOverrides(files, folder, textAt(application, 'metadata', 'name'), written)
   if (isFinding(settings)) return failedLoad([settings])

@@ -73,7 +73,8 @@ const INSTALLED =
 function installationGuess({ path, file }: DiscoveredSource): Guess {
   const mayCause = ({ diagnosis }: Finding): boolean =>
     diagnosis?.type === 'helm-error' && diagnosis.rejectsValues === true
-  return { assumption: { topic: 'input', subject: path, message: INSTALLED, place: startOf(file) }, mayCause }
+  const assumption = { topic: 'input', subject: path, message: INSTALLED, place: startOf(file) } as const
+  return { assumption, mayCause, isConfirmedByBase: true }
 }
 
 /** One entry point for each environment. `charts` are all app-of-apps charts, and `plain` the other sources. */

@@ -10,11 +10,13 @@ import type { Manifest } from '../../manifests/manifest.ts'
 import { locateRemote } from '../../remote/locate.ts'
 import type { RemoteSource } from '../../remote/source.ts'
 import { isFile } from '../../sources/file-tree.ts'
+import type { Guess } from '../../sources/guess.ts'
 import { parentOf } from '../../sources/paths.ts'
 import {
   guessRevision,
   guessThisRepository,
   isKnownAsThisRepository,
+  looksLikeBranch,
   looksLikeThisRepository,
   pathInSource,
   repositoryKey,
@@ -114,6 +116,25 @@ function remoteOf(url: string, chart: string, revision: string): RemoteSource {
   return { type: 'oci', url, [revision.startsWith('sha256:') ? 'digest' : isRange(revision) ? 'semver' : 'tag']: given }
 }
 
+/** Records in which source a path is missing, so that a guess about another source of the Application does not excuse it. */
+export const missingIn = (source: LocatedValue, finding: Finding): Finding => ({
+  ...finding,
+  diagnosis: {
+    type: 'missing-path',
+    repository: repositoryKey(textAt(source, 'repoURL')),
+    revision: textAt(source, 'targetRevision'),
+  },
+})
+
+/** A scope whose guesses excuse a missing path only if its source has this repository, or this revision. */
+function limitedTo(scope: RenderScope, field: 'repository' | 'revision', value: string): RenderScope {
+  const isInOtherSource = ({ diagnosis }: Finding): boolean =>
+    diagnosis?.type === 'missing-path' && diagnosis[field] !== value
+  const addGuess = (guess: Guess): void =>
+    scope.addGuess({ ...guess, mayCause: (finding) => !isInOtherSource(finding) && guess.mayCause(finding) })
+  return { ...scope, addGuess }
+}
+
 /** The root of the repository of a source or a git generator. For a `chart`, the folder of that chart. */
 export function locateRepository(
   { scope, title }: ArgoContext,
@@ -125,7 +146,8 @@ export function locateRepository(
   const isKnown = url === THIS_REPOSITORY || isKnownAsThisRepository(scope, url)
   if (remote.type !== 'git' || !(isKnown ?? looksLocal(scope, url)))
     return locateRemote(scope.context.files, remote, placeAt(source, chart ? 'chart' : 'repoURL'), title)
-  if (!isKnown) guessThisRepository(scope, url, placeAt(source, 'repoURL'))
-  guessRevision(scope, `${title} (${revision})`, revision, placeAt(source, revisionKey))
+  if (!isKnown) guessThisRepository(limitedTo(scope, 'repository', repositoryKey(url)), url, placeAt(source, 'repoURL'))
+  const used = { name: revision, isBranch: looksLikeBranch(revision), place: placeAt(source, revisionKey) }
+  guessRevision(limitedTo(scope, 'revision', revision), `${title} (${revision})`, used)
   return scope.root
 }

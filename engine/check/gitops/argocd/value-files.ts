@@ -10,12 +10,14 @@ import { coverageGap } from '../../sources/application.ts'
 import { isFile } from '../../sources/file-tree.ts'
 import { clean, isWithin, join, parentOf, relative } from '../../sources/paths.ts'
 import { errorAt, isFinding, isSetAt, itemsAt, type LocatedValue, placeAt, textAt } from './field.ts'
-import { locateRepository, sourcesOf } from './repositories.ts'
+import { locateRepository, missingIn, sourcesOf } from './repositories.ts'
 import { type Source, withBuildVariables } from './source.ts'
 import { candidatesFor, isGlob, missingPath, pathMatcher } from './tree.ts'
 
 /** A path as it is written: a prefix that stands for a folder, and the rest. */
 interface Anchored {
+  /** The source that has the file. */
+  readonly repository: LocatedValue
   readonly root: string
   readonly folder: string
   readonly prefix: string
@@ -29,6 +31,7 @@ function anchor(source: Source, entry: LocatedValue): Anchored | Finding {
     const written = withBuildVariables(source, text)
     const { root, folder } = source
     return {
+      repository: source.settings,
       root,
       folder: written.startsWith('/') ? root : folder,
       prefix: /^\/?/.exec(written)![0],
@@ -43,7 +46,13 @@ function anchor(source: Source, entry: LocatedValue): Anchored | Finding {
   const root = locateRepository(source, referenced)
   return isFinding(root)
     ? root
-    : { root, folder: root, prefix, written: withBuildVariables(source, text.slice(prefix.length)) }
+    : {
+        repository: referenced,
+        root,
+        folder: root,
+        prefix,
+        written: withBuildVariables(source, text.slice(prefix.length)),
+      }
 }
 
 function resolveUrl({ scope, title }: Source, entry: LocatedValue): string | Finding {
@@ -79,7 +88,7 @@ export function resolveFiles(source: Source, entry: LocatedValue, isOptional = f
       .map((one) => join(root, one))
   const found = (isGlob(written) ? matches() : [path]).filter((one) => isFile(files, one))
   if (found.length > 0 || (isOptional && !files.refusal?.(path))) return found
-  return [missingPath(files, anchored, placeAt(entry), `${source.title}: the file`)]
+  return [missingIn(anchored.repository, missingPath(files, anchored, placeAt(entry), `${source.title}: the file`))]
 }
 
 /** In the order in which they apply. A file counts once, and a glob leaves out the files that are also named. */

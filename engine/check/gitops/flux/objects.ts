@@ -103,7 +103,7 @@ export function guessDefinition(
   const message =
     'this object is not known to be in the cluster, so a definition from elsewhere in the input was used; add the right one to "cluster.existing" in kubefold.yaml'
   const subject = `${referencedTitle(reference)} (${place.file})`
-  scope.addGuess({ assumption: { topic: 'input', subject, message, place }, mayCause })
+  scope.addGuess({ assumption: { topic: 'input', subject, message, place }, mayCause, isConfirmedByBase: true })
 }
 
 /** A deployed object with nearly the name of a missing one. */

@@ -241,7 +241,7 @@ function repositoryFolder(
     return locate(scope, remote, reference.from, place, diagnostics)
   if (!isKnown) guessThisRepository(scope, remote.url, reference.from.placeOf(reference.path.map(String)))
   const revision = ['commit', 'digest', 'name', 'semver', 'tag', 'branch'].map(ref).find(Boolean)
-  guessRevision(scope, titleOf(source), revision ?? (isPinned ? 'latest' : ''), place)
+  guessRevision(scope, titleOf(source), { name: revision ?? (isPinned ? 'latest' : ''), isBranch: !isPinned, place })
   return root
 }
 
