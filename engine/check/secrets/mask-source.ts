@@ -104,7 +104,7 @@ const withoutComments = (text: string): string =>
 
 const ANCHOR_OR_ALIAS = /(?<=^|[\s[{,])([&*])([^\s,\]}]+)/g
 
-const TAG = /(?<=^|[\s[{,])!(?!!(?:str|int|bool|float|binary)\b)[^\s,\]}]+/g
+const TAG = /(?<=^|[\s[{,])!(?!!(?:str|int|bool|float|binary|merge)\b)[^\s,\]}]+/g
 
 const MAX_COMPARED_NAMES = 200
 

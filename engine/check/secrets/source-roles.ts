@@ -32,15 +32,18 @@ interface Owner {
   readonly isPatchOperation: boolean
 }
 
+/** The text of a scalar. Converting any other node would resolve its aliases, which may fail. */
+const scalarText = (node: unknown): string | undefined => (isScalar(node) ? node.source : undefined)
+
 const ownerOf = (map: YAMLMap): Owner => ({
-  name: String(map.get('name') ?? String(map.get('path')).split('/').at(-1)),
+  name: scalarText(map.get('name', true)) ?? scalarText(map.get('path', true))?.split('/').at(-1) ?? '',
   kind: map.get('kind'),
   isPatchOperation: map.has('op'),
 })
 
 function isCredential(owner: Owner, key: string, value: unknown): boolean {
   if (key.endsWith('last-applied-configuration')) return true
-  return isCredentialKey(key === 'value' ? owner.name : key) || (isScalar(value) && isSecretDigest(key, value.source))
+  return isCredentialKey(key === 'value' ? owner.name : key) || isSecretDigest(key, scalarText(value))
 }
 
 /** `data` may be that of a Secret whose kind is misspelt, and `variables` of the Config are substituted into any object. */
@@ -66,8 +69,8 @@ interface Walk {
 
 function visitItems(walk: Walk, { items }: YAMLSeq, outer: Position): void {
   for (const [index, item] of items.entries()) {
-    const previous = items[index - 1]
-    const followsFlag = isScalar(previous) && isCredentialFlag(String(previous.value)) && !String(item).startsWith('-')
+    const previous = scalarText(items[index - 1]) ?? ''
+    const followsFlag = isCredentialFlag(previous) && !scalarText(item)?.startsWith('-')
     const ordinaryRole = outer.isInValues ? 'value' : 'field'
     const role = followsFlag || outer.role === 'credential' ? 'credential' : ordinaryRole
     visit(walk, item, { ...outer, path: [...outer.path, String(index)], role })
@@ -77,7 +80,7 @@ function visitItems(walk: Walk, { items }: YAMLSeq, outer: Position): void {
 function visitFields(walk: Walk, map: YAMLMap, outer: Position): void {
   const owner = ownerOf(map)
   for (const { key, value } of map.items) {
-    const position = positionOfField(outer, owner, String(key), value)
+    const position = positionOfField(outer, owner, scalarText(key) ?? '', value)
     // In `password: {abc}` and `{password: a,bc}`, YAML reads the password, or a part of it, as a key without a value.
     const isKey = isScalar(key) && value !== null
     visit(walk, key, { path: position.path, role: isKey ? 'key' : 'value', isInValues: true })
