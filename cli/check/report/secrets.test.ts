@@ -160,6 +160,10 @@ describe('quoted source', () => {
       'helmChartInflationGenerator: [{valuesLocal: {a: one}}]',
       'helmChartInflationGenerator: [{valuesLocal: {a: ***}}]',
     ],
+    [
+      'a: &a {b: c}\nd: [--e, {!!merge <<: *a}]\nf: {name: {!!merge <<: *a}}',
+      'a: &a {b: c}\nd: [--e, {!!merge <<: *a}]\nf: {name: {!!merge <<: *a}}',
+    ],
     ['variables: {A: one}', 'variables: {A: ***}'],
     ['helm:\n  parameters: [{name: a.b, value: one}]', 'helm:\n  parameters: [{name: a.b, value: ***}]'],
     ['a:\n- --password\n- one', 'a:\n- --password\n- ***'],
@@ -200,6 +204,15 @@ describe('quoted source', () => {
     )
     const { lines, columnOf } = quoted('apiVersion: v1\na: {password: a-long-password, port: x}')
     expect(lines[1].slice(columnOf(1, 'a: {password: a-long-password, '.length))).toBe('port: x}')
+  })
+
+  test("the address in one of Argo CD's repository Secrets stays readable", () => {
+    const repository = secret('url: "https://charts.example.com", password: first-marker').replace(
+      '{name: db}',
+      '{name: db, labels: {argocd.argoproj.io/secret-type: repository}}',
+    )
+    const { mask } = secretsOf({ manifests: readManifests(repository, 'a.yaml').manifests })
+    expect(mask('https://charts.example.com/web first-marker')).toBe('https://charts.example.com/web ***')
   })
 
   test('a value that a message has cut short', () => {

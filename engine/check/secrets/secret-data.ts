@@ -37,16 +37,26 @@ function valuesReadAsKeys(data: JsonValue | undefined, isNested = false): readon
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
+/** Argo CD keeps its repositories and clusters in Secrets. These fields identify one, and its Applications repeat them. */
+const ARGO_CD_IDENTITY: ReadonlySet<string> = new Set(['url', 'server', 'name', 'project', 'type'])
+
+function isArgoCdIdentity(secret: JsonObject, { key, text }: SecretEntry): boolean {
+  const isOfArgoCd = jsonAtPath(secret, 'metadata', 'labels', 'argocd.argoproj.io/secret-type') !== undefined
+  const mayHoldToken = /[@?]/.test(text)
+  return isOfArgoCd && ARGO_CD_IDENTITY.has(key) && !mayHoldToken
+}
+
 function dataOfSecret(secret: JsonObject): readonly SecretEntry[] {
   // In a dump, the annotation of `kubectl apply` has the data too, perhaps of an earlier revision.
   const lastApplied = jsonAtPath(secret, 'metadata', 'annotations', LAST_APPLIED)
   const earlier = typeof lastApplied === 'string' ? collectionsIn(lastApplied).filter(isMap) : []
-  return [secret, ...earlier].flatMap(({ data, stringData }) => [
+  const entries = [secret, ...earlier].flatMap(({ data, stringData }) => [
     ...entriesIn(data).flatMap(withDecoded),
     ...entriesIn(stringData),
     ...valuesReadAsKeys(data),
     ...valuesReadAsKeys(stringData),
   ])
+  return entries.filter((entry) => !isArgoCdIdentity(secret, entry))
 }
 
 /** Reads `KEY=value`. Text without a key is all value. */
