@@ -131,7 +131,7 @@ describe('wrong shards', () => {
     ],
     [() => [one, two.replace('"count":2', '"count":3')], 'parts of 2 and of 3 shards'],
     [() => [one, two.replace('"kubefold":"', '"kubefold":"1')], 'they were written by kubefold'],
-    [() => [one, two.replace('Shard":3', 'Shard":4')], 'the shard has format 4'],
+    [() => [one, two.replace('Shard":4', 'Shard":5')], 'the shard has format 5'],
     [() => [one, two.slice(0, 200)], '1.json:1: the result of the shard is cut off'],
     [() => [one, '7 runs…'], '1.json contains no result of a shard'],
   ])('case %#', (texts, message) => expect(mergeTexts(texts())).rejects.toThrow(message))

@@ -9,13 +9,17 @@ import { UsageError } from '../command.ts'
 import type { Shard } from '../parallel/flags.ts'
 import { withScenarioGaps } from './format-3.ts'
 
-export const SHARD_FORMAT = 3
+export const SHARD_FORMAT = 4
 
 /** Format 2 only adds optional fields, so format 1 is migrated in the same way. */
-function migrated(file: Partial<ShardFile>): Partial<ShardFile> {
+function toFormat3(file: Partial<ShardFile>): Partial<ShardFile> {
   if (file.kubefoldShard !== 1 && file.kubefoldShard !== 2) return file
   return { ...file, kubefoldShard: 3, result: file.command === 'check' ? withScenarioGaps(file.result) : file.result }
 }
+
+/** Format 4 only adds optional fields, whose absence means what format 3 meant. */
+const toFormat4 = (file: Partial<ShardFile>): Partial<ShardFile> =>
+  file.kubefoldShard === 3 ? { ...file, kubefoldShard: 4 } : file
 
 export const SHARD_START = '{"kubefoldShard":'
 
@@ -63,7 +67,7 @@ export const damaged = (source: string): UsageError =>
   new UsageError(`${source}: the result of the shard is cut off or damaged. Fetch it again, or repeat the shard.`)
 
 function readShard(parsed: Partial<ShardFile>, source: string): FoundShard {
-  const file = migrated(parsed)
+  const file = toFormat4(toFormat3(parsed))
   if (file.kubefoldShard !== SHARD_FORMAT)
     throw new UsageError(
       `${source}: the shard has format ${file.kubefoldShard}, and this kubefold reads formats up to ${SHARD_FORMAT}. Merge it with kubefold ${file.kubefold}.`,

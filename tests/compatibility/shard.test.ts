@@ -61,3 +61,15 @@ test('shards of format 2 keep the remedies for skipped scenarios, and the outcom
   expect(searches).toMatchObject([{ name: 'chart', runs: 4, candidates: 3, branchesReached: 2 }])
   expect(findings.flatMap(({ trigger }) => trigger?.flags ?? [])).toEqual(['--set tls=true'])
 })
+
+test('shards of format 3 keep their plan, which is complete', async () => {
+  const settings = (mode: string) =>
+    `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata: {mode: ${mode}}\n`
+  const files = { 'old/app.yaml': settings('old'), 'new/app.yaml': settings('new') }
+  const { code, applications } = await mergeFixture('shards-3.jsonl', files)
+  expect(code).toBe(0)
+  expect(applications).toMatchObject([{ name: 'new', change: { status: 'changed', isIncomplete: false } }])
+  expect(applications[0].change.plan.objects).toMatchObject([
+    { action: 'update', fields: [{ path: 'data.mode', before: 'old', after: 'new' }] },
+  ])
+})
