@@ -43,6 +43,25 @@ test.each<[string, (cluster: Cluster) => unknown]>([
   expect(isMirroredAfter(wait)).toEqual([true])
 })
 
+test.each<[string, (cluster: Cluster, attempt: number) => unknown]>([
+  ['a short sleep', ({ run }) => run('sleep 0.2')],
+  ['sleeps that grow', ({ run }, attempt) => run(`sleep 0.${attempt}`)],
+  ['kubectl get', ({ run }) => run('kubectl get configmap first')],
+])('a set-up can poll for its controller with %s', (_name, pause) => {
+  const poll = (cluster: Cluster): void => {
+    for (let attempt = 1; attempt < 10 && !cluster.get('configmaps', 'first'); attempt++) pause(cluster, attempt)
+  }
+  expect(isMirroredAfter(poll)).toEqual([true])
+})
+
+test('a set-up that fails after one short sleep is repeated with the controllers', () => {
+  const expectMirror = ({ run, get }: Cluster): void => {
+    run('sleep 0.5')
+    expect(get('configmaps', 'first')).toBeDefined()
+  }
+  expect(isMirroredAfter(expectMirror)).toEqual([true])
+})
+
 test('the controllers start after a set-up that does not wait', () => {
   expect(isMirroredAfter(({ run }) => run('kubectl create namespace shop && kubectl get pods'))).toEqual([false])
 })

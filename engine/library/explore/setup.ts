@@ -1,7 +1,7 @@
 /** Runs the `setup` of `explore`. The controllers start when it first waits, or else when it ends. */
 import type { World } from '../../cluster/world.ts'
 import { indexProperties } from '../../search/property.ts'
-import { seconds } from '../../std/time.ts'
+import { type Millis, seconds } from '../../std/time.ts'
 import { clusterFrom, cluster as newCluster } from '../cluster.ts'
 import type { Cluster } from '../types.ts'
 import { callStep, type ExploreRun, finishStart, type Scenario, startControllers } from './run-plan.ts'
@@ -14,6 +14,20 @@ const WAITING_METHODS: readonly (keyof Cluster)[] = ['waitFor', 'settle', 'advan
 /** A call that takes this long has waited, as `kubectl wait` does, or a deletion for its finalizers. */
 const LONG_CALL = seconds(1)
 
+const POLLING_METHODS: readonly (keyof Cluster)[] = ['run', 'get', 'list', 'logs', 'events']
+
+/** Returns a function that tells whether a call polls: it repeats a command or a read after time has passed. */
+function pollDetector(): (name: keyof Cluster, args: readonly unknown[], now: Millis) => boolean {
+  const firstCalls = new Map<string, Millis>()
+  return (name, args, now) => {
+    if (!POLLING_METHODS.includes(name)) return false
+    const call = JSON.stringify([name, args])
+    const first = firstCalls.get(call) ?? now
+    firstCalls.set(call, first)
+    return now > first
+  }
+}
+
 /**
  * A cluster that applies `start` to its world before the first call that needs the controllers. Only the outcome shows
  * that a command waits or that a fault names a controller, so such a call is undone and repeated after the start.
@@ -21,12 +35,13 @@ const LONG_CALL = seconds(1)
 function clusterStartingOnWait(world: World, start: (world: World) => World): Cluster {
   let cluster = clusterFrom(world)
   let hasStarted = false
+  const isPoll = pollDetector()
   const call = (name: keyof Cluster, args: readonly unknown[]): unknown => (cluster[name] as Method)(...args)
 
   function callOrStart(name: keyof Cluster, args: readonly unknown[]): unknown {
     if (hasStarted) return call(name, args)
     const before = cluster.world()
-    if (!WAITING_METHODS.includes(name)) {
+    if (!WAITING_METHODS.includes(name) && !isPoll(name, args, before.now)) {
       try {
         const result = call(name, args)
         if (cluster.now() - before.now < LONG_CALL) return result
@@ -50,6 +65,12 @@ const callSetup = (cluster: Cluster, { setup = () => {} }: ExploreOptions): Worl
 const startAfterSetup = (world: World, options: ExploreOptions): ExploreRun =>
   startControllers(callSetup(clusterFrom(world), options), options)
 
+function startBeforeSetup(world: World, options: ExploreOptions): ExploreRun {
+  const started = startControllers(world, options)
+  started.world = callSetup(clusterFrom(started.world), options)
+  return started
+}
+
 function startOnWait(world: World, options: ExploreOptions): ExploreRun {
   let started: ExploreRun | undefined
   const cluster = clusterStartingOnWait(world, (current) => {
@@ -60,10 +81,9 @@ function startOnWait(world: World, options: ExploreOptions): ExploreRun {
   try {
     afterSetup = callSetup(cluster, options)
   } catch (error) {
-    if (!started) throw error
-    // The set-up may have waited for something else, and failed because a controller saw it half done.
+    // A controller may have seen the set-up half done. If none ran, the set-up may have needed one after a very short wait.
     try {
-      return startAfterSetup(world, options)
+      return started ? startAfterSetup(world, options) : startBeforeSetup(world, options)
     } catch {
       throw error
     }
