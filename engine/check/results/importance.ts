@@ -19,10 +19,23 @@ function stageIn(name: string): Stage {
   return PRODUCTION.test(name) ? 'production' : 'unknown'
 }
 
-/** An Argo CD destination such as `in-cluster` names no stage. The application's name, or else its nearest folder, may. */
+/** `prod` and `staging` are stages. `local-path-provisioner` only has the word for one. */
+const isStageName = (name: string): boolean =>
+  [BEFORE_PRODUCTION, PRODUCTION].some((words) => words.exec(name)?.[0] === name)
+
+const firstStageIn = (names: readonly string[]): Stage | undefined =>
+  names.map(stageIn).find((stage) => stage !== 'unknown')
+
+/**
+ * The environment decides, unless it names no stage, like the Argo CD destination `in-cluster`. Next is the outermost folder that is named
+ * after a stage. A word within a longer name may be a coincidence, so among those, production wins.
+ */
 function stageOf({ environment = '', name, deployedBy = '', path }: ApplicationResult): Stage {
-  const parts = [environment, name, deployedBy, path].flatMap((text) => text.split('/').reverse())
-  return parts.map(stageIn).find((stage) => stage !== 'unknown') ?? 'unknown'
+  const folders = path.split('/')
+  const stated = firstStageIn(environment.split('/').reverse()) ?? firstStageIn(folders.filter(isStageName))
+  if (stated) return stated
+  const names = [...folders, ...name.split('/'), ...deployedBy.split('/')]
+  return names.some((one) => stageIn(one) === 'production') ? 'production' : (firstStageIn(names) ?? 'unknown')
 }
 
 /** Lower is more important. */

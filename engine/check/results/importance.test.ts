@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import type { ApplicationResult } from '../report.ts'
+import { importanceRank } from './importance.ts'
+
+const rankOf = (path: string, name = path, environment = 'in-cluster'): number =>
+  importanceRank({ path, name, environment } as ApplicationResult)
+
+test.each<[string, string, string?, string?]>([
+  ['prod', 'clusters/prod/local-path-provisioner'],
+  ['prod', 'clusters/prod/sandbox'],
+  ['prod', 'clusters/prod-eu/local-path-provisioner'],
+  ['prod', 'apps/local-path-provisioner/overlays/prod'],
+  ['prod', 'clusters/prod/storage.yaml', 'HelmRelease test/local-path-provisioner'],
+  ['prod', 'charts/local-path-provisioner', 'Application argocd/storage-prod'],
+  ['prod', 'apps/test', 'web-staging', 'clusters/prod'],
+  ['staging', 'clusters/staging/live-chat'],
+  ['staging', 'apps/prod', 'web', 'staging'],
+  ['staging', 'charts/web', 'Application argocd/web-staging'],
+  ['web', 'apps/products'],
+])('the stage is that of "%s" for %s', (stage, path, name, environment) =>
+  expect(rankOf(path, name, environment)).toBe(rankOf(stage)),
+)
+
+test('production comes before an unknown stage, and that before staging', () =>
+  expect(['prod', 'web', 'staging'].map((path) => rankOf(path))).toEqual([0, 1, 2]))
