@@ -62,9 +62,21 @@ export const withoutUnchanged = (report: Report): Report => ({
 
 const SHORT_COMMIT = 8
 
-/** An application is also examined if only its delivery or its surroundings may differ. */
-function statusOf({ change }: ApplicationResult): string | undefined {
-  if (change?.status !== 'changed' || change.plan?.objects.length) return change?.status
+/** The groups in which the summary counts applications, in its order and its words. */
+const SUMMARY_GROUPS = [
+  'changed',
+  'added',
+  'removed',
+  'with unknown changes',
+  'with no object changes',
+  'unchanged',
+] as const
+
+/** The status `changed` is split, because an application also has it if only its delivery or its surroundings may differ. */
+function summaryGroupOf(change: ChangeResult): (typeof SUMMARY_GROUPS)[number] {
+  if (change.status !== 'changed') return change.status
+  const changesObjects = change.plan !== undefined && change.plan.objects.length > 0
+  if (changesObjects) return 'changed'
   if (change.isIncomplete) return 'with unknown changes'
   return change.plan ? 'with no object changes' : 'changed'
 }
@@ -72,12 +84,15 @@ function statusOf({ change }: ApplicationResult): string | undefined {
 /** `Compared with origin/main (1a2b3c4d): 1 application changed, 99 unchanged.` Empty without a base. */
 export function baseText({ base, applications }: Report): string {
   if (!base) return ''
-  const counts = (
-    ['changed', 'added', 'removed', 'with unknown changes', 'with no object changes', 'unchanged'] as const
+  const byGroup = groupBy(
+    applications.flatMap(({ change }) => change ?? []),
+    summaryGroupOf,
   )
-    .map((status) => [applications.filter((one) => statusOf(one) === status).length, status] as const)
-    .filter(([count]) => count > 0)
-    .map(([count, status], index) => `${index === 0 ? counted(count, 'application') : count} ${status}`)
+  const counts = SUMMARY_GROUPS.filter((group) => byGroup.has(group)).map((group, index) => {
+    const count = byGroup.get(group)!.length
+    const subject = index === 0 ? counted(count, 'application') : count
+    return `${subject} ${group}`
+  })
   const commit = base.commit?.slice(0, SHORT_COMMIT)
   const given = base.name === '-' ? 'standard input' : base.name
   const name = commit && !given.startsWith(commit) ? `${given} (${commit})` : given
