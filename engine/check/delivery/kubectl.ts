@@ -5,7 +5,8 @@
 import { inApplyOrder } from '../manifests/apply.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Application } from '../sources/application.ts'
-import type { DeliveryStep, DeliveryTool, WriteMethod } from './delivery.ts'
+import type { RepeatableBuild } from '../sources/kustomize-charts.ts'
+import type { DeliveryStep, DeliveryTool, ReleaseOperation, WriteMethod } from './delivery.ts'
 import { pruningSteps, removedFrom } from './pruning.ts'
 import { KUBECTL_MANAGER } from './tools.ts'
 
@@ -23,5 +24,20 @@ export const KUBECTL: DeliveryTool = {
   ],
   removalSteps: (previous) => leaveBehind(previous, []),
 }
+
+/** The seed for a tool that runs `helm template` anew in each operation. An installation has the seed 1. */
+export const seedOf = (operation: Exclude<ReleaseOperation, 'install'>, attempt: number): number =>
+  (operation === 'upgrade' ? 2 : 3) + attempt
+
+/** `kustomize build --enable-helm | kubectl apply`, which renders the charts again for each revision. */
+export const kubectlWithCharts = (manifests: readonly Manifest[], { inputs, run }: RepeatableBuild): DeliveryTool => ({
+  ...KUBECTL,
+  renderInputs: { values: inputs, upgradeTriggers: inputs, readsCluster: false },
+  render: (operation, _world, attempt = 0) => ({
+    manifests: operation === 'install' ? manifests : run(seedOf(operation, attempt)).manifests,
+    findings: [],
+    assumptions: [],
+  }),
+})
 
 export const deliveryOf = ({ delivery }: Pick<Application, 'delivery'>): DeliveryTool => delivery ?? KUBECTL

@@ -56,7 +56,10 @@ export interface Skipped {
 }
 
 /** The result of reading, building or rendering one source. */
-export type SourceLoadResult = Pick<Application, 'manifests' | 'findings' | 'assumptions'>
+export type SourceLoadResult = Pick<Application, 'manifests' | 'findings' | 'assumptions'> & {
+  /** For a kustomization that renders `helmCharts`, the content of the files that its build read. */
+  readonly chartInputs?: readonly unknown[]
+}
 
 /** Whether the finding of a source means that some of its objects may be missing. */
 export const leavesInputUnread = ({ severity, isInconclusive, gap }: Finding): boolean =>

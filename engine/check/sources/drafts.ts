@@ -3,6 +3,7 @@
  * rendered or built, before `prepare` handles encrypted values, variables, hooks and the namespace.
  */
 import { HELM_COMMAND, helmDelivery } from '../delivery/helm.ts'
+import { kubectlWithCharts } from '../delivery/kubectl.ts'
 import { apiVersionsOf } from '../gitops/api-versions.ts'
 import { withPostProcessing } from '../values/render/adjust.ts'
 import type { Application, Skipped, SourceLoadResult, SourceType } from './application.ts'
@@ -13,6 +14,7 @@ import type { FoundSources } from './find.ts'
 import { type LoadedChart, loadChart, type Release } from './helm.ts'
 import { versionCapabilities } from './helm-environment.ts'
 import { loadKustomization } from './kustomize.ts'
+import { buildRepeatably, type RepeatableBuild } from './kustomize-charts.ts'
 import { readKustomization } from './kustomize-references.ts'
 import { clean, join, nameOf } from './paths.ts'
 import { prepare } from './prepare.ts'
@@ -20,19 +22,20 @@ import { textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
 /** An application before `prepare`, with the namespace that the user chose for it. */
-export type UnpreparedApplication = Application & { readonly namespace: string | undefined } & Pick<
-    LoadedChart,
-    'rendered' | 'needsValues'
-  >
+export type UnpreparedApplication = Application & {
+  readonly namespace: string | undefined
+  readonly repeatableBuild?: RepeatableBuild
+} & Pick<LoadedChart, 'rendered' | 'needsValues'>
 
 export function unpreparedApplicationOf(
   { source, options }: DiscoveryContext,
   type: SourceType,
   path: string,
-  loaded: SourceLoadResult & Pick<UnpreparedApplication, 'blankValueKeys' | 'rendered' | 'needsValues'>,
+  loaded: SourceLoadResult &
+    Pick<UnpreparedApplication, 'blankValueKeys' | 'rendered' | 'needsValues' | 'repeatableBuild'>,
   name = path,
 ): UnpreparedApplication {
-  const { manifests, findings, assumptions, blankValueKeys, rendered, needsValues } = loaded
+  const { manifests, findings, assumptions, blankValueKeys, rendered, needsValues, repeatableBuild } = loaded
   const installed = options.installed && (rendered?.namespace ?? options.installed.namespace)
   const namespace = options.namespace ?? source?.namespace ?? installed
   return {
@@ -46,6 +49,7 @@ export function unpreparedApplicationOf(
     ...(blankValueKeys && { blankValueKeys }),
     ...(rendered && { rendered }),
     ...(needsValues && { needsValues }),
+    ...(repeatableBuild && { repeatableBuild }),
   }
 }
 
@@ -61,12 +65,19 @@ export function prepareApplications(
   withStandIns: (draft: UnpreparedApplication) => UnpreparedApplication,
 ): Record<'applications' | 'emptyCharts', readonly Application[]> & { skipped: readonly Skipped[] } {
   const prepared = drafts.map((original) => {
-    const { namespace, rendered, needsValues, ...draft } = original
+    const { namespace, rendered, needsValues, repeatableBuild, ...draft } = original
     const prepareDraft = (loaded: SourceLoadResult, keepsAllHooks: boolean): ReturnType<typeof prepare> =>
       prepare(withStandIns({ ...original, ...loaded }), { namespace, variables: config.variables, keepsAllHooks })
     const { skipped, ...loaded } = prepareDraft(draft, false)
-    const delivery =
+    const byHelm =
       rendered && helmDelivery({ rendered, prepare: (one) => prepareDraft(one, true), client: HELM_COMMAND })
+    const byKubectl =
+      repeatableBuild &&
+      kubectlWithCharts(loaded.manifests, {
+        inputs: repeatableBuild.inputs,
+        run: (seed) => prepareDraft(repeatableBuild.run(seed), false),
+      })
+    const delivery = byHelm ?? byKubectl
     const isEmpty = loaded.manifests.length + loaded.findings.length === 0
     const chart = rendered ?? needsValues
     const release = chart && withPostProcessing(chart, (one) => prepareDraft(one, false))
@@ -169,10 +180,10 @@ export function loadKustomizations(
   const built = own.filter((folder) => !isComponent(folder))
   const reason = 'a kustomize Component that no kustomization here uses'
   const read = built.flatMap((folder) => [folder, ...referencesOf(folder).map(({ path }) => path)])
+  const load = (folder: string): SourceLoadResult =>
+    buildRepeatably((seed) => loadKustomization(files, folder, referencesOf(folder), { seed }))
   return {
-    drafts: built.map((folder) =>
-      unpreparedApplicationOf(context, 'kustomize', folder, loadKustomization(files, folder, referencesOf(folder))),
-    ),
+    drafts: built.map((folder) => unpreparedApplicationOf(context, 'kustomize', folder, load(folder))),
     skipped: own.filter(isComponent).map((folder) => ({ file: kustomizationFile(files, folder)!, reason })),
     fileCount: new Set(read).size,
   }

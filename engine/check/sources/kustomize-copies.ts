@@ -7,11 +7,16 @@ import { chartSourceOf, type KustomizationReference } from './kustomize-referenc
 import { offlineClient } from './offline-client.ts'
 import { confinedTo, copyOf, downloadOf } from './remote-parts.ts'
 
-export function localCopies(files: FileTree, root: string, references: readonly KustomizationReference[]): LocalCopies {
+export function localCopies(
+  files: FileTree,
+  root: string,
+  references: readonly KustomizationReference[],
+  seed?: number,
+): LocalCopies {
   const remote = references.filter(({ source }) => source)
   const charts = remote.filter(({ field, state }) => field === 'helmCharts' && state === 'fetched')
   const clientIn = (path: string): Client =>
-    offlineClient(confinedTo(files, [downloadOf(path), ...charts.map((chart) => chart.path)]), root)
+    offlineClient(confinedTo(files, [downloadOf(path), ...charts.map((chart) => chart.path)]), root, seed)
   return {
     isPartial: remote.some(({ state }) => state === 'remote'),
     pathOf: (entry) => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import '../../parts/extras.ts'
+import { baselineIdOf } from '../accept/baseline-file.ts'
 import { placeText } from '../manifests/finding.ts'
 import { fieldPath } from '../manifests/manifest.ts'
 import { loadSources } from './discover.ts'
@@ -129,6 +130,35 @@ test.each([
   })
   expect(findingsOf(sources)).toEqual([])
   expect(layoutOf(sources)).toEqual({ app: names.map((name) => `ConfigMap/${name}`) })
+})
+
+describe('a chart in helmCharts that fails', () => {
+  const loadFailing = (template: string) =>
+    load({
+      'app/kustomization.yaml': `namespace: shop
+helmCharts:
+- {name: c, releaseName: r}
+- {name: c, releaseName: r, valuesInline: {broken: true}}
+`,
+      'app/charts/c/Chart.yaml': 'apiVersion: v2\nname: c\nversion: 1.0.0',
+      'app/charts/c/values.yaml': '{}',
+      'app/charts/c/templates/c.yaml': `{{ if .Values.broken }}${template}{{ end }}`,
+    }).applications.flatMap(({ findings }) => findings)
+
+  test.each([
+    ['{{ fail "host is required" }}', 'execution error at (c/templates/c.yaml:1:26): host is required'],
+    ['a: b: c', 'YAML parse error on c/templates/c.yaml'],
+    ['{{ .Values.a.b }}', 'nil pointer evaluating'],
+  ])("is reported at its entry with Helm's cause: %s", (template, cause) => {
+    const findings = loadFailing(template)
+    expect(findings).toMatchObject([{ severity: 'error', place: { file: 'app/kustomization.yaml', line: 4 } }])
+    expect(findings[0]!.message).toMatch(/^helmCharts: Helm cannot render the chart "c": /)
+    expect(JSON.stringify(findings)).toContain(cause)
+    expect(JSON.stringify(findings)).not.toMatch(/installed|--debug/)
+  })
+
+  test("keeps the id that baselines have for kustomize's message", () =>
+    expect(loadFailing('{{ fail "host is required" }}').map(baselineIdOf)).toEqual(['64b11cba']))
 })
 
 describe('helmCharts, if only the repository may be read', () => {

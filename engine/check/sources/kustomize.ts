@@ -3,6 +3,7 @@
 import { isKubectlError, messageOf } from '../../kubectl/errors.ts'
 import { NO_FLAGS } from '../../kubectl/flags.ts'
 import { buildResources } from '../../kubectl/kustomize/build.ts'
+import type { ChartRender } from '../../kubectl/kustomize/helm-charts.ts'
 import { emptyOutput, type Session } from '../../kubectl/session.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
@@ -13,6 +14,7 @@ import { maskKustomizeError } from '../secrets/tool-errors.ts'
 import { catchInternalErrors, failedLoad, notChecked, type SourceLoadResult } from './application.ts'
 import { isGitIgnored } from './exclusions.ts'
 import { type FileTree, isFile } from './file-tree.ts'
+import { withHelmCause } from './kustomize-charts.ts'
 import { localCopies } from './kustomize-copies.ts'
 import { type KnownFiles, locatedResources } from './kustomize-positions.ts'
 import { type KustomizationReference, RESOURCE_FIELDS } from './kustomize-references.ts'
@@ -21,7 +23,7 @@ import { isWithin } from './paths.ts'
 import { placeOfTexts, startOf } from './positions.ts'
 import { refusedPath, unlessRefused } from './refused-paths.ts'
 import { downloadOf, missingDownloadFindings, withLocalPlaces } from './remote-parts.ts'
-import { textOf } from './text.ts'
+import { decodeText, textOf } from './text.ts'
 import { kustomizationFile } from './walk.ts'
 
 /** The message of the assumption for a kustomization that was built without load restrictions. */
@@ -94,16 +96,14 @@ function buildFindings(
   root: string,
   references: readonly KustomizationReference[],
   reported: string,
+  lastRender: ChartRender | undefined,
 ): readonly Finding[] {
   const error = unquoted(reported)
   const inner = CONTEXT.exec(error)?.[1]
   const file =
     kustomizationFile(files, inner ? client.shownPath(inner) : root) ?? kustomizationFile(files, root) ?? root
-  const cause = error
-    .replace(CONTEXT, '')
-    .replace(NOISE, '')
-    .replaceAll(`${client.workingDirectory}/`, `${root}/`)
-    .trim()
+  const withShownPaths = (text: string): string => text.replaceAll(`${client.workingDirectory}/`, `${root}/`)
+  const cause = withShownPaths(error.replace(CONTEXT, '').replace(NOISE, '')).trim()
   const own = references.filter((one) => one.file === file && isFile(files, one.path))
   const target = /\/([\w-]+)\.[\w[]/.exec(cause)?.[1]
   const blamed =
@@ -118,7 +118,9 @@ function buildFindings(
   }
   const [first, ...because] = cause.replace(/ with config: `[\s\S]*?`/, '').split('\n')
   const message = `kustomize cannot build ${root}: ${first}`
-  return [{ severity: 'error', rule: RULE, place, message, ...(because.length > 0 && { because }) }]
+  const finding: Finding = { severity: 'error', rule: RULE, place, message, ...(because.length > 0 && { because }) }
+  if (!lastRender?.error) return [finding]
+  return [withHelmCause(files, finding, { ...lastRender, error: withShownPaths(lastRender.error) })]
 }
 
 const CHARTS = { command: 'helm', apiVersions: [], kubeVersion: '', isDebugged: false }
@@ -139,17 +141,23 @@ function placeOfRemote(files: FileTree, references: readonly KustomizationRefere
   return entry ? placeOfReference(files, entry) : remote
 }
 
+interface KustomizationOptions {
+  readonly known?: KnownFiles | undefined
+  /** Decides the random values and the time that charts see. */
+  readonly seed?: number | undefined
+}
+
 export function loadKustomization(
   files: FileTree,
   root: string,
   references: readonly KustomizationReference[],
-  known?: KnownFiles,
+  options: KustomizationOptions = {},
 ): SourceLoadResult {
   const absent = references.filter(({ state }) => state !== 'present' && state !== 'fetched')
   const file = kustomizationFile(files, root) ?? root
   const built = absent.every(canBeLeftOut)
     ? catchInternalErrors(file, () =>
-        unlessRefused(files, startOf(file), (watched) => build(watched, root, references, known)),
+        unlessRefused(files, startOf(file), (watched) => build(watched, root, references, options)),
       )
     : failedLoad([])
   const findings = [...absent.flatMap((one) => referenceFindings(files, root, one)), ...built.findings]
@@ -160,19 +168,28 @@ function build(
   files: FileTree,
   root: string,
   references: readonly KustomizationReference[],
-  known?: KnownFiles,
+  { known, seed }: KustomizationOptions,
 ): SourceLoadResult {
-  const copies = localCopies(files, root, references)
-  const local = offlineClient(files, root)
+  const contents: Uint8Array[] = []
+  const read = (path: string): Uint8Array => {
+    const bytes = files.read(path)
+    contents.push(bytes)
+    return bytes
+  }
+  const recorded: FileTree = { ...files, read }
+  const renders: ChartRender[] = []
+  const charts = { ...CHARTS, onRender: (render: ChartRender) => void renders.push(render) }
+  const copies = localCopies(recorded, root, references, seed)
+  const local = offlineClient(recorded, root, seed)
   const client = copies.clientIn(root) ?? local
   // A build reads no flags: they only describe the connection to a cluster.
   const session: Session = { client, commandPath: 'kustomize build', flags: NO_FLAGS, output: emptyOutput(), state: {} }
-  const strict = buildResources(session, '.', { charts: CHARTS, copies })
+  const strict = buildResources(session, '.', { charts, copies })
   const leavesRoot = isKubectlError(strict) && messageOf(strict).includes('security; file')
-  const built = leavesRoot ? buildResources(session, '.', { charts: CHARTS, copies, isFree: true }) : strict
+  const built = leavesRoot ? buildResources(session, '.', { charts, copies, isFree: true }) : strict
   if (isKubectlError(built)) {
     const secrets = secretsOfKustomization(files, kustomizationFile(files, root) ?? root, references)
-    const findings = buildFindings(files, local, root, references, messageOf(built))
+    const findings = buildFindings(files, local, root, references, messageOf(built), renders.at(-1))
     return failedLoad(findings.map((finding) => maskKustomizeError(finding, secrets)))
   }
   const assumption: Assumption = {
@@ -185,5 +202,6 @@ function build(
     manifests: locatedResources(files, root, built, known),
     findings: [],
     assumptions: leavesRoot ? [assumption] : [],
+    ...(renders.length > 0 && { chartInputs: contents.map((bytes) => decodeText(bytes) ?? [...bytes]) }),
   }
 }

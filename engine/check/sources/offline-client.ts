@@ -2,6 +2,7 @@
 import { helm } from '../../helm/helm.ts'
 import type { Client, FileContent } from '../../kubectl/client.ts'
 import { drawForSeed } from '../../std/draw.ts'
+import { minutes } from '../../std/time.ts'
 import { isRemotePath } from '../remote/source.ts'
 import { type FileTree, isFile, isFolder, sortedNames } from './file-tree.ts'
 import { join, relative } from './paths.ts'
@@ -25,7 +26,8 @@ export interface OfflineClient extends Client {
   readonly shownPath: (path: string) => string
 }
 
-export function offlineClient(files: FileTree, folder: string): OfflineClient {
+/** Each `seed` gives charts other random values and another time. */
+export function offlineClient(files: FileTree, folder: string, seed = 1): OfflineClient {
   const workingDirectory = files.realPath(folder)
   const shownPath = (path: string): string =>
     isRemotePath(path) ? path : join(folder, relative(workingDirectory, path))
@@ -39,8 +41,8 @@ export function offlineClient(files: FileTree, folder: string): OfflineClient {
   }
   const client: OfflineClient = {
     now: 0,
-    nowUnix: RENDER_TIME,
-    draw: drawForSeed(1),
+    nowUnix: RENDER_TIME + minutes(60) * (seed - 1),
+    draw: drawForSeed(seed),
     send: () => ({ code: 0, body: 'kubefold check does not use the network' }),
     files: {
       read,

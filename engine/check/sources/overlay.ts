@@ -25,6 +25,8 @@ export interface Overlay {
   readonly fields: JsonObject
   /** Returns the line of the Flux or Argo CD object for a path in `fields`, such as `['patches', '0', 'patch']`. `[]` means the whole. */
   readonly placeOf: (path: readonly string[]) => Place
+  /** Decides the random values and the time that the charts of the kustomization see. */
+  readonly seed?: number | undefined
 }
 
 const KEYED_BY_NAME: readonly string[] = ['images', 'replicas']
@@ -88,11 +90,12 @@ function loadFolder(
   overlay: Overlay,
   known?: ReadonlyMap<string, readonly Manifest[]>,
 ): SourceLoadResult {
+  const options = { known, seed: overlay.seed }
   const existing = kustomizationFile(files, folder)
   const old = readKustomization(files, folder)
   const added = Object.entries(overlay.fields).filter(([, value]) => value !== undefined)
   if (existing !== undefined && (added.length === 0 || Object.keys(old).length === 0))
-    return loadKustomization(files, folder, referenceFinder(files)(folder))
+    return loadKustomization(files, folder, referenceFinder(files)(folder), options)
   const file = existing ?? join(folder, 'kustomization.yaml')
   const merged: JsonObject = {
     ...(existing === undefined && { resources: [] }),
@@ -103,7 +106,7 @@ function loadFolder(
   const text = formatYaml(merged)
   const tree = withFile(files, file, text)
   const mapped = placeMapper(text, merged, (path) => originOf(overlay, merged, written, path))
-  const loaded = loadKustomization(tree, folder, referenceFinder(tree)(folder), known)
+  const loaded = loadKustomization(tree, folder, referenceFinder(tree)(folder), options)
   return withPlaces(loaded, (place) => (place.file === file ? mapped(place) : place))
 }
 

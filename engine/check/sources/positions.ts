@@ -40,6 +40,7 @@ export const withPlaces = (loaded: SourceLoadResult, map: (place: Place) => Plac
   manifests: loaded.manifests.map((manifest) => relocated(manifest, map)),
   findings: loaded.findings.map((one) => ({ ...one, place: map(one.place) })),
   assumptions: loaded.assumptions.map((one) => (one.place ? { ...one, place: map(one.place) } : one)),
+  ...(loaded.chartInputs && { chartInputs: loaded.chartInputs }),
 })
 
 /** The steps of a field path, as far as they exist in the object. */

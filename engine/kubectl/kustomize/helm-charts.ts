@@ -17,6 +17,15 @@ export interface ChartOptions {
   readonly apiVersions: readonly string[]
   readonly kubeVersion: string
   readonly isDebugged: boolean
+  /** Called after each `helm template`. */
+  readonly onRender?: (render: ChartRender) => void
+}
+
+export interface ChartRender {
+  /** The entry of `helmCharts`, with the settings of `helmGlobals`. */
+  readonly config: JsonObject
+  /** What Helm printed, if it failed. */
+  readonly error: string | undefined
 }
 
 const VALUES_MERGE_MODES = ['merge', 'override', 'replace']
@@ -38,7 +47,11 @@ const tempDirectory = ({ client }: Loader): string =>
   `${client.env.TMPDIR || '/tmp'}/kustomize-helm-${1_000_000_000 + (Math.floor(client.now) % 1_000_000_000)}`
 
 /** Runs helm and returns its standard output. */
-function runHelm(root: Loader, args: readonly string[]): string | KubectlError {
+function runHelm(
+  root: Loader,
+  args: readonly string[],
+  onExit?: (error: string | undefined) => void,
+): string | KubectlError {
   const { command = 'helm' } = root.charts ?? {}
   const home = `${tempDirectory(root)}/helm`
   const env = `HELM_CONFIG_HOME=${home} HELM_CACHE_HOME=${home}/.cache HELM_DATA_HOME=${home}/.data`
@@ -48,6 +61,7 @@ function runHelm(root: Loader, args: readonly string[]): string | KubectlError {
     )
   const result = command === 'helm' ? root.client.helm?.(args) : undefined
   if (!result) return failed(`exec: "${command}": executable file not found in $PATH`)
+  onExit?.(result.code === 0 ? undefined : result.err)
   return result.code === 0
     ? result.out
     : withContext(failed(`exit status ${result.code}`), result.err ? `${result.err}: ` : '')
@@ -132,7 +146,9 @@ export function inflateChart(root: Loader, config: JsonObject): GeneratorResult 
   client.files.write(path, String(values))
   const more = isList(config.additionalValuesFiles) ? config.additionalValuesFiles : []
   const files = { ...config, additionalValuesFiles: more.map((file) => joinPath(directory, String(file))) }
-  const printed = runHelm(root, templateArguments(root, files, chart, path))
+  const printed = runHelm(root, templateArguments(root, files, chart, path), (error) =>
+    root.charts?.onRender?.({ config, error }),
+  )
   client.files.remove(path)
   client.files.remove(tempDirectory(root))
   const resources = isKubectlError(printed) ? printed : parseResources(printed, '')

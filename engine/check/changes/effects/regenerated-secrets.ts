@@ -2,8 +2,10 @@
  * Reports Secret values, such as random passwords, that a Helm chart generates again on an upgrade. A value counts as generated if
  * rendering the chart a second time gives a different one.
  */
+
 import { textOfBase64 } from '../../../std/base64.ts'
 import { lazy } from '../../../std/cache.ts'
+import type { ToolName } from '../../delivery/delivery.ts'
 import { joinNames, quote } from '../../lints/wording.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, objectIdOf, titleOf } from '../../manifests/identity.ts'
@@ -67,6 +69,12 @@ function consequenceOf({ newObjects, otherObjects }: ChangeContext, changed: Cha
     : 'whatever has the old value no longer matches'
 }
 
+function fixFor(tool: ToolName): string {
+  if (tool !== 'Argo CD' && tool !== 'kubectl') return `${LOOKUP}. Or set ${SUPPLY}.`
+  const renderer = tool === 'kubectl' ? 'kustomize' : tool
+  return `Set ${SUPPLY}. ${renderer} renders without a cluster, so lookup finds nothing.`
+}
+
 export function regenerationFindings(change: ChangeContext, { entry, keys: all }: ChangedData): readonly Finding[] {
   const values = dataOf(entry.manifest.object)
   const textOf = (key: string): string => textOfBase64(values.get(key) ?? '')
@@ -86,10 +94,7 @@ export function regenerationFindings(change: ChangeContext, { entry, keys: all }
         ? `${actionName} replaces ${named} with a newly generated value, and the old one is lost`
         : `${actionName} replaces the certificate in ${named} with a newly generated one`,
       because: timeline(change, [written], consequenceOf(change, { entry, keys })),
-      fix:
-        tool === 'Argo CD'
-          ? `Set ${SUPPLY}. Argo CD renders without a cluster, so lookup finds nothing.`
-          : `${LOOKUP}. Or set ${SUPPLY}.`,
+      fix: fixFor(tool),
     }),
   ]
 }

@@ -273,6 +273,43 @@ spec:
       expect(change({ ...files, ...chart(RANDOM) }, { 'README.md': '' }).changes).toEqual([]))
   })
 
+  describe.each([
+    ['kubectl', {}],
+    ['Argo CD', { ...ROOT, 'argo/web.yaml': application('web', sourceAt('app')) }],
+  ])('in the helmCharts of a kustomization under %s', (_, deployer) => {
+    const inflating = (template: string, version = '1.0.0', values = '{}'): Files => ({
+      ...deployer,
+      'app/kustomization.yaml': 'resources: [base]',
+      'app/base/kustomization.yaml': `helmCharts: [{name: web, valuesInline: ${values}}]`,
+      'app/base/charts/web/Chart.yaml': `apiVersion: v2\nname: web\nversion: ${version}`,
+      'app/base/charts/web/values.yaml': '{}',
+      'app/base/charts/web/templates/all.yaml': template,
+    })
+
+    test.each([
+      ['version', inflating(RANDOM, '1.0.1')],
+      ['value', inflating(RANDOM, '1.0.0', '{unused: 1}')],
+    ])('generates a password again for a new %s', (_input, next) =>
+      expect(compare(inflating(RANDOM), next)).toMatchObject({
+        actions: ['update Secret default/db'],
+        rules: ['secret-regenerated'],
+      }),
+    )
+
+    test('renders the time again', () => {
+      const template = configMap('a', '{{ now | quote }}')
+      expect(compare(inflating(template), inflating(template, '1.0.1')).actions).toEqual(['update ConfigMap default/a'])
+    })
+
+    test('changes nothing in a chart without such functions', () => {
+      const template = configMap('a', '{{ .Release.Name }}')
+      expect(compare(inflating(template), inflating(template, '1.0.1')).changes).toEqual([])
+    })
+
+    test('does not run for a change elsewhere', () =>
+      expect(change(inflating(RANDOM), { 'README.md': '' }).changes).toEqual([]))
+  })
+
   test('keeps a password that lookup finds, except under Argo CD', () => {
     expect(raiseVersion({}, KEPT).rules).toEqual([])
     expect(raiseVersion(helmRelease('ChartVersion'), KEPT).rules).toEqual([])

@@ -9,6 +9,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import { argoDelivery, type CreatedNamespace, syncOptionsOf } from '../../delivery/argocd.ts'
 import type { ReleaseOperation } from '../../delivery/delivery.ts'
 import { renderRevision } from '../../delivery/helm-render.ts'
+import { seedOf } from '../../delivery/kubectl.ts'
 import { type Finding, placeText } from '../../manifests/finding.ts'
 import { findingAt, isBuiltIn, nameOf, objectIdOf, titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
@@ -17,6 +18,7 @@ import { coverageGap, failedLoad, type SourceLoadResult, type SourceType } from 
 import { type FileTree, isFile, isFolder } from '../../sources/file-tree.ts'
 import type { LoadedChart } from '../../sources/helm.ts'
 import { hookEvents } from '../../sources/hooks.ts'
+import type { BuiltKustomization } from '../../sources/kustomize-charts.ts'
 import { join } from '../../sources/paths.ts'
 import { lazyManifest } from '../../sources/positions.ts'
 import { type PrepareOptions, prepare } from '../../sources/prepare.ts'
@@ -37,6 +39,7 @@ import { missingPath } from './tree.ts'
 import { resolveFiles } from './value-files.ts'
 
 type RenderedSource = SourceLoadResult &
+  Pick<BuiltKustomization, 'repeatableBuild'> &
   Partial<Pick<RenderedApplication, 'type' | 'path' | 'missedApiVersions'>> &
   Pick<LoadedChart, 'rendered' | 'needsValues'>
 
@@ -67,7 +70,7 @@ function render(source: Source): RenderedSource {
   const [tool = detectedTool(files, folder), other] = namedTools(settings)
   if (other)
     return invalid(at(settings, other), title, `a source cannot set both ${tool} and ${other}`, 'Remove one of them.')
-  const as = (type: SourceType, loaded: SourceLoadResult): RenderedSource => ({
+  const as = (type: SourceType, loaded: RenderedSource): RenderedSource => ({
     ...loaded,
     type,
     ...(!isRemotePath(folder) && { path: folder }),
@@ -201,12 +204,11 @@ function prepareForSync(
 
 /** Argo CD runs `helm template` for each revision: `lookup` finds nothing, and random functions draw new values. */
 function renderedAgain(part: RenderedSource, operation: ReleaseOperation, attempt: number): SourceLoadResult {
-  if (!part.rendered || operation === 'install') return part
-  const { manifests } = renderRevision(
-    part.rendered,
-    { number: 1, seed: (operation === 'upgrade' ? 2 : 3) + attempt },
-    () => undefined,
-  )
+  if (operation === 'install') return part
+  const seed = seedOf(operation, attempt)
+  if (part.repeatableBuild) return { ...part, manifests: part.repeatableBuild.run(seed).manifests }
+  if (!part.rendered) return part
+  const { manifests } = renderRevision(part.rendered, { number: 1, seed }, () => undefined)
   return manifests === part.rendered.first.manifests ? part : { ...part, manifests }
 }
 
@@ -276,7 +278,7 @@ export function renderApplication(gitOpsObject: GitOpsObject, scope: RenderScope
       gitOpsObject,
       renderFor,
       prepared.flatMap(({ allHooks }) => allHooks),
-      parts.flatMap(({ rendered }) => rendered?.inputs ?? []),
+      parts.flatMap(({ rendered, repeatableBuild }) => (rendered ?? repeatableBuild)?.inputs ?? []),
     ),
     findings: [
       ...destinationFindings(title, at(spec, 'destination')),

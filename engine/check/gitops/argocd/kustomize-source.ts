@@ -6,7 +6,8 @@
  */
 import { isList, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import type { Finding, Place } from '../../manifests/finding.ts'
-import { failedLoad, type SourceLoadResult } from '../../sources/application.ts'
+import { failedLoad } from '../../sources/application.ts'
+import { type BuiltKustomization, buildRepeatably } from '../../sources/kustomize-charts.ts'
 import { readKustomization } from '../../sources/kustomize-references.ts'
 import { loadOverlay } from '../../sources/overlay.ts'
 import { join } from '../../sources/paths.ts'
@@ -79,7 +80,7 @@ function conflictsOf(
   )
 }
 
-export function loadKustomizeSource(source: Source): SourceLoadResult {
+export function loadKustomizeSource(source: Source): BuiltKustomization {
   const { files } = source.scope.context
   const [settings, existing] = [at(source.settings, 'kustomize'), readKustomization(files, source.folder)]
   const fields = fieldsOf(source, settings, existing)
@@ -87,5 +88,5 @@ export function loadKustomizeSource(source: Source): SourceLoadResult {
   if (conflicts.length > 0) return failedLoad(conflicts)
   const placeOf = (path: readonly string[]): Place =>
     settings.placeOf(path[0] === 'labels' ? ['commonLabels', ...path.slice(3)] : path)
-  return loadOverlay(files, { base: source.folder, fields, placeOf })
+  return buildRepeatably((seed) => loadOverlay(files, { base: source.folder, fields, placeOf, seed }))
 }
