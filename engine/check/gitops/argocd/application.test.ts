@@ -266,3 +266,15 @@ test('a wrong value is reported where it is set', () => {
     'charts/apps/values-production.yaml:6:5',
   ])
 })
+
+test('a values file that is already listed is not proposed for a missing one', () => {
+  const sources = load({
+    ...chart('charts/web'),
+    'charts/web/values-prod.yaml': '',
+    'apps/web.yaml': application(
+      'web',
+      'path: charts/web\nhelm: {valueFiles: [values-prd.yaml, values.yaml, ./values-prod.yaml]}',
+    ),
+  })
+  expect(deployedBy(sources, 'web').findings.map(({ fix }) => fix)).toEqual(['Create it, or correct the path.'])
+})

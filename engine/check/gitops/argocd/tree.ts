@@ -59,13 +59,20 @@ export function pathMatcher(glob: string): (path: string) => boolean {
 export const greedyMatcher = (glob: string): ((path: string) => boolean) => pathMatcher(glob.replace(/\*+/g, '**'))
 
 /** The existing path that differs least, segment by segment. Undefined if a segment has more than `tolerance` of its letters wrong. */
-export function nearestPath(files: FileTree, folder: string, path: string, tolerance = 0.5): string | undefined {
+export function nearestPath(
+  files: FileTree,
+  folder: string,
+  path: string,
+  tolerance = 0.5,
+  excluded: readonly string[] = [],
+): string | undefined {
   const found: string[] = []
   for (const segment of segmentsOf(path)) {
     const here = join(folder, ['.', ...found].join('/'))
     if (!isFolder(files, here) || segment.length > 255) return undefined
     const names = files.stat(join(here, segment)) ? [segment] : sortedNames(files, here)
     const [best] = names
+      .filter((name) => !excluded.includes(join(here, name)))
       .map((name) => ({ name, distance: editDistance(segment.toLowerCase(), name.toLowerCase()) }))
       .sort((a, b) => a.distance - b.distance)
     if (!best || best.distance > Math.max(2, segment.length * tolerance)) return undefined
@@ -74,16 +81,17 @@ export function nearestPath(files: FileTree, folder: string, path: string, toler
   return found.join('/')
 }
 
-/** `written` is relative to `folder`, after the `prefix` that names that folder. */
+/** `written` is relative to `folder`, after the `prefix` that names that folder. No file of `alreadyListed` is proposed. */
 export function missingPath(
   files: FileTree,
   { folder, written, prefix = '' }: { readonly folder: string; readonly written: string; readonly prefix?: string },
   place: Place,
   what: string,
+  alreadyListed: readonly string[] = [],
 ): Finding {
   const refusal = files.refusal?.(join(folder, `./${written}`))
   if (refusal) return refusedPath(place, prefix + written, refusal)
-  const nearest = nearestPath(files, folder, written)
+  const nearest = nearestPath(files, folder, written, undefined, alreadyListed)
   const isOther = nearest !== undefined && nearest !== segmentsOf(written).join('/')
   const fix = isOther ? `Did you mean "${prefix}${nearest}"?` : 'Create it, or correct the path.'
   return errorAt(place, 'path-not-found', `${what} "${prefix}${written}" does not exist`, fix)

@@ -67,7 +67,12 @@ function resolveUrl({ scope, title }: Source, entry: LocatedValue): string | Fin
 const byFolder = (a: string, b: string): number => (parentOf(a) < parentOf(b) ? -1 : Number(parentOf(a) > parentOf(b)))
 
 /** The files that an entry names. */
-export function resolveFiles(source: Source, entry: LocatedValue, isOptional = false): readonly (string | Finding)[] {
+export function resolveFiles(
+  source: Source,
+  entry: LocatedValue,
+  isOptional = false,
+  alreadyListed: readonly string[] = [],
+): readonly (string | Finding)[] {
   const { files } = source.scope.context
   if (/^[\w+-]+:\/\//.test(textAt(entry))) return [resolveUrl(source, entry)]
   const anchored = anchor(source, entry)
@@ -88,14 +93,21 @@ export function resolveFiles(source: Source, entry: LocatedValue, isOptional = f
       .map((one) => join(root, one))
   const found = (isGlob(written) ? matches() : [path]).filter((one) => isFile(files, one))
   if (found.length > 0 || (isOptional && !files.refusal?.(path))) return found
-  return [missingIn(anchored.repository, missingPath(files, anchored, placeAt(entry), `${source.title}: the file`))]
+  return [
+    missingIn(
+      anchored.repository,
+      missingPath(files, anchored, placeAt(entry), `${source.title}: the file`, alreadyListed),
+    ),
+  ]
 }
 
 /** In the order in which they apply. A file counts once, and a glob leaves out the files that are also named. */
 export function valueFilesOf(source: Source, helm: LocatedValue): readonly (string | Finding)[] {
-  const entries = itemsAt(helm, 'valueFiles').map((entry) => ({
+  const written = itemsAt(helm, 'valueFiles')
+  const present = written.flatMap((entry) => resolveFiles(source, entry, true)).filter((one) => typeof one === 'string')
+  const entries = written.map((entry) => ({
     isNamed: !isGlob(textAt(entry)),
-    found: resolveFiles(source, entry, isSetAt(helm, 'ignoreMissingValueFiles')),
+    found: resolveFiles(source, entry, isSetAt(helm, 'ignoreMissingValueFiles'), present),
   }))
   const named = new Set(entries.flatMap(({ isNamed, found }) => (isNamed ? found : [])))
   return [...new Set(entries.flatMap(({ isNamed, found }) => found.filter((one) => isNamed || !named.has(one))))]
