@@ -6,7 +6,7 @@
 import type { Service } from '../../../api/types.generated.ts'
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import { type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import type { ApplicationOptions } from '../../application.ts'
 import type { Environment } from '../../cluster/environment.ts'
 import { generatedObjects } from '../../cluster/generated-objects.ts'
@@ -17,7 +17,7 @@ import { crdsServing } from '../../custom-resources/sources.ts'
 import { targetTitle } from '../../graph/edge.ts'
 import { edgesOf, isReferenceByName, selectorReferenceOf } from '../../graph/edges.ts'
 import { lookupIn } from '../../graph/lookup.ts'
-import { builtInKindOf, kindOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
+import { builtInKindOf, kindOf, nameOf, namespaceOf, titleOf } from '../../manifests/identity.ts'
 import { type DecodedManifest, indexManifests, type ManifestIndex } from '../../manifests/inventory.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import { claimsOf } from '../../manifests/references.ts'
@@ -165,9 +165,32 @@ export function dependenciesOf(application: Application, options: ApplicationOpt
   ]
 }
 
+/**
+ * An entry of a HelmRelease's `valuesFrom`, with the one key that it reads in place of the name of the object. Neither other keys nor a
+ * generator's new hash change the values.
+ */
+function resolvedValuesEntry(entry: JsonValue, holders: readonly Manifest[]): JsonValue {
+  if (!isMap(entry)) return entry
+  const { name, ...settings } = entry
+  const objects = holders.filter((one) => kindOf(one) === entry.kind && nameOf(one) === name)
+  if (objects.length === 0) return entry
+  const key = String(entry.valuesKey ?? 'values.yaml')
+  const valuesIn = ({ object }: Manifest): JsonValue =>
+    ['data', 'stringData', 'binaryData'].map((field) => jsonAtPath(object, field, key) ?? null)
+  return { ...settings, values: objects.map(valuesIn) }
+}
+
 /** The GitOps object with the sources and values that it names. They stand for the objects of an application that was not rendered. */
 export function gitOpsObjectInputsOf({ deployedBy }: Application, { peers }: ApplicationOptions): readonly unknown[] {
   if (!deployedBy) return []
   const keys = [...requiredObjectsOf([deployedBy.object]).objects].filter((key) => !key.startsWith('Namespace '))
-  return [contentOf(deployedBy), peers ? sortedContents(named(keys, peers.inventory)) : []]
+  const used = peers ? named(keys, peers.inventory) : []
+  const { spec } = deployedBy.object
+  if (!isMap(spec) || !Array.isArray(spec.valuesFrom)) return [contentOf(deployedBy), sortedContents(used)]
+  const entries: readonly JsonValue[] = spec.valuesFrom
+  const holdsValues = (one: Manifest): boolean =>
+    /^(ConfigMap|Secret)$/.test(kindOf(one)) &&
+    entries.some((entry) => jsonAtPath(entry, 'kind') === kindOf(one) && jsonAtPath(entry, 'name') === nameOf(one))
+  const valuesFrom = entries.map((entry) => resolvedValuesEntry(entry, used.filter(holdsValues)))
+  return [{ ...spec, valuesFrom }, sortedContents(used.filter((one) => !holdsValues(one)))]
 }
