@@ -4,12 +4,13 @@
  * is deployed together, such as a Helm release.
  */
 import { lazy } from '../../../std/cache.ts'
+import type { Manifest } from '../../manifests/manifest.ts'
 import type { Revision } from '../../revision.ts'
 import type { Application } from '../../sources/application.ts'
 import { isFolder } from '../../sources/file-tree.ts'
 import { referenceFinder } from '../../sources/kustomize-references.ts'
 import { kustomizationFile } from '../../sources/walk.ts'
-import { ownManifests } from './pairs.ts'
+import { objectKey, ownManifests } from './pairs.ts'
 
 const folderOf = (file: string): string => file.replace(/\/[^/]*$/, '')
 
@@ -28,7 +29,8 @@ function referencedPaths({ files, applications }: RevisionFiles): ReadonlySet<st
       }
   }
   for (const { path, type, deployedBy, manifests } of applications) {
-    if (deployedBy) paths.add(path)
+    // An application that was not rendered has the file of its GitOps object as its path.
+    if (deployedBy && path !== deployedBy.place.file) paths.add(path)
     // Flux also builds the kustomizations below a folder that has none.
     for (const { place } of deployedBy ? manifests : []) paths.add(place.file).add(folderOf(place.file))
     if (deployedBy || type === 'kustomize') follow(path)
@@ -46,8 +48,16 @@ function referenceTest(side: RevisionFiles): (application: Application) => boole
   }
 }
 
-/** Whether an application of `own` is only a part of another application in `other`. */
+/** Whether an application of `own` is only a part of another application in `other`, or is deployed by a GitOps object in such a part. */
 export function inclusionTest(own: RevisionFiles, other: RevisionFiles): (application: Application) => boolean {
   const [inOwn, inOther] = [referenceTest(own), referenceTest(other)]
-  return (application) => !application.deployedBy && inOther(application) && !inOwn(application)
+  const isPart = (application: Application, visited: readonly Application[]): boolean => {
+    const { deployedBy } = application
+    if (!deployedBy) return inOther(application) && !inOwn(application)
+    const isDefinition = (one: Manifest): boolean =>
+      one.place.file === deployedBy.place.file && objectKey(one) === objectKey(deployedBy)
+    const holders = own.applications.filter((one) => !visited.includes(one) && one.manifests.some(isDefinition))
+    return holders.length > 0 && holders.every((holder) => isPart(holder, [...visited, holder]))
+  }
+  return (application) => isPart(application, [application])
 }
