@@ -1,5 +1,8 @@
 /** Decides whether the git URL in a Flux or Argo CD object names the repository that is being checked, and records it if that is a guess. */
+import { memoize } from '../../std/cache.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
+import type { Manifest } from '../manifests/manifest.ts'
 import { isFolder } from '../sources/file-tree.ts'
 import { clean, join, nameOf } from '../sources/paths.ts'
 import type { RenderScope } from './tool.ts'
@@ -20,11 +23,37 @@ export const pathInSource = (root: string, path: string): string => join(root, `
 const remoteKeys = ({ context: { files }, root }: RenderScope): readonly string[] =>
   (files.gitRemotes?.(root) ?? []).map(repositoryKey)
 
+/** The repositories that a GitRepository, an Application or the template of an ApplicationSet names. */
+const repositoriesOf = memoize(({ object }: Manifest): readonly string[] => {
+  const spec = jsonAtPath(object, 'spec', 'template', 'spec') ?? object.spec
+  const sources = [jsonAtPath(spec, 'source'), jsonAtPath(spec, 'sources')].flat()
+  const urls = [jsonAtPath(spec, 'url'), ...sources.map((source) => jsonAtPath(source, 'repoURL'))]
+  return urls.filter((url) => typeof url === 'string').map(repositoryKey)
+})
+
+/**
+ * If the input calls this repository by a remote of the clone, a git URL with another name is another repository. A mirror or a fork keeps
+ * the name, and an OCI artifact of any name may be built from this repository.
+ */
+function isOtherRepository(scope: RenderScope, url: string): boolean {
+  const remotes = remoteKeys(scope)
+  const name = nameOf(repositoryKey(url))
+  if (url.startsWith('oci://') || remotes.length === 0 || remotes.some((remote) => nameOf(remote) === name))
+    return false
+  // A URL with a placeholder may still be the remote.
+  if (/[${<]/.test(url)) return false
+  return ['GitRepository', 'Application', 'ApplicationSet']
+    .flatMap((kind) => [...scope.deployedOfKind(kind), ...scope.declaredOfKind(kind)])
+    .some((manifest) => repositoriesOf(manifest).some((key) => remotes.includes(key)))
+}
+
 /** Whether the URL names this repository, according to the remotes of the clone and the Config. Undefined if neither decides it. */
 export function isKnownAsThisRepository(scope: RenderScope, url: string): boolean | undefined {
   const key = repositoryKey(url)
   if (remoteKeys(scope).includes(key)) return true
-  return scope.context.config.gitops?.repositoryUrls?.some((stated) => repositoryKey(stated) === key)
+  const statedUrls = scope.context.config.gitops?.repositoryUrls
+  if (statedUrls) return statedUrls.some((stated) => repositoryKey(stated) === key)
+  return isOtherRepository(scope, url) ? false : undefined
 }
 
 /**
