@@ -323,3 +323,45 @@ describe('a stand-in', () => {
     expect(check(repository, { settings: { variables: { KEY: 'port' } } }).problems).toEqual(['error missing-key'])
   })
 })
+
+describe('a URL that is no remote, when the input also uses the remote', () => {
+  const withUrl = (url) => ({
+    'apps/web.yaml': application('web', 'path: web'),
+    'apps/other.yaml': application('other', 'path: web').replace(URL, url),
+    'web/a.yaml': configMap('a'),
+  })
+
+  test('is another repository if it has another name', () => {
+    expect(check(withUrl('https://git.example.com/shop/secrets'), { remotes: [URL] }).assumed).toEqual([])
+  })
+
+  test('may be a mirror if it has the same name', () => {
+    const { assumed } = check(withUrl('https://mirror.example.com/shop/deploy'), { remotes: [URL] })
+    expect(assumed).toEqual(['mirror.example.com/shop/deploy'])
+  })
+})
+
+describe('a file of an unknown API group without a dot', () => {
+  const FILE = 'tools/basic.yaml'
+  const file = (apiVersion, kind) => ({ [FILE]: `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {name: a}\n` })
+  const PROFILE = file('my-tool/v1', 'Profile')
+
+  test('is only guessed to be a manifest if it was discovered', () => {
+    expect(check(PROFILE).problems).toEqual([`warning unknown-kind ${FILE}`])
+  })
+
+  test('is an error if it is named or deployed', () => {
+    expect(check(PROFILE, { paths: [FILE] }).problems).toEqual(['error unknown-kind'])
+    const deployed = { ...PROFILE, 'app.yaml': application('tools', 'path: tools') }
+    expect(check(deployed, { remotes: [URL] }).problems).toEqual(['error unknown-kind'])
+  })
+
+  test.each([
+    ['app/v1', 'Deployment'],
+    ['aps/v1', 'Profile'],
+    ['workloads/v1', 'Deploymnt'],
+    ['v1', 'Profile'],
+  ])('is an error if it resembles a built-in type: %s %s', (apiVersion, kind) => {
+    expect(check(file(apiVersion, kind)).problems).toEqual(['error unknown-kind'])
+  })
+})

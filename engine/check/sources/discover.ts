@@ -26,6 +26,7 @@ import {
 } from './drafts.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
 import { type FoundSources, findSources } from './find.ts'
+import { foreignFileGuesses } from './foreign-files.ts'
 import { type ApplicationFiles, groupFiles, type JoinedFolder, joinGuess } from './grouping.ts'
 import { withGuesses } from './guess.ts'
 import { referenceFinder } from './kustomize-references.ts'
@@ -119,9 +120,9 @@ function discover(context: DiscoveryContext, paths: readonly string[], isOneSet:
     const draft = draftOf(group.path, [...group.files, group], group.name)
     // The folders of a Flux cluster go to that cluster in any case.
     const placed = inEnvironment(draft, group.files[0]?.path)
-    return group.joinedFolders && !placed.environment
-      ? withGuesses(placed, [joinGuess(group.joinedFolders, loadAlone)])
-      : placed
+    if (placed.environment) return placed
+    const joined = group.joinedFolders ? [joinGuess(group.joinedFolders, loadAlone)] : []
+    return withGuesses(placed, [...joined, ...foreignFileGuesses(isOneSet ? [] : group.files, named)])
   })
   const left = built
     .filter((draft) => isNotDeployedByGitOps(mainFileOf(files, draft)))
