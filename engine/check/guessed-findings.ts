@@ -63,3 +63,7 @@ export function downgradeIfGuessed(application: Application, finding: Finding, o
     ...(failsToBuild(application) && { gap: NOT_BUILT }),
   }
 }
+
+/** Lowers an error by one guess alone, which has no other reading to compare with. */
+export const downgradeIfCausedBy = (guess: Guess, application: Application, finding: Finding): Finding =>
+  downgradeIfGuessed({ ...application, assumptions: [], guesses: [guess] }, finding, () => false)

@@ -4,6 +4,7 @@
  */
 import { matchesSelector } from '../../../api/selector.ts'
 import type { Ingress, PodDisruptionBudget, Service } from '../../../api/types.generated.ts'
+import { toolOf } from '../../gitops/tools.ts'
 import { referencesByNameOf } from '../../graph/edges.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import { findingAt, kindOf, titleOf } from '../../manifests/identity.ts'
@@ -71,12 +72,15 @@ function findingOf(upgrade: SimulatedUpgrade, next: ManifestIndex, manifest: Man
   const left = indexManifests([manifest])
   const harm = INTERFERENCE_CHECKS.map((one) => one(left, next)).find(Boolean)
   const condition = HOLDS_DATA.includes(kindOf(manifest)) ? ', once you no longer need the data that it holds' : ''
+  const cascade = toolOf(manifest)
+    ? ' Until then it keeps what it deployed; deleting it may delete that too, with its data.'
+    : ''
   const stays = { at: upgrade.monitor.world.now, text: `${titleOf(manifest)} is still in the cluster` }
   return findingAt(manifest, ['metadata', 'name'], harm ? 'warning' : 'note', {
     rule: 'left-behind',
     message: `it is no longer in the manifests but stays in the cluster${harm ? `, where ${harm}` : ''}`,
     because: [...(harm ? changeTimeline(upgrade, [], [stays]) : []), `It stays in the cluster, because ${reason}.`],
-    fix: `Delete it with kubectl delete after the change${condition}.`,
+    fix: `Delete it with kubectl delete after the change${condition}.${cascade}`,
   })
 }
 

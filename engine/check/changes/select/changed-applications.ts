@@ -8,6 +8,7 @@ import { assumptionError, mapApplications, otherApplicationsFinder } from '../..
 import { deliveryOf } from '../../delivery/kubectl.ts'
 import { selectEnvironment } from '../../environments.ts'
 import type { Executor } from '../../executor.ts'
+import { downgradeIfCausedBy } from '../../guessed-findings.ts'
 import type { Finding } from '../../manifests/finding.ts'
 import type { ApplicationResult } from '../../report.ts'
 import type { Revision } from '../../revision.ts'
@@ -20,6 +21,7 @@ import { type ApplicationPair, pairApplications } from './pairs.ts'
 import { inclusionTest } from './referenced.ts'
 import { withMovedObjectsReassigned } from './regroup.ts'
 import { hiddenFinder, stillRunning, withoutFalseRemovals } from './removals.ts'
+import { removalGuessOf } from './removed-children.ts'
 import { withUnbuiltSourcesPaired } from './unbuilt-sources.ts'
 import { type ApplicationVersion, isUnaffected } from './unchanged.ts'
 import { areComparable, knownPartOf, notCheckedFindings } from './unrendered.ts'
@@ -115,6 +117,21 @@ function checkVersions({ before, after, options }: Omit<PairWithOptions, 'enviro
   }
 }
 
+/** Lists the guess that a removed application is deleted, and lowers the errors of that deletion. */
+function withRemovalGuess(
+  result: ApplicationResult,
+  { before, removalGuess }: ApplicationPair,
+  { inBase }: Comparison,
+): ApplicationResult {
+  if (!before || !removalGuess) return result
+  const { assumptions } = inBase({ ...before, assumptions: [removalGuess.assumption] })
+  return {
+    ...result,
+    findings: result.findings.map((one) => downgradeIfCausedBy(removalGuess, before, one)),
+    assumptions: [...result.assumptions, ...assumptions],
+  }
+}
+
 function checkPair(
   versions: PairWithOptions,
   affected: readonly ApplicationPair[],
@@ -127,7 +144,9 @@ function checkPair(
     before: { ...versions.options.before, onProgress },
     after: { ...versions.options.after, onProgress },
   }
-  const { result, baseFindings } = checkVersions({ ...versions, before, options })
+  const checked = checkVersions({ ...versions, before, options })
+  const { baseFindings } = checked
+  const result = withRemovalGuess(checked.result, versions, comparison)
   const others = affected.filter((one) => one !== versions && one.environment === environment)
   const own = after ? withLostReferences(result.findings, after, options.after, others) : result.findings
   const findings = [...own, ...notCheckedFindings(before, after)]
@@ -167,7 +186,8 @@ function withoutFalseChanges(
   const isHiddenInBase = hiddenFinder(pairs, 'before')
   return withoutFalseRemovals(pairs)
     .filter((one) => one.after || !becomesPart(one.before!))
-    .map((one) => (!one.before && isHiddenInBase(one) ? { ...one, mayBeInBase: true } : one))
+    .map((one): ApplicationPair => (!one.before && isHiddenInBase(one) ? { ...one, mayBeInBase: true } : one))
+    .map((one) => (one.after ? one : { ...one, removalGuess: removalGuessOf(one, pairs) }))
 }
 
 /** The affected applications come first. */

@@ -9,6 +9,7 @@ import type { ApplicationOptions } from '../../application.ts'
 import { isGeneratedAs } from '../../cluster/generated-objects.ts'
 import { deliveryOf } from '../../delivery/kubectl.ts'
 import { targetTitle } from '../../graph/edge.ts'
+import { downgradeIfCausedBy } from '../../guessed-findings.ts'
 import { type Finding, placeText } from '../../manifests/finding.ts'
 import { findingAt, pathText, titleOf } from '../../manifests/identity.ts'
 import { indexManifests } from '../../manifests/inventory.ts'
@@ -16,15 +17,12 @@ import type { Manifest } from '../../manifests/manifest.ts'
 import { type Reference, referencesOf } from '../../manifests/references.ts'
 import type { Application } from '../../sources/application.ts'
 import type { ApplicationPair } from './pairs.ts'
+import { stepsOfChange } from './removed-children.ts'
 import { areComparable } from './unrendered.ts'
 
 function deletedBy({ before, after }: ApplicationPair): readonly Manifest[] {
   if (!before || (after && !areComparable(before, after))) return []
-  const delivery = deliveryOf(after ?? before)
-  const steps = after
-    ? (delivery.forUpgradeFrom?.(before) ?? delivery).steps('upgrade', before.manifests, after.manifests)
-    : delivery.removalSteps(before.manifests)
-  return steps.flatMap((step) => (step.type === 'delete' && !step.isHook ? step.manifests : []))
+  return stepsOfChange(before, after).flatMap((step) => (step.type === 'delete' && !step.isHook ? step.manifests : []))
 }
 
 const deletedTitles = memoize((pair: ApplicationPair): ReadonlySet<string> => new Set(deletedBy(pair).map(titleOf)))
@@ -56,8 +54,10 @@ export function withLostReferences(
     ({ podsStartWithoutIt, kind }) => !podsStartWithoutIt && kind !== 'Namespace',
   )
   const lost = [...groupBy(needed, targetTitle)].flatMap(([key, [first]]) => {
-    const owner = isProvided(first!) ? undefined : others.find((pair) => deletedTitles(pair).has(key))?.before
-    return owner ? lostReference(first!, owner) : []
+    const owner = isProvided(first!) ? undefined : others.find((pair) => deletedTitles(pair).has(key))
+    if (!owner?.before) return []
+    const finding = lostReference(first!, owner.before)
+    return owner.removalGuess ? downgradeIfCausedBy(owner.removalGuess, owner.before, finding) : finding
   })
   const places = new Set(lost.map(({ place }) => placeText(place)))
   return [...lost, ...findings.filter(({ rule, place }) => rule !== 'missing-object' || !places.has(placeText(place)))]

@@ -7,6 +7,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import { titleOf } from '../../manifests/identity.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { Application } from '../../sources/application.ts'
+import type { Guess } from '../../sources/guess.ts'
 import { identityOf } from '../../sources/links.ts'
 
 /** An added application has no `before`, and a removed one no `after`. */
@@ -17,6 +18,8 @@ export interface ApplicationPair {
   readonly environment: string | undefined
   /** The base may have it too, in a part that could not be built. */
   readonly mayBeInBase?: true
+  /** For a removed application, the guess that its GitOps object is deleted from the cluster. */
+  readonly removalGuess?: Guess | undefined
 }
 
 /** Higher is better. Zero means that the two cannot be paired. */

@@ -1,12 +1,13 @@
 /**
- * Filters out applications that only seem to be removed by a change, because a file is unreadable or a GitOps object now reads their files.
- * An application is a set of manifests that is deployed together, such as a Helm release. A GitOps object is a Flux Kustomization or
- * HelmRelease, or an Argo CD Application or ApplicationSet.
+ * Filters out applications that only seem to be removed by a change, because a file is unreadable, a GitOps object now reads their files,
+ * or their own GitOps object is not pruned. An application is a set of manifests that is deployed together, such as a Helm release. A
+ * GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet.
  */
 import { lazy } from '../../../std/cache.ts'
 import type { Manifest } from '../../manifests/manifest.ts'
 import type { Application } from '../../sources/application.ts'
 import { type ApplicationPair, objectKey, ownManifests } from './pairs.ts'
+import { isLeftRunning } from './removed-children.ts'
 import { otherSide, type Side } from './unbuilt-sources.ts'
 import { areComparable, lacksObjects, missingObjectCausesOf } from './unrendered.ts'
 
@@ -63,17 +64,21 @@ function takeoverFinder(pairs: readonly ApplicationPair[]): (application: Applic
 export function withoutFalseRemovals(pairs: readonly ApplicationPair[]): readonly ApplicationPair[] {
   const isHidden = hiddenFinder(pairs, 'after')
   const isTakenOver = takeoverFinder(pairs)
-  return pairs.filter((pair) => pair.after || !(isTakenOver(pair.before!) || isHidden(pair)))
+  return pairs.filter(
+    (pair) => pair.after || !(isTakenOver(pair.before!) || isHidden(pair) || isLeftRunning(pair, pairs)),
+  )
 }
 
-/** What the new revision fails to build keeps running as in the base, so the other applications still find its objects. */
+/** What the new revision fails to build, or leaves behind, keeps running as in the base, so the other applications still find its objects. */
 export function stillRunning(pairs: readonly ApplicationPair[]): readonly Application[] {
   const isHidden = hiddenFinder(pairs, 'after')
   return pairs.flatMap((pair) => {
     const { before, after, environment } = pair
     if (!before) return []
-    const isUnknown = after ? lacksObjects(after) && !areComparable(before, after) : isHidden(pair)
-    if (!isUnknown) return []
+    const keepsRunning = after
+      ? lacksObjects(after) && !areComparable(before, after)
+      : isHidden(pair) || isLeftRunning(pair, pairs)
+    if (!keepsRunning) return []
     const rendered = new Set(after?.manifests.map(objectKey))
     return { ...before, environment, manifests: before.manifests.filter((one) => !rendered.has(objectKey(one))) }
   })

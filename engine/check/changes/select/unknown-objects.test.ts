@@ -10,10 +10,11 @@ const under = (root: string, files: Files) =>
 
 function compare(old: Files, next: Files) {
   const files = Object.fromEntries([...under('old', old), ...under('new', next)])
-  const { exit, applications, findings } = check({ files, paths: ['new'] }, { static: true, base: 'old' })
+  const { exit, applications, findings, assumptions } = check({ files, paths: ['new'] }, { static: true, base: 'old' })
   const changes = applications.map(({ change }) => change!).filter(({ status }) => status !== 'unchanged')
   return {
     exit,
+    guessed: assumptions.filter(({ topic }) => topic === 'input').map(({ subject }) => subject),
     changes,
     statuses: [...new Set(changes.map(({ status }) => status))],
     actions: changes.flatMap(({ plan }) => plan?.objects ?? []).map(({ action, object }) => `${action} ${object}`),
@@ -327,4 +328,76 @@ spec:
   ])('without a new version follows the reconcileStrategy %s', (strategy, rules) =>
     expect(change({ ...helmRelease(strategy), ...chart(RANDOM) }, { 'chart/README.md': '' }).rules).toEqual(rules),
   )
+})
+
+describe('a removed GitOps object', () => {
+  const withoutPruning = (text: string) => text.replace('prune: true', 'prune: false')
+  const ARGO_KEEPS = { ...ARGO, 'root.yaml': withoutPruning(ARGO['root.yaml']) }
+  const SYNC = 'clusters/prod/flux-system/sync.yaml'
+
+  test('keeps its objects if its parent does not prune', () => {
+    const argo = change(ARGO_KEEPS, { 'argo/db.yaml': undefined })
+    expect([argo.actions, argo.rules]).toEqual([['leave Application argocd/db'], ['left-behind']])
+    const flux = { ...BOOTSTRAPPED, [SYNC]: withoutPruning(BOOTSTRAPPED[SYNC]) }
+    expect(change(flux, { 'clusters/prod/db.yaml': undefined }).actions).toEqual(['leave Kustomization flux-system/db'])
+  })
+
+  test('keeps the objects of its own children too', () => {
+    const nested = {
+      ...ARGO_KEEPS,
+      'argo/db.yaml': application('team', sourceAt('team')),
+      'team/db.yaml': ARGO['argo/db.yaml'],
+    }
+    const edits = { 'argo/db.yaml': undefined, 'team/db.yaml': undefined }
+    expect(change(nested, edits).actions).toEqual(['leave Application argocd/team'])
+  })
+
+  test('loses its objects if its parent prunes', () => {
+    const { actions, guessed } = change(ARGO, { 'argo/db.yaml': undefined })
+    expect(actions).toContain('delete PersistentVolumeClaim default/data')
+    expect(guessed).not.toContain('Application argocd/db')
+  })
+
+  test('is only guessed to be deleted if it has no parent', () => {
+    const { actions, guessed } = change({ ...ARGO, 'root.yaml': undefined }, { 'argo/db.yaml': undefined })
+    expect(actions).toContain('delete PersistentVolumeClaim default/data')
+    expect(guessed).toContain('Application argocd/db')
+  })
+})
+
+describe('HelmReleases whose charts are not fetched', () => {
+  const release = (name: string) => `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: ${name}, namespace: default}
+spec:
+  interval: 1m
+  chart: {spec: {chart: ${name}, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
+  valuesFrom: [{kind: ConfigMap, name: values, valuesKey: ${name}}]
+`
+  const values = (a: number) =>
+    `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: values, namespace: default}\ndata: {a: 'x: ${a}', b: 'x: 1'}\n`
+  const RELEASES = {
+    ...BOOTSTRAPPED,
+    'web/kustomization.yaml': 'resources: [charts.yaml, values.yaml, a, b.yaml]',
+    'web/a.yaml': undefined,
+    'web/charts.yaml': `apiVersion: source.toolkit.fluxcd.io/v1
+kind: HelmRepository
+metadata: {name: charts, namespace: default}
+spec: {url: 'https://charts.example.com'}
+`,
+    'web/values.yaml': values(1),
+    'web/a/kustomization.yaml': 'resources: [release.yaml]',
+    'web/a/release.yaml': release('a'),
+    'web/b.yaml': release('b'),
+  }
+
+  test('change only with the key that they read', () => {
+    expect(change(RELEASES, { 'web/values.yaml': values(2) }).rules).toEqual(['change-not-checked'])
+  })
+
+  test('are not added when their folder loses its last reference, nor removed when it gains its first', () => {
+    const unlisted = { ...RELEASES, 'web/kustomization.yaml': 'resources: [charts.yaml, values.yaml, b.yaml]' }
+    expect(compare(RELEASES, unlisted).statuses).toEqual(['changed', 'removed'])
+    expect(compare(unlisted, RELEASES).statuses).toEqual(['changed', 'added'])
+  })
 })
