@@ -3,7 +3,7 @@ import { errorText } from './check/report/printable.ts'
 import { EXIT, helpText, parseFlags, UsageError } from './command.ts'
 import { type CommandTable, helpCommand, loadCommand, overview } from './help.ts'
 
-const COMMANDS: CommandTable = {
+export const COMMANDS: CommandTable = {
   check: [
     'Deploy manifests to a simulated cluster and report what fails, and why.',
     async () => (await import('./check.ts')).check,
