@@ -131,6 +131,7 @@ describe('wrong shards', () => {
     ],
     [() => [one, two.replace('"count":2', '"count":3')], 'parts of 2 and of 3 shards'],
     [() => [one, two.replace('"kubefold":"', '"kubefold":"1')], 'they were written by kubefold'],
+    [() => [one, two].map((text) => text.replace('"kubefold":"', '"kubefold":"1')), 'Merge it with that version'],
     [() => [one, two.replace('Shard":4', 'Shard":5')], 'the shard has format 5'],
     [() => [one, two.slice(0, 200)], '1.json:1: the result of the shard is cut off'],
     [() => [one, '7 runs…'], '1.json contains no result of a shard'],

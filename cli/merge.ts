@@ -2,6 +2,7 @@
  * `kubefold merge` combines the results of shards into one report and one exit code. A shard is a process that did one
  * part of the work of `kubefold check` or `kubefold explore`, selected with `--shard`.
  */
+import { compareVersions, parseSemver } from '../engine/helm/chart/semver.ts'
 import manifest from '../package.json' with { type: 'json' }
 import { readStandardInput } from './check/files.ts'
 import { type ParsedArgs, type Subcommand, UsageError } from './command.ts'
@@ -17,6 +18,12 @@ function readLog(path: string): ShardLog {
   )
 }
 
+/** The results of earlier versions are migrated. A later version may have searched in a way that this one does not know. */
+function canMerge(version: string): boolean {
+  const writer = parseSemver(String(version))
+  return writer !== undefined && compareVersions(writer, parseSemver(manifest.version)!) <= 0
+}
+
 async function run(args: ParsedArgs): Promise<number> {
   if (args.positionals.length === 0)
     throw new UsageError(
@@ -24,7 +31,7 @@ async function run(args: ParsedArgs): Promise<number> {
     )
   const shards = completeSet(args.positionals.map(readLog))
   const { command, kubefold, source } = shards[0]!
-  if (kubefold !== manifest.version)
+  if (!canMerge(kubefold))
     throw new UsageError(
       `${source} was written by kubefold ${kubefold}, and this is ${manifest.version}. Merge it with that version.`,
     )

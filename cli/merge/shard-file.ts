@@ -25,7 +25,7 @@ export const SHARD_START = '{"kubefoldShard":'
 
 export interface ShardFile<Result = unknown> {
   readonly kubefoldShard: number
-  /** The version of kubefold. Another version may simulate the same run differently. */
+  /** The version of kubefold. All shards of a search must have the same, because another may simulate a run differently. */
   readonly kubefold: string
   readonly command: 'check' | 'explore'
   /** The arguments that determine the search. */

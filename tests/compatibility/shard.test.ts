@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { merge } from '../../cli/merge.ts'
-import manifest from '../../package.json' with { type: 'json' }
 import { runCommand } from '../run-command.ts'
 
 const fixture = (name: string) => readFileSync(new URL(`./testdata/${name}`, import.meta.url), 'utf8')
@@ -21,7 +20,7 @@ async function mergeFixture(name: string, files: Record<string, string>, ...flag
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, content)
   }
-  writeFileSync('shards.log', fixture(name).replaceAll('"kubefold":"0.2.0"', `"kubefold":"${manifest.version}"`))
+  writeFileSync('shards.log', fixture(name))
   const { code, text } = await runCommand(merge, 'shards.log', '--json', ...flags)
   return { code, ...JSON.parse(text) }
 }
