@@ -369,6 +369,21 @@ test('each format says which version was checked and which was simulated', () =>
   expect(reportJson(checked, 0).kubernetesVersion).toEqual({ api: 'v1.32.4', behavior: 'v1.36' })
 })
 
+test.each([
+  [25_000, 'warning', []],
+  [25_003, 'error', [expect.stringContaining('Left out the 3 least severe of 25003 results')]],
+])('SARIF has at most 25,000 of %i results, and keeps the most severe', (count, firstLevel, notifications) => {
+  const warnings = Array.from({ length: count - 1 }, (_none, index) => ({ ...WARNING, place: at(index + 1) }))
+  const result = report({ applications: [application({ findings: [...warnings, ERROR] })] })
+  const [run] = JSON.parse(sarif(result, 1)).runs
+  expect(run.results).toHaveLength(25_000)
+  expect(run.results[0].level).toBe(firstLevel)
+  expect(run.results.filter(({ level }) => level === 'error')).toHaveLength(1)
+  expect(run.properties.counts).toMatchObject({ errors: 1, warnings: count - 1 })
+  const texts = run.invocations[0].toolExecutionNotifications.map(({ message }) => message.text)
+  expect(texts.filter((text) => text.includes('least severe'))).toEqual(notifications)
+})
+
 test('JUnit fails a Check whose step failed', () => {
   const failed = check('undecided', [{ ...ERROR, object: 'Check survives' }])
   expect(junit(report({ checks: [failed] }), 1)).toContain('tests="2" failures="1" errors="0" skipped="1"')

@@ -7,12 +7,20 @@ import type { Report } from '../../../engine/check/report.ts'
 import { countsOf } from '../../../engine/check/results/counts.ts'
 import { coverageOf, isGapNote } from '../../../engine/check/results/coverage.ts'
 import { environmentsOf } from '../../../engine/check/results/environments.ts'
-import { allAssumptions, allFindings, type ReportedFinding } from '../../../engine/check/results/findings.ts'
+import {
+  allAssumptions,
+  allFindings,
+  bySeverity,
+  type ReportedFinding,
+} from '../../../engine/check/results/findings.ts'
 import { leftOutLines, problemText, versionText } from './coverage-wording.ts'
 import { hosted, hostedPlace, portablePath } from './paths.ts'
 import { jsonText, printable } from './printable.ts'
 import { ruleIdOf, ruleOf } from './rules.ts'
 import { assumptionText, messageOf } from './wording.ts'
+
+/** GitHub's code scanning rejects a run that has more. */
+const MAX_RESULTS = 25_000
 
 /** Braces would be placeholders (section 3.11.5), and `[text](target)` an embedded link (3.11.6). */
 function message(text: string): { readonly text: string } {
@@ -77,10 +85,18 @@ const coverageNotifications = (report: Report) => [
   ...leftOutLines(report).map((line) => ({ level: 'note', message: message(printable(line)) })),
 ]
 
-const invocation = (report: Report, exitCode: number) => ({
+function limitNotifications(findingCount: number) {
+  if (findingCount <= MAX_RESULTS) return []
+  const leftOut = findingCount - MAX_RESULTS
+  const text = `Left out the ${leftOut} least severe of ${findingCount} results, because code scanning accepts at most ${MAX_RESULTS}. The JSON report has all.`
+  return [{ level: 'warning', message: message(text) }]
+}
+
+const invocation = (report: Report, exitCode: number, findingCount: number) => ({
   executionSuccessful: true,
   exitCode,
   toolExecutionNotifications: [
+    ...limitNotifications(findingCount),
     ...coverageNotifications(report),
     ...allAssumptions(report).map((assumption) => ({
       level: 'note',
@@ -94,11 +110,12 @@ export function sarif(report: Report, exit: number): string {
   const findings = allFindings(report)
     .filter((finding) => !isGapNote(finding))
     .map(hosted)
-  const ruleIds = [...new Set(findings.map(ruleIdOf))]
-  const fingerprints = fingerprintsOf(findings)
+  const listed = findings.length > MAX_RESULTS ? bySeverity(findings).slice(0, MAX_RESULTS) : findings
+  const ruleIds = [...new Set(listed.map(ruleIdOf))]
+  const fingerprints = fingerprintsOf(listed)
   const run = {
     tool: { driver: { name: 'kubefold', rules: ruleIds.map(descriptor) } },
-    invocations: [invocation(report, exit)],
+    invocations: [invocation(report, exit, findings.length)],
     properties: {
       counts: countsOf(report),
       coverage: coverageOf(report),
@@ -106,9 +123,7 @@ export function sarif(report: Report, exit: number): string {
       accepted: countsOf(report).accepted,
     },
     columnKind: 'utf16CodeUnits',
-    results: findings.map((finding, index) =>
-      result(finding, ruleIds.indexOf(ruleIdOf(finding)), fingerprints[index]!),
-    ),
+    results: listed.map((finding, index) => result(finding, ruleIds.indexOf(ruleIdOf(finding)), fingerprints[index]!)),
   }
   return `${jsonText({ $schema: 'https://json.schemastore.org/sarif-2.1.0.json', version: '2.1.0', runs: [run] })}\n`
 }
