@@ -27,27 +27,43 @@ function row(path: string, field: JsonSchema, isRequired: boolean): string {
   return `| ${cells.map((cell) => cell.replaceAll('|', '\\|').replaceAll('\n', ' ')).join(' | ')} |`
 }
 
-function rows(schema: JsonSchema, prefix: string): readonly string[] {
+interface Row {
+  readonly path: string
+  readonly text: string
+}
+
+function rows(schema: JsonSchema, prefix: string): readonly Row[] {
   return alternativesOf(schema).flatMap(({ items, properties = {}, required = [] }) => {
     if (items) return rows(items, `${prefix}[]`)
     return Object.entries(properties).flatMap(([name, field]) => {
       const path = prefix ? `${prefix}.${name}` : name
-      return [row(path, field, required.includes(name)), ...rows(field, path)]
+      return [{ path, text: row(path, field, required.includes(name)) }, ...rows(field, path)]
     })
   })
 }
 
-/** One row for each field, nested ones included. With `fields`, only those top-level fields. */
-export function fieldTable(schema: z.ZodType, fields?: readonly string[]): string {
-  const root = jsonSchemaOf(schema)
-  const properties = Object.entries(root.properties ?? {}).filter(([name]) => fields?.includes(name) ?? true)
-  const body = new Set(rows({ ...root, properties: Object.fromEntries(properties) }, ''))
+const isInside = (path: string, parent: string): boolean =>
+  path.startsWith(`${parent}.`) || path.startsWith(`${parent}[]`)
+
+/**
+ * One row for each field, nested ones included. With `fields`, only those at these paths. The fields inside a
+ * `collapsed` one get no rows, because another page describes them.
+ */
+export function fieldTable(schema: z.ZodType, fields?: readonly string[], collapsed: readonly string[] = []): string {
+  const selected = rows(jsonSchemaOf(schema), '')
+    .filter(({ path }) => fields?.some((field) => path === field || isInside(path, field)) ?? true)
+    .filter(({ path }) => !collapsed.some((field) => isInside(path, field)))
+  const body = new Set(selected.map(({ text }) => text))
   return ['| Field | Type | Description |', '|---|---|---|', ...body].join('\n')
 }
 
-/** Regenerates the table after each `<!-- fields -->` or `<!-- fields: a, b -->` line of a Markdown page. */
+/**
+ * Regenerates the table after each marker line of a Markdown page: `<!-- fields -->`, `<!-- fields: a, b.c -->` or
+ * `<!-- fields: a, b; collapsed: a.d -->`.
+ */
 export const withFieldTables = (page: string, schema: z.ZodType): string =>
   page.replace(
-    /^(<!-- fields(?:: (.+))? -->\n)(?:\|.*\n)*/gm,
-    (_all, marker: string, names?: string) => `${marker}${fieldTable(schema, names?.split(', '))}\n`,
+    /^(<!-- fields(?:: ([^;\n]+))?(?:; collapsed: (.+))? -->\n)(?:\|.*\n)*/gm,
+    (_all, marker: string, fields?: string, collapsed?: string) =>
+      `${marker}${fieldTable(schema, fields?.split(', '), collapsed?.split(', '))}\n`,
   )
