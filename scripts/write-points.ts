@@ -1,4 +1,8 @@
-/** Generates the table of controller writes at which `kubefold explore` aims faults. See "Aimed faults" in docs/property-testing.md. */
+/**
+ * Generates the table of controller writes at which `kubefold explore` aims faults. Run `npm run write-points` after you
+ * change a workload or what a controller writes: a test fails if a write in the table no longer occurs. The table comes
+ * from `three-nodes`, so a fault can miss its write on another preset. The scheduler and the kubelets get only random faults.
+ */
 import { writeFileSync } from 'node:fs'
 import '../engine/parts/index.ts'
 import { WORKLOADS } from '../engine/check/properties/workloads/catalog.ts'

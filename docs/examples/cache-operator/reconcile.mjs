@@ -1,6 +1,9 @@
 /**
  * Reconciles a Cache: a ConfigMap, a StatefulSet, a Service for each member, and a registration in the operator's
  * namespace, which a finalizer removes. The environment variable BUG turns on one of the bugs below.
+ *
+ * two-writes needs a ControllerCrash, swallowed-error a ServerError, edge-triggered a WatchDrop, and stale-read a
+ * StaleControllerRestart. hot-loop and missing-verb show without a fault.
  */
 import { call, keyOf, pathOf } from './client.mjs'
 
