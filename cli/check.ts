@@ -2,9 +2,8 @@
  * The command `kubefold check`. It reads the flags, runs the checker on manifests, charts and kustomizations, and
  * prints the report.
  *
- * A Check, with a capital, is a user's test: a document with `kind: Check`. The base is the earlier revision that
- * `--base` compares with. The work can be divided among worker threads of one process (`--jobs`), or among shards,
- * which are separate processes (`--shard`). `kubefold merge` combines the results of shards.
+ * The work can be divided among worker threads of one process (`--jobs`), or among shards, which are separate processes
+ * (`--shard`). `kubefold merge` combines the results of shards.
  */
 import { DEFAULT_CONFIG } from '../engine/check/config/config.ts'
 import type { Report } from '../engine/check/report.ts'

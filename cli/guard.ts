@@ -1,7 +1,6 @@
 /**
- * Keeps a session alive when the simulator has a bug. A world is the immutable state of a simulated cluster, and a fact
- * is an event that leads to the next world. If applying a fact throws, the guard reports the error with a link that
- * replays it, and keeps the world from before that fact.
+ * Keeps a session alive when the simulator has a bug. If applying a fact throws, the guard reports the error with a
+ * link that replays it, and keeps the world from before that fact.
  */
 import { DEFAULT_PAGE, replayLink } from '../engine/check/spec/link.ts'
 import type { Fact } from '../engine/cluster/fact.ts'

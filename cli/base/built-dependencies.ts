@@ -1,6 +1,6 @@
 /**
- * Adds the subcharts that `helm dependency build` put in the work tree to the files of the base, if their versions satisfy the base's
- * Chart.yaml. The base is the old revision that `kubefold check --base` compares with.
+ * Adds the subcharts that `helm dependency build` put in the work tree to the files of the base, if their versions
+ * satisfy the base's Chart.yaml.
  */
 import { chartField, dependenciesOf, dependencySources } from '../../engine/check/sources/chart-dependencies.ts'
 import { type FileTree, isFolder } from '../../engine/check/sources/file-tree.ts'

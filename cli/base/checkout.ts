@@ -1,6 +1,6 @@
 /**
- * Finds how a git work tree differs from its commit: ignored files, sparse checkout, filters and line endings. The same differences are
- * applied to the base, so that the two are comparable. The base is the old revision that `kubefold check --base` compares with.
+ * Finds how a git work tree differs from its commit: ignored files, sparse checkout, filters and line endings. The same
+ * differences are applied to the base, so that the two are comparable.
  */
 import { type FileTree, isFile } from '../../engine/check/sources/file-tree.ts'
 import { join, parentOf } from '../../engine/check/sources/paths.ts'

@@ -1,6 +1,6 @@
 /**
- * Builds a read-only file system (a FileTree) that shows a git commit in place of the work tree, and reads everything outside the work
- * tree from the disk. The base is the old revision that `kubefold check --base` compares with.
+ * Builds a read-only file system (a FileTree) that shows a git commit in place of the work tree, and reads everything
+ * outside the work tree from the disk.
  */
 import { type FileInfo, type FileTree, isFolder } from '../../engine/check/sources/file-tree.ts'
 import { isWithin, join, nameOf, parentOf, segmentsOf } from '../../engine/check/sources/paths.ts'

@@ -1,6 +1,6 @@
 /**
- * Finds and loads the base with its Config (kubefold.yaml). The base is the old revision that `kubefold check --base` compares with. It is
- * a git ref, a folder or a dump (the output of `kubectl get -o yaml`).
+ * Finds and loads the base with its Config. The base is given as a git ref, a folder or a dump (the output of
+ * `kubectl get -o yaml`).
  */
 import { type BaseRequest, type LocatedBase, locateBase } from '../../engine/check/base/locate.ts'
 import { baseConfigFile, type Current, sourceBase } from '../../engine/check/base/revision.ts'

@@ -1,6 +1,6 @@
 /**
- * Opens the input of one `kubefold check`: the files, the Config (kubefold.yaml) and the base (the old revision that `--base` names).
- * Files are read through the read gate, a FileTree wrapper that refuses paths outside the git work tree unless the user allowed them.
+ * Opens the input of one `kubefold check`: the files, the Config and the base. Files are read through the read gate, a
+ * FileTree wrapper that refuses paths outside the git work tree unless the user allowed them.
  */
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
 import { besideBase } from '../../engine/check/base/locate.ts'

@@ -1,6 +1,6 @@
 /**
- * Finds and reads the manifest files of `kubefold check --each`, which runs the Checks against each file in turn. Nothing is built or
- * rendered. A Check is a document of kind Check, whose expectations are tested in many simulated runs with injected faults.
+ * Finds and reads the manifest files of `kubefold check --each`, which runs the Checks against each file in turn.
+ * Nothing is built or rendered.
  */
 import { type FileTree, isFolder, sortedNames } from '../../engine/check/sources/file-tree.ts'
 import { join } from '../../engine/check/sources/paths.ts'

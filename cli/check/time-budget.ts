@@ -1,7 +1,6 @@
 /**
- * Adds notes to the report that say how many runs each Check and each `--search-values` search made within `--time`, and which flags
- * repeat exactly those runs. A Check is a document of kind Check, whose expectations are tested in many simulated runs with injected
- * faults.
+ * Adds notes to the report that say how many runs each Check and each `--search-values` search made within `--time`,
+ * and which flags repeat exactly those runs.
  */
 import type { Finding } from '../../engine/check/manifests/finding.ts'
 import type { Report } from '../../engine/check/report.ts'

@@ -1,4 +1,4 @@
-/** Implements `kubefold check --write-baseline`. A baseline is a file of known findings (reported problems) that later runs accept. */
+/** Implements `kubefold check --write-baseline`. A baseline is a file of known findings that later runs accept. */
 import type { Report } from '../../engine/check/report.ts'
 import { textOf } from '../../engine/check/sources/text.ts'
 import { UsageError } from '../command.ts'

@@ -1,6 +1,6 @@
 /**
- * Implements the server side of `kubefold ctl`: the clock, fault injection, snapshots and restores. A LiveWorld holds the current World
- * (the immutable state of the simulated cluster) and advances it with the clock. A fact is an event that is applied to the World.
+ * Implements the server side of `kubefold ctl`: the clock, fault injection, snapshots and restores. A LiveWorld holds
+ * the current World and advances it with the clock.
  */
 import { setImmediate } from 'node:timers/promises'
 import type { Status } from '../../engine/api/status.ts'

@@ -1,6 +1,6 @@
 /**
- * Replaces a served world with a snapshot, as `etcdutl snapshot restore --bump-revision --mark-compacted` does for etcd. A World is the
- * immutable state of the simulated cluster.
+ * Replaces a served world with a snapshot, as `etcdutl snapshot restore --bump-revision --mark-compacted` does for
+ * etcd.
  */
 import { withHostKeys } from '../../engine/cluster/host-keys.ts'
 import { storeOf, type World } from '../../engine/cluster/world.ts'

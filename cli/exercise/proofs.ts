@@ -1,7 +1,6 @@
 /**
- * Defines the tests ("proofs") of a course exercise: no task is met in the scene (the starting cluster), each solution script meets all
- * tasks, and each script in mistakes/ is caught. `kubefold exercise test` and the tests of the course both run them. A World is the
- * immutable state of the simulated cluster.
+ * Defines the tests ("proofs") of a course exercise: no task is met in the scene, each solution script meets all tasks,
+ * and each script in mistakes/ is caught. `kubefold exercise test` and the tests of the course both run them.
  */
 import { exitCodeProblems, logFailures, type TypedCommand } from '../../engine/check/grading/exit-codes.ts'
 import { type GradeResult, type TaskResult, verifyScene } from '../../engine/check/grading/grade.ts'

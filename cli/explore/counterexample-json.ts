@@ -1,6 +1,6 @@
 /**
- * Converts a counterexample to the form that `kubefold explore --json` prints. Programs read its facts (simulation events) under the
- * names of earlier releases, so those stay in their fields, and the standard names are in added fields.
+ * Converts a counterexample to the form that `kubefold explore --json` prints. Programs read its facts under the names
+ * of earlier releases, so those stay in their fields, and the standard names are in added fields.
  */
 import type { Counterexample } from '../../engine/check/properties/search.ts'
 import type { Fact } from '../../engine/cluster/fact.ts'

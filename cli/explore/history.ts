@@ -1,7 +1,6 @@
 /**
- * Converts a counterexample of `kubefold explore` to the content of a share link, which the browser playground replays. Its plan is a
- * timed list of facts (simulation events), `broken` lists the violations, and the `recovery` facts undo the faults. A preset is a named
- * starting cluster.
+ * Converts a counterexample of `kubefold explore` to the content of a share link, which the browser playground replays.
+ * Its plan is a timed list of facts, `broken` lists the violations, and the `recovery` facts undo the faults.
  */
 import type { Counterexample } from '../../engine/check/properties/search.ts'
 import { initialHistory } from '../../engine/check/properties/workloads/worlds.ts'

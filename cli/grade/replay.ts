@@ -1,6 +1,5 @@
 /**
- * Replays a validated session on its scene (the cluster that an exercise starts with), and grades it as the page does. It uses neither the
- * disk nor the network. A `World` is one immutable state of the simulated cluster, and a fact is one of its inputs.
+ * Replays a validated session on its scene, and grades it as the page does. It uses neither the disk nor the network.
  */
 import '../../engine/parts/index.ts'
 import type { Exercise } from '../../engine/check/grading/exercise.ts'

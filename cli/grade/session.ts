@@ -1,6 +1,6 @@
 /**
- * Validates a session from a submission, and keeps only what a learner can do on the page. A share link may hold any fact (an input
- * of the simulation), such as an API request under any identity or new behaviour for an image. A graded session may not.
+ * Validates a session from a submission, and keeps only what a learner can do on the page. A share link may hold any
+ * fact, such as an API request under any identity or new behaviour for an image. A graded session may not.
  */
 import type { Fact, FetchedResponse } from '../../engine/cluster/fact.ts'
 import { type ReplayRecording, readShared, type Unreadable } from '../../engine/cluster/history.ts'

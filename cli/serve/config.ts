@@ -1,7 +1,4 @@
-/**
- * Reads the part of a Config (kubefold.yaml) that describes a cluster for `kubefold serve`: its nodes, images and existing objects. A
- * World is the immutable state of the simulated cluster. A Finding is a problem to report.
- */
+/** Reads the part of a Config that describes a cluster for `kubefold serve`: its nodes, images and existing objects. */
 import { describedPools, machinesOf } from '../../engine/check/cluster/nodes.ts'
 import { applyManifests } from '../../engine/check/manifests/apply.ts'
 import type { Finding } from '../../engine/check/manifests/finding.ts'

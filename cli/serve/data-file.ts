@@ -1,7 +1,7 @@
 /**
- * Reads and writes the file in which `kubefold serve --data` keeps a World (the immutable state of the simulated cluster). After a format
- * line, each line is a checksum and a JSON record: the settings, a whole World, and then only the new objects ("nodes") of each later
- * World. It stores state and not events, so reading it never depends on how a release simulates.
+ * Reads and writes the file in which `kubefold serve --data` keeps a World. After a format line, each line is a
+ * checksum and a JSON record: the settings, a whole World, and then only the new objects ("nodes") of each later World.
+ * It stores state and not events, so reading it never depends on how a release simulates.
  */
 import { createHash } from 'node:crypto'
 import { closeSync, fdatasyncSync, fstatSync, openSync, readFileSync, writeFileSync } from 'node:fs'

@@ -1,7 +1,4 @@
-/**
- * `kubefold serve --data`: starts a server whose cluster, credentials and port are kept in a folder. A World is the immutable state of the
- * simulated cluster.
- */
+/** `kubefold serve --data`: starts a server whose cluster, credentials and port are kept in a folder. */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { mkdirSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'

@@ -1,6 +1,6 @@
 /**
- * The exec stream: connects a client to a session in a container. A LiveWorld holds the current World (the immutable state of the
- * simulated cluster) and advances it with the clock. A fact is an event that is applied to the World, and a machine is a simulated node.
+ * The exec stream: connects a client to a session in a container. A LiveWorld holds the current World and advances it
+ * with the clock. A machine is a simulated node.
  *
  * Upstream: staging/src/k8s.io/kubelet/pkg/cri/streaming/remotecommand
  * Left out: terminal resizing.

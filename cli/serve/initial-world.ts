@@ -1,8 +1,4 @@
-/**
- * Defines the flags of `kubefold serve` that describe the cluster, and builds the first World (the state of the simulated cluster) from
- * them. A preset is a named starting cluster. A stand-in is a generic program that runs in place of an image that kubefold has no model
- * of.
- */
+/** Defines the flags of `kubefold serve` that describe the cluster, and builds the first World from them. */
 import { ADD_ON_NAMES } from '../../engine/cluster/presets/add-ons.ts'
 import { nodes } from '../../engine/cluster/presets/cluster.ts'
 import { CONTROLLER_NAMES, controllerWarnings, unknownController } from '../../engine/cluster/presets/components.ts'

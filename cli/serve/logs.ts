@@ -1,6 +1,6 @@
 /**
- * Serves container logs over HTTP, either once or followed until the container exits. A LiveWorld holds the current World (the immutable
- * state of the simulated cluster) and advances it with the clock.
+ * Serves container logs over HTTP, either once or followed until the container exits. A LiveWorld holds the current
+ * World and advances it with the clock.
  */
 import type { ServerResponse } from 'node:http'
 import type { Writable } from 'node:stream'

@@ -1,6 +1,6 @@
 /**
- * Starts the HTTPS API server of a simulated cluster, for the `serve` and `envtest` commands and the library's `listen`. A LiveWorld holds
- * the current World (the immutable state of the simulated cluster) and advances it with the clock.
+ * Starts the HTTPS API server of a simulated cluster, for the `serve` and `envtest` commands and the library's
+ * `listen`. A LiveWorld holds the current World and advances it with the clock.
  */
 
 import { withHostKeys } from '../../engine/cluster/host-keys.ts'

@@ -1,6 +1,6 @@
 /**
- * WebSocket and SPDY upgrades for exec, attach, port-forward, logs and watches. A `question` is the request that the API server proxies to
- * the kubelet, and `seen` is the World (the state of the simulated cluster) at the time of that request.
+ * WebSocket and SPDY upgrades for exec, attach, port-forward, logs and watches. A `question` is the request that the
+ * API server proxies to the kubelet, and `seen` is the World at the time of that request.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/{httpstream,remotecommand}, apiserver/pkg/util/wsstream
  */

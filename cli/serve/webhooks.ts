@@ -1,7 +1,7 @@
 /**
- * Calls real admission and conversion webhooks for the simulated API server. The simulation is synchronous, so a request that needs a
- * webhook is attempted again once the answer has arrived. A LiveWorld holds the current World (the immutable state of the simulated
- * cluster) and advances it with the clock.
+ * Calls real admission and conversion webhooks for the simulated API server. The simulation is synchronous, so a
+ * request that needs a webhook is attempted again once the answer has arrived. A LiveWorld holds the current World and
+ * advances it with the clock.
  */
 
 import { randomUUID } from 'node:crypto'

@@ -1,6 +1,6 @@
 /**
- * Runs a script for `kubefold shell` in the simulated terminal as fast as possible, and prints the transcript. A World is the immutable
- * state of the simulated cluster. It advances by facts (simulation events), which the Guard runs.
+ * Runs a script for `kubefold shell` in the simulated terminal as fast as possible, and prints the transcript. The
+ * World advances by facts, which the Guard runs.
  */
 
 import { hasReached, nextStop } from '../../engine/cluster/terminal/next-stop.ts'

@@ -1,7 +1,4 @@
-/**
- * Reads the state and the new output of the simulated terminal for `kubefold shell`. A World is the immutable state of the simulated
- * cluster.
- */
+/** Reads the state and the new output of the simulated terminal for `kubefold shell`. */
 import { foregroundPrompt, isAtPrompt, type PrintedText } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { lastKey, sortedEntries } from '../../engine/std/sorted.ts'

@@ -1,6 +1,6 @@
 /**
- * A submission is the file in which a learner hands in their solutions: the page writes it, and `kubefold grade` reads it. It holds
- * recorded sessions and no scores. A preset is the name of the cluster that a session starts from.
+ * A submission is the file in which a learner hands in their solutions: the page writes it, and `kubefold grade` reads
+ * it. It holds recorded sessions and no scores.
  */
 import type { Exercise } from '../../engine/check/grading/exercise.ts'
 import { listedFilesOf } from '../../engine/check/grading/prose.ts'

@@ -1,6 +1,5 @@
 /**
- * Checks one application: validates and lints its manifests, deploys them to a simulated cluster, and runs scenarios (disruptions such
- * as a node drain). An application is one chart, kustomization or folder of manifests that is deployed as a unit.
+ * Checks one application: validates and lints its manifests, deploys them to a simulated cluster, and runs scenarios.
  */
 import type { History } from '../cluster/history.ts'
 import type { Millis } from '../std/time.ts'

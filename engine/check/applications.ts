@@ -1,6 +1,6 @@
 /**
- * Checks all applications of a repository, each in its own simulated cluster, and decides which objects of the other applications (its
- * neighbours) each may refer to. An application is one chart, kustomization or folder of manifests that is deployed as a unit.
+ * Checks all applications of a repository, each in its own simulated cluster, and decides which objects of the other
+ * applications (its neighbours) each may refer to.
  */
 import type { NetworkPolicy } from '../api/types.generated.ts'
 import { lazy } from '../std/cache.ts'

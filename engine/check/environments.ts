@@ -1,6 +1,5 @@
 /**
- * Groups applications (charts, kustomizations or folders of manifests) into environments. An environment is the set of applications that go
- * to one cluster, where they can use each other's objects. A GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD
+ * Groups applications into environments. A GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD
  * Application or ApplicationSet.
  */
 import { groupBy } from '../std/group-by.ts'

@@ -1,7 +1,4 @@
-/**
- * The result of `kubefold check`, from which every output format is written. An application is one chart, kustomization or folder of
- * manifests that is deployed as a unit. A Check is a test that the user writes in YAML, with expectations about the simulated cluster.
- */
+/** The result of `kubefold check`, from which every output format is written. */
 import type { Millis } from '../std/time.ts'
 import type { BaseInfo, ChangeResult } from './changes/result.ts'
 import type { ApplicationGraph } from './graph/result.ts'

@@ -1,7 +1,6 @@
 /**
- * Loads one revision of the checked files, such as the work tree or the commit of `--base`: its applications (charts, kustomizations and
- * folders of manifests), the objects that already exist in the cluster, and the CRD schemas. A Check is a test that the user writes in
- * YAML, with expectations about the simulated cluster.
+ * Loads one revision of the checked files, such as the work tree or the commit of `--base`: its applications, the
+ * objects that already exist in the cluster, and the CRD schemas.
  */
 import type { Environment } from './cluster/environment.ts'
 import type { Config } from './config/config.ts'

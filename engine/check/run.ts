@@ -1,7 +1,5 @@
 /**
- * The top level of `kubefold check`: reads the input, checks its applications (charts, kustomizations and folders of manifests), runs
- * its Checks, and returns the report. A Check is a test that the user writes in YAML, with expectations about the simulated cluster. The
- * base (`--base`) is the old revision that the input is compared with.
+ * The top level of `kubefold check`: reads the input, checks its applications, runs its Checks, and returns the report.
  */
 
 import type { Millis } from '../std/time.ts'

@@ -1,7 +1,4 @@
-/**
- * Handles the simulation event `machine/added`: a new machine boots, and its kubelet registers it as a Node. The World
- * is the immutable state of the whole simulation.
- */
+/** Handles the simulation event `machine/added`: a new machine boots, and its kubelet registers it as a Node. */
 import { type MachineSpecification, newMachine } from '../node/machine-state.ts'
 import { hasSorted } from '../std/sorted.ts'
 import { imageSettingsOf } from './configure-images.ts'

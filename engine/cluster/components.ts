@@ -1,7 +1,6 @@
 /**
- * Delivers facts (the simulation's input events), watch events and API responses to the scheduler and the machines, and
- * executes their API requests. The World is the immutable state of the whole simulation. `lazyPart()` returns an accessor
- * for a module that is bundled separately and loaded on demand.
+ * Delivers facts, watch events and API responses to the scheduler and the machines, and executes their API requests.
+ * `lazyPart()` returns an accessor for a module that is bundled separately and loaded on demand.
  */
 
 import { isStatus } from '../api/status.ts'

@@ -1,8 +1,8 @@
 /**
  * Runs controllers: delivers watch events, lets workers take keys from the workqueue and compute plans, and sends each
  * plan's requests in order. A plan is the list of commands (API requests, Events, requeues) that one reconcile returns,
- * and `client` is the controller's name. Each step is a fact (an event of the simulation), so other facts, including a
- * crash, can occur between any two steps.
+ * and `client` is the controller's name. Each step is a fact, so other facts, including a crash, can occur between any
+ * two steps.
  */
 
 import type { Key, KubeObject } from '../api/object.ts'

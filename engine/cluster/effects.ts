@@ -1,7 +1,6 @@
 /**
  * Defines the identities and the environment of the scheduler and the kubelets, and applies their effects: Events,
- * timers and API requests. Timers and requests become facts (input events of the simulation) on the agenda, which is
- * the queue of scheduled facts.
+ * timers and API requests. Timers and requests become facts on the agenda, which is the queue of scheduled facts.
  */
 
 import type { User } from '../apiserver/request.ts'

@@ -1,7 +1,7 @@
 /**
  * The history of a simulation, for undo, seeking, branching and share links: its state (the World), the user's actions
  * and checkpoints. The same preset (a named initial cluster), seed and actions always give the same World, so states
- * between checkpoints are replayed. A fact is an input event of the simulation.
+ * between checkpoints are replayed.
  */
 
 import {

@@ -1,6 +1,6 @@
 /**
- * Finds the machines whose connectivity was changed by one fact (an input event of the simulation): their kernel
- * network settings, or their links to other machines. It compares the simulation's state before and after the fact.
+ * Finds the machines whose connectivity was changed by one fact: their kernel network settings, or their links to other
+ * machines. It compares the simulation's state before and after the fact.
  */
 import { getNamed } from '../std/sorted.ts'
 import { visitDifferences } from '../std/sorted-differences.ts'

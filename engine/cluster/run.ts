@@ -1,7 +1,6 @@
 /**
- * The event loop: takes the earliest fact (an input event) from the agenda (the queue of scheduled facts) and applies
- * it to the World (the simulation's state). The result does not depend on how a run is sliced, so the browser can run a
- * few milliseconds at a time.
+ * The event loop: takes the earliest fact from the agenda (the queue of scheduled facts) and applies it to the World.
+ * The result does not depend on how a run is sliced, so the browser can run a few milliseconds at a time.
  */
 import { nextDue, takeNext } from '../std/agenda.ts'
 import type { Millis } from '../std/time.ts'

@@ -1,7 +1,6 @@
 /**
- * The reducer for development. The World is the immutable state of the whole simulation, and a fact is an event that
- * changes it. This reducer deep-freezes each World and rejects anything but plain data, so a mutation or a stored
- * function fails at the fact that caused it.
+ * The reducer for development. It deep-freezes each World and rejects anything but plain data, so a mutation or a
+ * stored function fails at the fact that caused it.
  */
 import { freezePlain } from '../std/plain.ts'
 import type { Fact } from './fact.ts'

@@ -1,7 +1,7 @@
 /**
  * Holds back work that needs a response from a webhook outside the simulation, which only the real process that runs it
- * (the host) can call. The work is a fact (an input event of the simulation) or the write of a Kubernetes Event. It is
- * attempted again when the responses (`answers`) arrive.
+ * (the host) can call. The work is a fact or the write of a Kubernetes Event. It is attempted again when the responses
+ * (`answers`) arrive.
  */
 
 import type { Request } from '../apiserver/request.ts'

@@ -1,7 +1,7 @@
 /**
  * The World is the complete simulation state, as plain data. It can be saved as JSON at any time, and the same seed and
- * facts (input events) always give the same bytes. The "host application" is the real process that runs the simulation,
- * such as the CLI or the browser page.
+ * facts always give the same bytes. The "host application" is the real process that runs the simulation, such as the
+ * CLI or the browser page.
  */
 import type { Pod } from '../api/types.generated.ts'
 import { forgetDeletedNamespaces, withoutNamespaces } from '../apiserver/deleted-namespaces.ts'

@@ -1,6 +1,6 @@
 /**
- * The mutable context in which a machine handles one fact (an input event of the simulation): the machine's state, the
- * time, and the effects so far. It lives for one call of the reducer and is never stored.
+ * The mutable context in which a machine handles one fact: the machine's state, the time, and the effects so far. It
+ * lives for one call of the reducer and is never stored.
  */
 
 import type { KubeObject } from '../api/object.ts'

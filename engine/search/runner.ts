@@ -1,7 +1,6 @@
 /**
- * Advances a simulated cluster through timed steps, and lets an observer see each state. A `World` is the state of the
- * simulated cluster, and a `Fact` is an event that changes it. All of kubefold's test commands use this runner, and
- * differ only in their observers and in what their steps do.
+ * Advances a simulated cluster through timed steps, and lets an observer see each state. All of kubefold's test
+ * commands use this runner, and differ only in their observers and in what their steps do.
  */
 import type { Fact } from '../cluster/fact.ts'
 import { act, run as runTo, stepWithFact } from '../cluster/run.ts'

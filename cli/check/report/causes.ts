@@ -1,7 +1,4 @@
-/**
- * Groups the findings (reported problems) of `kubefold check` by cause, so that one cause in many places is shown once. An environment is
- * a cluster that Flux or Argo CD deploys to, and a gap is a part of the input that could not be checked.
- */
+/** Groups the findings of `kubefold check` by cause, so that one cause in many places is shown once. */
 import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import { stableMessage, stableText, withoutValues } from '../../../engine/check/accept/stable-text.ts'
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'

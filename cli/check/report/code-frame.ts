@@ -1,4 +1,4 @@
-/** Builds the code frame of a finding (a reported problem): the source lines around it, with the key or value in question marked. */
+/** Builds the code frame of a finding: the source lines around it, with the key or value in question marked. */
 
 import type { Finding } from '../../../engine/check/manifests/finding.ts'
 import { isSeparator } from '../../../engine/check/secrets/mask-source.ts'

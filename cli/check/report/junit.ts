@@ -1,7 +1,6 @@
 /**
- * Formats the report of `kubefold check` as JUnit XML, with a test case for each object, each workload in a scenario, and each expectation
- * of a Check. A scenario is a simulated disruption, such as a node drain or a rollout. A Check is a document of kind Check, whose
- * expectations are tested in many simulated runs with injected faults.
+ * Formats the report of `kubefold check` as JUnit XML, with a test case for each object, each workload in a scenario,
+ * and each expectation of a Check.
  */
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, ObjectResult, Report } from '../../../engine/check/report.ts'

@@ -1,7 +1,7 @@
 /**
- * Formats the report of `kubefold check` as GitHub Flavored Markdown for job summaries and pull request comments, shortened to fit a
- * comment. A cause is a group of findings (reported problems) with one explanation. A plan lists what an application's change from the old
- * revision (`--base`) would create, update, delete and restart.
+ * Formats the report of `kubefold check` as GitHub Flavored Markdown for job summaries and pull request comments,
+ * shortened to fit a comment. A cause is a group of findings with one explanation. A plan lists what an application's
+ * change from the old revision (`--base`) would create, update, delete and restart.
  */
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'

@@ -1,6 +1,6 @@
 /**
- * Converts the paths and places (file, line and column) of reported problems to those that a code host such as GitHub can show. The base
- * is the old revision that `--base` names.
+ * Converts the paths and places (file, line and column) of reported problems to those that a code host such as GitHub
+ * can show.
  */
 import { existsSync, realpathSync } from 'node:fs'
 import { isAbsolute, relative, resolve, sep } from 'node:path'

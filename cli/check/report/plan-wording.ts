@@ -1,7 +1,6 @@
 /**
- * Builds the phrases that describe a plan, which each report format then escapes. A plan lists what an application's change from the old
- * revision (`--base`) would create, update, delete and restart. An application is a kustomization, a chart or a set of manifests that is
- * checked in its own simulated cluster.
+ * Builds the phrases that describe a plan, which each report format then escapes. A plan lists what an application's
+ * change from the old revision (`--base`) would create, update, delete and restart.
  */
 
 import { closesNeededConnection } from '../../../engine/check/changes/plan/connection-order.ts'

@@ -1,6 +1,6 @@
 /**
- * Reads the source text that a report quotes around a problem. It comes from the disk, from standard input, or from the base (the old
- * revision that `--base` names).
+ * Reads the source text that a report quotes around a problem. It comes from the disk, from standard input, or from the
+ * base.
  */
 import type { Base, SourceBase } from '../../../engine/check/changes/base.ts'
 import type { Report } from '../../../engine/check/report.ts'

@@ -1,7 +1,6 @@
 /**
- * Prints each application with a heading and its findings (reported problems), grouped by the cluster that it is
- * deployed to (its environment). An application is a kustomization, a chart or a set of manifests that is checked in
- * its own simulated cluster.
+ * Prints each application with a heading and its findings, grouped by the cluster that it is deployed to (its
+ * environment).
  */
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
 import { applicationOutcome } from '../../../engine/check/results/environments.ts'

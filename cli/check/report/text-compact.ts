@@ -1,7 +1,6 @@
 /**
  * Builds the short terminal report of `kubefold check`, which is used when the detailed one is too long. It shows
- * causes (groups of reported problems with one explanation), and one line per environment (a cluster that Flux or Argo
- * CD deploys to).
+ * causes (groups of reported problems with one explanation), and one line per environment.
  */
 import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import type { Report } from '../../../engine/check/report.ts'

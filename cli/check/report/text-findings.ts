@@ -1,7 +1,4 @@
-/**
- * Formats findings (the problems that `kubefold check` reports) for the terminal. Each is explained once, and similar
- * ones get one line each.
- */
+/** Formats findings for the terminal. Each is explained once, and similar ones get one line each. */
 
 import { ruleNameOf } from '../../../engine/check/accept/rules.ts'
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'

@@ -1,7 +1,6 @@
 /**
  * Formats the plans of `kubefold check --base REF` for the terminal. Like `terraform plan`, a plan lists what the
- * change from the old revision REF would create, update, delete and restart in one application (a chart, a
- * kustomization or a set of manifests).
+ * change from the old revision REF would create, update, delete and restart in one application.
  */
 import type { Report } from '../../../engine/check/report.ts'
 import { counted } from '../../../engine/std/plural.ts'

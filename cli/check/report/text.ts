@@ -1,7 +1,6 @@
 /**
  * Formats the report of `kubefold check` for the terminal, and tries ever shorter forms until one fits. It shows
- * findings (reported problems), scenarios (simulated disruptions), Checks (user-written fault tests) and assumptions
- * (guesses where the input says nothing).
+ * findings, scenarios, Checks and assumptions.
  */
 import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'

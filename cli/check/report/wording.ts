@@ -1,7 +1,6 @@
 /**
- * Builds the phrases that the report formats of `kubefold check` share; each format escapes them itself. They describe findings (reported
- * problems), scenarios (simulated disruptions), Checks (user-written fault tests, whose expectations are `held` or `broken`) and
- * assumptions (guesses where the input says nothing).
+ * Builds the phrases that the report formats of `kubefold check` share; each format escapes them itself. They describe
+ * findings, scenarios, Checks (whose expectations are `held` or `broken`) and assumptions.
  */
 
 import { ruleNameOf } from '../../../engine/check/accept/rules.ts'

@@ -1,7 +1,7 @@
 /**
- * Generates mutants that append commands, which grant extra permissions or damage a bystander: an object of the scene (the starting
- * cluster) that the solution leaves unchanged. A mutant is a deliberately wrong variant of an exercise's solution.sh, which the grader
- * should reject.
+ * Generates mutants that append commands, which grant extra permissions or damage a bystander: an object of the scene
+ * that the solution leaves unchanged. A mutant is a deliberately wrong variant of an exercise's solution.sh, which the
+ * grader should reject.
  */
 import type { Deployment, RoleBinding, Service } from '../../../engine/api/types.generated.ts'
 import { shellWord } from '../../../engine/std/shell-word.ts'

@@ -1,6 +1,6 @@
 /**
- * Runs mutation testing on an exercise, and reports the mutants that still meet every task. A mutant is a deliberately wrong variant of an
- * exercise's solution.sh, which the grader should reject. A World is the immutable state of the simulated cluster.
+ * Runs mutation testing on an exercise, and reports the mutants that still meet every task. A mutant is a deliberately
+ * wrong variant of an exercise's solution.sh, which the grader should reject.
  */
 import type { Task } from '../../../engine/check/grading/exercise.ts'
 import { settleAndGrade } from '../../../engine/check/grading/settle.ts'

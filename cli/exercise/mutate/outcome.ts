@@ -1,7 +1,6 @@
 /**
- * Summarizes the objects and files that a solution of an exercise leaves behind, so that two solutions can be compared. It ignores
- * generated fields, and names that the text of the exercise leaves to the learner. A World is the immutable state of the simulated
- * cluster.
+ * Summarizes the objects and files that a solution of an exercise leaves behind, so that two solutions can be compared.
+ * It ignores generated fields, and names that the text of the exercise leaves to the learner.
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { answerPath } from '../../../engine/cluster/terminal/teaching-commands.ts'

@@ -1,6 +1,6 @@
 /**
- * Runs an exercise's reference solution once, and keeps the World (the immutable state of the simulated cluster) before each command, so
- * that a mutant can start there. A mutant is a deliberately wrong variant of an exercise's solution.sh, which the grader should reject.
+ * Runs an exercise's reference solution once, and keeps the World before each command, so that a mutant can start
+ * there. A mutant is a deliberately wrong variant of an exercise's solution.sh, which the grader should reject.
  */
 import { exitCodeProblems, logFailures } from '../../../engine/check/grading/exit-codes.ts'
 import { commandsOf } from '../../../engine/check/grading/prose.ts'

@@ -1,7 +1,7 @@
 /**
- * Marks findings as accepted, so that they no longer fail `kubefold check`. It applies, in order: ignore annotations, `ignore`,
- * `lints` and `severity` in kubefold.yaml (the Config), the baseline (a file of known findings), and the findings that the old revision (`--base`)
- * has too. A Check is a test that the user writes in YAML, with expectations about the simulated cluster.
+ * Marks findings as accepted, so that they no longer fail `kubefold check`. It applies, in order: ignore annotations,
+ * `ignore`, `lints` and `severity` in the Config, the baseline (a file of known findings), and the findings that the
+ * old revision (`--base`) has too.
  */
 import { groupBy } from '../../std/group-by.ts'
 import { type BaseFindings, findingsAlsoInBase, knownFindings } from '../changes/known-findings.ts'

@@ -1,6 +1,6 @@
 /**
- * Records which paths and rules a run of `kubefold check` has examined. An entry that suppresses a finding, in `ignore` of kubefold.yaml
- * (the Config) or in a baseline file, is reported as unused only if its finding could have appeared in this run.
+ * Records which paths and rules a run of `kubefold check` has examined. An entry that suppresses a finding, in `ignore`
+ * of the Config or in a baseline file, is reported as unused only if its finding could have appeared in this run.
  */
 import { matchesWildcard } from '../../std/wildcard.ts'
 import { isEnabled, lintNamed } from '../lints/lints.ts'

@@ -1,7 +1,6 @@
 /**
- * The rule names by which kubefold.yaml, ignore annotations and baseline files refer to a kind of finding. A lint is a best-practice
- * rule, and a scenario is a simulated disruption such as a node drain. A Check is a test that the user writes in YAML, with expectations
- * about the simulated cluster.
+ * The rule names by which kubefold.yaml, ignore annotations and baseline files refer to a kind of finding. A lint is a
+ * best-practice rule.
  */
 import { LINTS, lintNamed } from '../lints/lints.ts'
 import type { Finding } from '../manifests/finding.ts'

@@ -1,5 +1,5 @@
 /**
- * Normalises the message of a finding (a reported problem), so that it can be matched between runs. It removes what changes while the
+ * Normalises the message of a finding, so that it can be matched between runs. It removes what changes while the
  * problem stays the same, such as line numbers, durations and generated names.
  */
 import type { Finding } from '../manifests/finding.ts'

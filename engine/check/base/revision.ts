@@ -1,7 +1,4 @@
-/**
- * Decides which paths, Helm values files and Config (the settings in kubefold.yaml) to load from the base. The base (`--base`) is the
- * old revision that the input is compared with.
- */
+/** Decides which paths, Helm values files and Config to load from the base. */
 import type { SourceBase } from '../changes/base.ts'
 import type { BaseInfo } from '../changes/result.ts'
 import type { Config } from '../config/config.ts'

@@ -1,6 +1,6 @@
 /**
- * The old revision that `kubefold check --base` compares the input with: a git commit, a folder or a dump of a cluster. `../base/` opens
- * it. An application is a set of manifests that is deployed together, such as a Helm release.
+ * The old revision that `kubefold check --base` compares the input with: a git commit, a folder or a dump of a cluster.
+ * `../base/` opens it.
  */
 import type { Config } from '../config/config.ts'
 import type { Place } from '../manifests/finding.ts'

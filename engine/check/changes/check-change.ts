@@ -1,7 +1,7 @@
 /**
- * Checks the change of one application: deploys the base (the old revision) to a simulated cluster, applies the new revision with its
- * deployment tool (a `DeliveryTool`, such as Helm), and collects findings. An application is a set of manifests that is deployed together,
- * such as a Helm release. A plain check, without `--base`, simulates only a first installation.
+ * Checks the change of one application: deploys the base to a simulated cluster, applies the new revision with its
+ * deployment tool (a `DeliveryTool`, such as Helm), and collects findings. A plain check, without `--base`, simulates
+ * only a first installation.
  */
 import { type ApplicationOptions, checkAndInstallApplication, type Installation } from '../application.ts'
 import { NO_NODES, startCluster } from '../cluster/start.ts'

@@ -1,7 +1,6 @@
 /**
- * Implements `kubefold check --base`: loads the base (the old revision), and checks the applications and Checks that differ in the new
- * one. An application is a set of manifests that is deployed together, such as a Helm release. A Check is a user's test of cluster
- * behaviour, written in YAML.
+ * Implements `kubefold check --base`: loads the base, and checks the applications and Checks that differ in the new
+ * one.
  */
 import type { ApplicationOptions } from '../application.ts'
 import { assumptionError } from '../applications.ts'

@@ -1,8 +1,4 @@
-/**
- * Determines which findings of the new revision also occur in the base (the old revision), so that `--base` reports only new problems. An
- * application is a set of manifests that is deployed together, such as a Helm release. A Check is a user's test of cluster behaviour,
- * written in YAML.
- */
+/** Determines which findings of the new revision also occur in the base, so that `--base` reports only new problems. */
 import { groupBy } from '../../std/group-by.ts'
 import { ruleNameOf } from '../accept/rules.ts'
 import { stableMessage, stableTitle } from '../accept/stable-text.ts'

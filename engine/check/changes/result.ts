@@ -1,6 +1,6 @@
 /**
- * The result of `kubefold check --base` for one application: how it differs from the base (the old revision). It is plain data, and never
- * holds the value of a Secret. An application is a set of manifests that is deployed together, such as a Helm release.
+ * The result of `kubefold check --base` for one application: how it differs from the base. It is plain data, and never
+ * holds the value of a Secret.
  */
 import type { Millis } from '../../std/time.ts'
 import type { ToolName } from '../delivery/delivery.ts'

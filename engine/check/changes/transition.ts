@@ -1,7 +1,6 @@
 /**
- * An `AppliedChange` is the change of one application from its old to its new revision, after it was applied to a simulated cluster. The
- * list of changes and the findings of `kubefold check --base` are computed from it. An application is a set of manifests that is deployed
- * together, such as a Helm release.
+ * An `AppliedChange` is the change of one application from its old to its new revision, after it was applied to a
+ * simulated cluster. The list of changes and the findings of `kubefold check --base` are computed from it.
  */
 import type { World } from '../../cluster/world.ts'
 import type { Millis } from '../../std/time.ts'

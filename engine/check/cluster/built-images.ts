@@ -1,7 +1,4 @@
-/**
- * Runs images that the repository builds itself, or that Istio injects, as stand-ins, because no registry has them. A stand-in is a dummy
- * container that starts at once and passes its probes.
- */
+/** Runs images that the repository builds itself, or that Istio injects, as stand-ins, because no registry has them. */
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
 import { containersOf, type ManifestIndex } from '../manifests/inventory.ts'

@@ -1,6 +1,6 @@
 /**
- * Starts a simulated cluster for a set of manifests, applies them, and runs it until they are ready. A preset is a predefined cluster,
- * which a Check (a user's test, written in YAML) may name. A stand-in is a dummy container that starts at once and passes its probes.
+ * Starts a simulated cluster for a set of manifests, applies them, and runs it until they are ready. A preset is a
+ * predefined cluster, which a Check may name.
  */
 
 import { applyAction, type History, type ReplayRecording, sharedFrom } from '../../cluster/history.ts'

@@ -1,7 +1,4 @@
-/**
- * What the user has said, in kubefold.yaml and with flags, about the cluster that the manifests are meant for. A Check is a user's test of
- * cluster behaviour, written in YAML.
- */
+/** What the user has said, in kubefold.yaml and with flags, about the cluster that the manifests are meant for. */
 import type { World } from '../../cluster/world.ts'
 import type { Config } from '../config/config.ts'
 import type { Manifest } from '../manifests/manifest.ts'

@@ -1,6 +1,6 @@
 /**
- * Replaces kubefold's model of an image with a stand-in if the model fails for a reason that may not apply to the real image. A stand-in
- * is a dummy container that starts at once and passes its probes. A placeholder is a made-up object in place of one that the input lacks.
+ * Replaces kubefold's model of an image with a stand-in if the model fails for a reason that may not apply to the real
+ * image. A placeholder is a made-up object in place of one that the input lacks.
  */
 import type { Pod } from '../../api/types.generated.ts'
 import type { ImageRule, ImageSettings } from '../../images/registry/image-settings.ts'

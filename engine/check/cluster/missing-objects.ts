@@ -1,6 +1,6 @@
 /**
- * Handles objects that manifests refer to and the input lacks: each is reported as an error or assumed to exist, and gets a placeholder
- * with made-up content. The results are added to the `ClusterSetup`. An application is a set of manifests that is deployed together.
+ * Handles objects that manifests refer to and the input lacks: each is reported as an error or assumed to exist, and
+ * gets a placeholder with made-up content. The results are added to the `ClusterSetup`.
  */
 
 import type { KubeObject } from '../../api/object.ts'

@@ -1,6 +1,6 @@
 /**
- * Runs the stages that prepare a simulated cluster for a set of manifests, before any of them is applied. The results are added to the
- * `ClusterSetup`. A Check is a user's test of cluster behaviour, written in YAML.
+ * Runs the stages that prepare a simulated cluster for a set of manifests, before any of them is applied. The results
+ * are added to the `ClusterSetup`.
  */
 import { keyFor } from '../../api/object.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'

@@ -1,7 +1,6 @@
 /**
- * Finds the objects that an application needs from other applications of its environment, so that they are copied into its simulated
- * cluster. An application is a set of manifests that is deployed together, such as a Helm release. An environment is the applications of
- * one cluster.
+ * Finds the objects that an application needs from other applications of its environment, so that they are copied into
+ * its simulated cluster.
  */
 import { kindOf, namespaceOf } from '../manifests/identity.ts'
 import type { ManifestIndex } from '../manifests/inventory.ts'

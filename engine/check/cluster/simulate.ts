@@ -1,6 +1,6 @@
 /**
- * Runs a simulated cluster after manifests were applied, and determines whether each object becomes ready and the root cause of each
- * failure. A stand-in is a dummy container that starts at once and passes its probes.
+ * Runs a simulated cluster after manifests were applied, and determines whether each object becomes ready and the root
+ * cause of each failure.
  */
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'

@@ -1,6 +1,6 @@
 /**
- * Starts an empty simulated cluster from a preset (a predefined cluster), and installs add-ons and files. Each step is recorded as a fact
- * (an input event) in a History, so that a share link can replay it.
+ * Starts an empty simulated cluster from a preset (a predefined cluster), and installs add-ons and files. Each step is
+ * recorded as a fact in a History, so that a share link can replay it.
  */
 import { advanceHistory, applyAction, beginHistory, type History } from '../../cluster/history.ts'
 import { addOnLocation, PATCH_METRICS_SERVER } from '../../cluster/presets/add-ons.ts'

@@ -1,7 +1,6 @@
 /**
- * Collects what `kubefold init` needs to write a `kubefold.yaml` for a repository: its applications, images, node sizes, missing objects
- * and variables. An application is a set of manifests that is deployed together, such as a Helm release. A stand-in is the generic
- * container that kubefold simulates for an image of which it has no model.
+ * Collects what `kubefold init` needs to write a `kubefold.yaml` for a repository: its applications, images, node
+ * sizes, missing objects and variables.
  */
 import { groupBy } from '../../std/group-by.ts'
 import { checkApplications } from '../applications.ts'

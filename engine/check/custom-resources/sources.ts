@@ -1,7 +1,6 @@
 /**
- * Determines where the schemas for the custom resources of each application come from: CRDs, schema catalogs, or the schemas that kubefold
- * ships. An application is a set of manifests that is deployed together, such as a Helm release. An environment is the applications of one
- * cluster.
+ * Determines where the schemas for the custom resources of each application come from: CRDs, schema catalogs, or the
+ * schemas that kubefold ships.
  */
 import { groupBy } from '../../std/group-by.ts'
 import { BUNDLED_GROUPS } from '../cluster/bundled-crds.ts'

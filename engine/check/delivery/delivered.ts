@@ -1,6 +1,6 @@
 /**
- * The result of a simulated installation or upgrade by kubectl, Helm, Flux or Argo CD: what was applied, deleted and left behind, and
- * why the tool failed. A `World` is a snapshot of the simulated cluster.
+ * The result of a simulated installation or upgrade by kubectl, Helm, Flux or Argo CD: what was applied, deleted and
+ * left behind, and why the tool failed.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { History } from '../../cluster/history.ts'

@@ -1,6 +1,6 @@
 /**
- * Performs the steps of an installation or upgrade (apply, run hooks, wait, delete) against the simulated API server, as kubectl, Helm,
- * Flux or Argo CD would. A `World` is a snapshot of the simulated cluster.
+ * Performs the steps of an installation or upgrade (apply, run hooks, wait, delete) against the simulated API server,
+ * as kubectl, Helm, Flux or Argo CD would.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { History } from '../../cluster/history.ts'

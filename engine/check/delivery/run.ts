@@ -1,6 +1,6 @@
 /**
- * The state of one simulated installation or upgrade by kubectl, Helm, Flux or Argo CD (a `DeliveryRun`), and the operations that its steps
- * share: reading and deleting objects, and advancing time. A `World` is a snapshot of the simulated cluster.
+ * The state of one simulated installation or upgrade by kubectl, Helm, Flux or Argo CD (a `DeliveryRun`), and the
+ * operations that its steps share: reading and deleting objects, and advancing time.
  */
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'

@@ -1,6 +1,6 @@
 /**
- * Runs the simulated cluster (the `World`) until a hook succeeds or a workload rolls out, as Helm, Flux and Argo CD wait for them, and
- * explains a failure. A stand-in is the generic program that the simulator runs for an image that it does not know.
+ * Runs the simulated cluster (the `World`) until a hook succeeds or a workload rolls out, as Helm, Flux and Argo CD
+ * wait for them, and explains a failure.
  *
  * Left out: the health of other kinds, such as claims, Ingresses and custom resources. They count as ready.
  */

@@ -1,7 +1,6 @@
 /**
- * Reconstructs the running (old) revision of each application from a dump, so that an upgrade to the checked files can be simulated. A
- * dump is the output of `kubectl get -o yaml` from a real cluster, given as `--base`. An application is one chart, kustomization or
- * folder of manifests that is deployed as a unit.
+ * Reconstructs the running (old) revision of each application from a dump, so that an upgrade to the checked files can
+ * be simulated. A dump is the output of `kubectl get -o yaml` from a real cluster, given as `--base`.
  */
 import { withOwner } from '../../helm/kube-client.ts'
 import type { DumpBase } from '../changes/base.ts'

@@ -1,6 +1,6 @@
 /**
- * Tells from the labels and annotations of a live object (one read from a real cluster) which Helm release, Flux Kustomization or Argo
- * CD Application has deployed it. An application is one chart, kustomization or folder of manifests that is deployed as a unit.
+ * Tells from the labels and annotations of a live object (one read from a real cluster) which Helm release, Flux
+ * Kustomization or Argo CD Application has deployed it.
  */
 import { isList, jsonAtPath } from '../../std/json-value.ts'
 import type { ReleaseOwner } from '../delivery/delivery.ts'

@@ -1,7 +1,8 @@
 /**
- * Turns what Flux and Argo CD deploy into applications (sets of manifests that are checked together), and assigns each to an environment,
- * which names its cluster. A GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet. An entry
- * point is a root of the repository, such as `clusters/prod`, that holds GitOps objects which nothing else in the repository deploys.
+ * Turns what Flux and Argo CD deploy into applications, and assigns each to an environment, which names its cluster. A
+ * GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet. An entry point is
+ * a root of the repository, such as `clusters/prod`, that holds GitOps objects which nothing else in the repository
+ * deploys.
  */
 import { groupBy } from '../../std/group-by.ts'
 import { kindOf, titleOf } from '../manifests/identity.ts'

@@ -1,6 +1,6 @@
 /**
  * Runs client traffic and injects faults in the background of a course exercise, and grades availability from the
- * recorded requests. A `World` is the state of the simulated cluster, and a `Fact` is an event that changes it.
+ * recorded requests.
  */
 import type { Fact } from '../../cluster/fact.ts'
 import { act, runUntil } from '../../cluster/run.ts'

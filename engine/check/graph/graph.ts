@@ -1,7 +1,6 @@
 /**
- * Builds the graph of objects and references for each application of a report, and marks the objects that are missing, have findings or
- * change. An application is a set of manifests that is deployed together, such as a Helm release. An environment is the applications of
- * one cluster.
+ * Builds the graph of objects and references for each application of a report, and marks the objects that are missing,
+ * have findings or change.
  */
 import { groupBy } from '../../std/group-by.ts'
 import { isAlwaysPresent } from '../cluster/missing-objects.ts'

@@ -1,7 +1,4 @@
-/**
- * The objects of one application and the references between them, as plain data. An application is a set of manifests that is deployed
- * together, such as a Helm release. The base is the old revision that `--base` compares it with.
- */
+/** The objects of one application and the references between them, as plain data. */
 import type { ObjectChange } from '../changes/result.ts'
 import type { Level } from '../results/findings.ts'
 

@@ -1,7 +1,4 @@
-/**
- * Reports an assumption for each image that runs as a stand-in. A stand-in is a dummy container that starts at once and passes its probes.
- * It is used where kubefold has no suitable model (simulated implementation) of the image.
- */
+/** Reports an assumption for each image that runs as a stand-in because kubefold has no suitable model of it. */
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type ImageReference, parseImage } from '../../images/registry/image-reference.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'

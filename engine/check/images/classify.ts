@@ -1,6 +1,6 @@
 /**
- * Classifies an image without running it: `modelled` (kubefold simulates its program), `described` (by a rule in kubefold.yaml),
- * `stand-in` or `unavailable`. A stand-in is a dummy container that starts at once and passes its probes.
+ * Classifies an image without running it: `modelled` (kubefold simulates its program), `described` (by a rule in
+ * kubefold.yaml), `stand-in` or `unavailable`.
  */
 
 import { type ImageReference, isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'

@@ -1,6 +1,6 @@
 /**
- * Finds containers that may fail only because kubefold's model (simulated implementation) of their image is incomplete. They are then run
- * as stand-ins. A stand-in is a dummy container that starts at once and passes its probes.
+ * Finds containers that may fail only because kubefold's model (simulated implementation) of their image is incomplete.
+ * They are then run as stand-ins.
  */
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'

@@ -1,8 +1,8 @@
 /**
  * Lints about addresses in a workload's configuration that do not resolve, lack their port, or are blocked by
  * NetworkPolicies. A call is a connection that such an address implies, and a `PredictedConnection` is a call with its
- * predicted outcome. An environment is all that Flux or Argo CD deploys to one cluster; only there is
- * `unrenderedDeployersIn` set, which lists the Flux or Argo CD objects whose manifests could not be rendered.
+ * predicted outcome. `unrenderedDeployersIn` is set only in an environment, and lists the Flux or Argo CD objects whose
+ * manifests could not be rendered.
  */
 import type { NetworkPolicy, Pod } from '../../api/types.generated.ts'
 import { memoize } from '../../std/cache.ts'

@@ -1,8 +1,7 @@
 /**
  * Helps lints look up what a manifest refers to, in its own application and in its neighbours, the applications that
- * share its cluster. An application is a set of manifests that is deployed together, such as a Helm release. An
- * environment is all that Flux or Argo CD deploys to one cluster; only there is `unrenderedDeployersIn` set, which
- * lists the Flux or Argo CD objects whose manifests could not be rendered.
+ * share its cluster. `unrenderedDeployersIn` is set only in an environment, and lists the Flux or Argo CD objects whose
+ * manifests could not be rendered.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { Service } from '../../api/types.generated.ts'

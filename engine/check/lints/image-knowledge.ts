@@ -1,6 +1,6 @@
 /**
- * Tells lints what is known about a container's image. A stand-in is the generic container that kubefold simulates for an image of which it
- * has no model. Its behaviour is a guess, unless an image rule in `kubefold.yaml` describes it, so lints conclude nothing from it.
+ * Tells lints what is known about a container's image. The behaviour of a stand-in is a guess, unless an image rule in
+ * `kubefold.yaml` describes it, so lints conclude nothing from it.
  */
 import type { Container, Pod } from '../../api/types.generated.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'

@@ -1,8 +1,6 @@
 /**
- * The input of the lints: the applied manifests and the cluster that holds them. An application is a set of manifests
- * that is deployed together, such as a Helm release. An environment is all that Flux or Argo CD deploys to one cluster;
- * only there is `unrenderedDeployersIn` set, which lists the Flux or Argo CD objects whose manifests could not be
- * rendered.
+ * The input of the lints: the applied manifests and the cluster that holds them. `unrenderedDeployersIn` is set only in
+ * an environment, and lists the Flux or Argo CD objects whose manifests could not be rendered.
  */
 import { type KubeObject, keyFor, type ResourceName } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'

@@ -1,6 +1,6 @@
 /**
- * Sends manifests to the API server of a simulated cluster, as strictly as `kubectl apply --validate=strict` does, and turns rejections
- * into findings. Each write is recorded as a fact (an input event) in the cluster's replayable History.
+ * Sends manifests to the API server of a simulated cluster, as strictly as `kubectl apply --validate=strict` does, and
+ * turns rejections into findings. Each write is recorded as a fact in the cluster's replayable History.
  */
 
 import type { KubeObject } from '../../api/object.ts'

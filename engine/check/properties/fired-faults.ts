@@ -1,7 +1,6 @@
 /**
- * Detects the faults that had an effect. Injecting a fault is not enough: a client may send no request to lose, and a stalled watch may
- * have no event to hold back. A World is the whole state of the simulated cluster, and a Fact is one input event of the simulation. Each
- * `fired` gets the World before and after one Fact.
+ * Detects the faults that had an effect. Injecting a fault is not enough: a client may send no request to lose, and a
+ * stalled watch may have no event to hold back. Each `fired` gets the World before and after one Fact.
  */
 
 import { dispatchWatchEvents } from '../../cluster/watch-dispatch.ts'

@@ -1,7 +1,6 @@
 /**
- * Randomised fault search. Each run injects random actions while checking invariants, then heals all faults and checks that the cluster
- * recovers. A counterexample is shrunk and printed for replay. A World is the whole state of the simulated cluster, and a Fact is one input
- * event of the simulation.
+ * Randomised fault search. Each run injects random actions while checking invariants, then heals all faults and checks
+ * that the cluster recovers. A counterexample is shrunk and printed for replay.
  *
  * Left out: exhaustive state exploration.
  */

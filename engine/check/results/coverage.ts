@@ -1,7 +1,6 @@
 /**
- * Counts what a run of `kubefold check` validated and simulated, and lists its gaps: what it could not check, each with a reason and a
- * remedy. A Check is a test that the user writes in YAML, with expectations about the simulated cluster. A scenario is a simulated
- * disruption, and a search tries many Helm values on a chart.
+ * Counts what a run of `kubefold check` validated and simulated, and lists its gaps, each with a reason and a remedy. A
+ * search tries many Helm values on a chart.
  */
 import { groupBy } from '../../std/group-by.ts'
 import type { Finding, Gap } from '../manifests/finding.ts'

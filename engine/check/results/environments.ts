@@ -1,6 +1,6 @@
 /**
- * Computes the outcome of each application in the report of `kubefold check`, and groups the applications by environment (the cluster
- * that they are deployed to). An application is one chart, kustomization or folder of manifests that is deployed as a unit.
+ * Computes the outcome of each application in the report of `kubefold check`, and groups the applications by
+ * environment.
  */
 import { groupBy } from '../../std/group-by.ts'
 import type { ApplicationResult, Report } from '../report.ts'

@@ -1,6 +1,6 @@
 /**
- * Computes the overall outcome and the exit code of `kubefold check` from its report. A Check is a test that the user writes in YAML,
- * with expectations about the simulated cluster. Each expectation of a Check has a verdict, such as `held` or `broken`.
+ * Computes the overall outcome and the exit code of `kubefold check` from its report. Each expectation of a Check has a
+ * verdict, such as `held` or `broken`.
  */
 import type { Report } from '../report.ts'
 import { coverageProblem } from './coverage.ts'

@@ -1,8 +1,4 @@
-/**
- * Collects the findings (reported problems) and assumptions from all parts of the report of `kubefold check`, and removes duplicates. An
- * application is one chart, kustomization or folder of manifests, an environment is its cluster, and a Check is a test that the user
- * writes in YAML.
- */
+/** Collects the findings and assumptions from all parts of the report of `kubefold check`, and removes duplicates. */
 
 import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'

@@ -1,6 +1,6 @@
 /**
- * Converts the report of `kubefold check` to its JSON output. Programs rely on these fields: add to them, and never rename or remove
- * one. An application is one chart, kustomization or folder of manifests, and a Check is a test that the user writes in YAML.
+ * Converts the report of `kubefold check` to its JSON output. Programs rely on these fields: add to them, and never
+ * rename or remove one.
  */
 import type { Millis } from '../../std/time.ts'
 import { ruleNameOf } from '../accept/rules.ts'

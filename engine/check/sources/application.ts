@@ -2,8 +2,7 @@
  * Defines an application: a set of manifests that are deployed together, and are checked in a simulated cluster of
  * their own.
  *
- * Its source is a group of plain manifest files, a kustomization or a Helm chart. A finding is a problem to report, and
- * an assumption is a guess that the checker made because the input does not say.
+ * Its source is a group of plain manifest files, a kustomization or a Helm chart.
  */
 import type { DeliveryTool } from '../delivery/delivery.ts'
 import type { Assumption } from '../manifests/assumption.ts'

@@ -1,7 +1,7 @@
 /**
  * Defines the options and the shared state of discovery, which is the search for applications in the user's files.
  *
- * The Config is the file `kubefold.yaml`. A deployer is a Flux or Argo CD object that deploys an application.
+ * A deployer is a Flux or Argo CD object that deploys an application.
  */
 import type { Config, SourceConfig } from '../config/config.ts'
 import type { ReleaseOwner } from '../delivery/delivery.ts'

@@ -2,9 +2,7 @@
  * Finds the applications in files and folders, or loads paths as one set of manifests. These are the entry points of
  * this folder.
  *
- * An application is a set of manifests that are deployed together, and a draft (`UnpreparedApplication`) is one that is
- * not yet ready to apply. A deployer is a Flux or Argo CD object that deploys an application. The Config is the file
- * `kubefold.yaml`, and a Check is a user's test.
+ * A deployer is a Flux or Argo CD object that deploys an application.
  */
 
 import { DEFAULT_CONFIG, type SourceConfig } from '../config/config.ts'

@@ -1,8 +1,4 @@
-/**
- * Replaces deprecated names of fields and fault kinds in a Check with the current names, before it is validated. A
- * Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and
- * states expectations.
- */
+/** Replaces deprecated names of fields and fault kinds in a Check with the current names, before it is validated. */
 
 import { FAULT_ALIASES } from '../../search/faults/catalogue.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'

@@ -1,7 +1,7 @@
 /**
- * Parses a Check: validates it, fills in the defaults and compiles its CEL conditions. A Check is a YAML test (`kind:
- * Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states expectations. The search
- * repeats the run with generated faults.
+ * Parses a Check: validates it, fills in the defaults and compiles its CEL conditions. A Check is a YAML test
+ * (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states expectations.
+ * The search repeats its run with generated faults.
  */
 import { DEFAULT_PRESET } from '../../cluster/presets/presets.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'

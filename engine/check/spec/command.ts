@@ -1,6 +1,6 @@
 /**
- * Implements `kubefold check` in the simulated terminal of the course. It runs Checks (YAML tests of `kind: Check`) or
- * checks plain manifests in new simulated clusters, so the learner's cluster is unchanged.
+ * Implements `kubefold check` in the simulated terminal of the course. It runs Checks or checks plain manifests in new
+ * simulated clusters, so the learner's cluster is unchanged.
  *
  * Left out: report files, the choice of lints, and kubefold.yaml.
  */

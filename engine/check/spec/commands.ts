@@ -1,7 +1,6 @@
 /**
  * Prepares the shell scripts of a Check's steps for the simulated terminal, and turns their exit codes and output into
- * problems to report. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps,
- * injects faults and states expectations.
+ * problems to report.
  */
 import { terminalOf, type World } from '../../cluster/world.ts'
 import { parseScript } from '../../shell/parse.ts'

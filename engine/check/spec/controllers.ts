@@ -1,7 +1,6 @@
 /**
- * Handles `spec.controllers` of a Check, which names extra controllers to run in the simulated cluster. A Check is a
- * YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
- * expectations. It can only name controllers: the caller decides which code may run.
+ * Handles `spec.controllers` of a Check, which names extra controllers to run in the simulated cluster. A Check can
+ * only name controllers: the caller decides which code may run.
  */
 import type { Environment } from '../cluster/environment.ts'
 import type { Finding } from '../manifests/finding.ts'

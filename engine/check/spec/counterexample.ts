@@ -1,7 +1,6 @@
 /**
  * Turns a failed run of a Check into a counterexample: the steps that reproduce it, a timeline, and the length of the
- * outage. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects
- * faults and states expectations.
+ * outage.
  */
 import type { ReplayRecording } from '../../cluster/history.ts'
 import { hasDuration } from '../../search/faults/catalogue.ts'

@@ -1,7 +1,6 @@
 /**
  * Implements `kubefold check --each`, which runs Checks with other manifests in place of their own, to see which
- * manifests pass. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps,
- * injects faults and states expectations.
+ * manifests pass.
  */
 import { memoizeByString } from '../../std/cache.ts'
 import type { Environment } from '../cluster/deploy.ts'

@@ -1,8 +1,7 @@
 /**
  * Evaluates the expectations of a Check, such as `always` or `eventually` with a CEL condition, in each state
- * (`Snapshot`) of a simulated run, and explains a violation. A Check is a YAML test (`kind: Check`) that deploys
- * manifests in a simulated cluster, runs steps, injects faults and states expectations. A `Monitor` tracks the
- * deadlines of one expectation, from the point of the run at which it starts to apply.
+ * (`Snapshot`) of a simulated run, and explains a violation. A `Monitor` tracks the deadlines of one expectation, from
+ * the point of the run at which it starts to apply.
  */
 import type { KubeObject } from '../../api/object.ts'
 import { isActive, type Monitor, newMonitor, observe, type Requirement } from '../../search/monitor.ts'

@@ -1,8 +1,7 @@
 /**
  * Compiles the conditions of a Check: CEL expressions about a `Snapshot` of the simulated cluster, in which a variable
- * such as `pods` lists the objects of a kind. A Check is a YAML test (`kind: Check`) that deploys manifests in a
- * simulated cluster, runs steps, injects faults and states expectations. A `ConnectionTester` tries the connections for
- * the functions `answers` and `reaches`.
+ * such as `pods` lists the objects of a kind. A `ConnectionTester` tries the connections for the functions `answers`
+ * and `reaches`.
  */
 import { jsonType } from '../../api/expressions/native-type.ts'
 import type { KubeObject } from '../../api/object.ts'

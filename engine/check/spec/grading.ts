@@ -1,7 +1,6 @@
 /**
  * Grades course exercises in which the learner writes a Check, which must fail for defective manifests and pass for
- * correct ones. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps,
- * injects faults and states expectations. The type `Check` here is something else: the grading rule of the exercise.
+ * correct ones. The type `Check` here is something else: the grading rule of the exercise.
  */
 import { HOME } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'

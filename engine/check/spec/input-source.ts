@@ -1,7 +1,5 @@
 /**
- * Loads the manifests and files of a Check from a file tree: the disk, or the home directory of a simulated terminal. A
- * Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and
- * states expectations. An application is one chart, kustomization or set of plain manifests.
+ * Loads the manifests and files of a Check from a file tree: the disk, or the home directory of a simulated terminal.
  */
 import type { SourceConfig } from '../config/config.ts'
 import type { Manifest } from '../manifests/manifest.ts'

@@ -1,7 +1,6 @@
 /**
  * Collects the inputs of a Check: the manifests that it deploys, and the files that the shell commands of its steps
- * use. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults
- * and states expectations.
+ * use.
  */
 import type { SourceConfig } from '../config/config.ts'
 import type { Assumption } from '../manifests/assumption.ts'

@@ -1,8 +1,7 @@
 /**
  * Defines the CEL variables and functions, such as `ready`, `answers` and `can`, that the conditions of a Check have in
- * addition to those of Kubernetes. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated
- * cluster, runs steps, injects faults and states expectations. A `ConnectionTester` tries connections to a destination,
- * and the status `unjudged` means that an object's readiness is not simulated.
+ * addition to those of Kubernetes. A `ConnectionTester` tries connections to a destination, and the status `unjudged`
+ * means that an object's readiness is not simulated.
  */
 
 import { FUNCTIONS } from '../../api/expressions/cel-environment.ts'

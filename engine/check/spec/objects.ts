@@ -1,8 +1,6 @@
 /**
  * Lists the objects of the simulated cluster (the `World`) for the CEL conditions of a Check, and decides whether they
- * are ready or rolled out. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs
- * steps, injects faults and states expectations. The status `unjudged` means that an object's readiness is not
- * simulated.
+ * are ready or rolled out. The status `unjudged` means that an object's readiness is not simulated.
  */
 import { type KubeObject, keyOf, type ResourceName } from '../../api/object.ts'
 import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'

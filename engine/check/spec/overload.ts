@@ -1,7 +1,6 @@
 /**
  * Implements `spec.overload` of a Check: a simulated node crashes when its containers use too much of its CPU for too
- * long, and boots again later. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster,
- * runs steps, injects faults and states expectations.
+ * long, and boots again later.
  */
 import type { World } from '../../cluster/world.ts'
 import { recordsIn } from '../../node/kubelet/compact-pod.ts'

@@ -1,8 +1,6 @@
 /**
- * Generates the plans for the repeated runs of a Check, and shrinks a failing plan to a minimal one. A Check is a YAML
- * test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
- * expectations. A plan is what varies between runs: the random seed, the injected faults, and the start-up times of
- * images.
+ * Generates the plans for the repeated runs of a Check, and shrinks a failing plan to a minimal one. A plan is what
+ * varies between runs: the random seed, the injected faults, and the start-up times of images.
  */
 
 import fc from 'fast-check'

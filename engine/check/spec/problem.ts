@@ -1,8 +1,4 @@
-/**
- * A problem to report about a Check: why an expectation is violated, a step failed, or a result cannot be trusted. A
- * Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and
- * states expectations.
- */
+/** A problem to report about a Check: why an expectation is violated, a step failed, or a result cannot be trusted. */
 
 export interface Problem {
   readonly message: string

@@ -1,8 +1,6 @@
 /**
- * Installs the charts that a Check lists in `manifests` as Helm releases in the simulated cluster. A Check is a YAML
- * test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
- * expectations. An `Application` is one rendered chart, and its `DeliveryTool` gives the operations with which a tool
- * (kubectl or Helm) installs it.
+ * Installs the charts that a Check lists in `manifests` as Helm releases in the simulated cluster. An `Application` is
+ * one rendered chart, and its `DeliveryTool` gives the operations with which a tool (kubectl or Helm) installs it.
  *
  * Left out: the notes, templates and other files of a chart in its stored release.
  */

@@ -1,7 +1,6 @@
 /**
  * The result of one Check: a verdict for each expectation, the findings to report, and the counterexample if there is
- * one. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults
- * and states expectations.
+ * one.
  */
 import type { ReplayRecording } from '../../cluster/history.ts'
 import type { Millis } from '../../std/time.ts'

@@ -1,8 +1,7 @@
 /**
  * Runs one Check: parses it, deploys its manifests in a simulated cluster, searches for a run that violates an
- * expectation, and reports the result. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated
- * cluster, runs steps, injects faults and states expectations. An object is `unjudged` if its readiness is not
- * simulated, and `CheckResult.shared` is a recording that the browser can replay.
+ * expectation, and reports the result. An object is `unjudged` if its readiness is not simulated, and
+ * `CheckResult.shared` is a recording that the browser can replay.
  */
 
 import { keyOf } from '../../api/object.ts'

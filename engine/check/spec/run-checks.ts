@@ -1,7 +1,6 @@
 /**
- * Finds and runs the Checks in a set of files, and adds a link that replays each failure in the browser. A Check is a
- * YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
- * expectations. An `Executor` can spread the work over threads or shards.
+ * Finds and runs the Checks in a set of files, and adds a link that replays each failure in the browser. An `Executor`
+ * can spread the work over threads or shards.
  */
 
 import type { Millis } from '../../std/time.ts'

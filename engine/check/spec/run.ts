@@ -1,8 +1,8 @@
 /**
- * Performs one run of a Check (a YAML test of `kind: Check`): it executes the steps, injects the faults, and evaluates
- * every expectation after every `Fact`, which is one event of the simulated cluster (the `World`). An expectation
- * starts to apply at its start point, such as the end of a named step. After the last step and fault, the run goes on
- * until the expectations with deadlines are decided.
+ * Performs one run of a Check: it executes the steps, injects the faults, and evaluates every expectation after every
+ * `Fact`, which is one event of the simulated cluster (the `World`). An expectation starts to apply at its start point,
+ * such as the end of a named step. After the last step and fault, the run goes on until the expectations with deadlines
+ * are decided.
  */
 import type { Fact } from '../../cluster/fact.ts'
 import type { ReplayRecording, UserAction } from '../../cluster/history.ts'

@@ -1,8 +1,4 @@
-/**
- * The schema of a Check, from which the JSON Schema and the tables of docs/check-file.md are generated. A Check is a
- * YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
- * expectations.
- */
+/** The schema of a Check, from which the JSON Schema and the tables of docs/check-file.md are generated. */
 import { z } from 'zod'
 import { ADD_ON_NAMES } from '../../cluster/presets/add-ons.ts'
 import { DEFAULT_PRESET, PRESETS } from '../../cluster/presets/presets.ts'

@@ -1,8 +1,6 @@
 /**
- * Searches for a failing run of a Check: first without faults under a few random seeds, then with generated faults. A
- * Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and
- * states expectations. The search stops at the first failure and shrinks its `Plan` (the seed, faults and start-up
- * times) to a minimal one.
+ * Searches for a failing run of a Check: first without faults under a few random seeds, then with generated faults. The
+ * search stops at the first failure and shrinks its `Plan` (the seed, faults and start-up times) to a minimal one.
  */
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'

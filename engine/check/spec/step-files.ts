@@ -1,7 +1,6 @@
 /**
  * Reads the files that the shell commands in the steps of a Check use, so that they can be copied into the simulated
- * terminal. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects
- * faults and states expectations.
+ * terminal.
  */
 import { HOME_FILES } from '../../cluster/presets/presets.ts'
 import { catchTemplateOrLimitError, isTemplateError } from '../../lang/go-template/errors.ts'

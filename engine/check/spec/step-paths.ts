@@ -1,8 +1,4 @@
-/**
- * Finds the files and folders that the shell scripts in the steps of a Check name, without running the scripts. A Check
- * is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects faults and states
- * expectations.
- */
+/** Finds the files and folders that the shell scripts in the steps of a Check name, without running the scripts. */
 import { parseScript } from '../../shell/parse.ts'
 import type { Node, Redirect, Word } from '../../shell/syntax.ts'
 import { clean, isWithin, join } from '../sources/paths.ts'

@@ -1,7 +1,6 @@
 /**
  * Records the steps, faults and API writes of a simulated test run, and selects those that explain a violated
- * expectation. A `World` is the state of the simulated cluster, and a `Fact` is an event that changes it. The involved
- * objects are those that the expectation is about.
+ * expectation. The involved objects are those that the expectation is about.
  */
 
 import type { KubeObject } from '../../api/object.ts'

@@ -1,7 +1,6 @@
 /**
  * Turns the result of all runs of a Check (the search) into a verdict for each expectation, and into findings to
- * report. A Check is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs steps, injects
- * faults and states expectations. An expectation holds only if the runs have really tested it.
+ * report. An expectation holds only if the runs have really tested it.
  */
 
 import { targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'

@@ -1,7 +1,6 @@
 /**
- * Builds the `helm template` and `kubefold check` commands that reproduce a finding of `--search-values`. A candidate
- * is a set of changes to the user's Helm values, like a few `--set` flags. A deployer is the Flux HelmRelease or Argo
- * CD Application that installs the chart.
+ * Builds the `helm template` and `kubefold check` commands that reproduce a finding of `--search-values`. A deployer is
+ * the Flux HelmRelease or Argo CD Application that installs the chart.
  */
 import { shellWord } from '../../std/shell-word.ts'
 import type { Finding } from '../manifests/finding.ts'

@@ -1,8 +1,7 @@
 /**
  * Helps `kubefold check --search-values` continue when a chart does not render, by finding the change that causes the
- * error or the values that the chart requires. A change is one Helm value, release name or extra API version, and a
- * candidate is a list of changes to try together. A rejection is a deliberate error from `required`, `fail` or the
- * schema.
+ * error or the values that the chart requires. Each change in a candidate is one Helm value, release name or extra API
+ * version. A rejection is a deliberate error from `required`, `fail` or the schema.
  */
 import { fewest, least } from '../../search/shrink.ts'
 import { type Change, type Changes, changeKey, changesKey, isValueOverride, type TrialRunner } from './trials.ts'

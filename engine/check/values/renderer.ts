@@ -1,7 +1,4 @@
-/**
- * Declares the interface through which `kubefold check --search-values` renders one Helm chart many times. A candidate
- * is a set of changes to the user's Helm values, like a few `--set` flags.
- */
+/** Declares the interface through which `kubefold check --search-values` renders one Helm chart many times. */
 import type { Chart } from '../../helm/chart/chart.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import type { Place } from '../manifests/finding.ts'

@@ -1,7 +1,6 @@
 /**
  * Declares what `kubefold check --search-values` reports: how much of each Helm chart it covered, and the values with
- * which a finding occurs. A candidate is a set of changes to the user's Helm values, like a few `--set` flags.
- * Systematic candidates are derived from the templates, and random ones follow them.
+ * which a finding occurs. Systematic candidates are derived from the templates, and random ones follow them.
  */
 import type { Place } from '../manifests/finding.ts'
 import type { ValueOverride } from './candidate.ts'

@@ -1,7 +1,7 @@
 /**
  * The entry point of `kubefold check --search-values`, which renders each Helm chart of the input with many different
- * values and adds the bugs that it finds to the report. A change is one Helm value, release name or extra API version,
- * and a candidate is a list of changes to try together.
+ * values and adds the bugs that it finds to the report. Each change in a candidate is one Helm value, release name or
+ * extra API version.
  */
 
 import { equalJson } from '../../api/equal.ts'

@@ -1,8 +1,8 @@
 /**
- * Runs `kubefold check --search-values` for one Helm chart. A change is one Helm value, release name or extra API
- * version, and a candidate is a list of changes to try together. The `Executor` renders and validates the candidates,
- * possibly in parallel; simulation and minimisation then run on one thread with fresh caches, so that the result does
- * not depend on how the work was divided.
+ * Runs `kubefold check --search-values` for one Helm chart. Each change in a candidate is one Helm value, release name
+ * or extra API version. The `Executor` renders and validates the candidates, possibly in parallel; simulation and
+ * minimisation then run on one thread with fresh caches, so that the result does not depend on how the work was
+ * divided.
  */
 import type { Batch, Executor } from '../executor.ts'
 import { indexOfBreakingChange, requiredChanges } from './render-errors.ts'

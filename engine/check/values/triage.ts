@@ -1,8 +1,7 @@
 /**
- * Turns the failing candidates of `kubefold check --search-values` into bugs of the chart. A change is one Helm value,
- * release name or extra API version, and a candidate is a list of changes to try together. Each distinct failure is
- * reduced to the fewest changes that cause it, and the candidate is then retried without them to reveal failures that
- * were hidden.
+ * Turns the failing candidates of `kubefold check --search-values` into bugs of the chart. Each change in a candidate
+ * is one Helm value, release name or extra API version. Each distinct failure is reduced to the fewest changes that
+ * cause it, and the candidate is then retried without them to reveal failures that were hidden.
  */
 
 import { fewest, withBudget } from '../../search/shrink.ts'

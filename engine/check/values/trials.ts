@@ -1,7 +1,7 @@
 /**
- * Runs and caches the trials of `kubefold check --search-values`. A change is one Helm value, release name or extra API
- * version, and a candidate is a list of changes to try together. A trial renders and evaluates one candidate, and
- * compares it with the baseline, which is the chart with the user's unchanged values.
+ * Runs and caches the trials of `kubefold check --search-values`. Each change in a candidate is one Helm value, release
+ * name or extra API version. A trial renders and evaluates one candidate, and compares it with the baseline, which is
+ * the chart with the user's unchanged values.
  */
 import { memoizeByString } from '../../std/cache.ts'
 import { draw } from '../../std/draw.ts'

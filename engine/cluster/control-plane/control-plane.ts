@@ -1,7 +1,6 @@
 /**
  * A control plane that runs as static Pods. The machines determine which components run, etcd determines whether the
- * API server can respond, and Leases determine the leaders. The World is the immutable state of the whole simulation,
- * and a fact is an event that changes it.
+ * API server can respond, and Leases determine the leaders.
  *
  * Upstream: kubeadm's stacked control plane
  * Left out: stale reads; every API server sees the latest state, even if its etcd member lags. A kubelet whose local

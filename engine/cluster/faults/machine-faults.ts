@@ -1,6 +1,6 @@
 /**
- * Crashes and boots machines, and cancels the scheduled facts (simulation events) of a crashed machine or component.
- * The agenda is the queue of those facts.
+ * Crashes and boots machines, and cancels the scheduled facts of a crashed machine or component. The agenda is the
+ * queue of those facts.
  */
 
 import { bootMachine, crashMachine } from '../../node/boot.ts'

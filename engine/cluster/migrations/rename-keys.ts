@@ -1,6 +1,6 @@
 /**
- * Renames keys in a saved world (the state of a simulated cluster). The position of an object in it does not tell its type, so an object is
- * recognised by its keys, and users' data is left alone. `holder` is the key under which an object is held in its parent.
+ * Renames keys in a saved world. The position of an object in it does not tell its type, so an object is recognised by
+ * its keys, and users' data is left alone. `holder` is the key under which an object is held in its parent.
  */
 
 import { groupBy } from '../../std/group-by.ts'

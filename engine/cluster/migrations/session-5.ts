@@ -1,6 +1,6 @@
 /**
- * Migrates a share link or a saved session to version 6. Version 5 has the standard names for its keys and facts. A session records the user's
- * actions on a simulated cluster, each as a fact (an input event). A scene is the initial cluster of a lesson or exercise.
+ * Migrates a share link or a saved session to version 6. Version 5 has the standard names for its keys and facts. A
+ * session records the user's actions on a simulated cluster, each as a fact.
  *
  * Version 2 added the facts `machine/added` and `images/configured`, version 3 `controllers` and more faults, and version 4 the terminal
  * `second` and the version of a scene, as in the preset `exercise:pods/probes@2`. A scene without that suffix is version 1.

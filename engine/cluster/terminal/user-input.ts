@@ -1,8 +1,7 @@
 /**
  * Handles user input at a terminal: entered lines, interrupts and saved files. The shell runs until all its tasks
- * block. kubectl's requests reach the API server synchronously, with the user's credentials. The World is the immutable
- * state of the whole simulation, and a fact is an event that changes it. `lazyPart()` returns an accessor for a module that
- * is bundled separately and loaded on demand.
+ * block. kubectl's requests reach the API server synchronously, with the user's credentials. `lazyPart()` returns an
+ * accessor for a module that is bundled separately and loaded on demand.
  */
 
 import { isStatus } from '../../api/status.ts'

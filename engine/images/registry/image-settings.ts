@@ -1,7 +1,6 @@
 /**
  * The user's settings for how container images behave, which manifests do not specify. kubefold does not run real
- * images: a container runs either a built-in model of its image, such as nginx, or a stand-in. A stand-in is a generic
- * program that starts, listens on ports and passes probes.
+ * images: a container runs either a built-in model of its image, such as nginx, or a stand-in.
  */
 import type { Millis } from '../../std/time.ts'
 

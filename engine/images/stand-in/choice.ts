@@ -1,7 +1,7 @@
 /**
  * Decides whether a container runs the model of its image, which is a built-in simulation of a program such as nginx,
- * or a stand-in. A stand-in is a generic program that listens on ports and passes probes. It runs if the image has no
- * model, if the model cannot run the container's command, or if one of the user's image rules matches (`described`).
+ * or a stand-in. The stand-in runs if the image has no model, if the model cannot run the container's command, or if
+ * one of the user's image rules matches (`described`).
  */
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { isInvalidReference, parseImage } from '../registry/image-reference.ts'

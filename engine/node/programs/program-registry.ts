@@ -1,7 +1,4 @@
-/**
- * The registry of the simulated programs that containers run, keyed by the name that image definitions use. A stand-in
- * is a generic program that runs in place of an image that kubefold has no model of.
- */
+/** The registry of the simulated programs that containers run, keyed by the name that image definitions use. */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { pause } from '../../images/pause.ts'

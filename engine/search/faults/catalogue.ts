@@ -1,7 +1,6 @@
 /**
  * Looks up the faults that can be injected into a simulated cluster, such as `NodeCrash`, for tests, exercises, the
- * library and `kubefold ctl`. A `World` is the state of the simulated cluster, and a `Fact` is an event that changes
- * it. A search repeats a test with generated faults.
+ * library and `kubefold ctl`. A search repeats a test with generated faults.
  */
 import type { Pod } from '../../api/types.generated.ts'
 import type { Fact } from '../../cluster/fact.ts'

@@ -1,7 +1,6 @@
 /**
- * Defines each fault that can be injected into a simulated cluster: its type of target, and the facts (simulation
- * events) that start and end it. A search repeats a test with generated faults. docs/faults.md is generated from this
- * table.
+ * Defines each fault that can be injected into a simulated cluster: its type of target, and the facts that start and
+ * end it. A search repeats a test with generated faults. docs/faults.md is generated from this table.
  */
 import type { Component } from '../../cluster/control-plane/state.ts'
 import type { CloudOperation, Fact } from '../../cluster/fact.ts'

@@ -1,7 +1,4 @@
-/**
- * Implements the injected faults that delete a Pod or kill its containers. A `World` is the state of the simulated
- * cluster, and a `Fact` is an event that changes it.
- */
+/** Implements the injected faults that delete a Pod or kill its containers. */
 import type { Pod } from '../../api/types.generated.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import { machineOf, type World } from '../../cluster/world.ts'

@@ -1,7 +1,6 @@
 /**
- * The checker page: an editor for manifests and Checks, the results, and a link that replays a failing run. A Check is
- * a YAML document that lists faults to simulate and the expectations that must hold. `shared` is the recording of that
- * run.
+ * The checker page: an editor for manifests and Checks, the results, and a link that replays a failing run. `shared` is
+ * the recording of that run.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { linkFor } from '../../../cli/ui/share-link.ts'

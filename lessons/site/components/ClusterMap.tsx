@@ -1,7 +1,4 @@
-/**
- * Draws the live cluster map: the control plane, workloads, Services, nodes and their Pods. A Scene is the summary of
- * the cluster's objects that the simulator's web worker sends to the page.
- */
+/** Draws the live cluster map: the control plane, workloads, Services, nodes and their Pods. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { showPane } from '../page/connection.ts'
 import { chipsOf, type Layout, layoutOf } from '../page/map-layout.ts'

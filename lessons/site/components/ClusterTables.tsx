@@ -1,7 +1,4 @@
-/**
- * Shows the cluster map as tables, for screen readers and small screens. A Scene is the summary of the cluster's
- * objects that the simulator's web worker sends to the page.
- */
+/** Shows the cluster map as tables, for screen readers and small screens. */
 
 import { type Selection, select } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'

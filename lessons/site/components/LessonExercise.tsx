@@ -1,7 +1,4 @@
-/**
- * Shows the exercise of a page: until the exercise's cluster runs, only the tasks and a button that starts it. A preset
- * is the name of an initial cluster, including its version.
- */
+/** Shows the exercise of a page: until the exercise's cluster runs, only the tasks and a button that starts it. */
 import { useEffect, useState } from 'preact/hooks'
 import { hasExerciseSession, switchCluster, useCluster } from '../page/clusters.ts'
 import { progressIn } from '../page/progress.ts'

@@ -1,7 +1,4 @@
-/**
- * Loads the exercises and the lessons' scenes at build time, with their text in each language. A scene is the versioned
- * initial cluster of a lesson or an exercise, and a preset is the name that identifies it.
- */
+/** Loads the exercises and the lessons' scenes at build time, with their text in each language. */
 
 import type { CourseIndex } from '../../../cli/ui/submission.ts'
 import type { ExamQuestion, Exercise } from '../../../engine/check/grading/exercise.ts'

@@ -1,6 +1,6 @@
 /**
- * Defines the state of the home page's demo cluster, and derives what the page shows from its World (the simulator's
- * state). The phase says what Kubernetes is doing, and is read from the API objects.
+ * Defines the state of the home page's demo cluster, and derives what the page shows from its World. The phase says
+ * what Kubernetes is doing, and is read from the API objects.
  */
 import type { Node, Pod } from '../../../engine/api/types.generated.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'

@@ -1,6 +1,6 @@
 /**
  * The home page's demo cluster: its manifest, the reader's actions and the client's requests, as pure functions of the
- * World (the simulator's state). A tick advances the clock and sends one request.
+ * World. A tick advances the clock and sends one request.
  */
 import { applyManifest } from '../../../engine/check/grading/setup.ts'
 import { machinesOf } from '../../../engine/cluster/network.ts'

@@ -1,7 +1,6 @@
 /**
- * The page's client for the web worker that validates and runs Checks. A Check is a YAML document that lists faults to
- * simulate and the expectations that must hold. Stopping a run terminates the worker, and the next request starts a new
- * one.
+ * The page's client for the web worker that validates and runs Checks. Stopping a run terminates the worker, and the
+ * next request starts a new one.
  */
 import type { CheckerRequest, CheckerResponse, CheckerTask, ShownResult } from '../worker/checker.ts'
 import type { FileProblem } from '../worker/problems.ts'

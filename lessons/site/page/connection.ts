@@ -1,8 +1,7 @@
 /**
  * The page's connection to the web worker that simulates the cluster: it sends commands, receives frames (state
- * updates), holds the UI state and saves the user's actions. A stage is the page's cluster panel, a Scene is a summary
- * of the cluster's objects, and a picture is a live diagram. A `ReplayRecording` is a replayable recording: a preset
- * (the name of an initial cluster), a seed and the user's actions.
+ * updates), holds the UI state and saves the user's actions. A stage is the page's cluster panel, and a picture is a
+ * live diagram. A `ReplayRecording` is a replayable recording: a preset, a seed and the user's actions.
  */
 import type { ReplayRecording } from '../../../engine/cluster/history.ts'
 import type { PictureName } from '../pictures/names.ts'

@@ -1,7 +1,4 @@
-/**
- * Finds the objects related to the selected one, which the cluster map highlights. A Scene is the summary of the
- * cluster's objects that the simulator's web worker sends to the page.
- */
+/** Finds the objects related to the selected one, which the cluster map highlights. */
 import type { Scene } from '../worker/scene.ts'
 import type { Selection } from './connection.ts'
 

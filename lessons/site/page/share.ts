@@ -1,6 +1,6 @@
 /**
  * Copies the link that replays a session, and tells the user which files it contains. A `ReplayRecording` is a
- * replayable recording: a preset (the name of an initial cluster), a seed and the user's actions.
+ * replayable recording: a preset, a seed and the user's actions.
  */
 
 import { linkFor } from '../../../cli/ui/share-link.ts'

@@ -1,7 +1,4 @@
-/**
- * Hooks that subscribe components to the page's UI state. A Scene is the summary of the cluster's objects that the
- * simulator's web worker sends to the page.
- */
+/** Hooks that subscribe components to the page's UI state. */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { Scene } from '../worker/scene.ts'
 import { getState, INITIAL_STATE, subscribe, type UiState } from './connection.ts'

@@ -1,8 +1,7 @@
 /**
- * The types of a picture, which is a live diagram of the World (the state of the simulated cluster) in a lesson. Each
- * picture has a folder with two modules that are found by file name and loaded on demand: `data.ts` exports
- * `pictureData` and runs in the web worker, and `view.tsx` exports `view` and runs in the page. The view imports only
- * types from the data module.
+ * The types of a picture, which is a live diagram of the World in a lesson. Each picture has a folder with two modules
+ * that are found by file name and loaded on demand: `data.ts` exports `pictureData` and runs in the web worker, and
+ * `view.tsx` exports `view` and runs in the page. The view imports only types from the data module.
  */
 import type { ComponentType } from 'preact'
 import type { History } from '../../../engine/cluster/history.ts'

@@ -1,6 +1,4 @@
-/**
- * Lists and finds the Pods that a lesson's diagrams can show. A World is one immutable state of the simulated cluster.
- */
+/** Lists and finds the Pods that a lesson's diagrams can show. */
 import type { Pod } from '../../../engine/api/types.generated.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'
 import { listObjects } from '../../../engine/etcd/store.ts'

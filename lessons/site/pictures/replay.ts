@@ -1,7 +1,6 @@
 /**
- * Folds (reduces) over the simulation's past by replaying it from checkpoints, which are saved Worlds. A World is one
- * immutable state of the simulated cluster, and a Fact is an event that changes it. A checkpoint determines its whole
- * past, so the result at each one is cached, and remains valid after an undo or a branch.
+ * Folds (reduces) over the simulation's past by replaying it from checkpoints, which are saved Worlds. A checkpoint
+ * determines its whole past, so the result at each one is cached, and remains valid after an undo or a branch.
  */
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import type { History } from '../../../engine/cluster/history.ts'

@@ -1,7 +1,4 @@
-/**
- * Builds a time series for a chart, by replaying the simulation and measuring a value after each event. A World is one
- * immutable state of the simulated cluster, and a Fact is an event that changes it.
- */
+/** Builds a time series for a chart, by replaying the simulation and measuring a value after each event. */
 import type { ResourceName } from '../../../engine/api/object.ts'
 import type { History } from '../../../engine/cluster/history.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'

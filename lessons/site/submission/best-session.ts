@@ -1,6 +1,6 @@
 /**
- * Keeps the session with the best score of each exercise, so that a solution survives starting over, a later mistake and a new attempt
- * at an exam. A preset is the name of the cluster that a session starts from.
+ * Keeps the session with the best score of each exercise, so that a solution survives starting over, a later mistake
+ * and a new attempt at an exam.
  */
 import type { ReplayRecording } from '../../../engine/cluster/history.ts'
 import { load, store, storedNames } from '../page/storage.ts'

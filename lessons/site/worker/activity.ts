@@ -1,6 +1,6 @@
 /**
  * Builds the page's activity log from the recent writes to the simulated API server, omitting heartbeats and other
- * routine writes. A World is one immutable state of the simulated cluster.
+ * routine writes.
  */
 
 import type { KubeObject, ManagedFieldsEntry } from '../../../engine/api/object.ts'

@@ -1,7 +1,6 @@
 /**
  * Validates and runs Checks in a web worker, so that the page stays responsive; the page stops a run by terminating the
- * worker. A Check is a YAML document that lists faults to simulate and the expectations that must hold. A result's
- * `shared` is a recording that replays the failing run.
+ * worker. A result's `shared` is a recording that replays the failing run.
  */
 import { checkManifests } from '../../../engine/check/check-manifests.ts'
 import type { Assumption } from '../../../engine/check/manifests/assumption.ts'

@@ -1,6 +1,5 @@
 /**
  * Builds the view model of the etcd members: their Raft roles and votes, their connectivity, and the tail of each log.
- * A World is one immutable state of the simulated cluster.
  */
 
 import { linkName, type World } from '../../../engine/cluster/world.ts'

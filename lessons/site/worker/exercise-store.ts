@@ -1,7 +1,6 @@
 /**
- * Fetches and caches scenes in the web worker. A scene is the versioned initial cluster of a lesson or an exercise, and
- * a preset is the name that identifies it. Each scene is registered as a part, which is a lazily loaded module whose
- * getter throws until it is loaded.
+ * Fetches and caches scenes in the web worker. Each scene is registered as a part, which is a lazily loaded module
+ * whose getter throws until it is loaded.
  */
 import { lazyPart, registerPart } from '../../../engine/std/part.ts'
 import type { LoadedExercise } from './exercise.ts'

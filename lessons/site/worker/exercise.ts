@@ -1,6 +1,6 @@
 /**
- * Creates the initial World (the state of the simulated cluster) of an exercise from its scene, which is its setup
- * commands and files. The caller supplies the files, so this runs both in the web worker and in tests.
+ * Creates the initial World of an exercise from the setup commands and files of its scene. The caller supplies the
+ * files, so this runs both in the web worker and in tests.
  */
 
 import type { Exercise } from '../../../engine/check/grading/exercise.ts'

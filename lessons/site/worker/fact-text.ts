@@ -1,4 +1,4 @@
-/** Formats a Fact (one event of the simulation) as a readable line, which the page shows when the user single-steps. */
+/** Formats a Fact as a readable line, which the page shows when the user single-steps. */
 import type { Fact } from '../../../engine/cluster/fact.ts'
 
 /** The fields that identify a fact, in display order. */

@@ -1,7 +1,6 @@
 /**
  * Builds frames, the state updates that the simulator's web worker sends to the page. A frame includes the terminal
- * output, the scene (a summary of the cluster's objects) and `shared` (the recording of the user's actions) only when
- * they have changed. A World is one immutable state of the simulated cluster.
+ * output, the `Scene` and `shared` (the recording of the user's actions) only when they have changed.
  */
 
 import { sharedFrom, startTimeOf } from '../../../engine/cluster/history.ts'

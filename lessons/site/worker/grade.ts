@@ -1,6 +1,6 @@
 /**
- * Grades an exercise against a World (a state of the simulated cluster). This module is loaded only when an exercise
- * starts. With `settled`, a copy of the cluster first gets time to converge, as at the end of an exam.
+ * Grades an exercise against a World. This module is loaded only when an exercise starts. With `settled`, a copy of the
+ * cluster first gets time to converge, as at the end of an exam.
  */
 import { gradeWorld } from '../../../engine/check/grading/grade.ts'
 import { settleAndGrade } from '../../../engine/check/grading/settle.ts'

@@ -1,6 +1,5 @@
 /**
- * Lists and reads the files in the simulated terminal's home directory, for the editor. Hidden files are not listed. A
- * World is one immutable state of the simulated cluster.
+ * Lists and reads the files in the simulated terminal's home directory, for the editor. Hidden files are not listed.
  */
 import { HOME } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'

@@ -1,7 +1,7 @@
 /**
- * Creates the initial World (the state of the simulated cluster) for a preset, which names a built-in cluster or the
- * setup (scene) of a lesson or an exercise. A `ReplayRecording` is a recorded session with its preset and seed. A part
- * is a lazily loaded module: `part(name)` returns a getter that throws until the module is registered.
+ * Creates the initial World for a preset, which names a built-in cluster or the scene of a lesson or an exercise. A
+ * `ReplayRecording` is a recorded session with its preset and seed. A part is a lazily loaded module: `part(name)`
+ * returns a getter that throws until the module is registered.
  */
 import type { ReplayRecording } from '../../../engine/cluster/history.ts'
 import { presetWorld } from '../../../engine/cluster/presets/presets.ts'

@@ -1,7 +1,4 @@
-/**
- * Renders one object as YAML or as `kubectl describe` output, without changing the World (the state of the simulated
- * cluster).
- */
+/** Renders one object as YAML or as `kubectl describe` output, without changing the World. */
 
 import { captureOutput } from '../../../engine/cluster/terminal/completion.ts'
 import type { World } from '../../../engine/cluster/world.ts'

@@ -1,6 +1,6 @@
 /**
- * Evaluates the built-in properties against a World (one state of the simulated cluster). An `always` property must
- * hold for every object at all times, and an `eventually` property must hold once the cluster has converged.
+ * Evaluates the built-in properties against a World. An `always` property must hold for every object at all times, and
+ * an `eventually` property must hold once the cluster has converged.
  */
 import { PROPERTIES } from '../../../engine/check/properties/cluster.ts'
 import type { World } from '../../../engine/cluster/world.ts'

@@ -1,8 +1,7 @@
 /**
  * The protocol between the page and the web worker that holds all simulated cluster state: the page sends commands and
- * displays frames (state updates). A stage is the page's cluster panel, a Scene is a summary of the cluster's objects,
- * a picture is a live diagram, and a Fact is a simulation event. A `ReplayRecording` is a replayable recording: a
- * preset (the name of an initial cluster), a seed and the user's actions.
+ * displays frames (state updates). A stage is the page's cluster panel, and a picture is a live diagram. A
+ * `ReplayRecording` is a replayable recording: a preset, a seed and the user's actions.
  */
 
 import type { Fact } from '../../../engine/cluster/fact.ts'

@@ -1,7 +1,7 @@
 /**
  * The web worker's features that the first render does not need: completion, inspection, manifest validation,
  * invariants and exercises. A part is a lazily loaded module: `part(name)` returns a getter that throws until the
- * module is registered. A World is one immutable state of the simulated cluster.
+ * module is registered.
  */
 import type { World } from '../../../engine/cluster/world.ts'
 import { lazyPart } from '../../../engine/std/part.ts'

@@ -1,6 +1,6 @@
 /**
- * Builds the Scene, a small, flat view model of the cluster for the page's map and tables, from a World (the state of
- * the simulated cluster). Views are memoized per object.
+ * Builds the Scene, a small, flat view model of the cluster for the page's map and tables, from a World. Views are
+ * memoized per object.
  */
 
 import type { KubeObject } from '../../../engine/api/object.ts'

@@ -1,7 +1,6 @@
 /**
- * Renders the Applications section of the HTML report: each application with its graph and objects, grouped by target cluster
- * (environment). An application is a kustomization, a chart or a set of manifests that is checked in its own simulated cluster. A Tone is
- * a status color.
+ * Renders the Applications section of the HTML report: each application with its graph and objects, grouped by
+ * environment. A Tone is a status color.
  */
 import type { ComponentChildren } from 'preact'
 import type { GraphNode } from '../../../../engine/check/graph/result.ts'

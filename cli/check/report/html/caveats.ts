@@ -1,6 +1,6 @@
 /**
- * Renders three collapsed sections of the HTML report: assumptions (guesses where the input says nothing), accepted findings (problems
- * that the user suppressed) and skipped files.
+ * Renders three collapsed sections of the HTML report: assumptions, accepted findings (problems that the user
+ * suppressed) and skipped files.
  */
 import { ruleNameOf } from '../../../../engine/check/accept/rules.ts'
 import type { Report } from '../../../../engine/check/report.ts'

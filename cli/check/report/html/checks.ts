@@ -1,6 +1,6 @@
 /**
- * Renders the Checks section of the HTML report, with the verdict of each expectation. A Check is a document of kind Check, whose
- * expectations are tested in many simulated runs with injected faults. A counterexample is shown in the Findings section instead.
+ * Renders the Checks section of the HTML report, with the verdict of each expectation. A counterexample is shown in the
+ * Findings section instead.
  */
 import type { ComponentChildren } from 'preact'
 import type { Report } from '../../../../engine/check/report.ts'

@@ -1,6 +1,6 @@
 /**
- * Renders the Findings section of the HTML report. A finding is one reported problem. Findings with the same cause share a panel, which
- * shows the source lines, the timeline and the fix.
+ * Renders the Findings section of the HTML report. Findings with the same cause share a panel, which shows the source
+ * lines, the timeline and the fix.
  */
 import type { ComponentChildren } from 'preact'
 import { ruleNameOf } from '../../../../engine/check/accept/rules.ts'

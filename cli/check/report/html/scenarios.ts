@@ -1,7 +1,4 @@
-/**
- * Renders the Scenarios section of the HTML report: the outcome for each workload, and its replicas over time. A scenario is a simulated
- * disruption, such as a node drain or a rollout.
- */
+/** Renders the Scenarios section of the HTML report: the outcome for each workload, and its replicas over time. */
 import type { ComponentChildren } from 'preact'
 import type { ApplicationResult, Report } from '../../../../engine/check/report.ts'
 import type { WorkloadOutcome } from '../../../../engine/check/scenarios/result.ts'

@@ -1,7 +1,4 @@
-/**
- * Adds lookups to an `AppliedChange`, for the findings about lost data and stale configuration. An application is a set of manifests that
- * is deployed together, such as a Helm release.
- */
+/** Adds lookups to an `AppliedChange`, for the findings about lost data and stale configuration. */
 import { type KubeObject, keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'

@@ -1,6 +1,6 @@
 /**
- * Reports data loss when a change deletes an object whose deletion cascades: a namespace, a CRD, or a custom resource that owns
- * PersistentVolumeClaims. An application is a set of manifests that is deployed together, such as a Helm release.
+ * Reports data loss when a change deletes an object whose deletion cascades: a namespace, a CRD, or a custom resource
+ * that owns PersistentVolumeClaims.
  */
 import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { joinNames } from '../../lints/wording.ts'

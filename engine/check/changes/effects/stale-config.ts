@@ -1,7 +1,4 @@
-/**
- * Reports running Pods that do not pick up a changed ConfigMap or Secret. An application is a set of manifests that is deployed together,
- * such as a Helm release.
- */
+/** Reports running Pods that do not pick up a changed ConfigMap or Secret. */
 import { jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { ToolName } from '../../delivery/delivery.ts'
 import { joinNames, quote, unique } from '../../lints/wording.ts'

@@ -1,6 +1,6 @@
 /**
- * Finds the cause of an outage at a Service port or a route during a simulated upgrade. The base is the old revision. A `Track` records the
- * Pods of one workload during the upgrade.
+ * Finds the cause of an outage at a Service port or a route during a simulated upgrade. A `Track` records the Pods of
+ * one workload during the upgrade.
  */
 
 import { matchesSelector } from '../../../api/selector.ts'

@@ -1,6 +1,6 @@
 /**
- * Builds the `upgrade-outage` findings, one for each cause, and the data for the chart of available replicas. The base is the old revision.
- * A `Track` records the Pods of one workload during the upgrade.
+ * Builds the `upgrade-outage` findings, one for each cause, and the data for the chart of available replicas. A `Track`
+ * records the Pods of one workload during the upgrade.
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { type Millis, seconds } from '../../../std/time.ts'

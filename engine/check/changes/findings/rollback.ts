@@ -1,6 +1,6 @@
 /**
- * The `rollback` scenario: after a simulated upgrade, the deployment tool applies the base (the old revision) again, as after `helm
- * rollback` or a revert in git. It reports rejections, stuck rollouts and lost data.
+ * The `rollback` scenario: after a simulated upgrade, the deployment tool applies the base again, as after
+ * `helm rollback` or a revert in git. It reports rejections, stuck rollouts and lost data.
  */
 import { type KubeObject, keyOf } from '../../../api/object.ts'
 import type { PersistentVolumeClaim } from '../../../api/types.generated.ts'

@@ -1,6 +1,6 @@
 /**
- * Reports workloads that become ready in a first installation, but whose rollout never finishes in an upgrade of a running cluster. The
- * base is the old revision. A `Track` records the Pods of one workload during the upgrade.
+ * Reports workloads that become ready in a first installation, but whose rollout never finishes in an upgrade of a
+ * running cluster. A `Track` records the Pods of one workload during the upgrade.
  */
 import { isDeleting } from '../../../api/object.ts'
 import { isPodReady } from '../../../kinds/core/pod/pod-state.ts'

@@ -1,6 +1,6 @@
 /**
- * Builds the timeline in a finding about an upgrade: what the deployment tool did, and what happened to the Pods. The base is the old
- * revision. A `Track` records the Pods of one workload during the upgrade.
+ * Builds the timeline in a finding about an upgrade: what the deployment tool did, and what happened to the Pods. A
+ * `Track` records the Pods of one workload during the upgrade.
  */
 import { byTime } from '../../../search/plan.ts'
 import { abridged, timelineOf } from '../../scenarios/timeline.ts'

@@ -1,6 +1,6 @@
 /**
- * Sums the CPU, memory and storage requests of an application, without Jobs and CronJobs. An application is a set of manifests that is
- * deployed together, such as a Helm release. A `DesiredState` holds its objects before or after a change.
+ * Sums the CPU, memory and storage requests of an application, without Jobs and CronJobs. A `DesiredState` holds its
+ * objects before or after a change.
  */
 import type {
   LimitRange,

@@ -1,6 +1,6 @@
 /**
- * Splits the manifests of the old or the new revision into hooks and ordinary objects, as the deployment tool treats them. An application
- * is a set of manifests that is deployed together, such as a Helm release.
+ * Splits the manifests of the old or the new revision into hooks and ordinary objects, as the deployment tool treats
+ * them.
  */
 import type { KubeObject } from '../../../api/object.ts'
 import type { World } from '../../../cluster/world.ts'

@@ -1,7 +1,4 @@
-/**
- * Checks the applications that differ from the base (the old revision), and lists the others as unchanged. An application is a set of
- * manifests that is deployed together, such as a Helm release. An environment is the applications of one cluster.
- */
+/** Checks the applications that differ from the base, and lists the others as unchanged. */
 import { lazy } from '../../../std/cache.ts'
 import { type ApplicationOptions, checkApplication } from '../../application.ts'
 import { assumptionError, mapApplications, otherApplicationsFinder } from '../../applications.ts'

@@ -1,6 +1,6 @@
 /**
- * Runs the Checks whose inputs a change touches. If one has findings, its old revision runs too, to show which of them are new. A Check is
- * a user's test of cluster behaviour, written in YAML.
+ * Runs the Checks whose inputs a change touches. If one has findings, its old revision runs too, to show which of them
+ * are new.
  */
 import { equalJson } from '../../../api/equal.ts'
 import { IN_ORDER } from '../../executor.ts'

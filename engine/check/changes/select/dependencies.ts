@@ -1,7 +1,6 @@
 /**
- * Collects what the result of checking an application depends on, apart from its own objects, so that an unchanged one can be skipped. An
- * application is a set of manifests that is deployed together, such as a Helm release. A GitOps object is a Flux Kustomization or
- * HelmRelease, or an Argo CD Application or ApplicationSet.
+ * Collects what the result of checking an application depends on, apart from its own objects, so that an unchanged one
+ * can be skipped. A GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet.
  */
 import type { Service } from '../../../api/types.generated.ts'
 import { memoize } from '../../../std/cache.ts'

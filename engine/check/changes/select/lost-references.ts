@@ -1,6 +1,6 @@
 /**
- * Reports objects that the change of one application deletes while another application still refers to them. An application is a set of
- * manifests that is deployed together, such as a Helm release. An `ApplicationPair` holds its old and its new revision.
+ * Reports objects that the change of one application deletes while another application still refers to them. An
+ * `ApplicationPair` holds its old and its new revision.
  */
 
 import { memoize } from '../../../std/cache.ts'

@@ -1,7 +1,6 @@
 /**
- * Pairs each application with its old revision, so that a moved folder is not mistaken for a deletion. An application is a set of manifests
- * that is deployed together, such as a Helm release. An environment is the applications of one cluster, and a GitOps object is the Flux or
- * Argo CD object that deploys an application.
+ * Pairs each application with its old revision, so that a moved folder is not mistaken for a deletion. A GitOps object
+ * is the Flux or Argo CD object that deploys an application.
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { titleOf } from '../../manifests/identity.ts'

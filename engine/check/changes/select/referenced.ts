@@ -1,7 +1,6 @@
 /**
- * Detects folders that gain or lose their last reference from an overlay or a GitOps object (a Flux or Argo CD object). An unreferenced
- * folder is checked as a separate application, so it would otherwise seem to be removed or added. An application is a set of manifests that
- * is deployed together, such as a Helm release.
+ * Detects folders that gain or lose their last reference from an overlay or a GitOps object (a Flux or Argo CD object).
+ * An unreferenced folder is checked as a separate application, so it would otherwise seem to be removed or added.
  */
 import { lazy } from '../../../std/cache.ts'
 import type { Manifest } from '../../manifests/manifest.ts'

@@ -1,7 +1,7 @@
 /**
- * Handles objects that move between applications (sets of manifests that are deployed together). kubefold may group plain manifests
- * differently in two revisions, but `kubectl apply` has no groups, so such an object is neither removed nor added. `copiedFromOthers` lists
- * the objects that an application needs and another one declares.
+ * Handles objects that move between applications. kubefold may group plain manifests differently in two revisions, but
+ * `kubectl apply` has no groups, so such an object is neither removed nor added. `copiedFromOthers` lists the objects
+ * that an application needs and another one declares.
  */
 
 import { lazy } from '../../../std/cache.ts'

@@ -1,7 +1,7 @@
 /**
- * Filters out applications that only seem to be removed by a change, because a file is unreadable, a GitOps object now reads their files,
- * or their own GitOps object is not pruned. An application is a set of manifests that is deployed together, such as a Helm release. A
- * GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet.
+ * Filters out applications that only seem to be removed by a change, because a file is unreadable, a GitOps object now
+ * reads their files, or their own GitOps object is not pruned. A GitOps object is a Flux Kustomization or HelmRelease,
+ * or an Argo CD Application or ApplicationSet.
  */
 import { lazy } from '../../../std/cache.ts'
 import type { Manifest } from '../../manifests/manifest.ts'

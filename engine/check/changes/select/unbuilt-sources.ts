@@ -1,7 +1,7 @@
 /**
- * Corrects the pairs of applications where a source does not build in one revision. Discovery cannot see what such a source holds, so it
- * groups the repository differently, and objects seem to be added or removed. An application is a set of manifests that is deployed
- * together, such as a Helm release. A GitOps object is the Flux or Argo CD object that deploys an application.
+ * Corrects the pairs of applications where a source does not build in one revision. Discovery cannot see what such a
+ * source holds, so it groups the repository differently, and objects seem to be added or removed. A GitOps object is
+ * the Flux or Argo CD object that deploys an application.
  */
 import type { Application } from '../../sources/application.ts'
 import { type FileTree, isFile } from '../../sources/file-tree.ts'

@@ -1,7 +1,6 @@
 /**
- * Decides whether a change can affect an application: through its objects, its deployment options or its dependencies. An application is a
- * set of manifests that is deployed together, such as a Helm release. A GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD
- * Application or ApplicationSet.
+ * Decides whether a change can affect an application: through its objects, its deployment options or its dependencies.
+ * A GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet.
  */
 import { equalJson } from '../../../api/equal.ts'
 import { lazy } from '../../../std/cache.ts'

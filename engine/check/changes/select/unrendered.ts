@@ -1,6 +1,6 @@
 /**
- * Reports changed applications that could not be rendered completely in the base (the old revision) or in the new one, so that they do not
- * pass unchecked. An application is a set of manifests that is deployed together, such as a Helm release.
+ * Reports changed applications that could not be rendered completely in the base or in the new one, so that they do not
+ * pass unchecked.
  */
 import { type Finding, type Place, placeText } from '../../manifests/finding.ts'
 import { gapOf, isBuildFailure } from '../../results/coverage.ts'

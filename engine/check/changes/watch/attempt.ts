@@ -1,6 +1,6 @@
 /**
- * Simulates an upgrade, a removal or a rollback as the deployment tool would perform it, and records what happens. If kubefold's model of
- * an image fails, the operation is repeated with a stand-in. A stand-in is a dummy container that starts at once and passes its probes.
+ * Simulates an upgrade, a removal or a rollback as the deployment tool would perform it, and records what happens. If
+ * kubefold's model of an image fails, the operation is repeated with a stand-in.
  */
 import type { Ingress } from '../../../api/types.generated.ts'
 import { applyAction, type History } from '../../../cluster/history.ts'

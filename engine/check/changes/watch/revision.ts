@@ -1,6 +1,6 @@
 /**
- * The old or the new revision of an application, with the result of its plain check. An application is a set of manifests that is deployed
- * together, such as a Helm release. A plain check simulates a first installation.
+ * The old or the new revision of an application, with the result of its plain check. A plain check simulates a first
+ * installation.
  */
 import type { ApplicationOptions, ResultWithInstallation } from '../../application.ts'
 import type { DeliveryTool } from '../../delivery/delivery.ts'

@@ -1,7 +1,7 @@
 /**
- * Resolves the `sourceRef` of a Flux object to a folder: the repository that is being checked, or the local copy of a remote source. The
- * `RenderScope` lists the objects that are deployed to the same cluster, and those found anywhere in the input. A gap is a finding that
- * says what could not be checked.
+ * Resolves the `sourceRef` of a Flux object to a folder: the repository that is being checked, or the local copy of a
+ * remote source. The `RenderScope` lists the objects that are deployed to the same cluster, and those found anywhere in
+ * the input.
  */
 import { LIST_GENERATION, memoize } from '../../../std/cache.ts'
 import type { Finding, Place } from '../../manifests/finding.ts'

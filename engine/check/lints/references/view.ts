@@ -1,8 +1,7 @@
 /**
- * Provides the lookups with which lints resolve the references of one application, in three widening scopes. An
- * application is a set of manifests that is deployed together, such as a Helm release. An environment is all that Flux
- * or Argo CD deploys to one cluster; only there is `unrenderedDeployersIn` set, which lists the Flux or Argo CD objects
- * whose manifests could not be rendered.
+ * Provides the lookups with which lints resolve the references of one application, in three widening scopes.
+ * `unrenderedDeployersIn` is set only in an environment, and lists the Flux or Argo CD objects whose manifests could
+ * not be rendered.
  */
 import { memoize } from '../../../std/cache.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'

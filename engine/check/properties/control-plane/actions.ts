@@ -1,6 +1,7 @@
 /**
- * fast-check generators for the random fault search on a control plane whose components run on simulated machines. They produce Facts
- * (input events of the simulation): crashes, partitions, and test clients that write and read one key. A member is a control plane machine.
+ * fast-check generators for the random fault search on a control plane whose components run on simulated machines. They
+ * produce Facts: crashes, partitions, and test clients that write and read one key. A member is a control plane
+ * machine.
  */
 import fc from 'fast-check'
 import type { Component, ControlPlaneEvent, RegisterClient } from '../../../cluster/control-plane/state.ts'

@@ -1,7 +1,7 @@
 /**
- * Generates the table of write points, at which the random fault search aims faults. It runs each command of each sample workload once
- * without faults, and records what the controllers write. A World is the whole state of the simulated cluster, and a Fact is one input
- * event of the simulation. `npm run write-points` stores the table, and the search only reads it.
+ * Generates the table of write points, at which the random fault search aims faults. It runs each command of each
+ * sample workload once without faults, and records what the controllers write. `npm run write-points` stores the table,
+ * and the search only reads it.
  */
 import type { Command } from '../../../client/controller.ts'
 import { nextStep } from '../../../client/informer.ts'

@@ -1,7 +1,7 @@
 /**
- * Builds the initial worlds (simulated clusters) of the random fault search: a preset (predefined cluster) with some sample workloads
- * running. Each is a `History`, a world with the actions that led to it, so it can be replayed. The lowest bit of a world's seed is the
- * cluster's random seed, and each other bit enables a workload.
+ * Builds the initial worlds of the random fault search: a preset (predefined cluster) with some sample workloads
+ * running. Each is a `History`, a world with the actions that led to it, so it can be replayed. The lowest bit of a
+ * world's seed is the cluster's random seed, and each other bit enables a workload.
  */
 import type { Fact } from '../../../cluster/fact.ts'
 import { advanceHistory, applyAction, beginHistory, type History } from '../../../cluster/history.ts'

@@ -1,7 +1,7 @@
 /**
- * Validates the rendered objects of `kubefold check --search-values` by sending them to a simulated API server. A
- * candidate is a set of changes to the user's Helm values, like a few `--set` flags. Each distinct object is sent once,
- * and later candidates reuse its stored form; a `History` holds the state of the simulated cluster.
+ * Validates the rendered objects of `kubefold check --search-values` by sending them to a simulated API server. Each
+ * distinct object is sent once, and later candidates reuse its stored form; a `History` holds the state of the
+ * simulated cluster.
  */
 import { keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'

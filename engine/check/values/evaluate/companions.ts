@@ -1,8 +1,7 @@
 /**
  * Recognises failures of `kubefold check --search-values` that are not bugs of the chart, because a user would set one
- * more value (a companion) or supply the object that they disabled. A candidate is a set of changes to the user's Helm
- * values, like a few `--set` flags. Most checks add the companion and render again to see whether the failure
- * disappears.
+ * more value (a companion) or supply the object that they disabled. Most checks add the companion and render again to
+ * see whether the failure disappears.
  */
 import { toJson } from '../../../lang/go-template/values.ts'
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'

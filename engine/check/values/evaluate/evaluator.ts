@@ -1,7 +1,6 @@
 /**
  * Evaluates one candidate of `kubefold check --search-values`: renders the chart, validates the objects, simulates new
- * workloads, and decides whether a failure is a bug of the chart. A candidate is a set of changes to the user's Helm
- * values, like a few `--set` flags.
+ * workloads, and decides whether a failure is a bug of the chart.
  */
 
 import { boundedCache, lazy } from '../../../std/cache.ts'

@@ -1,7 +1,6 @@
 /**
  * Defines the input from which `kubefold check --search-values` decides whether a failure is a bug of the chart: the
- * failure, the candidate that caused it, and functions to try other candidates. A candidate is a set of changes to the
- * user's Helm values, like a few `--set` flags.
+ * failure, the candidate that caused it, and functions to try other candidates.
  */
 import type { Chart } from '../../../helm/chart/chart.ts'
 import type { JsonObject } from '../../../std/json-value.ts'

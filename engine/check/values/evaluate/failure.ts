@@ -1,7 +1,6 @@
 /**
  * Decides which findings count as failures for `kubefold check --search-values`, and gives each a key that identifies
- * the same bug in other candidates. A candidate is a set of changes to the user's Helm values, like a few `--set`
- * flags.
+ * the same bug in other candidates.
  */
 import { ruleNameOf } from '../../accept/rules.ts'
 import type { Finding } from '../../manifests/finding.ts'

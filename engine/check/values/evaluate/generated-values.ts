@@ -1,7 +1,7 @@
 /**
  * Recognises failures of `kubefold check --search-values` that are caused by an unsuitable value that kubefold
- * generated, and so are not bugs of the chart. A candidate is a set of changes to the user's Helm values, like a few
- * `--set` flags. Each exported function returns true if it explains the failure in that way.
+ * generated, and so are not bugs of the chart. Each exported function returns true if it explains the failure in that
+ * way.
  */
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import { fieldPath } from '../../manifests/manifest.ts'

@@ -1,7 +1,6 @@
 /**
  * Lets `kubefold check` report a value of values.yaml that changes nothing although its feature is enabled. A suspect
- * is a value that static analysis says is ignored, and this file confirms it by comparing two renders. A candidate is a
- * set of changes to the user's Helm values, like a few `--set` flags.
+ * is a value that static analysis says is ignored, and this file confirms it by comparing two renders.
  */
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { Finding } from '../../manifests/finding.ts'

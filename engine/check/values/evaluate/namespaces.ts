@@ -1,7 +1,6 @@
 /**
  * Lets `kubefold check` report a Helm chart that honours `namespaceOverride` only in part: some objects, or references
- * to them, keep the release namespace. A candidate is a set of changes to the user's Helm values, like a few `--set`
- * flags.
+ * to them, keep the release namespace.
  */
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { isCrd } from '../../custom-resources/definitions.ts'

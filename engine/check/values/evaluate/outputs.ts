@@ -1,7 +1,6 @@
 /**
- * Renders and caches the candidates of `kubefold check --search-values`. A candidate is a set of changes to the user's
- * Helm values, like a few `--set` flags. Equal objects from different renders become the same `Manifest` instance, so
- * later stages can cache by identity.
+ * Renders and caches the candidates of `kubefold check --search-values`. Equal objects from different renders become
+ * the same `Manifest` instance, so later stages can cache by identity.
  */
 import { boundedCache, weakCache } from '../../../std/cache.ts'
 import { stringifyJson } from '../../../std/int64.ts'

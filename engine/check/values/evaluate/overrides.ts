@@ -1,6 +1,6 @@
 /**
- * Edits and inspects the candidates of `kubefold check --search-values`. A candidate is a set of changes to the user's
- * Helm values, like a few `--set` flags. An override sets one value, as one `--set` flag does.
+ * Edits and inspects the candidates of `kubefold check --search-values`. An override sets one value, as one `--set`
+ * flag does.
  */
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import type { Candidate, ValueOverride, ValuePath } from '../candidate.ts'

@@ -1,7 +1,7 @@
 /**
  * Decides whether a failure that `kubefold check --search-values` found is a bug of the chart, or the result of
- * unreasonable values. A candidate is a set of changes to the user's Helm values, like a few `--set` flags. An
- * exemption is a test that blames the candidate, and a failure is a bug if no exemption for its rule applies.
+ * unreasonable values. An exemption is a test that blames the candidate, and a failure is a bug if no exemption for its
+ * rule applies.
  */
 import { ruleNameOf } from '../../accept/rules.ts'
 import { NEWER_OPERATOR_FIX } from '../../custom-resources/schemas.ts'

@@ -1,7 +1,6 @@
 /**
  * Runs new workloads in a simulated cluster for `kubefold check --search-values`, and reports those that never become
- * ready. A candidate is a set of changes to the user's Helm values, like a few `--set` flags. A workload is new if the
- * user's unchanged values do not produce it, and each is simulated only once.
+ * ready. A workload is new if the user's unchanged values do not produce it, and each is simulated only once.
  */
 import { isMap } from '../../../std/json-value.ts'
 import { type ApplicationOptions, MAX_PODS } from '../../application.ts'

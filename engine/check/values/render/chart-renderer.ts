@@ -1,7 +1,6 @@
 /**
  * Renders a Helm chart once for each candidate of `kubefold check --search-values`, as `helm install` would, and
- * records which template branches ran. A candidate is a set of changes to the user's Helm values, like a few `--set`
- * flags. An override sets one value, as one `--set` flag does.
+ * records which template branches ran. An override sets one value, as one `--set` flag does.
  */
 import type { Chart } from '../../../helm/chart/chart.ts'
 import { isTable, valueOfKey } from '../../../helm/chart/coalesce.ts'

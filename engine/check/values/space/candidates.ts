@@ -1,8 +1,8 @@
 /**
- * Lists the candidates that `kubefold check --search-values` renders to find bugs in a Helm chart. A candidate is a set
- * of overrides, and an override sets one Helm value, as a `--set` flag does. A goal is a template branch to reach or a
- * value to try, and its guards are the `if` conditions around it. A combination is a list of overrides that meets many
- * goals in one render. It leaves out `excludedOverrides`, which stop the chart from rendering or rename every object.
+ * Lists the candidates that `kubefold check --search-values` renders to find bugs in a Helm chart. An override sets one
+ * Helm value, as a `--set` flag does. A goal is a template branch to reach or a value to try, and its guards are the
+ * `if` conditions around it. A combination is a list of overrides that meets many goals in one render. It leaves out
+ * `excludedOverrides`, which stop the chart from rendering or rename every object.
  */
 
 import { groupBy } from '../../../std/group-by.ts'

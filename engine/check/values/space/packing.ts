@@ -1,7 +1,6 @@
 /**
- * Combines goals into candidates for `kubefold check --search-values`. A candidate is a set of changes to the user's
- * Helm values, like a few `--set` flags. A goal is a template branch to reach or a value to try, and its guards are the
- * `if`, `with` and `range` conditions around it.
+ * Combines goals into candidates for `kubefold check --search-values`. A goal is a template branch to reach or a value
+ * to try, and its guards are the `if`, `with` and `range` conditions around it.
  */
 import type { Candidate, ValueOverride } from '../candidate.ts'
 import {

@@ -1,7 +1,6 @@
 /**
- * Generates the random candidates of `kubefold check --search-values`. A candidate is a set of changes to the user's
- * Helm values, like a few `--set` flags. Each meets a random sample of the goals (template branches to reach and values
- * to try) of the whole chart, of one folder of templates or of one template.
+ * Generates the random candidates of `kubefold check --search-values`. Each meets a random sample of the goals
+ * (template branches to reach and values to try) of the whole chart, of one folder of templates or of one template.
  */
 import fc from 'fast-check'
 import { draw } from '../../../std/draw.ts'

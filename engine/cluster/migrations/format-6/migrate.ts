@@ -1,6 +1,6 @@
 /**
- * Migrates a saved world (the state of a simulated cluster) from formats 1 to 5 to format 6, which renamed many keys. Data whose keys a
- * user chose is left unchanged. No other folder knows the old keys.
+ * Migrates a saved world from formats 1 to 5 to format 6, which renamed many keys. Data whose keys a user chose is left
+ * unchanged. No other folder knows the old keys.
  */
 import { hasOwn } from '../../../std/own.ts'
 import { renameKeys } from '../rename-keys.ts'

@@ -1,7 +1,6 @@
 /**
  * The lifecycle of containers and processes: create, start, deliver input, signal and exit. A process runs a simulated
- * program, and all its effects (output, file changes, timers, exit) are applied here. A stand-in is a generic program
- * that runs in place of an image that kubefold has no model of.
+ * program, and all its effects (output, file changes, timers, exit) are applied here.
  *
  * Upstream: containerd, runc (messages of 2.4 and 1.1)
  * Left out: cgroup enforcement other than the memory limit. PIDs and PID namespaces are not stored; tools such as `ps`

@@ -1,7 +1,6 @@
 /**
- * Chooses the ports on which a stand-in listens. A stand-in is a generic program that runs in place of an image that
- * kubefold has no model of. Unless the user's rule for the image lists the ports, they are inferred from the Pod's
- * spec, its Services and the image.
+ * Chooses the ports on which a stand-in listens. Unless the user's rule for the image lists the ports, they are
+ * inferred from the Pod's spec, its Services and the image.
  */
 
 import type { Container, Pod, Service } from '../../../api/types.generated.ts'

@@ -1,7 +1,4 @@
-/**
- * Runs one of the gallery's example Checks, so that its page shows what the current simulator finds. A Check is a YAML
- * document that lists faults to simulate and the expectations that must hold.
- */
+/** Runs one of the gallery's example Checks, so that its page shows what the current simulator finds. */
 import { readManifests } from '../../../../engine/check/manifests/manifest.ts'
 import { withoutChecks } from '../../../../engine/check/spec/inputs.ts'
 import type { CheckResult } from '../../../../engine/check/spec/result.ts'

@@ -1,7 +1,4 @@
-/**
- * Reads the example Checks of the gallery pages at build time. A Check is a YAML document that lists faults to simulate
- * and the expectations that must hold.
- */
+/** Reads the example Checks of the gallery pages at build time. */
 import type { CheckExample } from '../Checker.tsx'
 
 const FILES = import.meta.glob<string>('../../../gallery/*/*.yaml', { query: '?raw', import: 'default', eager: true })

@@ -1,7 +1,4 @@
-/**
- * Publishes one JSON file for each version of each scene (the initial cluster of a lesson or an exercise), so that a
- * page downloads only the one that it runs.
- */
+/** Publishes one JSON file for each version of each scene, so that a page downloads only the one that it runs. */
 import { sceneFiles } from '../../components/exercise-texts.ts'
 
 export const getStaticPaths = (): readonly object[] =>

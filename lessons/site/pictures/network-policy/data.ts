@@ -1,6 +1,6 @@
 /**
  * Determines which Pods may connect to which, and the NetworkPolicy rule that decides each direction. `pictureData`
- * computes this from the World (the state of the simulated cluster) for a live diagram in a lesson.
+ * computes this from the World for a live diagram in a lesson.
  */
 import type { NetworkPolicy, Pod, PolicyType } from '../../../../engine/api/types.generated.ts'
 import { policySelectedIps } from '../../../../engine/cluster/network-policies.ts'

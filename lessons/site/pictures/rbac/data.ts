@@ -1,6 +1,6 @@
 /**
  * Determines which subjects may use which verbs on a resource, and the bindings and rules that grant it. `pictureData`
- * computes this from the World (the state of the simulated cluster) for a live diagram in a lesson.
+ * computes this from the World for a live diagram in a lesson.
  */
 import type { KubeObject } from '../../../../engine/api/object.ts'
 import { groupsOf } from '../../../../engine/apiserver/implicit-groups.ts'

@@ -1,7 +1,4 @@
-/**
- * Collects the numbers behind the latest decision of a HorizontalPodAutoscaler, for a chart. A World is one immutable
- * state of the simulated cluster.
- */
+/** Collects the numbers behind the latest decision of a HorizontalPodAutoscaler, for a chart. */
 import { keyOf } from '../../../../engine/api/object.ts'
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus } from '../../../../engine/api/types.generated.ts'
 import type { World } from '../../../../engine/cluster/world.ts'

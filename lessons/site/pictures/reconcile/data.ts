@@ -1,6 +1,6 @@
 /**
  * Samples a workload's desired and observed number of Pods over time, and the decisions of its autoscaler.
- * `pictureData` computes this from the World (the state of the simulated cluster) for a live diagram in a lesson.
+ * `pictureData` computes this from the World for a live diagram in a lesson.
  */
 import { isDeleting, type KubeObject, keyFor, keyOf, type ResourceName } from '../../../../engine/api/object.ts'
 import type { HorizontalPodAutoscaler } from '../../../../engine/api/types.generated.ts'

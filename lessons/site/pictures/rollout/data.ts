@@ -1,7 +1,6 @@
 /**
  * Samples one rollout of a Deployment: its Pods, its surge and availability limits, and the share of requests to its
- * Service that fail. `pictureData` computes this from the World (the state of the simulated cluster) for a live diagram
- * in a lesson.
+ * Service that fail. `pictureData` computes this from the World for a live diagram in a lesson.
  */
 import { isDeleting, type KubeObject, keyOf } from '../../../../engine/api/object.ts'
 import { accepts, backendsOf, routesOf } from '../../../../engine/check/scenarios/routes.ts'

@@ -1,6 +1,6 @@
 /**
- * Collects the scheduler's filter results and scores for one Pod. `pictureData` computes this from the World (the state
- * of the simulated cluster) for a live diagram in a lesson.
+ * Collects the scheduler's filter results and scores for one Pod. `pictureData` computes this from the World for a live
+ * diagram in a lesson.
  */
 import type { Pod } from '../../../../engine/api/types.generated.ts'
 import { explainPodScheduling, type SchedulingExplanation } from '../../../../engine/cluster/scheduling-explanation.ts'

@@ -1,7 +1,6 @@
 /**
  * Derives the Effects of one simulation event for the timeline diagram: who acted, on which object, and in reaction to
- * which other objects. A World is one immutable state of the simulated cluster, and a Fact is an event that changes it.
- * A Transition is a Fact with the Worlds before and after it.
+ * which other objects. A Transition is a Fact with the Worlds before and after it.
  */
 import { type KubeObject, keyFor, keyOf } from '../../../../engine/api/object.ts'
 import type { Event, Pod } from '../../../../engine/api/types.generated.ts'

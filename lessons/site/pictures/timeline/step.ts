@@ -1,6 +1,6 @@
 /**
  * The types of the timeline diagram, which shows the steps that components took after a user's command and what caused
- * each. A fact is one event of the simulation.
+ * each.
  */
 import type { Millis } from '../../../../engine/std/time.ts'
 

@@ -1,7 +1,6 @@
 /**
  * Follows each chain from Pods through a PersistentVolumeClaim and a PersistentVolume to the storage, and lists the
- * Pods' other volumes. `pictureData` computes this from the World (the state of the simulated cluster) for a live
- * diagram in a lesson.
+ * Pods' other volumes. `pictureData` computes this from the World for a live diagram in a lesson.
  */
 import type {
   Event,
