@@ -97,7 +97,7 @@ export const exercise: Subcommand = {
   show DIR  Prints the texts and the solution, with the values of the variant that --variant names.
 
 Exit codes: 0 all tests passed, 1 a test failed, 2 the command line or a file is invalid.
-The format is described in docs/teaching.md.`,
+The format is described in docs/exercise-reference.md.`,
   flags: {
     seeds: {
       value: 'N',

@@ -77,6 +77,7 @@ function checksumOf(text: string): number {
   return hash >>> 0
 }
 
+/** Returns the world as text, which `loadWorld` reads. */
 export function saveWorld(world: World): string {
   const nodes = collect(world)
   return JSON.stringify({ format: FORMAT, checksum: checksumOf(JSON.stringify(nodes)), nodes } satisfies Saved)

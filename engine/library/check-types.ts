@@ -7,7 +7,7 @@ import type { Duration, Manifests } from './types.ts'
 
 /** Files to check, as `kubefold check` finds them: manifests, kustomizations, Helm charts, Checks and `kubefold.yaml`. */
 export interface CheckFiles {
-  /** The contents of files by relative path. Without it, `paths` are read from the disk. */
+  /** The contents of files by relative path. Without it, `paths` are read from the disk, which needs Node 20.16 or later. */
   readonly files?: Readonly<Record<string, string | Uint8Array>>
   /** Files and folders. By default, all of `files`. */
   readonly paths?: readonly string[]

@@ -23,9 +23,15 @@ export interface ClusterOptions {
   readonly nodes?: number | readonly NodePoolOptions[] | undefined
   /** How containers behave: rules, or results of `defineImage`. With this option, an image that kubefold has no model of runs as a stand-in. */
   readonly images?: readonly (ImageOptions | DefinedImage)[] | undefined
-  /** The contents of `kubefold.yaml`, as an object or as YAML text. Its nodes and images apply, and unknown images run as stand-ins. */
+  /**
+   * The contents of `kubefold.yaml`, as an object or as YAML text. Its nodes and images apply, and unknown images run as
+   * stand-ins. `cluster.existing` is an error: `apply` those manifests instead.
+   */
   readonly config?: ConfigInput | string | undefined
-  /** The number of control plane nodes, set up as by kubeadm. By default, the control plane runs outside the nodes. */
+  /**
+   * The number of control plane nodes, set up as by kubeadm. One is named `control-plane`, and several `control-plane-1`
+   * and so on. By default, the control plane runs outside the nodes.
+   */
   readonly controlPlanes?: number | undefined
   /** The Kubernetes version, such as `v1.35.7`. Requires `controlPlanes`. By default, the latest. */
   readonly version?: string | undefined
@@ -33,7 +39,10 @@ export interface ClusterOptions {
   readonly bare?: boolean | undefined
   /** Runs the nodes at a cloud provider. They stay tainted until the add-on `cloud-controller-manager` is installed. */
   readonly cloud?: boolean | undefined
-  /** Add-ons to install, such as `local-path-storage`, which becomes the default StorageClass, or `metrics-server`. */
+  /**
+   * Add-ons to install, such as `local-path-storage`, which becomes the default StorageClass, or `metrics-server`. Their
+   * manifests appear in `add-ons/` when a command or one of `files` first names that folder.
+   */
   readonly addOns?: readonly string[] | undefined
   /**
    * The same seed and the same calls give the same names, timings and results.
@@ -124,7 +133,8 @@ export interface Faults {
   readonly uncordon: (node: string) => void
   /**
    * Drops packets between two nodes or groups of nodes; without `others`, between `nodes` and all other nodes.
-   * Kubelets still reach the API server, so the nodes stay Ready.
+   * A node that is separated from all control plane nodes becomes NotReady. A control plane outside the nodes, which is
+   * the default, stays reachable; there, use `crashKubelet` to make a node NotReady.
    */
   readonly partition: (nodes: string | readonly string[], others?: string | readonly string[]) => void
   /** Ends a partition. Without arguments, ends all partitions. */
@@ -177,6 +187,7 @@ export interface Cluster extends Faults {
   /**
    * Creates or updates objects, like `kubectl apply --server-side --force-conflicts --validate=strict`, and returns
    * them as stored. If one is rejected, throws with its place and the API server's message, and applies none.
+   * The objects are applied in order, and one second passes after a Namespace, a CRD or a ResourceQuota.
    */
   readonly apply: (manifests: Manifests, options?: ApplyOptions) => KubernetesObject[]
   /** Requests the deletion of an object. It does not wait for grace periods or finalizers. */
@@ -198,11 +209,15 @@ export interface Cluster extends Faults {
   }
   /** Returns Events, oldest first: all of them, those about a resource, or those about one object. */
   readonly events: (resource?: ResourceName | (string & {}), key?: string) => ObjectOf<'events'>[]
-  /** Runs a shell command line, and lets time pass until it ends or waits for input. A failed command does not throw. */
+  /**
+   * Runs a shell command line with `kubectl`, `helm` and the usual tools, and lets time pass until it ends or waits for
+   * input: it shows a prompt, or is blocked on the terminal without output for 30 seconds. A failed command does not throw.
+   */
   readonly run: (line: string) => Answer
   /**
    * Lets time pass until `predicate` returns a truthy value, and returns that value. After the timeout, throws an
-   * error that lists what is not ready and why.
+   * error that lists what is not ready and why. The predicate is called within 100 ms of each write and at least once a
+   * second, so it can miss a shorter state. An exception in it ends the wait.
    * @example waitFor(() => get('job', 'migrate')?.status.succeeded, { timeout: '2m' })
    */
   readonly waitFor: <T>(
@@ -222,7 +237,8 @@ export interface Cluster extends Faults {
   readonly act: (fact: Fact) => void
   /**
    * Serves the cluster's API over HTTPS on 127.0.0.1, for real clients. They and the other methods act on the same
-   * cluster. It needs Node.js.
+   * cluster. It needs Node.js. The cluster gets random keys, so clients cannot use a token from before the call. No client
+   * is answered during a call of another method, so `waitFor` cannot wait for a client or a webhook.
    * @example const { kubeconfig, close } = await listen()
    */
   readonly listen: (options?: ListenOptions) => Promise<ClusterServer>
