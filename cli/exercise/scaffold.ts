@@ -3,7 +3,9 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { UsageError } from '../command.ts'
 
-const definition = (id: string): string => `# The format is described in docs/exercise-reference.md of the kubefold package.
+const definition = (
+  id: string,
+): string => `# The format is described in docs/exercise-reference.md of the kubefold package.
 id: ${JSON.stringify(id)}
 world: { nodes: 2 }
 scene:

@@ -189,9 +189,10 @@ function typeCheck(include: readonly string[], options: object): string {
   return tool('tsc', [])
 }
 
-/** The `ts` blocks of the library's page. One that declares no test becomes a test that passes if it does not throw. */
+/** The `ts` blocks of the library's pages. One that declares no test becomes a test that passes if it does not throw. */
 function writeExamples(): number {
-  const blocks = [...readFileSync(join(ROOT, 'docs/library.md'), 'utf8').matchAll(/^```ts\r?\n(.*?)^```/gms)]
+  const pages = ['library.md', 'library-reference.md'].map((name) => readFileSync(join(ROOT, 'docs', name), 'utf8'))
+  const blocks = [...pages.join('\n').matchAll(/^```ts\r?\n(.*?)^```/gms)]
   for (const [index, [, code]] of blocks.entries()) {
     write(`examples/${index}.ts`, `${code}\nexport {}\n`)
     const load = `import('./${index}.js')`
@@ -274,7 +275,7 @@ describe('the library', () => {
     expect(succeed('node', ['listen.mjs']).trim()).toBe('reconciled')
   })
 
-  test('runs the examples of docs/library.md', () => {
+  test('runs the examples of the library guide and reference', () => {
     const count = writeExamples()
     expect(count).toBeGreaterThan(0)
     typeCheck(['examples'], { skipLibCheck: true, types: ['node'] })
