@@ -1,4 +1,7 @@
-/** The benchmark goals of the command's start-up, and of its searches against those of an earlier commit. */
+/**
+ * The benchmark goals of the command's start-up, and of its searches against those of an earlier commit. To measure a
+ * small difference, run both versions at the same time on one core (`taskset -c 0`), and compare their CPU times.
+ */
 import { writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { SHOP_CHECK } from '../tests/bench/shop-check.ts'

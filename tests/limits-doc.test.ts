@@ -13,25 +13,42 @@ const sources = globSync(['engine/**/*.ts', 'cli/**/*.ts'])
 const evaluate = (product: string) =>
   product.split('*').reduce((result, factor) => result * Number(factor.replaceAll('_', '')), 1)
 
-const rows = sources.flatMap(({ path, text }) =>
-  [...text.matchAll(DECLARATION)].map(
-    ([, , what, max]) => `| ${evaluate(max).toLocaleString('en')} | ${what} | \`${path}\` |\n`,
-  ),
+/** The headings of the list. A limit goes under the first one whose pattern matches the path of its source file. */
+const AREAS: readonly (readonly [title: string, path: RegExp])[] = [
+  ['The API server and CEL', /^engine\/(api|apiserver|lang\/cel)\//],
+  ['The checker', /^engine\/check\//],
+  ['Helm and Go templates', /^engine\/(helm|lang\/go-template)\//],
+  ['Kustomize', /^engine\/kubectl\/kustomize\//],
+  ['Containers', /^engine\/(images|node)\//],
+  ['The shell and its tools', /^engine\/shell\//],
+  ['Grading', /^cli\/grade\//],
+  ['Other limits', /./],
+]
+
+const limits = sources.flatMap(({ path, text }) =>
+  [...text.matchAll(DECLARATION)].map(([, , what, max]) => ({
+    area: AREAS.find(([, pattern]) => pattern.test(path))![0],
+    line: `- ${evaluate(max).toLocaleString('en')} ${what}\n`,
+  })),
 )
+
+const sections = AREAS.map(([title]) => {
+  const lines = limits.filter(({ area }) => area === title).map(({ line }) => line)
+  return `\n### ${title}\n\n${lines.join('')}`
+})
 
 test('every limit is declared with a literal description and maximum', () => {
   const unreadable = sources.filter(
     ({ text }) => text.match(/: Limit = \{/g)?.length !== text.match(DECLARATION)?.length,
   )
   expect(unreadable.map(({ path }) => path)).toEqual([])
-  expect(rows.join('')).not.toContain('NaN')
+  expect(sections.join('')).not.toContain('NaN')
 })
 
-test('the table is current', () => {
-  const table = `| Limit | Of | Declared in |\n|---:|---|---|\n${rows.join('')}`
+test('the list is current', () => {
   const page = readFileSync('docs/limits.md', 'utf8').replace(
-    /(<!-- limits -->\n)(\|.*\n)*/,
-    (_, marker) => marker + table,
+    /(<!-- limits -->\n).*/s,
+    (_, marker) => marker + sections.join(''),
   )
   return expect(page).toMatchFileSnapshot('../docs/limits.md')
 })
