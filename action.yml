@@ -36,8 +36,14 @@ inputs:
     description: Where to write the SARIF report. An empty string writes none.
     default: kubefold.sarif
   upload-sarif:
-    description: Whether to upload the SARIF report to code scanning. Needs the permission "security-events" set to "write".
+    description: Whether to upload the SARIF report to code scanning. Needs the permission "security-events" set to "write", and in a private repository "actions" set to "read".
     default: 'false'
+  tarball:
+    description: The path of a kubefold package to run, instead of building the action's sources.
+    default: ''
+  cache:
+    description: Whether to keep the built command in the cache of GitHub Actions.
+    default: 'true'
 
 outputs:
   exit-code:
@@ -59,10 +65,41 @@ outputs:
 runs:
   using: composite
   steps:
+    - name: Locate kubefold
+      id: package
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      env:
+        INPUT_TARBALL: ${{ inputs.tarball }}
+        INPUT_CACHE: ${{ inputs.cache }}
+      run: bash "$GITHUB_ACTION_PATH/scripts/action/locate.sh"
+
+    # There are no restore-keys, because the build of other sources must never run.
+    - name: Restore kubefold
+      id: restore-package
+      if: steps.package.outputs.cache-key != ''
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ steps.package.outputs.folder }}
+        key: ${{ steps.package.outputs.cache-key }}
+
     - name: Install kubefold
       id: install
       shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      env:
+        INPUT_TARBALL: ${{ inputs.tarball }}
+        KUBEFOLD_PACKAGE: ${{ steps.package.outputs.folder }}
+        CACHE_HIT: ${{ steps.restore-package.outputs.cache-hit }}
       run: bash "$GITHUB_ACTION_PATH/scripts/action/install.sh"
+
+    # Saved now and not at the end of the job, so that neither the check nor a later step can change what is cached.
+    - name: Save kubefold
+      if: steps.package.outputs.cache-key != '' && steps.restore-package.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v4
+      with:
+        path: ${{ steps.package.outputs.folder }}
+        key: ${{ steps.package.outputs.cache-key }}
 
     - name: Restore remote sources
       id: restore
@@ -79,6 +116,7 @@ runs:
       shell: bash
       working-directory: ${{ inputs.working-directory }}
       env:
+        KUBEFOLD_PACKAGE: ${{ steps.package.outputs.folder }}
         INPUT_PATHS: ${{ inputs.paths }}
         INPUT_BASE: ${{ inputs.base }}
         INPUT_SCENARIOS: ${{ inputs.scenarios }}

@@ -4,7 +4,7 @@
 set -euo pipefail
 
 reports=$(mktemp -d "$RUNNER_TEMP/kubefold.XXXXXX")
-command=(node "$GITHUB_ACTION_PATH/cli/bin/kubefold.js" check)
+command=(node "$KUBEFOLD_PACKAGE/cli/bin/kubefold.js" check)
 
 set_output() { printf '%s=%s\n' "$1" "$2" >>"$GITHUB_OUTPUT"; }
 

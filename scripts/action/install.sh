@@ -1,16 +1,35 @@
 #!/usr/bin/env bash
-# The first step of action.yml: builds the command in the action's own checkout, with the Node on the runner's PATH.
+# A step of action.yml: puts the command into $KUBEFOLD_PACKAGE, unless the cache or an earlier use of the action in this job has.
 set -euo pipefail
 
-if ! node -e 'process.exit(Number.parseInt(process.versions.node) >= 20 ? 0 : 1)'; then
-  echo '::error title=kubefold::kubefold needs Node 20 or later on the PATH. Add actions/setup-node before this step.'
+unpack_tarball() {
+  # The redirection and `cd` keep a Windows path from tar, which reads C: as a host.
+  (cd "$KUBEFOLD_PACKAGE" && tar -xzf - --strip-components=1) <"$INPUT_TARBALL" &&
+    [[ -f $KUBEFOLD_PACKAGE/cli/bin/kubefold.js ]] && return
+  echo '::error title=kubefold::The input "tarball" is not a package of kubefold. Use the file of a release, or of "npm pack".'
   exit 1
+}
+
+build_command() {
+  cd "$GITHUB_ACTION_PATH"
+  # --ignore-scripts skips building the course, which a check does not need.
+  if [[ ! -d node_modules/esbuild ]]; then
+    npm ci --include=dev --include=optional --ignore-scripts --loglevel=error
+  fi
+  # The first start bundles the command.
+  node cli/bin/kubefold.js --version >/dev/null
+  mkdir "$KUBEFOLD_PACKAGE/cli" "$KUBEFOLD_PACKAGE/dist"
+  cp package.json "$KUBEFOLD_PACKAGE"
+  cp -R cli/bin "$KUBEFOLD_PACKAGE/cli"
+  cp -R dist/cli "$KUBEFOLD_PACKAGE/dist"
+}
+
+if [[ $CACHE_HIT != true && ! -f $KUBEFOLD_PACKAGE.installed ]]; then
+  # A download from the cache may have failed halfway.
+  rm -rf -- "$KUBEFOLD_PACKAGE"
+  mkdir -p -- "$KUBEFOLD_PACKAGE"
+  if [[ -n $INPUT_TARBALL ]]; then unpack_tarball; else build_command; fi
 fi
 
-cd "$GITHUB_ACTION_PATH"
-# A job that uses the action twice installs once. --ignore-scripts skips building the course, which a check does not need.
-if [[ ! -d node_modules/esbuild ]]; then
-  npm ci --include=dev --include=optional --ignore-scripts --loglevel=error
-fi
-# The first start bundles the command.
-node cli/bin/kubefold.js --version
+node "$KUBEFOLD_PACKAGE/cli/bin/kubefold.js" --version
+touch -- "$KUBEFOLD_PACKAGE.installed"

@@ -51,6 +51,12 @@ describe('GitHub Actions', () => {
     expect([...section.matchAll(/^\| `(.+?)`/gm)].map(([, name]) => name)).toEqual(Object.keys(declared))
   })
 
+  test('the upload to code scanning has its permissions, and its failure is not hidden', () => {
+    const { permissions, jobs } = example('.github/workflows/kubefold-scan.yml')
+    expect(permissions).toEqual({ actions: 'read', contents: 'read', 'security-events': 'write' })
+    expect(JSON.stringify(jobs)).not.toContain('continue-on-error')
+  })
+
   test.each(WORKFLOWS)('$file', ({ text }) => {
     const steps = Object.values((parse(text) as Workflow).jobs).flatMap((job) => job.steps)
     const inputs = steps.find(({ uses }) => uses === 'OWNER/kubefold@REF')!.with!
@@ -102,10 +108,13 @@ test('the GitLab job writes the JUnit report that it declares', () => {
   expect(readFileSync(join(folder, artifacts.reports.junit), 'utf8')).toMatch(/<testcase [^>]*drain/)
 })
 
-test('the GitLab job checks the change of a merge request', () => {
+test.each([
+  ['a merge request', 'CI_MERGE_REQUEST_TARGET_BRANCH_SHA=; CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD)'],
+  ['merged results', 'CI_MERGE_REQUEST_TARGET_BRANCH_SHA=$(git rev-parse HEAD); CI_MERGE_REQUEST_DIFF_BASE_SHA=older'],
+])('the GitLab job checks the change in a pipeline for %s', (_pipeline, variables) => {
   const { script, artifacts } = example('.gitlab-ci.yml').kubefold
   const folder = repositoryWithChange()
-  const { status, log } = runLine(`CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD)\n${script.join('\n')}`, folder)
+  const { status, log } = runLine(`${variables}\n${script.join('\n')}`, folder)
   expect(status, log).toBe(0)
   expect(readFileSync(join(folder, artifacts.paths[0]), 'utf8')).toContain('spec.replicas')
 })

@@ -1,6 +1,6 @@
 /** Runs the shell steps of action.yml as a GitHub runner would, in a temporary workspace. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -13,6 +13,9 @@ type Strings = Readonly<Record<string, string>>
 
 interface Step {
   readonly id?: string
+  readonly if?: string
+  readonly uses?: string
+  readonly with?: Strings
   readonly run?: string
   readonly env?: Strings
   readonly 'working-directory'?: string
@@ -61,9 +64,38 @@ export function repositoryWithChange(): string {
   return folder
 }
 
-/** Steps that are other actions are skipped. */
-export function runAction(workspace: string, inputs: Readonly<Record<string, unknown>>) {
-  const temp = folderWith({ summary: '' })
+interface Runner {
+  /** The checkout of the action. */
+  readonly actionPath?: string
+  /** A folder that stands for the cache of GitHub Actions. Without it, the steps that use the cache are skipped. */
+  readonly cache?: string
+  /** `RUNNER_TEMP`, which the steps of one job share. */
+  readonly temp?: string
+}
+
+/** Evaluates comparisons with a string that are joined by `&&`. */
+const holds = (condition: string, context: ReadonlyMap<string, string>): boolean =>
+  condition.split(' && ').every((comparison) => {
+    const [, name, operator, value] = /^(\S+) ([=!]=) '(.*)'$/.exec(comparison) ?? []
+    if (name === undefined) throw new Error(`cannot evaluate the condition ${comparison}`)
+    const isEqual = (context.get(name) ?? '') === value
+    return operator === '==' ? isEqual : !isEqual
+  })
+
+/** Does what actions/cache/save and actions/cache/restore do. Returns whether an entry was restored. */
+function useCache(action: string, entry: string, path: string): boolean {
+  if (action.startsWith('actions/cache/save@')) {
+    cpSync(path, entry, { recursive: true, force: false, errorOnExist: true })
+    return false
+  }
+  if (existsSync(entry)) cpSync(entry, path, { recursive: true })
+  return existsSync(entry)
+}
+
+/** Steps that are other actions are skipped, except those of the cache. */
+export function runAction(workspace: string, inputs: Readonly<Record<string, unknown>>, runner: Runner = {}) {
+  const { actionPath = ROOT, cache, temp = folderWith({}) } = runner
+  writeFileSync(join(temp, 'summary'), '')
   const context = new Map(
     Object.entries(ACTION.inputs).map(([name, input]) => [`inputs.${name}`, String(inputs[name] ?? input.default)]),
   )
@@ -72,15 +104,22 @@ export function runAction(workspace: string, inputs: Readonly<Record<string, unk
   context.set('inputs.base', expand(context.get('inputs.base')!))
   const runnerEnv = {
     GITHUB_ACTIONS: 'true',
-    GITHUB_ACTION_PATH: ROOT,
+    GITHUB_ACTION_PATH: actionPath,
     GITHUB_WORKSPACE: workspace,
     GITHUB_OUTPUT: join(temp, 'output'),
     GITHUB_STEP_SUMMARY: join(temp, 'summary'),
     RUNNER_TEMP: temp,
   }
-  let [status, log] = [0 as number | null, '']
-  for (const { id, run, env = {}, 'working-directory': folder = '.' } of ACTION.runs.steps) {
-    if (run === undefined || status !== 0) continue
+  let status: number | null = 0
+  let log = ''
+  for (const step of ACTION.runs.steps) {
+    if (status !== 0) break
+    const { id, run, env = {}, 'working-directory': folder = '.' } = step
+    if (cache && step.uses?.startsWith('actions/cache/') && holds(step.if!, context)) {
+      const { key, path } = mapValues(step.with!, expand)
+      if (useCache(step.uses, join(cache, key!), path!)) context.set(`steps.${id}.outputs.cache-hit`, 'true')
+    }
+    if (run === undefined) continue
     writeFileSync(runnerEnv.GITHUB_OUTPUT, '')
     const result = runBash(run, join(workspace, expand(folder)), { ...runnerEnv, ...mapValues(env, expand) })
     status = result.status

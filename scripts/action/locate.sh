@@ -1,0 +1,30 @@
+#!/usr/bin/env bash
+# The first step of action.yml: chooses the folder of the package, and the key under which it is cached.
+set -euo pipefail
+
+fail() {
+  echo "::error title=kubefold::$1"
+  exit 1
+}
+
+node -e 'process.exit(Number.parseInt(process.versions.node) >= 20 ? 0 : 1)' ||
+  fail 'kubefold needs Node 20 or later on the PATH. Add actions/setup-node before this step.'
+[[ $INPUT_CACHE =~ ^(true|false)?$ ]] || fail 'The input "cache" must be true or false.'
+
+digest() { node "$GITHUB_ACTION_PATH/scripts/action/digest.js" "$@"; }
+
+if [[ -n $INPUT_TARBALL ]]; then
+  [[ -f $INPUT_TARBALL ]] || fail 'The input "tarball" names no file. Download the tarball in an earlier step, and give its path.'
+  name=kubefold-tarball-$(digest "$INPUT_TARBALL")
+else
+  # The sources identify the commit. A ref would not: tags and branches move, and `uses: ./` has none.
+  name=kubefold-build-$(cd "$GITHUB_ACTION_PATH" && digest package.json package-lock.json cli engine exercises lessons scripts)
+fi
+
+# Outside the workspace, where a pull request cannot put files.
+folder=$RUNNER_TEMP/$name
+echo "folder=$folder" >>"$GITHUB_OUTPUT"
+
+if [[ $INPUT_CACHE == true && -z $INPUT_TARBALL && ! -f $folder.installed ]]; then
+  echo "cache-key=$name" >>"$GITHUB_OUTPUT"
+fi
