@@ -1,0 +1,76 @@
+# Runs the stages of .ci/run in parallel, and tries the tarball on each platform. release.yml calls it for a tag.
+name: CI
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+permissions:
+  contents: read
+
+jobs:
+  stage:
+    name: ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [lint, types, test, course, replay, package, remote, browser]
+    runs-on: ubuntu-latest
+    # .ci/run installs packages of Debian. The package tests use the image's Node, which is the oldest that kubefold supports.
+    container:
+      image: node:20-bookworm
+      options: --init
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Let git use the checkout, which belongs to the runner's user
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - if: matrix.stage == 'remote'
+        uses: azure/setup-helm@v4
+        with:
+          version: v4.2.0
+      - run: .ci/run "$STAGE"
+        env:
+          STAGE: ${{ matrix.stage }}
+
+  tarball:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm ci && npm pack
+      - uses: actions/upload-artifact@v4
+        with:
+          name: tarball
+          path: kubefold-*.tgz
+          if-no-files-found: error
+
+  smoke-test:
+    needs: tarball
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        node: [20, 24]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          sparse-checkout: scripts
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+      - uses: actions/download-artifact@v4
+        with:
+          name: tarball
+      - run: node scripts/smoke-test.js kubefold-*.tgz
+        shell: bash
