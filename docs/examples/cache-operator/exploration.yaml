@@ -18,7 +18,10 @@ steps:
   - name: scale-in
     run: kubectl patch cache demo --type merge -p '{"spec":{"members":1}}'
   - name: snapshot
-    apply: [snapshot.yaml]
+    # A script stops if the patch fails. `apply` would create the snapshot anyway, and the operator would rightly delete it.
+    run: |
+      kubectl patch cache demo --type merge -p '{"spec":{"keepSnapshot":true}}'
+      kubectl apply -f snapshot.yaml
   - name: reconfigure
     run: kubectl patch cache demo --type merge -p '{"spec":{"maxMemory":"128mb"}}'
   - name: delete

@@ -1,8 +1,3 @@
-apiVersion: example.com/v1
-kind: Cache
-metadata: { name: demo }
-spec: { members: 1, keepSnapshot: true }
----
 apiVersion: v1
 kind: ConfigMap
 metadata:
