@@ -1,17 +1,8 @@
-import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
-import { BaseSequencer, type TestSpecification } from 'vitest/node'
-
-/** The exercises take the longest, so they start first and run beside all other files. */
-class ExercisesFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => (moduleId.endsWith('exercises.test.ts') ? 0 : 1)
-    return (await super.sort(files)).sort((one, other) => rank(one) - rank(other))
-  }
-}
+import { fromRoot, LongestFirst, NATIVE_LOADER, SHARED_SETTINGS } from './tests/vitest-settings.ts'
 
 const TESTS = ['engine', 'cli', 'exercises', 'lessons', 'tests'].map((folder) => `${folder}/**/*.test.ts`)
-const OTHER_SUITES = ['tests/browser/**', 'tests/package/**', 'tests/remote/**', 'node_modules/**']
+const OTHER_SUITES = ['tests/browser/**', 'tests/course/**', 'tests/package/**', 'tests/remote/**', 'node_modules/**']
 
 /** These replace code of the engine, or need an engine whose lazy parts are not loaded yet. */
 const OWN_ENGINE = [
@@ -42,8 +33,6 @@ const TRANSFORMED = [
   'tests/library-docs.test.ts',
 ]
 
-const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
-
 /** Node loads the engine, also where Vite loads the test. */
 const server = { deps: { external: [/\/engine\/.*\.ts$/] } }
 
@@ -59,24 +48,16 @@ export default defineConfig({
           include: TESTS,
           exclude: [...OTHER_SUITES, ...TRANSFORMED, ...ISOLATED, ...OWN_ENGINE],
           isolate: false,
-          // Node's own loader is faster, and so is the code that it loads: Vite turns each use of an import into a getter's call.
-          experimental: { viteModuleRunner: false, nodeLoader: false },
+          experimental: NATIVE_LOADER,
         },
       },
       { extends: true, test: { name: 'transformed', include: TRANSFORMED, isolate: false, server } },
       { extends: true, test: { name: 'isolated', include: ISOLATED, server } },
       { extends: true, test: { name: 'own engine', include: OWN_ENGINE, experimental: { viteModuleRunner: false } } },
     ],
-    env: {
-      // Tests must not see what the developer has fetched.
-      KUBEFOLD_CACHE: fromRoot('dist/empty-cache'),
-      NODE_COMPILE_CACHE: fromRoot('dist/compile-cache'),
-    },
-    testTimeout: 180_000,
-    hookTimeout: 180_000,
-    maxWorkers: 2,
+    ...SHARED_SETTINGS,
     // Transforming the engine takes longer than most test files do.
     fsModuleCache: true,
-    sequence: { sequencer: ExercisesFirst },
+    sequence: { sequencer: LongestFirst },
   },
 })

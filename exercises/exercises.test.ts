@@ -1,42 +1,18 @@
-/**
- * For every exercise: its files are valid, its initial state meets no task, its solutions meet all of them, and each
- * recorded mistake is caught by the task that it names, with the message that it names. In a solution, only marked commands fail.
- */
-import { globSync } from 'node:fs'
+/** Proves the first exercise of each chapter with one seed. `npm run test:course` proves all of them. */
+import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import '../engine/parts/index.ts'
-import { readExerciseFolder } from '../cli/exercise/folder.ts'
-import { proofsOf } from '../cli/exercise/proofs.ts'
-import type { Exercise } from '../engine/check/grading/exercise.ts'
+import { exercisesOf, proveExercise } from '../tests/course/exercise-proofs.ts'
+import { lessonsOf } from '../tests/course/lesson-proofs.ts'
 
-const ROOT = import.meta.dirname
-/** Introductory exercises are tried with more seeds than later ones. */
-const SEEDS: Readonly<Record<string, number>> = { follow: 5, do: 5 }
+const chaptersOf = (folders: string[]) => [...new Set(folders.map(dirname))]
 
-/** `SEEDS=20` overrides the number. Exercises with simulated traffic are slow, so they get two. */
-const seedsFor = ({ level, traffic }: Exercise): number =>
-  Number(process.env.SEEDS) || (traffic ? 2 : (SEEDS[level] ?? 2))
+test('there are exercises', () => expect(exercisesOf('*').length).toBeGreaterThan(100))
 
-const paths = globSync('*/*/exercise.yaml', { cwd: ROOT }).map(dirname).sort()
+test('every chapter has its file in tests/course', () => {
+  const chapters = chaptersOf([...exercisesOf('*'), ...lessonsOf('*')])
+  const hasFile = (chapter: string) => existsSync(join(import.meta.dirname, `../tests/course/${chapter}.test.ts`))
+  expect(chapters.filter((chapter) => !hasFile(chapter))).toEqual([])
+})
 
-test('there are exercises', () => expect(paths.length).toBeGreaterThan(100))
-
-/** An invalid folder fails one test, so that the other exercises still run. */
-function prove(path: string): void {
-  try {
-    const folder = readExerciseFolder(join(ROOT, path))
-    if (folder.exercise.exam)
-      test(`${folder.exercise.id}: each task earns its points independently`, () =>
-        expect(folder.exercise.tasks.flatMap(({ needs }) => needs)).toEqual([]))
-    for (const { title, run } of proofsOf(folder, seedsFor(folder.exercise)))
-      test(`${folder.exercise.id}: ${title}`, () => {
-        const { problems, exitProblems = [] } = run()
-        expect([...problems, ...exitProblems]).toEqual([])
-      })
-  } catch (error) {
-    test(`${path}: the files are valid`, () => expect.fail((error as Error).message))
-  }
-}
-
-for (const path of paths) prove(path)
+for (const chapter of chaptersOf(exercisesOf('*'))) proveExercise(exercisesOf(chapter)[0], 1)

@@ -1,48 +1,5 @@
-/** Proves every cause once, and a few drills of higher levels. `DRILLS_SEED` and `DRILLS_RUNS` try others. */
-import fc from 'fast-check'
-import { expect, test } from 'vitest'
-import '../../engine/parts/index.ts'
-import { applicationOf, FEATURES } from './application.ts'
+/** Proves a sample of the causes. `npm run test:course` proves all of them, and drills of higher levels. */
+import { proveCauses } from '../../tests/course/drill-proofs.ts'
 import { CAUSES } from './causes/index.ts'
-import { ODDITIES } from './oddities.ts'
-import { choosePlan } from './plan.ts'
-import { proveDrill, proveHealthyTwin } from './proof.ts'
 
-const seeds = fc.noBias(fc.noShrink(fc.nat({ max: 2 ** 32 - 1 })))
-
-const holds = (salt, problemsOf) =>
-  fc.assert(
-    fc.property(seeds, (seed) => {
-      expect(problemsOf(seed)).toEqual([])
-    }),
-    { seed: Number(process.env.DRILLS_SEED ?? 1) + salt, numRuns: Number(process.env.DRILLS_RUNS ?? 1) },
-  )
-
-const TIMEOUT = 120_000 * Number(process.env.DRILLS_RUNS ?? 1)
-
-for (const cause of CAUSES)
-  test(
-    `${cause.id} is fair`,
-    () => holds(cause.id.length, (seed) => proveDrill(choosePlan({ seed, level: 1 }, [cause]))),
-    TIMEOUT,
-  )
-
-test.each([2, 3])(
-  'a drill of level %i is fair, and is solved without its causes',
-  (level) =>
-    holds(level, (seed) => {
-      const plan = choosePlan({ seed, level }, CAUSES)
-      return [...proveHealthyTwin(plan), ...proveDrill(plan)]
-    }),
-  TIMEOUT,
-)
-
-test(
-  'the application is healthy with all features and all oddities',
-  () =>
-    holds(0, (seed) => {
-      const app = applicationOf(seed, FEATURES)
-      return proveHealthyTwin({ code: '', level: 1, app, incidents: [], oddities: ODDITIES.map((make) => make(app)) })
-    }),
-  TIMEOUT,
-)
+proveCauses([CAUSES[0], CAUSES.at(-1)])

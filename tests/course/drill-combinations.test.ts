@@ -4,11 +4,11 @@ import '../../engine/parts/index.ts'
 import { settleAndGrade } from '../../engine/check/grading/settle.ts'
 import { run } from '../../engine/cluster/run.ts'
 import { minutes } from '../../engine/std/time.ts'
-import { exerciseOf } from './grading.ts'
-import { checkHealth } from './health.ts'
-import { isCompatible, planOfCode } from './plan.ts'
-import { proveDrill, runCommand } from './proof.ts'
-import { buildWorld } from './world.ts'
+import { exerciseOf } from '../../exercises/drills/grading.ts'
+import { checkHealth } from '../../exercises/drills/health.ts'
+import { isCompatible, planOfCode } from '../../exercises/drills/plan.ts'
+import { proveDrill, runCommand } from '../../exercises/drills/proof.ts'
+import { buildWorld } from '../../exercises/drills/world.ts'
 
 const TIMEOUT = 120_000
 

@@ -1,0 +1,3 @@
+import { proveChapter } from './chapter.ts'
+
+proveChapter('00-before-the-cluster')

@@ -1,0 +1,3 @@
+import { proveChapter } from './chapter.ts'
+
+proveChapter('03-workloads')

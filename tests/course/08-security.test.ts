@@ -1,0 +1,3 @@
+import { proveChapter } from './chapter.ts'
+
+proveChapter('08-security')

@@ -1,0 +1,3 @@
+import { proveChapter } from './chapter.ts'
+
+proveChapter('12-beyond')

@@ -1,0 +1,3 @@
+import { proveChapter } from './chapter.ts'
+
+proveChapter('13-cka')

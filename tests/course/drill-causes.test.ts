@@ -1,0 +1,4 @@
+import { CAUSES } from '../../exercises/drills/causes/index.ts'
+import { proveCauses } from './drill-proofs.ts'
+
+proveCauses(CAUSES)

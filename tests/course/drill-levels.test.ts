@@ -1,0 +1,3 @@
+import { proveHigherLevels } from './drill-proofs.ts'
+
+proveHigherLevels()
