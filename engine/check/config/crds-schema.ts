@@ -1,11 +1,7 @@
 /** The schema of `cluster.crds` in `kubefold.yaml`. */
 import { z } from 'zod'
 import { reject } from '../schema/problems.ts'
-
-export const isUrl = (location: string): boolean => /^https?:\/\//.test(location)
-
-/** Whether the location is a template for the path or URL of each kind's JSON Schema, such as `schemas/{{.ResourceKind}}.json`. */
-export const isCatalog = (location: string): boolean => location.includes('{{')
+import { isCatalog } from './crds-location.ts'
 
 const VARIABLE = /\{\{ *\.(?:Group|ResourceKind|ResourceAPIVersion|KindSuffix) *\}\}/g
 

@@ -6,7 +6,7 @@ import type { Finding, Place } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { type FieldProblem, problemFindings, validate } from '../schema/problems.ts'
 import type { Config, SourceConfig } from './config.ts'
-import { isCatalog, isUrl } from './crds-schema.ts'
+import { isCatalog, isUrl } from './crds-location.ts'
 import { configSchema } from './schema.ts'
 
 /** A Config as users write it. */

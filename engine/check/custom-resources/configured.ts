@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../std/group-by.ts'
 import type { Config } from '../config/config.ts'
-import { isCatalog, isUrl } from '../config/crds-schema.ts'
+import { isCatalog, isUrl } from '../config/crds-location.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { groupOf, isBuiltIn, kindOf } from '../manifests/identity.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'

@@ -8,10 +8,9 @@ import { nodePools } from '../config/nodes-schema.ts'
 import { lintChoice } from '../config/schema.ts'
 import { unnamedSource } from '../config/sources-schema.ts'
 import { duration as anyDuration } from '../schema/scalars.ts'
+import { MAX_RUNS } from './max-runs.ts'
 
 export const CHECK_VERSION = 'kubefold/v1'
-
-export const MAX_RUNS = 100_000
 
 const MAX_FAULTS = 10
 
