@@ -11,7 +11,7 @@ export interface Host {
   readonly url: string
   readonly require: NodeJS.Require
   readonly importFile: typeof importFile
-  /** The bundle sets the entry of each module that it has evaluated to 1. */
+  /** The bundle sets the entry of each deferred module that it has evaluated to 1 (scripts/build/deferred-imports.js). */
   readonly evaluated?: Uint8Array
 }
 

@@ -2,7 +2,7 @@
  * Keeps the code that V8 compiled for the bundle between runs. It is saved at the end of a run, so it includes the functions
  * that were compiled on their first call. A cache that is missing, damaged or cannot be written only makes the start slower.
  *
- * A file has a CRC-32 of the rest, one byte for each module that says whether its code is included, and V8's data.
+ * A file has a CRC-32 of the rest, one byte for each deferred module that says whether its code is included, and V8's data.
  */
 import {
   closeSync,
@@ -22,7 +22,7 @@ import * as zlib from 'node:zlib'
 import { isPrivate } from './cache-folder.ts'
 
 const CHECKSUM_BYTES = 4
-const MAX_MODULES = 8192
+const MAX_MODULES = 256
 const MAX_FILES = 24
 
 interface Entry {

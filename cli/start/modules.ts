@@ -1,4 +1,4 @@
-/** What the bundle exports. Its modules are evaluated on first use, so the parts of the engine are registered first. */
+/** What the bundle exports. Each entry registers the parts of the engine, and evaluates only its own imports. */
 const registerParts = (): Promise<unknown> => import('../../engine/parts/index.ts')
 
 export const commandLine = (): Promise<typeof import('../command-line.ts')> =>

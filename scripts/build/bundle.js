@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { withLazyModules } from './lazy-modules.js'
+import { deferredImports } from './deferred-imports.js'
 import { reportStyles, SHARED_PICTURES } from './report-styles.js'
 import { fromRoot, update } from './targets.js'
 
@@ -21,7 +21,10 @@ const BUNDLE_SOURCES = [
   DESCRIPTIONS,
 ]
 
-/** @type {BuildOptions} */
+/**
+ * Lines are not joined, because Node prints the source line of an uncaught error, and the library also throws from the command's script.
+ * @type {BuildOptions}
+ */
 const COMMON = { absWorkingDir: fromRoot(), bundle: true, format: 'esm', target: 'node20', logLevel: 'silent' }
 
 /** Bundled CommonJS libraries call `require` for Node's own modules. */
@@ -140,24 +143,29 @@ const ENTRY_POINTS = ['main', 'cluster-server', 'explore-process']
 const asAscii = (code) =>
   code.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
+/** The assignment serves `require`, and the value of the statement serves `vm.Script`. */
+const SCRIPT_START = `'use strict';
+(typeof module === 'object' ? module : {}).exports = (function ($host) {
+var { require, evaluated: $evaluated = [] } = $host, module = {};`
+const SCRIPT_END = 'return module.exports })'
+
 /** Returns the text of one script with all of the command's code. Its value is a `Bundle` (cli/start/bundle.ts). */
 async function commandScript() {
   const { build } = await import('esbuild')
-  const entry = 'cli/start/modules.ts'
-  const { outputFiles, metafile } = await build({
+  const { outputFiles } = await build({
     ...COMMON,
-    entryPoints: [entry],
+    entryPoints: ['cli/start/modules.ts'],
     platform: 'node',
     format: 'cjs',
+    // Without this, esbuild wraps each module in an object with a key of its own, which slows the start.
+    minifyIdentifiers: true,
+    banner: { js: SCRIPT_START },
+    footer: { js: SCRIPT_END },
     define: { 'import.meta.url': '$host.url' },
-    plugins: [embedDescriptions, embedReportStyles, embedFirstWorld, importThroughHost],
-    metafile: true,
+    plugins: [embedDescriptions, embedReportStyles, embedFirstWorld, importThroughHost, deferredImports],
     write: false,
   })
-  const code = await withLazyModules(outputFiles[0]?.text ?? '', Object.keys(metafile.inputs), entry)
-  // The first assignment serves `require`, and the value of the statement serves `vm.Script`.
-  return `'use strict';(typeof module=='object'?module:{}).exports=(function($host){
-var {require,evaluated:$evaluated=[]}=$host,module={};${asAscii(code)}\nreturn module.exports})\n`
+  return asAscii(outputFiles[0]?.text ?? '')
 }
 
 /**
@@ -218,8 +226,6 @@ export const library = {
       ...COMMON,
       entryPoints: ['cli/library.ts'],
       outfile: 'dist/kubefold.js',
-      // Identifiers are kept, so that stack traces name their functions.
-      ...{ minifyWhitespace: true, minifySyntax: true, lineLimit: 200 },
       platform: 'neutral',
       mainFields: ['module', 'main'],
       define: { USUAL_WORLD: JSON.stringify(saveWorld(cluster().world())) },

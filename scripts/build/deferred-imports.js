@@ -1,0 +1,110 @@
+// An esbuild plugin that makes the command evaluate a few expensive modules when one of their exports is first used.
+// It serves synchronous code, which cannot wait for `import()`. esbuild itself evaluates a module late if it is loaded with `require`.
+import { readdirSync } from 'node:fs'
+import { basename, relative, resolve } from 'node:path'
+import { fromRoot } from './targets.js'
+
+/** @import { Plugin } from 'esbuild' */
+
+/** Modules of Node and npm that take several milliseconds each to evaluate. */
+const PACKAGES = ['node:child_process', 'node:crypto', 'node:dns/promises', 'node:net', 'fast-check', 're2js']
+
+/**
+ * Files that many checks do not use, and that import zod or many other files. They may not use `export *`.
+ * `run.ts` and `stored-world.ts` also tell the code cache that a run went further than an earlier one that ended with an error.
+ */
+export const DEFERRED_FILES = [
+  'engine/api/expressions/cel-environment.ts',
+  'engine/check/changes/check-change.ts',
+  'engine/check/cluster/stored-world.ts',
+  'engine/check/run.ts',
+  'engine/check/schema/json-schema.ts',
+  'engine/check/schema/problems.ts',
+  'engine/check/sources/helm.ts',
+  'engine/check/sources/kustomize.ts',
+  'engine/check/sources/offline-client.ts',
+  'engine/check/spec/expression.ts',
+  'engine/check/spec/run-check.ts',
+  'engine/check/spec/schema.ts',
+  'engine/check/spec/search.ts',
+  'engine/check/values/render/adjust.ts',
+  'engine/check/values/search.ts',
+  'engine/check/values/uses/uses.ts',
+  'engine/helm/chart/chart.ts',
+  'engine/helm/chart/render.ts',
+  'engine/helm/functions/collections.ts',
+  'engine/helm/functions/formats.ts',
+  'engine/helm/render-release.ts',
+  'engine/kubectl/commands/apply.ts',
+].map((path) => fromRoot(path))
+
+const PARTS_FOLDER = fromRoot('engine/parts')
+const PARTS_INDEX = fromRoot('engine/parts/index.ts')
+const NAMESPACE = 'deferred'
+
+/**
+ * @param {string} module A package or a file.
+ * @returns {Promise<readonly string[]>}
+ */
+export async function exportsOf(module) {
+  if (PACKAGES.includes(module)) return Object.keys(await import(module)).filter((name) => name !== 'default')
+  const { build } = await import('esbuild')
+  const { metafile } = await build({ entryPoints: [module], format: 'esm', metafile: true, write: false })
+  return Object.values(metafile.outputs).flatMap((output) => output.exports)
+}
+
+/**
+ * A stand-in with a getter for each export.
+ * @param {string} module
+ * @param {string} load An expression that evaluates the module.
+ */
+const moduleStandIn = async (module, load) => `
+  let loaded
+  for (const name of ${JSON.stringify(await exportsOf(module))})
+    Object.defineProperty(exports, name, { enumerable: true, get: () => (loaded ??= ${load})[name] })`
+
+/**
+ * A stand-in for a file in engine/parts. When the file is evaluated, its own registration replaces this one.
+ * @param {string} file
+ * @param {string} load An expression that evaluates the file.
+ */
+const partStandIn = (file, load) => `
+  import { lazyPart, registerLazyPart } from './engine/std/part.ts'
+  const name = ${JSON.stringify(basename(file, '.ts'))}
+  registerLazyPart(name, () => {
+    ${load}
+    return lazyPart(name)()
+  })`
+
+/**
+ * The bundle must declare the array `$evaluated`. Each deferred module has an entry, from 1 on, that is set to 1 when it is evaluated.
+ * @type {Plugin}
+ */
+export const deferredImports = {
+  name: 'deferred-imports',
+  setup(build) {
+    const parts = readdirSync(PARTS_FOLDER).map((name) => resolve(PARTS_FOLDER, name))
+    const deferred = [...PACKAGES, ...DEFERRED_FILES, ...parts.sort()]
+    const names = deferred.map((module) => basename(module))
+
+    // The filter only saves calls: nearly all imports are of other files.
+    build.onResolve({ filter: new RegExp(`(${names.join('|')})$`) }, ({ path, importer, resolveDir, kind }) => {
+      if (kind !== 'import-statement' || relative(fromRoot(), importer).includes('node_modules')) return undefined
+      const module = path.startsWith('.') ? resolve(resolveDir, path) : path
+      const isDeferred = parts.includes(module) ? importer === PARTS_INDEX : deferred.includes(module)
+      if (!isDeferred) return undefined
+      // The path ends up in the bundle, so it is not absolute.
+      return {
+        path: `${deferred.indexOf(module) + 1}-${basename(module, '.ts')}`,
+        namespace: NAMESPACE,
+        pluginData: module,
+      }
+    })
+
+    build.onLoad({ filter: /./, namespace: NAMESPACE }, async ({ pluginData: module }) => {
+      const load = `($evaluated[${deferred.indexOf(module) + 1}] = 1, require(${JSON.stringify(module)}))`
+      const contents = parts.includes(module) ? partStandIn(module, load) : await moduleStandIn(module, load)
+      return { contents, resolveDir: fromRoot() }
+    })
+  },
+}
