@@ -14,12 +14,14 @@ const withSources = (code: string): string =>
     .replace("'kubefold'", JSON.stringify(join(ROOT, 'engine/index.ts')))
     .replace("'fast-check'", JSON.stringify(join(ROOT, 'node_modules/fast-check/lib/cjs/fast-check.js')))
 
-for (const name of ['library.md', 'library-reference.md', 'property-testing.md']) {
+/** The fewest examples that each page must have, so that shortening a page does not silently drop a test. */
+const MINIMUM_EXAMPLES = { 'library.md': 1, 'library-reference.md': 6, 'property-testing.md': 6 }
+
+for (const [name, minimum] of Object.entries(MINIMUM_EXAMPLES)) {
   const page = readFileSync(join(ROOT, 'docs', name), 'utf8')
   const examples = [...page.matchAll(/^```ts\r?\n(.*?)^```/gms)]
 
-  // A guide has one worked example.
-  test(`docs/${name} has examples`, () => expect(examples.length).toBeGreaterThan(0))
+  test(`docs/${name} has its examples`, () => expect(examples.length).toBeGreaterThanOrEqual(minimum))
 
   for (const { 1: code = '', index } of examples) {
     const line = page.slice(0, index).split('\n').length
