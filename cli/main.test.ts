@@ -42,11 +42,11 @@ test('the built check, with its stored cluster and with or without its code cach
   expect(report(at('./bin/kubefold.js'))).toBe(expected)
 })
 
-test('a usage error has no escape sequence but colours, and no command for a CI runner', () => {
+test('a usage error has no escape sequence, and no command for a CI runner', () => {
   const argv = [at('./bin/kubefold.js'), 'check', 'a\x1b[2J\n::error::\x1b[31mb']
   const { status, stderr } = spawnSync(process.execPath, argv, { encoding: 'utf8' })
   expect(status).toBe(2)
-  expect(stderr).toContain('a\\x1b[2J\n\\::error::\x1b[31mb')
+  expect(stderr).toContain('a\\x1b[2J\n\\::error::\\x1b[31mb')
 })
 
 test('every command of the bundle loads, as its completion script shows', () => {
