@@ -9,7 +9,7 @@ import {
   selectScenarios,
 } from '../../engine/check/scenarios/result.ts'
 import { isReleaseName, RELEASE_NAME_RULE } from '../../engine/check/sources/release-name.ts'
-import { MAX_RUNS } from '../../engine/check/spec/check-file.ts'
+import { MAX_RUNS } from '../../engine/check/spec/max-runs.ts'
 import { type KubernetesVersion, parseKubernetesVersion, VERSION_RANGE } from '../../engine/check/versions/version.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
 import { KUBERNETES_SERIES } from '../../engine/std/kubernetes-version.ts'

@@ -12,8 +12,8 @@ import { type AllowedPaths, checkedPaths, restrictFilesAndLoadConfig } from '../
 import { isReleaseName, RELEASE_NAME_RULE } from '../check/sources/release-name.ts'
 import { setFlagsOf } from '../check/sources/set-flags.ts'
 import { textOf } from '../check/sources/text.ts'
-import { MAX_RUNS } from '../check/spec/check-file.ts'
 import { DEFAULT_PAGE } from '../check/spec/link.ts'
+import { MAX_RUNS } from '../check/spec/max-runs.ts'
 import { type KubernetesVersion, parseKubernetesVersion } from '../check/versions/version.ts'
 import { stringifyJson } from '../std/int64.ts'
 import {

@@ -19,8 +19,6 @@ import { type Condition, compileCondition } from './expression.ts'
 import type { Overload } from './overload.ts'
 import { checkSchema, DEFAULTS, type ExpectationFields, type SpecFields, type StepFields } from './schema.ts'
 
-export { MAX_RUNS } from './max-runs.ts'
-
 export const isCheck = ({ apiVersion, kind }: JsonObject): boolean =>
   kind === 'Check' && String(apiVersion).startsWith('kubefold')
 
