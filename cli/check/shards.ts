@@ -8,6 +8,7 @@ import type { Batch, Executor } from '../../engine/check/executor.ts'
 import { isRemotePath, REMOTE_ROOT, type RemoteSource, sourceText } from '../../engine/check/remote/source.ts'
 import type { FileTree } from '../../engine/check/sources/file-tree.ts'
 import { decodeText } from '../../engine/check/sources/text.ts'
+import manifest from '../../package.json' with { type: 'json' }
 import { UsageError } from '../command.ts'
 import { keyOf, sha256 } from '../fetch/cache.ts'
 import { digestOf, fileDigest } from '../merge/inputs.ts'
@@ -29,14 +30,14 @@ export const mergingExecutor = (shards: readonly FoundShard<RecordedBatches>[], 
     let next = 0
     for (const [index, result] of recordedResults<Result>(shards, id)) {
       const isFailure = isLast?.(result) === true
-      if (index >= count) throw changedInput('the input has fewer applications or runs than the shards')
+      if (index >= count) throw differentWork('the input has fewer applications or runs than the shards', shards[0]!)
       if (index === next) next++
       else if (!isFailure) continue
       yield [index, result] as const
       if (isFailure) return
     }
     if (next < count && !(hasTimeBudget && timeShares))
-      throw changedInput('the shards lack applications or runs of the input')
+      throw differentWork('the shards lack applications or runs of the input', shards[0]!)
   },
 })
 
@@ -44,6 +45,14 @@ const changedInput = (cause: string): UsageError =>
   new UsageError(
     `${cause}. To merge shards of \`kubefold check\`, run in a folder with the same files as the shards had.`,
   )
+
+/** With the same files, another version may still find other applications or read other files. */
+const differentWork = (cause: string, { kubefold }: FoundShard): UsageError =>
+  kubefold === manifest.version
+    ? changedInput(cause)
+    : new UsageError(
+        `${cause}. They were written by kubefold ${kubefold}, and this is ${manifest.version}. Merge them with that version, in a folder with the same files as the shards had.`,
+      )
 
 /** Hides the results of shards, which `> shard-1.json` may put in the folder that is checked. One that is being written is empty. */
 export const withoutShardFiles = (files: FileTree): FileTree => ({
@@ -89,17 +98,17 @@ export function requireInputs({ inputs }: FoundShard): void {
 }
 
 /** Refuses files that the shards did not read. */
-export const filesVerifiedAgainstShard = (files: FileTree, { inputs }: FoundShard): FileTree => ({
+export const filesVerifiedAgainstShard = (files: FileTree, shard: FoundShard): FileTree => ({
   ...files,
   read(path) {
-    if (!Object.hasOwn(inputs, path)) throw changedInput(`the shards did not read ${path}`)
+    if (!Object.hasOwn(shard.inputs, path)) throw differentWork(`the shards did not read ${path}`, shard)
     const bytes = files.read(path)
-    if (isRemotePath(path) && digestOf(bytes) !== inputs[path]) throw changedCache(path)
+    if (isRemotePath(path) && digestOf(bytes) !== shard.inputs[path]) throw changedCache(path)
     return bytes
   },
   locate(source) {
     const located = files.locate?.(source) ?? { state: 'not-fetched' }
-    const recorded = inputs[inputOf(source)]
+    const recorded = shard.inputs[inputOf(source)]
     if (recorded && recorded !== sha256(JSON.stringify(located))) throw changedCache(sourceText(source))
     return located
   },
