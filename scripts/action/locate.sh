@@ -18,7 +18,8 @@ if [[ -n $INPUT_TARBALL ]]; then
   name=kubefold-tarball-$(digest "$INPUT_TARBALL")
 else
   # The sources identify the commit. A ref would not: tags and branches move, and `uses: ./` has none.
-  name=kubefold-build-$(cd "$GITHUB_ACTION_PATH" && digest package.json package-lock.json cli engine exercises lessons scripts)
+  sources=(package.json package-lock.json tsconfig.json cli engine exercises lessons scripts)
+  name=kubefold-build-$(cd "$GITHUB_ACTION_PATH" && digest "${sources[@]}")
 fi
 
 # Outside the workspace, where a pull request cannot put files.

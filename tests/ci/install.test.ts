@@ -19,6 +19,7 @@ function checkout(revision: string): string {
   const folder = folderWith({
     'package.json': '{"type": "module"}',
     'package-lock.json': '{}',
+    'tsconfig.json': '{}',
     'cli/bin/kubefold.js': LAUNCHER,
     'engine/main.js': `console.log('${revision}', process.argv[2])`,
     'exercises/empty': '',
@@ -42,6 +43,15 @@ test('a later job with the same sources uses the cache, and one with other sourc
   })
   expect(jobs.map(wasBuilt)).toEqual([true, false, true])
   expect(readdirSync(cache)).toHaveLength(2)
+})
+
+test('the options of the compiler are among the sources', () => {
+  const cache = folderWith({})
+  runAction(folderWith({}), {}, { actionPath: checkout('first'), cache })
+  const actionPath = checkout('first')
+  writeFileSync(join(actionPath, 'tsconfig.json'), '{"compilerOptions": {"verbatimModuleSyntax": true}}')
+  runAction(folderWith({}), {}, { actionPath, cache })
+  expect(wasBuilt(actionPath)).toBe(true)
 })
 
 test('a job that uses the action twice builds and saves once', () => {
