@@ -1,5 +1,5 @@
 /** Proves the first exercise of each chapter with one seed. `npm run test:course` proves all of them. */
-import { existsSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { exercisesOf, proveExercise } from '../tests/course/exercise-proofs.ts'
@@ -9,10 +9,11 @@ const chaptersOf = (folders: string[]) => [...new Set(folders.map(dirname))]
 
 test('there are exercises', () => expect(exercisesOf('*').length).toBeGreaterThan(100))
 
-test('every chapter has its file in tests/course', () => {
-  const chapters = chaptersOf([...exercisesOf('*'), ...lessonsOf('*')])
-  const hasFile = (chapter: string) => existsSync(join(import.meta.dirname, `../tests/course/${chapter}.test.ts`))
-  expect(chapters.filter((chapter) => !hasFile(chapter))).toEqual([])
+test('every chapter is proved by its file in tests/course', () => {
+  for (const chapter of chaptersOf([...exercisesOf('*'), ...lessonsOf('*')])) {
+    const file = join(import.meta.dirname, `../tests/course/${chapter}.test.ts`)
+    expect(readFileSync(file, 'utf8'), file).toContain(`proveChapter('${chapter}')`)
+  }
 })
 
 for (const chapter of chaptersOf(exercisesOf('*'))) proveExercise(exercisesOf(chapter)[0], 1)
