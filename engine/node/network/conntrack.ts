@@ -1,9 +1,10 @@
 /**
  * Connection tracking (conntrack). A machine records the NAT applied to the first packet of a connection, applies it to
- * later packets, and reverses it on replies, so that they appear to come from the Service IP.
+ * later packets, and reverses it on replies, so that they appear to come from the Service IP. packet-log.ts keeps the
+ * entries until their timeouts end.
  *
  * Upstream: the kernel's nf_conntrack and nf_nat
- * Left out: timeouts and TCP states. An entry is what `conntrack -L` shows for an open connection.
+ * Left out: TCP's state machine. Whether a reply was seen decides the timeout of an entry.
  */
 import type { Packet } from './packet.ts'
 import type { Protocol } from './rule.ts'
