@@ -196,6 +196,11 @@ describe('quoted source', () => {
     expect(shown('a: "admin"\nb: the admin page')).toBe('a: "admin"\nb: the admin page')
   })
 
+  test('a baseline is quoted with its entries', () => {
+    const baseline = '{"kubefoldBaseline": 1, "findings": [{"rule": "latest-tag"}]}'
+    expect(quoted(baseline, 'baseline.json').lines).toEqual([baseline])
+  })
+
   test('a template keeps its actions, and a caret stays under its field', () => {
     const template =
       'apiVersion: v1\n{{- if .Values.a }}\nb: {{ .Values.b }}\ntoken: {{ .Values.c | default "one" }}\n{{- end }}'

@@ -97,7 +97,7 @@ function visit(walk: Walk, node: unknown, position: Position): void {
 
 /** A document without a type is a file of values, a JSON patch, or something unknown. */
 const isObject = (root: unknown): boolean =>
-  isMap(root) && (root.has('apiVersion') || (root.has('kind') && root.has('metadata')))
+  isMap(root) && (root.has('apiVersion') || root.has('kubefoldBaseline') || (root.has('kind') && root.has('metadata')))
 
 /**
  * The scalars of a document, in the order of the text.
