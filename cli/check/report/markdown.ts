@@ -173,7 +173,7 @@ function blocksOf(whole: Report, exit: number, limits: PlanLimits, maxCauses: nu
     [
       inline(baseText(whole)),
       scopeText(report),
-      report.skipped.length > 0 && inline(`${skippedText(report)}: ${skippedNames(report)}.`),
+      report.skipped.length > 0 && inline(`${skippedText(report)}: ${skippedNames(report) || 'the Config'}.`),
     ]
       .filter(Boolean)
       .join(' '),

@@ -248,6 +248,12 @@ describe('the text', () => {
     expect(text(reportOf({ ...ERROR, place: at(line) }), { readSource: () => source })).not.toContain('hunter2')
   })
 
+  test('the Config is not named among the files that were not checked', () => {
+    const skipped = [{ file: 'kubefold.yaml', reason: 'kubefold configuration' }]
+    const printed = text({ ...reportOf(ERROR), configFile: 'kubefold.yaml', skipped })
+    expect(printed).toContain('Skipped 1 file: kubefold configuration.\n')
+  })
+
   test('a reference to a Secret keeps its code frame', () => {
     const source =
       'kind: Gateway\ncertificateRefs:\n- kind: Secret\n  name: tls\napiVersion: gateway.networking.k8s.io/v1'

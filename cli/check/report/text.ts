@@ -151,7 +151,9 @@ function skippedBlock(report: Report, { verbose, paint }: FindingStyle): Paragra
       reasons.length > 1 ? `${reason} (${new Set(same.map(({ file }) => file)).size})` : reason,
     )
   const list = printable([...commonest, ...(reasons.length > 3 ? ['…'] : [])].join('; '))
-  return [paint('dim', `${skippedText(report)}: ${list}. Not checked: ${printable(skippedNames(report))}.`)]
+  const names = printable(skippedNames(report))
+  const notChecked = names && ` Not checked: ${names}.`
+  return [paint('dim', `${skippedText(report)}: ${list}.${notChecked}`)]
 }
 
 const WORKLOAD = /^(Deployment|StatefulSet|DaemonSet|ReplicaSet) /

@@ -215,8 +215,11 @@ export function assumptionGroups(report: Report): readonly AssumptionGroup[] {
 
 export const skippedText = (report: Report): string => `Skipped ${counted(countsOf(report).skippedFiles, 'file')}`
 
-export const skippedNames = ({ skipped }: Report): string =>
-  shortList([...new Set(skipped.map(({ file }) => file))], 100)
+/** The Config is no manifest, but calling it "not checked" would suggest that it was ignored. */
+export function skippedNames({ skipped, configFile }: Report): string {
+  const files = new Set(skipped.map(({ file }) => file).filter((file) => file !== configFile))
+  return files.size > 0 ? shortList([...files], 100) : ''
+}
 
 /** Findings that have the same explanation form a group. */
 export function foldedGroups(findings: readonly Finding[]): readonly (readonly Finding[])[] {
