@@ -1,61 +1,74 @@
-import { defineConfig } from 'vitest/config'
-import { fromRoot, LongestFirst, NATIVE_LOADER, SHARED_SETTINGS } from './tests/vitest-settings.ts'
+import { globSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
+import { matchesGlob, sep } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { ALL_FILES, COURSE, ISOLATED, LONG, OTHER_SUITES, OWN_ENGINE, TRANSFORMED } from './tests/suites.ts'
 
-const TESTS = ['engine', 'cli', 'exercises', 'lessons', 'tests'].map((folder) => `${folder}/**/*.test.ts`)
-const OTHER_SUITES = ['tests/browser/**', 'tests/course/**', 'tests/package/**', 'tests/remote/**', 'node_modules/**']
+const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
-/** These replace code of the engine, or need an engine whose lazy parts are not loaded yet. */
-const OWN_ENGINE = [
-  'engine/check/properties/search.test.ts',
-  'tests/world/optimizations.test.ts',
-  'tests/world/parts.test.ts',
-]
+/** These files take the longest. A fresh clone has no record of that, and one that started last would leave the other cores idle. */
+const LONGEST_FILES = /transcripts\.test|cache-operator|course\/(?:1[0-5]-|drill-)/
 
-/** These replace other modules or globals. All other files share their modules, because importing the engine takes longer than most of them do. */
-const ISOLATED = [
-  'cli/merge.test.ts',
-  'cli/parallel/pool.test.ts',
-  'lessons/site/base-path.test.ts',
-  'lessons/site/drills/progress.test.ts',
-  'lessons/site/submission/collect.test.ts',
-  'tests/compatibility/browser-storage.test.ts',
-  'tests/saved-session.test.ts',
-]
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (LONGEST_FILES.test(moduleId) ? 0 : 1)
+    return (await super.sort(files)).sort((one, other) => rank(one) - rank(other))
+  }
+}
 
-/** These use `import.meta.glob` or import the package by its name, which only Vite resolves. */
-const TRANSFORMED = [
-  'cli/explore/module.test.ts',
-  'exercises/versions.test.ts',
-  'lessons/gallery/gallery.test.ts',
-  'lessons/site/page/connection.test.ts',
-  'tests/compatibility/scenes.test.ts',
-  'tests/compatibility/submission.test.ts',
-  'tests/library-docs.test.ts',
-]
+const isIn = (patterns: readonly string[], file: string): boolean =>
+  patterns.some((pattern) => matchesGlob(file, pattern))
 
 /** Node loads the engine, also where Vite loads the test. */
 const server = { deps: { external: [/\/engine\/.*\.ts$/] } }
+
+const LOADERS = {
+  // Node's own loader is faster, and so is the code that it loads: Vite turns each use of an import into a getter's call.
+  shared: { isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } },
+  transformed: { isolate: false, server },
+  isolated: { server },
+  'own engine': { experimental: { viteModuleRunner: false } },
+}
+
+function loaderOf(file: string): keyof typeof LOADERS {
+  if (TRANSFORMED.includes(file)) return 'transformed'
+  if (ISOLATED.includes(file)) return 'isolated'
+  return OWN_ENGINE.includes(file) ? 'own engine' : 'shared'
+}
+
+function suiteOf(file: string): string {
+  if (isIn(COURSE, file)) return 'course'
+  return isIn(LONG, file) ? 'long' : 'quick'
+}
+
+/** One project for each suite and loader, such as `quick: shared`. The npm scripts select a suite by that name. */
+function projects(): TestProjectInlineConfiguration[] {
+  const files = globSync(ALL_FILES, { cwd: fromRoot('.') })
+    .map((file) => file.replaceAll(sep, '/'))
+    .filter((file) => !isIn(OTHER_SUITES, file))
+  const nameOfProject = (file: string): string => `${suiteOf(file)}: ${loaderOf(file)}`
+  return [...new Set(files.map(nameOfProject))].map((name) => {
+    const include = files.filter((file) => nameOfProject(file) === name)
+    return { extends: true, test: { name, include, ...LOADERS[loaderOf(include[0]!)] } }
+  })
+}
 
 export default defineConfig({
   // The examples in docs/ import the package by its name.
   resolve: { alias: [{ find: /^kubefold$/, replacement: fromRoot('engine/index.ts') }] },
   test: {
-    projects: [
-      {
-        extends: true,
-        test: {
-          name: 'shared',
-          include: TESTS,
-          exclude: [...OTHER_SUITES, ...TRANSFORMED, ...ISOLATED, ...OWN_ENGINE],
-          isolate: false,
-          experimental: NATIVE_LOADER,
-        },
-      },
-      { extends: true, test: { name: 'transformed', include: TRANSFORMED, isolate: false, server } },
-      { extends: true, test: { name: 'isolated', include: ISOLATED, server } },
-      { extends: true, test: { name: 'own engine', include: OWN_ENGINE, experimental: { viteModuleRunner: false } } },
-    ],
-    ...SHARED_SETTINGS,
+    projects: projects(),
+    env: {
+      // Tests must not see what the developer has fetched.
+      KUBEFOLD_CACHE: fromRoot('dist/empty-cache'),
+      NODE_COMPILE_CACHE: fromRoot('dist/compile-cache'),
+    },
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
+    // By default, vitest leaves one core free, which is half of a small machine.
+    maxWorkers: availableParallelism(),
     // Transforming the engine takes longer than most test files do.
     fsModuleCache: true,
     sequence: { sequencer: LongestFirst },

@@ -1,4 +1,4 @@
-/** Proves the first exercise of each chapter with one seed. `npm run test:course` proves all of them. */
+/** Proves a sample of the exercises with one seed. `npm run test:course` proves all of them. */
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -16,4 +16,4 @@ test('every chapter is proved by its file in tests/course', () => {
   }
 })
 
-for (const chapter of chaptersOf(exercisesOf('*'))) proveExercise(exercisesOf(chapter)[0], 1)
+for (const chapter of ['01-pods', '06-networking', '08-security', '13-cka']) proveExercise(exercisesOf(chapter)[0], 1)

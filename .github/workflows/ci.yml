@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, types, test, course, replay, package, remote, browser]
+        stage: [lint, types, test, long, course, replay, package, remote, browser]
     runs-on: ubuntu-latest
     # .ci/run installs packages of Debian. The package tests use the image's Node, which is the oldest that kubefold supports.
     container:

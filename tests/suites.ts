@@ -1,0 +1,83 @@
+/** Which test files belong to `npm test`, `npm run test:long` and `npm run test:course`, and how each file is loaded. */
+
+export const ALL_FILES = ['engine', 'cli', 'exercises', 'lessons', 'tests'].map((folder) => `${folder}/**/*.test.ts`)
+
+/** These have configurations of their own. */
+export const OTHER_SUITES = ['tests/browser/**', 'tests/package/**', 'tests/remote/**']
+
+export const COURSE = [
+  'tests/course/**',
+  'exercises/drills/grading.test.ts',
+  'lessons/gallery/**',
+  'tests/compatibility/{scenes,submission}.test.ts',
+]
+
+/** These start processes or threads, each of which loads the command again. */
+const PROCESSES = [
+  'cli/{completion,drill,init,main,merge}.test.ts',
+  'cli/base/base.test.ts',
+  'cli/explore/process/launch.test.ts',
+  'cli/fetch/temporary.test.ts',
+  'cli/parallel/pool.test.ts',
+  'cli/serve/{data,kubeconfig}.test.ts',
+  'tests/{cache-operator,library-errors}.test.ts',
+  'tests/ci/**',
+  'tests/compatibility/public-api.test.ts',
+  'tests/seeded-bugs/**',
+]
+
+/** These search many simulated runs, or try hundreds of random inputs. */
+const SEARCHES = [
+  'cli/explore/module.test.ts',
+  'engine/check/coverage.test.ts',
+  'engine/check/properties/**',
+  'engine/check/scenarios/run.test.ts',
+  'engine/check/spec/{run-check,traffic}.test.ts',
+  'engine/etcd/raft/raft.test.ts',
+  'engine/library/explore/classic-bugs.test.ts',
+  'tests/checks.test.ts',
+  'tests/data/user-keys.test.ts',
+  'tests/fuzz/**',
+  'tests/world/{optimizations,parts,past,same-world,written-down}.test.ts',
+]
+
+/** These run until they reach a limit on work or size. */
+const RUNAWAYS = [
+  '**/limits.test.ts',
+  'engine/check/grading/settle.test.ts',
+  'tests/world/{deleted-namespaces,expansion,long-runs}.test.ts',
+]
+
+/** These go through every recording, every field of the API, every option of a tool, or every source file. */
+const SURVEYS = ['tests/replay/**', 'tests/settings/schema-fields.test.ts', 'tests/{tidy,tool-options}.test.ts']
+
+export const LONG = [...PROCESSES, ...SEARCHES, ...RUNAWAYS, ...SURVEYS]
+
+/** These replace code of the engine, or need an engine whose lazy parts are not loaded yet. */
+export const OWN_ENGINE = [
+  'engine/check/properties/search.test.ts',
+  'tests/world/optimizations.test.ts',
+  'tests/world/parts.test.ts',
+]
+
+/** These replace other modules or globals. All other files share their modules, because importing the engine takes longer than most of them do. */
+export const ISOLATED = [
+  'cli/merge.test.ts',
+  'cli/parallel/pool.test.ts',
+  'lessons/site/base-path.test.ts',
+  'lessons/site/drills/progress.test.ts',
+  'lessons/site/submission/collect.test.ts',
+  'tests/compatibility/browser-storage.test.ts',
+  'tests/saved-session.test.ts',
+]
+
+/** These use `import.meta.glob` or import the package by its name, which only Vite resolves. */
+export const TRANSFORMED = [
+  'cli/explore/module.test.ts',
+  'exercises/versions.test.ts',
+  'lessons/gallery/gallery.test.ts',
+  'lessons/site/page/connection.test.ts',
+  'tests/compatibility/scenes.test.ts',
+  'tests/compatibility/submission.test.ts',
+  'tests/library-docs.test.ts',
+]
