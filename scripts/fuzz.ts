@@ -1,4 +1,4 @@
-/** `npm run fuzz`: runs the property tests of tests/fuzz with many more inputs than `npm test` does. */
+/** `npm run fuzz`: runs the property tests of tests/fuzz with many more inputs than CI does. */
 import { spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { parseArgs } from 'node:util'

@@ -1,5 +1,5 @@
 /**
- * Seeded property tests of parsers and interpreters. `npm test` runs a few hundred inputs for each; `FUZZ_RUNS` and
+ * Seeded property tests of parsers and interpreters. `npm run test:long` runs a few hundred inputs for each; `FUZZ_RUNS` and
  * `FUZZ_SEED` change that, and `npm run fuzz` sets them for a long run.
  */
 import fc from 'fast-check'
