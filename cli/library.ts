@@ -16,6 +16,7 @@ import { findConfig } from './check/find-config.ts'
 import { loadInstalledDescriptions } from './descriptions.ts'
 import { cacheFolder } from './fetch/cache.ts'
 import { withCache } from './fetch/mount.ts'
+import { throwFromLibrary, withLibraryErrors } from './library-errors.ts'
 
 /** The default cluster, saved by the build. Starting it would cost every test file a tenth of a second. */
 declare const USUAL_WORLD: string
@@ -29,7 +30,9 @@ const SERVER_MODULE = ['.', 'cli', 'cluster-server.js'].join('/')
 const listen: Listen = async (state, options) => {
   if (!globalThis.process?.versions?.node) throw new Error('listen: serving a cluster needs Node.js.')
   const server = await import(/* @vite-ignore */ /* webpackIgnore: true */ SERVER_MODULE)
-  return (server as typeof import('./serve/cluster-server.ts')).serveCluster(state, options)
+  return (server as typeof import('./serve/cluster-server.ts'))
+    .serveCluster(state, options)
+    .then(withLibraryErrors, throwFromLibrary)
 }
 
 const EXPLORE_MODULE = ['.', 'cli', 'explore-process.js'].join('/')
@@ -37,7 +40,9 @@ const EXPLORE_MODULE = ['.', 'cli', 'explore-process.js'].join('/')
 export const exploreProcess: ExploreProcess = async (exploration, options) => {
   if (!globalThis.process?.versions?.node) throw new Error('exploreProcess: starting a process needs Node.js.')
   const module = await import(/* @vite-ignore */ /* webpackIgnore: true */ EXPLORE_MODULE)
-  return (module as typeof import('./explore/process/library.ts')).exploreProcess(exploration, options)
+  return (module as typeof import('./explore/process/library.ts'))
+    .exploreProcess(exploration, options)
+    .catch(throwFromLibrary)
 }
 
 export const cluster = clusterFactory(() => loadWorld(USUAL_WORLD) as World, listen)

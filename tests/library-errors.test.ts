@@ -14,9 +14,12 @@ const TWO_SERVERS = `
   const { url } = await cluster().listen()
   await cluster().listen({ port: Number(new URL(url).port) })`
 
+const FROM_BUNDLE = /^\s+const copy\d* = new Error\(error\d*\.message\);$/
+
 test.each([
   ['a wrong argument', "cluster({ nodes: 'three' })", /^\s+throw new Error\(message\d*\);$/],
-  ['a port that is in use', TWO_SERVERS, /^\s+throw [\w$]+ \? new Error\(`listen: port [^;]+;$/],
+  ['a port that is in use', TWO_SERVERS, FROM_BUNDLE],
+  ['a wrong fault for a client', "(await cluster().listen()).injectFault({ fault: 'Nothing' })", FROM_BUNDLE],
 ])('the uncaught error for %s shows only the statement that throws', (_name, statements, line) => {
   const program = `import { cluster } from '${pathToFileURL(fromRoot(library.output))}'\n${statements}`
   const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' })

@@ -157,8 +157,9 @@ async function commandScript() {
     entryPoints: ['cli/start/modules.ts'],
     platform: 'node',
     format: 'cjs',
-    // Without this, esbuild wraps each module in an object with a key of its own, which slows the start.
-    minifyIdentifiers: true,
+    // Besides the size: without short names, esbuild wraps each module in an object with a key of its own, which slows the start.
+    minify: true,
+    lineLimit: 200,
     banner: { js: SCRIPT_START },
     footer: { js: SCRIPT_END },
     define: { 'import.meta.url': '$host.url' },
