@@ -9,7 +9,7 @@ import { ALL_FILES, COURSE, ISOLATED, LONG, OTHER_SUITES, OWN_ENGINE, TRANSFORME
 const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
 /** These files take the longest. A fresh clone has no record of that, and one that started last would leave the other cores idle. */
-const LONGEST_FILES = /transcripts\.test|cache-operator|course\/(?:1[0-5]-|drill-)/
+const LONGEST_FILES = /transcripts\.test|cache-operator|seeded-bugs|course\/(?:1[0-5]-|drill-)/
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

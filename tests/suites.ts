@@ -8,6 +8,7 @@ export const OTHER_SUITES = ['tests/browser/**', 'tests/package/**', 'tests/remo
 export const COURSE = [
   'tests/course/**',
   'exercises/drills/grading.test.ts',
+  'exercises/versions.test.ts',
   'lessons/gallery/**',
   'tests/compatibility/{scenes,submission}.test.ts',
 ]
@@ -45,11 +46,16 @@ const SEARCHES = [
 const RUNAWAYS = [
   '**/limits.test.ts',
   'engine/check/grading/settle.test.ts',
+  'engine/library/terminal.test.ts',
   'tests/world/{deleted-namespaces,expansion,long-runs}.test.ts',
 ]
 
-/** These go through every recording, every field of the API, every option of a tool, or every source file. */
-const SURVEYS = ['tests/replay/**', 'tests/settings/schema-fields.test.ts', 'tests/{tidy,tool-options}.test.ts']
+/** These go through every recording, every field of the API, every option of a tool, every example or every source file. */
+const SURVEYS = [
+  'tests/replay/**',
+  'tests/settings/schema-fields.test.ts',
+  'tests/{library-docs,text-tools,tidy,tool-options}.test.ts',
+]
 
 export const LONG = [...PROCESSES, ...SEARCHES, ...RUNAWAYS, ...SURVEYS]
 

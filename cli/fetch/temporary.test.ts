@@ -7,13 +7,13 @@ import { expect, onTestFinished, test } from 'vitest'
 import { removeAbandoned, temporaryName } from './temporary.ts'
 import { serve, temporaryFolder } from './test-servers.ts'
 
-const MAIN = fileURLToPath(new URL('../main.ts', import.meta.url))
+const COMMAND = fileURLToPath(new URL('../bin/kubefold.js', import.meta.url))
 
 const fetchFolders = (parent: string) => readdirSync(parent).filter((name) => name.startsWith('kubefold-fetch-'))
 
 function startFetch(input: string, temporary: string, flags: readonly string[] = []) {
   const env = { PATH: process.env.PATH, HOME: temporaryFolder(), TMPDIR: temporary, GIT_CONFIG_NOSYSTEM: '1' }
-  const child = spawn(process.execPath, [MAIN, 'fetch', '.', ...flags], { cwd: input, env, stdio: 'ignore' })
+  const child = spawn(process.execPath, [COMMAND, 'fetch', '.', ...flags], { cwd: input, env, stdio: 'ignore' })
   onTestFinished(() => void child.kill('SIGKILL'))
   return child
 }
