@@ -1,6 +1,6 @@
 /**
  * Node prints the source line at which an uncaught error was created. The code behind `listen` and `exploreProcess` is in the command's
- * bundle, which is minified, so the library throws its errors anew.
+ * bundle, which is minified, so the library rethrows its errors as copies.
  */
 
 /** The copy keeps the class, the fields and the stack of the original. */

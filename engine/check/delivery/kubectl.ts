@@ -25,7 +25,7 @@ export const KUBECTL: DeliveryTool = {
   removalSteps: (previous) => leaveBehind(previous, []),
 }
 
-/** The seed for a tool that runs `helm template` anew in each operation. An installation has the seed 1. */
+/** The seed for a tool that runs `helm template` again in each operation. An installation has the seed 1. */
 export const seedOf = (operation: Exclude<ReleaseOperation, 'install'>, attempt: number): number =>
   (operation === 'upgrade' ? 2 : 3) + attempt
 

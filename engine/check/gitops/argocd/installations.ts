@@ -69,7 +69,7 @@ const AS_ENVIRONMENT = `this file was taken for the values of one environment, a
 const INSTALLED =
   'no Application deploys this chart, so each of its values files was taken for all values of one environment; list its installations under "sources" in kubefold.yaml'
 
-/** Whoever installs the chart may pass further values, such as a password. */
+/** The chart may be installed with further values, such as a password. */
 function installationGuess({ path, file }: DiscoveredSource): Guess {
   const mayCause = ({ diagnosis }: Finding): boolean =>
     diagnosis?.type === 'helm-error' && diagnosis.rejectsValues === true
