@@ -2,7 +2,7 @@
  * Decides which values of a Helm release can end up in a Secret. It follows each value through the templates without rendering them, so
  * it also works for a chart that fails, and for a value that is hashed or encoded on its way.
  */
-import type { Chart } from '../../helm/chart/chart.ts'
+import { allCharts, type Chart } from '../../helm/chart/chart.ts'
 import { isPartial } from '../../helm/chart/render.ts'
 import { toJson, type ValueMap } from '../../lang/go-template/values.ts'
 import { memoize } from '../../std/cache.ts'
@@ -23,8 +23,6 @@ export interface ValueDestinations {
   /** The values that are used, but not in a Secret. */
   readonly public: readonly string[]
 }
-
-const allCharts = (chart: Chart): readonly Chart[] => [chart, ...chart.subcharts.flatMap(allCharts)]
 
 const defaultsOf = memoize((chart: Chart): readonly Scalar[] => [
   ...scalarsIn(toJson(chart.values)),

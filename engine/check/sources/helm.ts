@@ -1,6 +1,6 @@
 /** Renders a chart as `helm install` would. */
 
-import { type Chart, crdFilesOf, isLibrary, readValues } from '../../helm/chart/chart.ts'
+import { allCharts, type Chart, crdFilesOf, isLibrary, readValues } from '../../helm/chart/chart.ts'
 import { deepCopy, mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
 import { processDependencies } from '../../helm/chart/dependencies.ts'
 import { renderRelease } from '../../helm/render-release.ts'
@@ -97,8 +97,6 @@ function mergedValues(files: FileTree, layers: readonly ValuesLayer[], set: read
   }
   return table
 }
-
-const allCharts = (chart: Chart): readonly Chart[] => [chart, ...chart.subcharts.flatMap(allCharts)]
 
 function definitionManifests(source: ChartOrigin, chart: Chart, helmPath: string, text: string): SourceLoadResult {
   const file = fileAt(source, chart, helmPath)?.source

@@ -296,3 +296,6 @@ const capitalized = (value: Value): Value =>
         ]),
       )
     : value
+
+/** The chart and its subcharts at any depth. */
+export const allCharts = (chart: Chart): readonly Chart[] => [chart, ...chart.subcharts.flatMap(allCharts)]
