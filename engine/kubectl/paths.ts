@@ -3,8 +3,14 @@ import { utf8Bytes } from '../std/base64.ts'
 import { isText } from '../std/bytes.ts'
 import type { Client, FileContent } from './client.ts'
 
+const EMPTY_OR_DOT_SEGMENT = /^\.{0,2}$|^\.\.?\/|\/\.{0,2}(?:\/|$)/
+
+/** Whether a path consists only of names, like `apps/web` and `/etc/hosts`. */
+export const isPlainPath = (path: string): boolean => !EMPTY_OR_DOT_SEGMENT.test(path)
+
 /** Removes `.`, `..` and repeated slashes, like Go's path.Clean. */
 export function cleanPath(path: string): string {
+  if (isPlainPath(path)) return path
   const rooted = path.startsWith('/')
   const parts: string[] = []
   for (const part of path.split('/')) {

@@ -1,5 +1,5 @@
 /** Operations on paths with forward slashes. None of them touches a file. */
-import { cleanPath } from '../../kubectl/paths.ts'
+import { cleanPath, isPlainPath } from '../../kubectl/paths.ts'
 
 /** Removes `.`, `..` and repeated slashes, but keeps the two slashes that start a Windows network path. */
 export const clean = (path: string): string => (/^\/\/[^/]/.test(path) ? `/${cleanPath(path)}` : cleanPath(path))
@@ -8,11 +8,14 @@ const ABSOLUTE_PATH = /^(\/|[A-Za-z]:\/)/
 
 /** An absolute `path` replaces the folder. */
 export function join(folder: string, path: string): string {
-  if (ABSOLUTE_PATH.test(path)) return clean(path)
+  if (folder === '.' || ABSOLUTE_PATH.test(path)) return clean(path)
   return clean(folder === '/' ? `/${path}` : `${folder}/${path}`)
 }
 
-export const parentOf = (path: string): string => join(path, '..')
+export function parentOf(path: string): string {
+  const slash = path.lastIndexOf('/')
+  return slash > 0 && isPlainPath(path) ? path.slice(0, slash) : join(path, '..')
+}
 
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
@@ -21,7 +24,7 @@ export const segmentsOf = (path: string): readonly string[] =>
 
 /** Whether an absolute path is this folder or lies below it. */
 export const isWithin = (folder: string, path: string): boolean =>
-  path === folder || path.startsWith(folder === '/' ? '/' : `${folder}/`)
+  (path.length === folder.length || path[folder.length] === '/' || folder === '/') && path.startsWith(folder)
 
 /** The number of leading segments that two paths share. */
 export function sharedDepth(one: readonly string[], other: readonly string[]): number {
@@ -31,6 +34,7 @@ export function sharedDepth(one: readonly string[], other: readonly string[]): n
 
 /** The path that leads from one absolute path to another; empty if they are the same. */
 export function relative(from: string, to: string): string {
+  if (from.length > 1 && isWithin(from, to) && isPlainPath(to)) return to.slice(from.length + 1)
   const start = segmentsOf(from)
   const end = segmentsOf(to)
   const depth = sharedDepth(start, end)
