@@ -13,8 +13,8 @@ import { type ParsedArgs, UsageError } from '../command.ts'
 import { cacheFolder } from '../fetch/cache.ts'
 import { type Failures, withCache } from '../fetch/mount.ts'
 import { configLoader } from './config.ts'
-import { diskFiles } from './files.ts'
 import { findConfig } from './find-config.ts'
+import { rememberingDisk } from './remembering-disk.ts'
 
 export interface Input {
   readonly files: FileTree
@@ -30,8 +30,6 @@ export interface FileSystem {
   readonly files: FileTree
   readonly findConfig: (paths: readonly string[]) => string | undefined
 }
-
-const DISK: FileSystem = { files: diskFiles, findConfig }
 
 const FETCH_FAILURES = 'kubefold-fetch-failures'
 
@@ -70,7 +68,7 @@ export async function openInput(
   args: ParsedArgs,
   others: readonly string[] = [],
   stdin?: Uint8Array,
-  fileSystem: FileSystem = DISK,
+  fileSystem: FileSystem = { files: rememberingDisk(), findConfig },
 ): Promise<Input> {
   const namedConfig = args.text('config')
   const configFile = namedConfig ?? fileSystem.findConfig(args.positionals)

@@ -51,7 +51,7 @@ function stat(path: string): FileInfo | undefined {
 const MAX_LINKS = 40
 
 /** Undefined if the call fails. */
-function attempt<T>(call: () => T): T | undefined {
+export function attempt<T>(call: () => T): T | undefined {
   try {
     return call()
   } catch {

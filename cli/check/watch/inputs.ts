@@ -4,10 +4,12 @@
  */
 import { fstatSync, readdirSync, type Stats, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { onceForEachPath } from '../../../engine/check/load/files/read-gate.ts'
 import type { FileTree } from '../../../engine/check/model/file-tree.ts'
 import type { FileSystem } from '../access.ts'
 import { diskFiles } from '../files.ts'
 import { CONFIG_FILES, findConfig } from '../find-config.ts'
+import { rememberingDisk } from '../remembering-disk.ts'
 
 /** The present state of each absolute path that has changed. */
 export type Changes = ReadonlyMap<string, string>
@@ -107,15 +109,16 @@ export function recordInputs(outputs: readonly string[]): Inputs {
     if (!realOutputs.size || !isIgnored(path)) for (const one of withAncestors(resolve(path))) readPaths.add(one)
     return diskFiles.read(path)
   }
+  const disk = rememberingDisk()
   const files: FileTree = {
-    ...diskFiles,
-    stat(path) {
+    ...disk,
+    stat: onceForEachPath((path) => {
       remember(observed.types, path, typeAt)
       return diskFiles.stat(path)
-    },
+    }),
     list(path) {
       remember(observed.listings, path, namesIn)
-      return diskFiles.list(path)
+      return disk.list(path)
     },
     read: (path) => remember(contents, path, readFirst),
   }

@@ -102,10 +102,11 @@ function visitorOf(walk: Walk, folder: Folder, name: string): (() => void) | und
 }
 
 function visitEntry(walk: Walk, folder: Folder, name: string): void {
-  addIfRefused(walk, folder, name)
+  const path = join(folder.path, name)
+  if (!walk.files.stat(path)) return addIfRefused(walk, folder, name)
   const visit = visitorOf(walk, folder, name)
   if (!visit) return
-  const target = walk.files.realPath(join(folder.path, name))
+  const target = walk.files.realPath(path)
   const isLink = target !== join(folder.realPath, name)
   if (!isLink) return visit()
   const leadsUpwards = `${folder.realPath}/`.startsWith(`${target.replace(/\/$/, '')}/`)
@@ -117,11 +118,14 @@ function visitFolder(walk: Walk, path: string, inherited: readonly IgnoreRules[]
   const realPath = files.realPath(path)
   if (contents.visited.has(realPath)) return
   contents.visited.add(realPath)
-  const gitignores = [...inherited, ...gitignoreIn(files, path)]
-  const isChartRoot = !isFixture && isChart(files, path)
+  const allNames = sortedNames(files, path)
+  // The file system may ignore case.
+  const mayHold = (name: RegExp): boolean => allNames.some((one) => name.test(one))
+  const gitignores = mayHold(/^\.gitignore$/i) ? [...inherited, ...gitignoreIn(files, path)] : inherited
+  const isChartRoot = !isFixture && mayHold(/^Chart\.yaml$/i) && isChart(files, path)
   const folder: Folder = { path, realPath, gitignores, chart: isChartRoot ? path : outerChart }
   if (isChartRoot && !isExcluded(walk, folder, 'Chart.yaml', { isFolder: false })) contents.charts.push(path)
-  const names = sortedNames(files, path).filter((name) => !isHidden(name))
+  const names = allNames.filter((name) => !isHidden(name))
   const isKustomization = (name: string): boolean =>
     KUSTOMIZATION_FILES.includes(name) &&
     !isExcluded(walk, folder, name, { isFolder: false }) &&

@@ -7,17 +7,19 @@ import { fileText } from './text.ts'
 /** Patterns in .gitignore syntax, and the real path of the folder (`base`) that they are relative to. */
 export interface IgnoreRules {
   readonly base: string
-  readonly patterns: Ignore
+  /** Undefined if there are none. */
+  readonly patterns: Ignore | undefined
 }
 
 export const ignoreRulesOf = (base: string, patterns: string | readonly string[]): IgnoreRules => ({
   base,
-  patterns: ignore({ ignorecase: false, allowRelativePaths: true }).add(patterns),
+  patterns: patterns.length === 0 ? undefined : ignore({ ignorecase: false, allowRelativePaths: true }).add(patterns),
 })
 
 /** Later rules override earlier ones, as a nested .gitignore overrides that of its parent folder. */
 export function matches(rules: readonly IgnoreRules[], realPath: string, isFolder: boolean): boolean {
   return rules.reduce((isMatched, { base, patterns }) => {
+    if (!patterns) return isMatched
     const path = relative(base, realPath)
     if (path === '' || path === '..' || path.startsWith('../')) return isMatched
     const { ignored, unignored } = patterns.test(isFolder ? `${path}/` : path)

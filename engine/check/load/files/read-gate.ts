@@ -68,10 +68,16 @@ function foldersAllowedBy(files: FileTree, path: string): readonly string[] {
   return [files.realPath(owningChart(files, path) ?? parentOf(path))]
 }
 
-function withCachedRealPaths(files: FileTree): FileTree {
-  const known = new Map<string, string>()
-  const realPath = (path: string): string => known.get(path) ?? known.set(path, files.realPath(path)).get(path)!
-  return { ...files, realPath }
+/** For a tree that serves one run. An error is not remembered. */
+export function onceForEachPath<Answer>(ask: (path: string) => Answer): (path: string) => Answer {
+  const answers = new Map<string, Answer>()
+  return (path) => {
+    const known = answers.get(path)
+    if (known !== undefined || answers.has(path)) return known as Answer
+    const answer = ask(path)
+    answers.set(path, answer)
+    return answer
+  }
 }
 
 export const isInGitFolder = (path: string): boolean => /(^|\/)\.git(\/|$)/i.test(path)
@@ -125,8 +131,8 @@ function refusalFinder(files: FileTree, access: AllowedPaths): (path: string) =>
 
 /** Returns the files that `access` allows. All others appear not to exist, and `refusal` says why. */
 export function restrictedFiles(disk: FileTree, access: AllowedPaths): FileTree {
-  const files = withCachedRealPaths(disk)
-  const refusal = refusalFinder(files, access)
+  const files = { ...disk, realPath: onceForEachPath(disk.realPath) }
+  const refusal = onceForEachPath(refusalFinder(files, access))
   const allowed = (path: string): string => (refusal(path) ? files.reject(`"${path}" ${refusal(path)}`) : path)
   // Discovery looks for the entry `.git` to find the root of a repository.
   const isMarker = (path: string): boolean => /(^|\/)\.git$/.test(path) && !refusal(parentOf(path))
@@ -134,7 +140,7 @@ export function restrictedFiles(disk: FileTree, access: AllowedPaths): FileTree 
     ...files,
     refusal,
     gitRemotes: (root) => gitRemotes(files, root),
-    stat: (path) => (refusal(path) && !isMarker(path) ? undefined : files.stat(path)),
+    stat: onceForEachPath((path) => (refusal(path) && !isMarker(path) ? undefined : files.stat(path))),
     list: (path) => files.list(allowed(path)),
     read: (path) => files.read(allowed(path)),
   }

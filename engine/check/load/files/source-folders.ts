@@ -9,8 +9,10 @@ export const isChart = (files: FileTree, folder: string): boolean =>
 
 export const KUSTOMIZATION_FILES: readonly string[] = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 
-export const kustomizationFile = (files: FileTree, folder: string): string | undefined =>
-  KUSTOMIZATION_FILES.map((name) => join(folder, name)).find((path) => isFile(files, path))
+export function kustomizationFile(files: FileTree, folder: string): string | undefined {
+  const name = KUSTOMIZATION_FILES.find((one) => isFile(files, join(folder, one)))
+  return name && join(folder, name)
+}
 
 /** The chart that a template, a values file or a Chart.yaml belongs to. */
 export function owningChart(files: FileTree, path: string): string | undefined {
