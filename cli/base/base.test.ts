@@ -92,6 +92,14 @@ describe('a git ref', () => {
     expect(await oldText('linked/app --base main', 'linked/app/a.yaml')).toBe('fork')
   })
 
+  test('has the old size and contents of many changed files', async () => {
+    const names = Array.from({ length: 12 }, (_, index) => `${index}.yaml`)
+    commit(Object.fromEntries(names.map((name) => [name, name])))
+    write(Object.fromEntries(names.map((name) => [name, 'new'])))
+    const { files } = await baseOf('. --base HEAD')
+    for (const name of names) expect([files.stat(name).size, fileText(files, name)]).toEqual([name.length, name])
+  })
+
   test('runs no program of the repository, and leaves the index alone', async () => {
     commit({ 'a.yaml': 'old\n', '.gitattributes': '* filter=x diff=x' })
     write({ 'a.yaml': 'new\r\n', '.git/run': `#!/bin/sh\ntouch ${process.cwd()}/ran\n` })

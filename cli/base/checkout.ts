@@ -33,8 +33,11 @@ const splitAtTab = (record: string): readonly [string, string] => [
 
 export function checkoutOf(disk: FileTree, root: string): Checkout {
   const list = (...flags: readonly string[]): readonly string[] => recordsOf(runGit(root, ['ls-files', '-z', ...flags]))
-  const onDisk = (path: string): string => join(toPlatformPath(root), path)
-  const index = new Map(list('--stage', '-t').map(splitAtTab))
+  // The disk remembers its answers by path, and the new revision usually asks with a relative one.
+  const folder = disk.realPath('.') === root ? '.' : toPlatformPath(root)
+  const onDisk = (path: string): string => join(folder, path)
+  const staged = list('--stage', '-t')
+  const index = lazy(() => new Map(staged.map(splitAtTab)))
   const lineEndings = lazy(() => new Map(list('--eol').map(splitAtTab)))
   const leftOut = new Set<string>()
   const leaveOut = (path: string): void => {
@@ -42,7 +45,7 @@ export function checkoutOf(disk: FileTree, root: string): Checkout {
     leftOut.add(path)
     leaveOut(parentOf(path))
   }
-  for (const [path, state] of index) if (state.startsWith('S ')) leaveOut(path)
+  for (const record of staged) if (record.startsWith('S ')) leaveOut(splitAtTab(record)[0])
   const contentsOf = ({ path, id }: Entry, readBlob: () => Uint8Array): Uint8Array => {
     const file = onDisk(path)
     if (!isFile(disk, file) || disk.realPath(file) !== join(root, path)) return readBlob()
@@ -51,7 +54,7 @@ export function checkoutOf(disk: FileTree, root: string): Checkout {
     const blob = readBlob()
     const text = asText(blob)
     // A filter is a program that the repository chooses, so only its earlier result is used.
-    if (FILTERED.test(text)) return index.get(path)?.includes(id) ? current : blob
+    if (FILTERED.test(text)) return index().get(path)?.includes(id) ? current : blob
     const isConverted =
       current.includes(13) && !text.includes('\r') && /^i\/lf +w\/crlf/.test(lineEndings().get(path) ?? '')
     return isConverted ? Buffer.from(text.replaceAll('\n', '\r\n'), 'latin1') : blob

@@ -5,7 +5,7 @@
 
 import { isInGitFolder, toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
 import { type FileInfo, type FileTree, isFolder } from '../../engine/check/model/file-tree.ts'
-import { baseName, isWithin, join, parentOf, segmentsOf } from '../../engine/check/model/paths.ts'
+import { baseName, isWithin, join, parentOf } from '../../engine/check/model/paths.ts'
 import { lazy } from '../../engine/std/cache.ts'
 import { UsageError } from '../command.ts'
 import { checkoutOf } from './checkout.ts'
@@ -15,7 +15,7 @@ import { type Entry, readCommit } from './objects.ts'
 
 type Node =
   | { readonly type: 'folder'; readonly names: Set<string>; readonly load?: () => void }
-  | { readonly type: 'file' | 'link'; readonly read: () => Uint8Array; readonly size: number }
+  | { readonly type: 'file' | 'link'; readonly read: () => Uint8Array; readonly size: () => number }
   /** Git does not track it, so both revisions have the work tree's copy. */
   | { readonly type: 'untracked' }
 
@@ -27,8 +27,9 @@ const MAX_LINKS = 40
 
 function add(nodes: Nodes, path: string, node: Node): void {
   if (nodes.has(path)) return
-  if (!nodes.has(parentOf(path))) add(nodes, parentOf(path), { type: 'folder', names: new Set() })
-  const parent = nodes.get(parentOf(path))
+  const folder = parentOf(path)
+  if (!nodes.has(folder)) add(nodes, folder, { type: 'folder', names: new Set() })
+  const parent = nodes.get(folder)
   if (parent?.type !== 'folder') return
   parent.names.add(baseName(path))
   nodes.set(path, node)
@@ -47,14 +48,15 @@ function addSubmodule(nodes: Nodes, disk: FileTree, root: string, { id, path }: 
 const isOrdinary = (path: string): boolean => !isInGitFolder(path) && !/(^|\/)\.{0,2}(\/|$)/.test(path)
 
 function addCommit(nodes: Nodes, disk: FileTree, tree: WorkTree, commit: string): void {
-  const [{ entries, read }, checkout] = [readCommit(tree, commit), checkoutOf(disk, tree.root)]
+  const { entries, read, sizeOf } = readCommit(tree, commit)
+  const checkout = checkoutOf(disk, tree.root)
   const isLeftOut = (path: string): boolean => path !== '.' && (checkout.leftOut.has(path) || isLeftOut(parentOf(path)))
   for (const entry of entries) {
     if (!isOrdinary(entry.path) || (checkout.leftOut.size > 0 && isLeftOut(entry.path))) continue
-    const { type, size = 0 } = entry
+    const { type } = entry
     const path = join(tree.root, entry.path)
     const contents = lazy(() => (type === 'link' ? read(entry) : checkout.contentsOf(entry, () => read(entry))))
-    if (type !== 'submodule') add(nodes, path, { type, size, read: contents })
+    if (type !== 'submodule') add(nodes, path, { type, size: () => sizeOf(entry) ?? 0, read: contents })
     else
       add(nodes, path, { type: 'folder', names: new Set(), load: once(() => addSubmodule(nodes, disk, path, entry)) })
   }
@@ -81,7 +83,7 @@ function locator(nodes: Nodes, disk: FileTree, root: string): (path: string) => 
   const here = disk.realPath('.')
   const step = ({ realPath, node: parent }: Location, name: string, links: number): Location => {
     if (name === '..') return locate(parentOf(realPath), links)
-    const path = join(realPath, `./${name}`)
+    const path = realPath === '/' ? `/${name}` : `${realPath}/${name}`
     if (!isWithin(root, realPath) || parent?.type === 'untracked') {
       const target = disk.realPath(toPlatformPath(path))
       if (target !== path && isWithin(root, target) && links < MAX_LINKS) return locate(target, links + 1)
@@ -96,22 +98,32 @@ function locator(nodes: Nodes, disk: FileTree, root: string): (path: string) => 
     return locate(target.startsWith('/') ? target : `${realPath}/${target}`, links + 1)
   }
   const locate = (path: string, links: number): Location => {
+    const known = locationCache.get(path)
+    if (known) return known
     const slash = path.lastIndexOf('/')
     const name = path.slice(slash + 1)
-    if (segmentsOf(path).length === 0) return { realPath: '/', node: root === '/' ? nodes.get(root) : ON_DISK }
-    if (name === '' || name === '.') return locate(path.slice(0, slash), links)
-    return (
-      locationCache.get(path) ??
-      locationCache.set(path, step(locate(path.slice(0, slash), links), name, links)).get(path)!
-    )
+    if (path === '') return { realPath: '/', node: root === '/' ? nodes.get(root) : ON_DISK }
+    const folder = slash < 0 ? here : path.slice(0, slash)
+    if (name === '' || name === '.') return locate(folder, links)
+    const location = step(locate(folder, links), name, links)
+    locationCache.set(path, location)
+    return location
   }
-  return (path) => locate(path.startsWith('/') ? path : /^[A-Za-z]:/.test(path) ? `/${path}` : `${here}/${path}`, 0)
+  return (path) => locate(/^[A-Za-z]:/.test(path) ? `/${path}` : path || '.', 0)
 }
 
 export interface CommitTree extends FileTree {
   /** Whether this is the work tree's copy of something that git ignores. */
   readonly isIgnored: (path: string) => boolean
 }
+
+/** Git opens every blob to tell the sizes, and a change that touches no input needs none. */
+const fileInfo = (size: () => number): FileInfo => ({
+  isFolder: false,
+  get size() {
+    return size()
+  },
+})
 
 export function commitTree(disk: FileTree, tree: WorkTree, commit: string): CommitTree {
   const nodes: Nodes = new Map([[tree.root, { type: 'folder', names: new Set() }]])
@@ -123,7 +135,8 @@ export function commitTree(disk: FileTree, tree: WorkTree, commit: string): Comm
   const stat = (path: string): FileInfo | undefined => {
     const { node } = locate(path)
     if (node?.type === 'untracked') return disk.stat(diskPath(path))
-    return node && { isFolder: node.type === 'folder', size: node.type === 'folder' ? 0 : node.size }
+    if (node?.type === 'folder') return { isFolder: true, size: 0 }
+    return node && fileInfo(node.size)
   }
   const list = (path: string): readonly string[] => {
     const { node } = locate(path)

@@ -66,7 +66,8 @@ export function mergeBaseOf(tree: WorkTree, name: string): string {
   if (/[^/.]\.\.\.?[^/]|[^/.]\.\.\.?$/.test(name))
     throw new UsageError(`--base "${name}" is a range. Name only the old revision: --base ${name.split('..')[0]}`)
   const isShallow = linesOf(root, ['rev-parse', '--is-shallow-repository'])[0] === 'true'
-  const [head, commit] = [commitOf(root, 'HEAD'), commitOf(root, name)]
+  const head = commitOf(root, 'HEAD')
+  const commit = name === 'HEAD' ? head : commitOf(root, name)
   if (!head) throw new UsageError('--base: the git repository has no commit yet, so there is nothing to compare with')
   if (!commit) throw unknownRef(tree, name, isShallow)
   const mergeBase = commit === head ? head : gitAnswer(root, ['merge-base', commit, head])

@@ -1,5 +1,6 @@
 /** The entries of a commit, and their contents. Blobs are read in batches, because starting git costs more than reading one. */
 import { parentOf } from '../../engine/check/model/paths.ts'
+import { lazy } from '../../engine/std/cache.ts'
 import { UsageError } from '../command.ts'
 import { commandLine, recordsOf, runGit, tryGit } from './git.ts'
 import type { WorkTree } from './merge-base.ts'
@@ -9,12 +10,12 @@ export interface Entry {
   /** Relative to the work tree. */
   readonly path: string
   readonly id: string
-  /** Undefined for a submodule, and for a blob that a partial clone lacks. */
-  readonly size: number | undefined
 }
 
 export interface Commit {
   readonly entries: readonly Entry[]
+  /** Undefined for a blob that a partial clone lacks. */
+  readonly sizeOf: (entry: Entry) => number | undefined
   readonly read: (entry: Entry) => Uint8Array
 }
 
@@ -22,6 +23,9 @@ const TYPES: ReadonlyMap<string, Entry['type']> = new Map([
   ['120000', 'link'],
   ['160000', 'submodule'],
 ])
+
+/** Unchanged files come from the work tree, so most runs need only a few blobs. */
+const READS_BEFORE_BATCHES = 8
 
 const BATCH_BYTES = 32 * 1024 * 1024
 
@@ -38,31 +42,40 @@ const notDownloaded = ({ root, isHere }: WorkTree, commit: string, what: string)
 const entriesIn = (listing: Buffer): readonly Entry[] =>
   recordsOf(listing).map((record) => {
     const tab = record.indexOf('\t')
-    const [mode = '', , id = '', size = ''] = record.slice(0, tab).split(/ +/)
-    const path = record.slice(tab + 1)
-    return { type: TYPES.get(mode) ?? 'file', id, path, size: /^\d+$/.test(size) ? Number(size) : undefined }
+    const type = TYPES.get(record.slice(0, record.indexOf(' '))) ?? 'file'
+    return { type, id: record.slice(record.lastIndexOf(' ', tab) + 1, tab), path: record.slice(tab + 1) }
   })
 
 const idLines = (entries: readonly Entry[]): string => entries.map(({ id }) => `${id}\n`).join('')
 
-/** Git fails if it is asked for the size of a blob that it lacks. */
-function listPartialClone(tree: WorkTree, commit: string): readonly Entry[] {
-  const { root } = tree
-  const listing = tryGit(root, ['ls-tree', '-r', '-z', commit])
-  if ('failure' in listing) throw notDownloaded(tree, commit, 'the folders')
-  const objects = recordsOf(runGit(root, ['rev-list', '--objects', '--no-walk', '--missing=print', commit]), '\n')
-  const missing = new Set(objects.filter((line) => line.startsWith('?')).map((line) => line.slice(1)))
-  const entries = entriesIn(listing.output)
-  const present = entries.filter(({ type, id }) => type !== 'submodule' && !missing.has(id))
-  const lines = recordsOf(runGit(root, ['cat-file', '--batch-check=%(objectsize)'], idLines(present)), '\n')
-  const sizes = new Map(present.map(({ id }, index) => [id, Number(lines[index])]))
-  return entries.map((entry) => ({ ...entry, size: sizes.get(entry.id) }))
+/** By id. */
+type Sizes = ReadonlyMap<string, number>
+
+function sizesIn(output: Buffer): Sizes {
+  const sizes = new Map<string, number>()
+  for (const line of recordsOf(output, '\n')) {
+    const [id = '', size] = line.split(' ')
+    if (size !== 'missing') sizes.set(id, Number(size))
+  }
+  return sizes
 }
 
-function readBlobs(root: string, entries: readonly Entry[], blobs: Map<string, Uint8Array>): void {
+function readSizes(root: string, commit: string, entries: readonly Entry[]): Sizes {
+  const command = ['cat-file', '--buffer', '--batch-check=%(objectname) %(objectsize)']
+  const blobs = entries.filter(({ type }) => type !== 'submodule')
+  const result = tryGit(root, command, idLines(blobs))
+  if ('output' in result) return sizesIn(result.output)
+  // In a partial clone, git fails if it is asked for the size of a blob that it lacks.
+  const objects = recordsOf(runGit(root, ['rev-list', '--objects', '--no-walk', '--missing=print', commit]), '\n')
+  const missing = new Set(objects.filter((line) => line.startsWith('?')).map((line) => line.slice(1)))
+  return sizesIn(runGit(root, command, idLines(blobs.filter(({ id }) => !missing.has(id)))))
+}
+
+function readBlobs(root: string, entries: readonly Entry[], sizes: Sizes, blobs: Map<string, Uint8Array>): void {
   const output = runGit(root, ['cat-file', '--batch'], idLines(entries))
   let end = -1
-  for (const { id, size = 0 } of entries) {
+  for (const { id } of entries) {
+    const size = sizes.get(id) ?? 0
     const start = output.indexOf('\n', end + 1) + 1
     if (output.toString('latin1', end + 1, start) !== `${id} blob ${size}\n`)
       throw new UsageError(`--base: git cannot read the object ${id}. Check the repository with \`git fsck\``)
@@ -72,11 +85,19 @@ function readBlobs(root: string, entries: readonly Entry[], blobs: Map<string, U
 }
 
 /** The wanted entry, and those around it that fit in a batch. */
-function batchFor(entries: readonly Entry[], wanted: Entry, blobs: ReadonlyMap<string, Uint8Array>): readonly Entry[] {
-  const [at, folder, batch] = [entries.indexOf(wanted), parentOf(wanted.path), [wanted]]
+function batchFor(
+  entries: readonly Entry[],
+  wanted: Entry,
+  sizes: Sizes,
+  blobs: ReadonlyMap<string, Uint8Array>,
+): readonly Entry[] {
+  const at = entries.indexOf(wanted)
+  const folder = parentOf(wanted.path)
+  const batch = [wanted]
   let room = BATCH_BYTES
   for (const entry of [...entries.slice(at + 1), ...entries.slice(0, at).reverse()]) {
-    const { type, path, id, size = Number.POSITIVE_INFINITY } = entry
+    const { type, path, id } = entry
+    const size = sizes.get(id) ?? Number.POSITIVE_INFINITY
     if (size > room || blobs.has(id) || !(type === 'link' || LIKELY.test(path) || parentOf(path) === folder)) continue
     batch.push(entry)
     room -= size
@@ -85,13 +106,18 @@ function batchFor(entries: readonly Entry[], wanted: Entry, blobs: ReadonlyMap<s
 }
 
 export function readCommit(tree: WorkTree, commit: string): Commit {
-  const listing = tryGit(tree.root, ['ls-tree', '-r', '-z', '--long', commit])
-  const entries = 'output' in listing ? entriesIn(listing.output) : listPartialClone(tree, commit)
+  const listing = tryGit(tree.root, ['ls-tree', '-r', '-z', commit])
+  if ('failure' in listing) throw notDownloaded(tree, commit, 'the folders')
+  const entries = entriesIn(listing.output)
+  const sizes = lazy(() => readSizes(tree.root, commit, entries))
   const blobs = new Map<string, Uint8Array>()
   const read = (entry: Entry): Uint8Array => {
-    if (entry.size === undefined) throw notDownloaded(tree, commit, `the file ${entry.path}`)
-    if (!blobs.has(entry.id)) readBlobs(tree.root, batchFor(entries, entry, blobs), blobs)
+    if (!sizes().has(entry.id)) throw notDownloaded(tree, commit, `the file ${entry.path}`)
+    if (!blobs.has(entry.id)) {
+      const batch = blobs.size < READS_BEFORE_BATCHES ? [entry] : batchFor(entries, entry, sizes(), blobs)
+      readBlobs(tree.root, batch, sizes(), blobs)
+    }
     return blobs.get(entry.id)!
   }
-  return { entries, read }
+  return { entries, read, sizeOf: ({ id }) => sizes().get(id) }
 }
