@@ -1,5 +1,5 @@
 /** Chooses the bundled schemas for an application: those of well-known operators, and those of its cluster's Flux and Argo CD. */
-import { lazy, lazyTable } from '../../../std/cache.ts'
+import { boundedCache, lazy, lazyTable } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { gitOpsReleases } from '../../knowledge/gitops-schemas.ts'
@@ -52,6 +52,16 @@ function kindsOfTool(
   return [...served, ...all.slice(served.length).map(asUnserved)]
 }
 
+const kindsByVersion = boundedCache<string, readonly BundledKind[]>(32)
+
+/** Most environments run the same version, and the result cache fingerprints each object only once. */
+function sharedKindsOfTool(...parameters: Parameters<typeof kindsOfTool>): readonly BundledKind[] {
+  const key = JSON.stringify(parameters)
+  const kinds = kindsByVersion.get(key) ?? kindsOfTool(...parameters)
+  kindsByVersion.set(key, kinds)
+  return kinds
+}
+
 export function bundledKindFinder(
   applications: readonly Application[],
   { existing, config, remoteReferences = [] }: Pick<DiscoveryContext, 'existing' | 'config' | 'remoteReferences'>,
@@ -69,7 +79,7 @@ export function bundledKindFinder(
         installedVersions(tool, wholeInput()),
         referencedVersions(tool, remoteReferences),
       ]
-      return kindsOfTool(tool, knownToolVersion(tool, versionEvidence, config), environment !== undefined)
+      return sharedKindsOfTool(tool, knownToolVersion(tool, versionEvidence, config), environment !== undefined)
     }
     return [...kindsOf('flux'), ...kindsOf('argocd'), ...bundledKinds()]
   })
