@@ -19,6 +19,7 @@ import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
 import { stepFiles } from '../engine/check/spec/inputs/input-source.ts'
 import { cachingExecutor, type ResultCache } from './cache/executor.ts'
 import { currentResultCache, withResultCache } from './cache/open.ts'
+import { sessionStores } from './cache/session-store.ts'
 import { type CheckOutput, type FreshOutput, reusedOrChecked } from './cache/whole-run.ts'
 import { type FileSystem, filesAfterFetch, type Input, openInput, valuesOf } from './check/access.ts'
 import { controllersOf, requireNoControllers } from './check/controllers.ts'
@@ -363,10 +364,11 @@ export function watchedCommand(args: ParsedArgs): WatchedCommand {
   flagOptionsOf(args)
   const reports = reportFilesOf(args)
   const loader = successiveLoader()
+  const storeForRun = sessionStores()
   const checkOnce = async (fileSystem: FileSystem): Promise<CheckedRun> => {
     const options = await withImageFacts(args, await withFetched(args, await optionsToCheck(args, fileSystem)))
-    const report = await withResultCache(args, options, async (cache) => {
-      cache?.store.evict()
+    const report = await withResultCache(args, options, async (opened) => {
+      const cache = opened && { ...opened, store: storeForRun(opened.store) }
       const traced = { ...options, ...cache?.trace.input, loader, buildsGraphs: needsGraphs(reports) }
       return checkWithProgress(traced.files, { ...traced, executor: cachingExecutor(IN_ORDER, cache) })
     })
