@@ -13,11 +13,13 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
 import { application } from '../../engine/check/load/argocd/fixtures.ts'
+import { secretsOf } from '../../engine/check/load/secrets/secrets.ts'
 import { memoryFiles } from '../../engine/check/model/file-tree.ts'
 import { deployment } from '../../tests/check-fixtures.ts'
 import { folderWith, repositoryWithChange, runBash } from '../../tests/ci/runner.ts'
 import { runCommand } from '../../tests/run-command.ts'
 import { check } from '../check.ts'
+import { sessionStores } from './session-store.ts'
 import { openStore } from './store.ts'
 import { startTrace } from './trace.ts'
 import { loadVerified, saveVerified } from './verified-entries.ts'
@@ -132,6 +134,36 @@ test.each([
   trace.input.files.stat(url)
   saveVerified(store, 'key', trace.answers, 'result')
   expect(loadVerified(store, 'key', trace)).toBe(expected)
+})
+
+test.each([
+  ['apps/Hunter2Hunter2/web.yaml', undefined],
+  ['apps/jenkins/Chart.yaml', 'result'],
+])('a local path is stored only without a secret: %s', (path, expected) => {
+  const entries = ['Hunter2Hunter2', '/jenkins'].map((text) => ({ key: 'password', text }))
+  const store = openStore(folderWith({}))
+  const trace = startTrace({ files: memoryFiles({ 'apps/jenkins/web.yaml': '' }) })
+  trace.input.files.stat('apps/jenkins')
+  trace.input.files.stat(path)
+  saveVerified(store, 'key', trace.answers, 'result', secretsOf({ manifests: [], entries: () => entries }))
+  expect(loadVerified(store, 'key', trace)).toBe(expected)
+})
+
+test('a repeated query is collected for each application', () => {
+  const trace = startTrace({ files: memoryFiles({}) })
+  const answers = new Map()
+  trace.input.files.stat('web.yaml')
+  trace.collect(answers, () => trace.input.files.stat('web.yaml'))
+  expect(answers).toEqual(trace.answers)
+})
+
+test('--watch keeps an entry in memory until a run does not use it', () => {
+  const storeForRun = sessionStores()
+  const nextRun = () => storeForRun(openStore(folderWith({})))
+  nextRun().set('key', 1)
+  expect([nextRun().get('key'), nextRun().get('key')]).toEqual([1, 1])
+  nextRun()
+  expect(nextRun().get('key')).toBeUndefined()
 })
 
 test('a file that changes during a run is noticed', () => {

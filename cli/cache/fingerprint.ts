@@ -34,6 +34,7 @@ export function fingerprint(value: unknown): string {
   if (typeof value === 'bigint') return `${value}n`
   if (typeof value !== 'object' || value === null) return String(value)
   const text = digests.get(value) ?? contentsText(value)
+  if (value instanceof Uint8Array) digests.set(value, text)
   if (text.length <= MAX_TEXT_LENGTH) return text
   const digest = `#${sha256(text)}`
   digests.set(value, digest)

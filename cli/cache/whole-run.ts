@@ -11,7 +11,7 @@ import { wantsColor } from '../check/report/style.ts'
 import type { ParsedArgs } from '../command.ts'
 import type { ResultCache } from './executor.ts'
 import { fingerprint } from './fingerprint.ts'
-import { startTrace } from './trace.ts'
+import { queryRepeater } from './trace.ts'
 import { loadVerified, saveVerified } from './verified-entries.ts'
 
 export interface CheckOutput {
@@ -49,7 +49,8 @@ export async function reusedOrChecked(
   const images = imageFacts && Object.entries(imageFacts).map(fingerprint).sort()
   const key = fingerprint([scope, presentationOf(args), config, base, images])
   // Locating a remote source mounts it, so the queries of an older run get a tree of their own.
-  const stored = loadVerified(store, key, startTrace({ files: mountCache(localFiles, args), base }))
+  const ask = queryRepeater({ files: mountCache(localFiles, args), base })
+  const stored = loadVerified(store, key, { ask })
   if (stored !== undefined) return stored as CheckOutput
   const { output, secrets } = await check()
   if (trace.isConsistent() && !writesBaseline) saveVerified(store, key, trace.answers, output, secrets)
