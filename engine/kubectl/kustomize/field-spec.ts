@@ -23,10 +23,9 @@ export type FieldSpec = GvkFilter & {
 }
 
 export function matchesGvk({ group, version, kind }: GvkFilter, resource: Resource): boolean {
+  if (kind && kind !== kindOf(resource)) return false
   const own = groupVersionOf(resource)
-  return (
-    (!kind || kind === kindOf(resource)) && (!group || group === own.group) && (!version || version === own.version)
-  )
+  return (!group || group === own.group) && (!version || version === own.version)
 }
 
 /** Builds FieldSpecs with the same path for several kinds, written like `StatefulSet.apps Pod`. */

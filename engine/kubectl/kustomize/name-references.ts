@@ -242,11 +242,18 @@ function fixReferencesIn(
 }
 
 /** Updates all references to the current names. */
-export const fixNameReferences = (
+export function fixNameReferences(
   all: readonly Resource[],
   references: readonly NameBackReferences[],
-): readonly Resource[] | KubectlError =>
-  reduceUntilError(all, [] as readonly Resource[], (done, resource) => {
-    const next = reduceUntilError(references, resource, (item, reference) => fixReferencesIn(all, item, reference))
-    return isKubectlError(next) ? next : [...done, next]
-  })
+): readonly Resource[] | KubectlError {
+  // A reference is matched against previous names, so only a resource that has one can be its target.
+  const targets = all.filter(({ previousIds }) => previousIds.length > 0)
+  const relevant = references.filter(({ to }) => targets.some((target) => matchesGvk(to, target)))
+  const fixed: Resource[] = []
+  for (const resource of all) {
+    const next = reduceUntilError(relevant, resource, (item, reference) => fixReferencesIn(targets, item, reference))
+    if (isKubectlError(next)) return next
+    fixed.push(next)
+  }
+  return fixed
+}

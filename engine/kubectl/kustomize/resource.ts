@@ -1,4 +1,5 @@
 /** A resource during a kustomize build, with its previous names. References and patches can use any of them. */
+import { memoizeByString } from '../../std/cache.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { type JsonObject, type JsonValue, jsonAtPath, jsonTextAt, withJsonAtPath } from '../../std/json-value.ts'
 
@@ -42,10 +43,10 @@ export function withRevision(resource: Resource, origin: JsonObject, config: Jso
 
 export const kindOf = ({ object }: Resource): string => jsonTextAt(object, 'kind')
 
-export const groupVersionIn = (apiVersion: string): { readonly group: string; readonly version: string } => {
+export const groupVersionIn = memoizeByString((apiVersion): { readonly group: string; readonly version: string } => {
   const [first = '', second] = apiVersion.split('/')
   return second === undefined ? { group: '', version: first } : { group: first, version: second }
-}
+})
 
 export const groupVersionOf = ({ object }: Resource) => groupVersionIn(jsonTextAt(object, 'apiVersion'))
 
