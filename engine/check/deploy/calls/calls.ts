@@ -2,9 +2,16 @@
  * Infers the calls of a workload. A call (`ExpectedConnection`) is a connection that the workload is expected to open, because a
  * variable, an argument or a mounted file has the address.
  */
+import { sizedCache } from '../../../std/cache.ts'
 import { type ContainerWithPath, containersOf } from '../../model/pod-template.ts'
 import type { Workload } from '../../model/workload.ts'
-import { addressesAmong, isClusterDomainName, isNonDestinationKey, type NetworkAddress } from './addresses.ts'
+import {
+  addressesAmong,
+  type FoundAddress,
+  isClusterDomainName,
+  isNonDestinationKey,
+  type NetworkAddress,
+} from './addresses.ts'
 import { type ContainerConfig, type ContainerConfigValue, containerConfigOf } from './container-config.ts'
 import { type KeyValuePair, keyValuePairsIn } from './fields.ts'
 import type { Inventories } from './inventories.ts'
@@ -20,24 +27,46 @@ export interface ExpectedConnection extends NetworkAddress {
   readonly portSource?: Pick<ExpectedConnection, 'configValue' | 'line'>
 }
 
-type ConfigField = KeyValuePair & { readonly configValue: ContainerConfigValue }
+/** `valueIndex` says which of the scanned config values has the field. */
+type ConfigField = KeyValuePair & { readonly valueIndex: number }
 
-const configFieldsOf = (configValue: ContainerConfigValue): readonly ConfigField[] =>
-  keyValuePairsIn(configValue.text, configValue.key).map((field) => ({ ...field, configValue }))
+interface ScannedConfig {
+  readonly addresses: readonly FoundAddress<ConfigField>[]
+  readonly size: number
+}
+
+/** In characters. */
+const SCANNED_CONFIG_GENERATION = 2_000_000
+
+/** Many containers have the same variables or files, and so do the two revisions of a change. */
+const scannedConfigs = sizedCache<string, ScannedConfig>(SCANNED_CONFIG_GENERATION, ({ size }) => size)
+
+function addressesInConfig(configValues: readonly ContainerConfigValue[]): ScannedConfig['addresses'] {
+  const content = JSON.stringify(configValues.map(({ key, text }) => [key, text]))
+  const cached = scannedConfigs.get(content)
+  if (cached) return cached.addresses
+  const fields = configValues.flatMap(({ key, text }, valueIndex) =>
+    keyValuePairsIn(text, key).map((field) => ({ ...field, valueIndex })),
+  )
+  const addresses = addressesAmong(fields)
+  scannedConfigs.set(content, { addresses, size: content.length })
+  return addresses
+}
 
 /** Names that a proxy's configuration defines for itself, such as an upstream of nginx. */
 const definedNames = (text: string): readonly string[] =>
   [...text.matchAll(/\b(?:upstream|balancer:\/\/) ?([\w.-]+)/g)].map(([, name]) => name!)
 
-const configLocationOf = ({ configValue, line }: ConfigField): Pick<ExpectedConnection, 'configValue' | 'line'> => ({
-  configValue,
-  line: configValue.text.trim().includes('\n') ? line : undefined,
-})
-
 function connectionsIn(from: Workload, configValues: readonly ContainerConfigValue[]): readonly ExpectedConnection[] {
-  return addressesAmong(configValues.flatMap(configFieldsOf)).map(({ field, portField, ...address }) => {
-    const { configValue } = field
-    const isPortSecret = portField !== undefined && !portField.configValue.textWithoutSecrets.includes(portField.value)
+  const configValueOf = ({ valueIndex }: ConfigField): ContainerConfigValue => configValues[valueIndex]!
+  const configLocationOf = (field: ConfigField): Pick<ExpectedConnection, 'configValue' | 'line'> => ({
+    configValue: configValueOf(field),
+    line: configValueOf(field).text.trim().includes('\n') ? field.line : undefined,
+  })
+  return addressesInConfig(configValues).map(({ field, portField, ...address }) => {
+    const configValue = configValueOf(field)
+    const isPortSecret =
+      portField !== undefined && !configValueOf(portField).textWithoutSecrets.includes(portField.value)
     const isPortInSameValue = address.port !== undefined && !portField && !address.defaultPortScheme
     const parts = [address.host, ...(isPortInSameValue ? [`${address.port}`] : [])]
     const isSecret = isPortSecret || !parts.every((part) => configValue.textWithoutSecrets.includes(part))

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { containersOf } from '../../model/pod-template.ts'
 import { core, deployment, envOf, inventoryOf } from '../fixtures.ts'
+import { expectedConnectionsOf } from './calls.ts'
 import { containerConfigOf } from './container-config.ts'
 import '../../../parts/index.ts'
 
@@ -77,4 +78,18 @@ test.each(['encrypted', 'ENC[AES256_GCM,data:eA==,type:str]'])('the SOPS value %
   )
   const [web] = inventory.workloads
   expect(containerConfigOf(web, containersOf(web)[0], [inventory]).variables).toMatchObject([{ text: '$(unknown)' }])
+})
+
+test('the same address is secret only in the container that gets it from a Secret', () => {
+  const data = { DB_URL: 'postgres://db:5432' }
+  const inventory = inventoryOf(
+    deployment('api', { container: envOf(data) }),
+    deployment('web', { container: { envFrom: [{ secretRef: { name: 'db' } }] } }),
+    core('Secret', 'db', { stringData: data }),
+  )
+  const calls = inventory.workloads.flatMap((workload) => expectedConnectionsOf(workload, [inventory]))
+  expect(calls.map(({ configValue, isSecret }) => [configValue.manifest.object.kind, isSecret])).toEqual([
+    ['Deployment', false],
+    ['Secret', true],
+  ])
 })
