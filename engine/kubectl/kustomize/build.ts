@@ -29,6 +29,7 @@ import {
   MALFORMED,
   missingPathError,
   parseResources,
+  parseSharedResources,
 } from './loader.ts'
 import { type MergeSchema, schemaFromOpenApi } from './merge-schema.ts'
 import { fixNameReferences } from './name-references.ts'
@@ -89,6 +90,13 @@ function fetchResources({ session, directory }: BuildContext, address: string) {
   )
 }
 
+/** The budget charges an object only once, so a text that one build loads again gets new objects. */
+function parseResourceFile({ budget }: BuildContext, text: string, path: string): readonly Resource[] | KubectlError {
+  const shared = parseSharedResources(text, path)
+  const isCharged = !isKubectlError(shared) && shared.some(({ object }) => budget.sizes.has(object))
+  return isCharged ? parseResources(text, path) : shared
+}
+
 function readResources(ctx: BuildContext, path: string): readonly Resource[] | KubectlError {
   const { session, directory } = ctx
   if (isHttpUrl(path) && !ctx.copies?.pathOf(path)) return fetchResources(ctx, path)
@@ -99,7 +107,7 @@ function readResources(ctx: BuildContext, path: string): readonly Resource[] | K
     const reason = missingPathError(session.client, absolute)
     return kubectlError(`${context}${reason}': must build at directory: not a valid directory: ${reason}`)
   }
-  const read = isKubectlError(content) ? content : parseResources(String(content), path)
+  const read = isKubectlError(content) ? content : parseResourceFile(ctx, String(content), path)
   const duplicate = isKubectlError(read) ? undefined : findDuplicateId([], read)
   const found = duplicate ? kubectlError(duplicate) : read
   if (!isKubectlError(found) || found.origin !== 'kubectl') return found
@@ -443,6 +451,8 @@ const variableText = ({ name, objref, fieldref }: JsonObject): string => {
 export interface BuildOptions {
   /** `--load-restrictor LoadRestrictionsNone` */
   readonly isFree?: boolean
+  /** Reports a violation of the load restrictions instead of failing. kubectl never sets this. */
+  readonly onLeavingRoot?: () => void
   /** `--reorder none` */
   readonly keepsOrder?: boolean
   /** `--enable-managedby-label` */
@@ -539,6 +549,7 @@ function buildRoot(session: Session, path: string, options: BuildOptions): reado
     budget: newBuildBudget(),
     pathFromRoot: '',
     isFree: options.isFree ?? false,
+    onLeavingRoot: options.onLeavingRoot,
     charts: options.charts,
     copies: options.copies,
     pluginOutput: options.pluginOutput,

@@ -3,9 +3,10 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/kustomization.go
  */
+import { memoizeByText } from '../../std/cache.ts'
 import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import { type KubectlError, kubectlError } from '../errors.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { absolutePath, joinPath, readFile } from '../paths.ts'
 import { type Session, writeStderr } from '../session.ts'
 import { withDeprecatedChartsConverted } from './deprecated-charts.ts'
@@ -51,23 +52,32 @@ function warnDeprecatedFields(session: Session, kustomization: JsonObject): void
   }
 }
 
-export function readKustomization(session: Session, path: string): JsonObject | KubectlError {
-  const directory = absolutePath(session.client, path)
-  const found = FILES.filter((name) => readFile(session.client, joinPath(directory, name)) !== undefined)
-  if (found.length > 1) return kubectlError(`Found multiple kustomization files under: ${directory}`)
-  if (found.length === 0)
-    return kubectlError(
-      `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${directory}'`,
-    )
-  const text = String(readFile(session.client, joinPath(directory, found[0]!)))
-  const parsed = parseYaml(text, { allowsRepeated: true })
+/** The YAML of a kustomization file, which every overlay of a base reads again. */
+export const parseKustomizationYaml = memoizeByText((text) => parseYaml(text, { allowsRepeated: true }))
+
+const decodeKustomization = memoizeByText((text): JsonObject | KubectlError => {
+  const parsed = parseKustomizationYaml(text)
   if (!parsed.ok) return kubectlError(`invalid Kustomization: yaml: ${parsed.problem.fullMessage}`)
   if (text.trim() === '' || !isMap(parsed.value)) return kubectlError('kustomization.yaml is empty')
   const kustomization = Object.fromEntries(
     Object.entries(parsed.value).map(([field, value]) => [canonicalFieldName(field), value]),
   )
   const decodeError = validateStruct(kustomization)
-  if (decodeError) return kubectlError(`invalid Kustomization: json: ${decodeError}`)
+  return decodeError ? kubectlError(`invalid Kustomization: json: ${decodeError}`) : kustomization
+})
+
+export function readKustomization(session: Session, path: string): JsonObject | KubectlError {
+  const directory = absolutePath(session.client, path)
+  const found = FILES.map((name) => readFile(session.client, joinPath(directory, name))).filter(
+    (content) => content !== undefined,
+  )
+  if (found.length > 1) return kubectlError(`Found multiple kustomization files under: ${directory}`)
+  if (found.length === 0)
+    return kubectlError(
+      `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${directory}'`,
+    )
+  const kustomization = decodeKustomization(String(found[0]))
+  if (isKubectlError(kustomization)) return kustomization
   warnDeprecatedFields(session, kustomization)
   return validateTypeMeta(kustomization, directory) ?? withDeprecatedChartsConverted(kustomization)
 }

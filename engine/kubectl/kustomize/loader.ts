@@ -5,6 +5,7 @@
  * Upstream: sigs.k8s.io/kustomize/api/internal/loader/fileloader.go, api/resource/factory.go
  */
 
+import { sizedCache } from '../../std/cache.ts'
 import { goValue } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { newAliasUse } from '../../std/yaml/decode.ts'
@@ -34,6 +35,8 @@ export interface Loader {
   readonly directory: string
   /** Whether files outside the root can be loaded (LoadRestrictionsNone). */
   readonly isFree: boolean
+  /** If set, a file that the restrictions forbid is loaded, and this is called. */
+  readonly onLeavingRoot?: (() => void) | undefined
   /** Set if Helm charts are enabled. */
   readonly charts?: ChartOptions | undefined
   /** The merge schema from the `openapi` field. */
@@ -56,16 +59,18 @@ export function missingPathError(client: Client, path: string): string {
 export const isWithin = (path: string, directory: string): boolean =>
   path.startsWith(`${directory === '/' ? '' : directory}/`)
 
-export function loadFile({ client, directory, isFree, copies }: Loader, path: string): FileContent | KubectlError {
+export function loadFile(loader: Loader, path: string): FileContent | KubectlError {
+  const { client, directory, isFree, onLeavingRoot, copies } = loader
   const copy = copies?.pathOf(path)
   if (copy) return readFile(copies?.clientIn(copy) ?? client, copy) ?? kubectlError(`'${path}' must resolve to a file`)
   const file = absolutePath(client, joinPath(directory, path))
   if (listFiles(client, file)) return kubectlError(`'${file}' must resolve to a file`)
   const content = readFile(client, file)
   if (content === undefined) return kubectlError(missingPathError(client, file))
-  return isFree || isWithin(file, directory)
-    ? content
-    : kubectlError(`security; file '${file}' is not in or below '${directory}'`)
+  if (isFree || isWithin(file, directory)) return content
+  if (!onLeavingRoot) return kubectlError(`security; file '${file}' is not in or below '${directory}'`)
+  onLeavingRoot()
+  return content
 }
 
 /** An object's type and metadata as Go prints them. */
@@ -109,4 +114,21 @@ export function parseResources(text: string, file: string): readonly Resource[] 
     for (const resource of found) all.push(emptyFields.length > 0 ? { ...resource, emptyFields } : resource)
   }
   return all
+}
+
+/** In characters. It holds the CRDs of a few operators, which every cluster of a repository includes. */
+const PARSED_FILES_GENERATION = 4_000_000
+
+const parsedFiles = sizedCache<string, { readonly resources: readonly Resource[]; readonly size: number }>(
+  PARSED_FILES_GENERATION,
+  ({ size }) => size,
+)
+
+/** Like `parseResources`, for a text that many builds load. They get the same objects. */
+export function parseSharedResources(text: string, file: string): readonly Resource[] | KubectlError {
+  const cached = parsedFiles.get(text)
+  if (cached) return cached.resources
+  const resources = parseResources(text, file)
+  if (!isKubectlError(resources)) parsedFiles.set(text, { resources, size: text.length })
+  return resources
 }

@@ -9,7 +9,7 @@ import { parseJson } from '../../std/json.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
 import { isKubectlError, type KubectlError, kubectlError, reduceUntilError, withContext } from '../errors.ts'
-import { type Loader, loadFile, parseResources } from './loader.ts'
+import { type Loader, loadFile, parseResources, parseSharedResources } from './loader.ts'
 import { applyResourcePatch, type PatchOptions, type PatchSpec } from './patches.ts'
 import type { Resource } from './resource.ts'
 
@@ -25,7 +25,7 @@ function parseJsonPatch(text: string): JsonValue | undefined {
 
 /** Parses strategic merge patches, or one JSON patch. */
 function parsePatches(text: string): readonly JsonValue[] | undefined {
-  const objects = parseResources(text, '')
+  const objects = parseSharedResources(text, '')
   if (!isKubectlError(objects)) return objects.map(({ object }) => object)
   const operations = parseJsonPatch(text)
   return operations === undefined ? operations : [operations]
@@ -66,7 +66,7 @@ function loadMergePatch(root: Loader, path: string): readonly Resource[] | Kubec
   const inlinePatches = parseResources(path, '')
   if (!isKubectlError(inlinePatches)) return inlinePatches
   const text = loadFile(root, path)
-  return isKubectlError(text) ? text : parseResources(String(text), path)
+  return isKubectlError(text) ? text : parseSharedResources(String(text), path)
 }
 
 /** PatchStrategicMergeTransformer: each patch selects its resource by kind and name. */

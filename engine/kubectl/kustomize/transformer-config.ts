@@ -4,6 +4,7 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/plugins/builtinconfig, api/internal/konfig/builtinpluginconsts
  */
+import { memoize } from '../../std/cache.ts'
 import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { isKubectlError, type KubectlError, kubectlError, reduceUntilError } from '../errors.ts'
@@ -132,7 +133,7 @@ export function mergeFieldSpecs(
   return all
 }
 
-export function mergeTransformerConfig(
+function mergeConfigLists(
   base: TransformerConfig,
   extra: Partial<TransformerConfig>,
 ): TransformerConfig | KubectlError {
@@ -142,9 +143,21 @@ export function mergeTransformerConfig(
     if (isKubectlError(specs)) return kubectlError(`failed to merge ${title} fieldSpec: conflicting fieldspecs`)
     merged[list] = specs
   }
-  const nameReference = extra.nameReference === base.nameReference ? [] : (extra.nameReference ?? [])
-  return { ...(merged as TransformerConfig), nameReference: [...new Set([...base.nameReference, ...nameReference])] }
+  const nameReference = [...new Set([...base.nameReference, ...(extra.nameReference ?? [])])]
+  const config = { ...(merged as TransformerConfig), nameReference }
+  const lists = Object.keys(config) as (keyof TransformerConfig)[]
+  return lists.every((list) => config[list].length === base[list].length) ? base : config
 }
+
+/** Most kustomizations add nothing to the defaults, so all builds merge the same few configurations. */
+const configMergerFor = memoize((base: TransformerConfig) =>
+  memoize((extra: Partial<TransformerConfig>) => mergeConfigLists(base, extra)),
+)
+
+export const mergeTransformerConfig = (
+  base: TransformerConfig,
+  extra: Partial<TransformerConfig>,
+): TransformerConfig | KubectlError => configMergerFor(base)(extra)
 
 function loadTransformerConfig(root: Loader, path: string): Partial<TransformerConfig> | KubectlError {
   const text = loadFile(root, path)

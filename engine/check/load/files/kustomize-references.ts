@@ -1,8 +1,8 @@
 /** Lists what a kustomization refers to, without building it: bases, components, resource files, patches and remote content. */
 import { withDeprecatedChartsConverted } from '../../../kubectl/kustomize/deprecated-charts.ts'
+import { parseKustomizationYaml } from '../../../kubectl/kustomize/kustomization.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import { parseYaml } from '../../../std/yaml.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
 import { isWithin, join } from '../../model/paths.ts'
 import { type ChartSource, isRemotePath, type RemoteSource } from '../../model/remote-source.ts'
@@ -30,7 +30,7 @@ const FOLDER_FIELDS: readonly string[] = [...RESOURCE_FIELDS, 'generators', 'tra
 
 export function readKustomization(files: FileTree, folder: string): JsonObject {
   const file = kustomizationFile(files, folder)
-  const parsed = file === undefined ? undefined : parseYaml(fileText(files, file), { allowsRepeated: true })
+  const parsed = file === undefined ? undefined : parseKustomizationYaml(fileText(files, file))
   return parsed?.ok && isMap(parsed.value) ? withDeprecatedChartsConverted(parsed.value) : {}
 }
 

@@ -4,9 +4,10 @@
  *
  * Upstream: github.com/fluxcd/pkg/kustomize
  */
+
+import { parseKustomizationYaml } from '../../../kubectl/kustomize/kustomization.ts'
 import { decodeLeniently } from '../../../kubectl/kustomize/schema.ts'
 import { isMap, type JsonObject, jsonEquals, jsonListAt } from '../../../std/json-value.ts'
-import { parseYaml } from '../../../std/yaml.ts'
 import { fluxBuildRule } from '../../findings/gitops/flux-build.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { FileTree } from '../../model/file-tree.ts'
@@ -27,7 +28,7 @@ export function rewrittenKustomization(
   { setsBuildMetadata }: { readonly setsBuildMetadata: boolean },
 ): RewrittenKustomization | undefined {
   const text = fileText(files, file)
-  const parsed = parseYaml(text, { allowsRepeated: true })
+  const parsed = parseKustomizationYaml(text)
   const written = parsed.ok ? (parsed.value ?? {}) : undefined
   if (!isMap(written)) return undefined
   const findings: Finding[] = []

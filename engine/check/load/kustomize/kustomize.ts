@@ -36,7 +36,7 @@ import { ksopsOutput } from './ksops.ts'
 import { withHelmCause } from './kustomize-charts.ts'
 import { localCopies } from './kustomize-copies.ts'
 import { type KnownFiles, locatedResources } from './kustomize-positions.ts'
-import { type KustomizeError, parseKustomizeError, violatesLoadRestrictions } from './parse-kustomize-error.ts'
+import { type KustomizeError, parseKustomizeError } from './parse-kustomize-error.ts'
 import { sharedBuild } from './shared-builds.ts'
 
 /** The message of the assumption for a kustomization that was built without load restrictions. */
@@ -199,10 +199,11 @@ function runKustomize(
   // A build reads no flags: they only describe the connection to a cluster.
   const session: Session = { client, commandPath: 'kustomize build', flags: NO_FLAGS, output: emptyOutput(), state: {} }
   const options = { charts, copies, ...(!refusesPlugins && { pluginOutput: ksopsOutput }) }
-  const strict = buildResources(session, '.', options)
-  const leavesRoot = isKubectlError(strict) && violatesLoadRestrictions(messageOf(strict))
-  // `isFree` lifts the load restrictions.
-  const built = leavesRoot ? buildResources(session, '.', { ...options, isFree: true }) : strict
+  let leavesRoot = false
+  const onLeavingRoot = (): void => {
+    leavesRoot = true
+  }
+  const built = buildResources(session, '.', { ...options, onLeavingRoot })
   return { built, leavesRoot, renders, contents }
 }
 

@@ -57,9 +57,6 @@ export function parseKustomizeError(text: string, withShownPaths: (text: string)
   }
 }
 
-/** Whether the build failed because of the load restrictions, which allow no file outside the kustomization's folder. */
-export const violatesLoadRestrictions = (text: string): boolean => text.includes('security; file')
-
 /** The lines of the error in the stderr of `helm template`, without earlier warnings and the hint about `--debug`. */
 export function helmStderrLines(stderr: string): readonly string[] {
   // Blank lines within the error stay, so that a secret which has some is still recognised and masked.
