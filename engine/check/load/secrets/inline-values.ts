@@ -2,8 +2,8 @@
  * Knows where an object passes values to a chart or a template, such as `spec.values` of a HelmRelease. Any of these values may end up
  * in a Secret.
  */
-import type { JsonObject } from '../../../std/json-value.ts'
-import { collectionsIn, scalarsIn } from './scalars.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
+import { collectionsIn, type ScalarAtPath, scalarsIn } from './scalars.ts'
 import { entriesIn, entryOfScalar, type SecretEntry } from './secret-data.ts'
 
 /** The fields that hold Helm values, each with the field that it is in: Flux, Argo CD, k3s and kustomize. */
@@ -21,8 +21,10 @@ const CHART_VALUES: ReadonlySet<string> = new Set([
 /** Other fields whose values are put into objects. */
 const VARIABLES: ReadonlySet<string> = new Set(['postBuild.substitute', 'list.elements', 'plugin.env', 'spec.inputs'])
 
+const isIndexKey = (key: string): boolean => /^\d+$/.test(key)
+
 function startsAnywhere(path: readonly string[], fields: ReadonlySet<string>): boolean {
-  const keys = path.filter((key) => !/^\d+$/.test(key))
+  const keys = path.filter((key) => !isIndexKey(key))
   return keys.some((key, index) => fields.has(`${keys[index - 1]}.${key}`))
 }
 
@@ -40,12 +42,23 @@ export const isInlineValue = (path: readonly string[]): boolean =>
 export const isValuesText = (path: readonly string[]): boolean =>
   isInChartValues(path) && !isInChartValues(path.slice(0, -1))
 
+/** The scalars whose path passes through one of the fields. */
+function scalarsInFields(object: JsonObject, fields: ReadonlySet<string>): readonly ScalarAtPath[] {
+  const found: (readonly ScalarAtPath[])[] = []
+  const visit = (collection: JsonObject | readonly JsonValue[], path: readonly string[], parentKey: string): void => {
+    for (const [key, value] of Object.entries(collection)) {
+      if (fields.has(`${parentKey}.${key}`)) found.push(scalarsIn(value, [...path, key]))
+      else if (isMap(value) || isList(value)) visit(value, [...path, key], isIndexKey(key) ? parentKey : key)
+    }
+  }
+  visit(object, [], '')
+  return found.flat()
+}
+
 export const inlineVariablesOf = (object: JsonObject): readonly SecretEntry[] =>
-  scalarsIn(object)
-    .filter(({ path }) => startsAnywhere(path, VARIABLES))
-    .map(entryOfScalar)
+  scalarsInFields(object, VARIABLES).map(entryOfScalar)
 
 export const chartValuesOf = (object: JsonObject): readonly SecretEntry[] =>
-  scalarsIn(object)
-    .filter(({ path }) => isInChartValues(path))
+  scalarsInFields(object, CHART_VALUES)
+    .filter(({ path }) => !isParameterName(path))
     .flatMap((scalar) => (isValuesText(scalar.path) ? entriesIn(collectionsIn(scalar.text)) : entryOfScalar(scalar)))

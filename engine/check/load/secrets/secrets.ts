@@ -2,7 +2,7 @@
  * Knows which values are secret, by their origin: a value is secret if it comes from a Secret or ends up in one, whole or as a part.
  * What a value or its key looks like can only add to that (`credentials.ts`).
  */
-import { lazy } from '../../../std/cache.ts'
+import { lazy, memoizeByString } from '../../../std/cache.ts'
 import { jsonKeysAt } from '../../../std/json-value.ts'
 import { builtInKindOf, kindOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -48,7 +48,9 @@ const inOneLine = (text: string): string => text.replace(/[\r\n]/g, '').trim()
 /** Returns a test of whether a value is all or part of one of the entries. */
 function partTest(entries: readonly SecretEntry[]): (text: string) => boolean {
   const joined = entries.map(({ text }) => inOneLine(text)).join('\n')
-  return (text) => joined.includes(inOneLine(text))
+  // The environments of a repository repeat most of their values.
+  const offsetOf = memoizeByString((text) => joined.indexOf(inOneLine(text)))
+  return (text) => offsetOf(text) >= 0
 }
 
 function secretValuesOf(release: ReleaseOrigin): readonly SecretEntry[] {
