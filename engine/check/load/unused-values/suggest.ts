@@ -3,7 +3,7 @@
  * the tree of the paths that the chart does read.
  */
 
-import { memoize } from '../../../std/cache.ts'
+import { boundedCache, memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import type { KeySuggestion } from '../../findings/values/unread-value.ts'
 import { type FieldPath, pathText } from '../../model/identity.ts'
@@ -61,8 +61,7 @@ function isSynonym(key: string, known: string): boolean {
 
 const MAX_LISTED_SIBLINGS = 8
 
-/** @param siblings The keys that the chart reads in the same map, and that the map does not set. */
-export function suggestionFor(root: ReadNode, path: FieldPath, siblings: readonly string[]): KeySuggestion {
+function findSuggestion(root: ReadNode, path: FieldPath, siblings: readonly string[]): KeySuggestion {
   const key = String(path.at(-1))
   const parent = path.slice(0, -1)
   const meant = siblings.find((sibling) => isNearMiss(key, sibling))
@@ -82,4 +81,18 @@ export function suggestionFor(root: ReadNode, path: FieldPath, siblings: readonl
   if (similar) return { type: 'similar-paths', paths: similar.slice(0, MAX_SUGGESTED_PATHS) }
   const areFew = parent.length > 0 && siblings.length > 0 && siblings.length <= MAX_LISTED_SIBLINGS
   return areFew ? { type: 'few-other-keys', keys: siblings.toSorted() } : { type: 'none' }
+}
+
+const MAX_CACHED_SUGGESTIONS = 1000
+
+/** The releases of one chart often have the same unread keys. */
+const suggestionsOfChart = memoize((_root: ReadNode) => boundedCache<string, KeySuggestion>(MAX_CACHED_SUGGESTIONS))
+
+/** @param siblings The keys that the chart reads in the same map, and that the map does not set. */
+export function suggestionFor(root: ReadNode, path: FieldPath, siblings: readonly string[]): KeySuggestion {
+  const cache = suggestionsOfChart(root)
+  const key = JSON.stringify([path, siblings])
+  const suggestion = cache.get(key) ?? findSuggestion(root, path, siblings)
+  cache.set(key, suggestion)
+  return suggestion
 }
