@@ -24,10 +24,13 @@ export function withRecordedStateGuesses(
   files: FileTree,
   applications: readonly Application[],
 ): readonly Application[] {
+  const deployerFiles = new Set(applications.flatMap(({ deployedBy }) => deployedBy?.place.file ?? []))
+  const recorded = [...deployerFiles].filter((file) => isRecordedState(files, file))
+  // The rest needs the place of every manifest, which is otherwise computed only for a finding.
+  if (recorded.length === 0) return applications
   const deployed = applications.filter(({ deployedBy, type }) => deployedBy || type !== 'manifests')
   const deployedFiles = new Set(deployed.flatMap(filesDeployedBy))
-  const deployerFiles = new Set(applications.flatMap(({ deployedBy }) => deployedBy?.place.file ?? []))
-  const dumps = new Set([...deployerFiles].filter((file) => !deployedFiles.has(file) && isRecordedState(files, file)))
+  const dumps = new Set(recorded.filter((file) => !deployedFiles.has(file)))
   const message =
     'this dump of live objects was taken for current configuration; if it is only a record, leave it out with --exclude'
   return applications.map((application) => {
