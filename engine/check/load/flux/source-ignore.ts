@@ -24,6 +24,8 @@ interface NameStep {
 /** Go's `filepath.Match` has no braces, and only `^` negates a class. */
 function fileNameMatcher(glob: string): NameStep['accepts'] {
   if (!/[*?[\\]/.test(glob)) return (name) => name === glob
+  const extension = /^\*([\w.]+)$/.exec(glob)?.[1]
+  if (extension) return (name) => name.endsWith(extension)
   const pattern = globPattern(glob.replace(/[{}]/g, '\\$&').replaceAll('[!', '[\\!'))
   return (name) => pattern?.matches(name) === true
 }
