@@ -16,7 +16,7 @@ import { bundledKindFinder } from './crds/bundled-kinds.ts'
 import { loadConfiguredSchemas } from './crds/configured.ts'
 import { type SchemaSources, schemaSourceFinder } from './crds/sources.ts'
 import { loadManifests, loadSources, type Sources } from './discovery/discover.ts'
-import { builtImages } from './files/built-images.ts'
+import { builtImageFinder } from './files/built-images.ts'
 import type { SourceOptions } from './files/discovery-context.ts'
 import { readManifests } from './files/read-manifests.ts'
 import { withRecordedStateGuesses } from './files/recorded-state.ts'
@@ -74,10 +74,11 @@ export function loadRevision(files: FileTree, options: RevisionOptions): Revisio
   const deployable = loadSources(files, sourceOptions)
   const readsTestData = options.fallsBackToTestData && isEmpty(deployable)
   const sources = readsTestData ? loadSources(files, { ...sourceOptions, readsTestData }) : deployable
+  const builtImagesOf = builtImageFinder(files)
   const applications = [
     ...withPluginGuesses(files, withRecordedStateGuesses(files, sources.applications)),
     ...(isStatic ? sources.checkFiles.map(applicationOfCheckFile) : []),
-  ].map((one) => ({ ...one, builtImages: builtImages(files, one.path) }))
+  ].map((one) => ({ ...one, builtImages: builtImagesOf(one.path) }))
   const crds = loadConfiguredSchemas(
     files,
     config,

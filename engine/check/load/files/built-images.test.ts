@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { tree } from '../fixtures.ts'
-import { builtImages } from './built-images.ts'
+import { builtImageFinder } from './built-images.ts'
 
 const files = tree({
   '/Tiltfile': 'docker_build("outside", ".")',
@@ -13,10 +13,10 @@ const files = tree({
 test.each(['web', 'web/a.yaml'])(
   'the images of %s are built in its folder or above it, within the repository',
   (path) =>
-    expect(builtImages(files, path)).toEqual([
+    expect(builtImageFinder(files)(path)).toEqual([
       { name: 'web', tool: 'Skaffold' },
       { name: 'api', tool: 'Tilt' },
     ]),
 )
 
-test('standard input has no built images', () => expect(builtImages(files, '<stdin>')).toEqual([]))
+test('standard input has no built images', () => expect(builtImageFinder(files)('<stdin>')).toEqual([]))

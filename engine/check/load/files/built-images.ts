@@ -2,6 +2,7 @@
  * Finds the images that a tool such as Skaffold builds from the repository. Manifests refer to them by a bare name such as `frontend`,
  * which the tool replaces when it deploys, so that name is no error.
  */
+import { memoizeByString } from '../../../std/cache.ts'
 import { IMAGE_BUILDERS, type ImageBuilder } from '../../knowledge/image-builders.ts'
 import type { BuiltImage } from '../../model/application.ts'
 import { type FileTree, isFile, isFolder } from '../../model/file-tree.ts'
@@ -23,10 +24,13 @@ const imagesIn = (files: FileTree, folder: string): readonly BuiltImage[] =>
     return names.map((name) => ({ name, tool: builder.product }))
   })
 
-/** Looks in the folder of an application and in its parents, up to the root of the repository. */
-export function builtImages(files: FileTree, path: string): readonly BuiltImage[] {
-  if (!files.stat(path)) return []
-  const folder = isFolder(files, path) ? path : parentOf(path)
-  const isTop = files.stat(join(folder, '.git')) || files.realPath(parentOf(folder)) === files.realPath(folder)
-  return [...imagesIn(files, folder), ...(isTop ? [] : builtImages(files, parentOf(folder)))]
+/** Returns a function that looks in the folder of an application and in its parents, up to the root of the repository. */
+export function builtImageFinder(files: FileTree): (path: string) => readonly BuiltImage[] {
+  const builtImagesOf = memoizeByString((path): readonly BuiltImage[] => {
+    if (!files.stat(path)) return []
+    const folder = isFolder(files, path) ? path : parentOf(path)
+    const isTop = files.stat(join(folder, '.git')) || files.realPath(parentOf(folder)) === files.realPath(folder)
+    return [...imagesIn(files, folder), ...(isTop ? [] : builtImagesOf(parentOf(folder)))]
+  })
+  return builtImagesOf
 }

@@ -1,5 +1,7 @@
 /** Decodes the bytes of a file: UTF-8 or UTF-16, with or without a byte order mark. */
+
 import { strFromU8 } from 'fflate'
+import { memoize } from '../../../std/cache.ts'
 import { type FileTree, isFile } from '../../model/file-tree.ts'
 
 function decodeUtf16(bytes: Uint8Array, { isLittleEndian }: { readonly isLittleEndian: boolean }): string {
@@ -19,10 +21,10 @@ function decode(bytes: Uint8Array): string {
 }
 
 /** The text without its byte order mark, or undefined for binary data. */
-export function decodeText(bytes: Uint8Array): string | undefined {
+export const decodeText = memoize((bytes: Uint8Array): string | undefined => {
   const text = decode(bytes)
   return text.includes('\0') ? undefined : text.replace(/^\uFEFF/, '')
-}
+})
 
 /** The text of a file; empty if the file is missing or binary. */
 export const fileText = (files: FileTree, path: string): string =>

@@ -82,6 +82,7 @@ export function rememberAnswers(files: FileTree): RememberingFiles {
       list: remembered('list', files.list),
       read: remembered('read', files.read),
       ...(files.refusal && { refusal: remembered('refusal', files.refusal) }),
+      ...(files.gitRemotes && { gitRemotes: remembered('gitRemotes', files.gitRemotes) }),
     },
     forget: () => tables.clear(),
   }
