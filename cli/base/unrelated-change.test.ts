@@ -9,6 +9,7 @@ import { withoutOptimizations } from '../../engine/std/cache.ts'
 import { runCommand } from '../../tests/run-command.ts'
 import { check, optionsOf } from '../check.ts'
 import { parseFlags } from '../command.ts'
+import { check as checkWithLibrary } from '../library.ts'
 
 const start = process.cwd()
 const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'kubefold-unrelated-')))
@@ -139,4 +140,11 @@ test('JSON lists the unchanged applications, as in earlier releases', async () =
   await runCommand(check, ...ARGUMENTS, '--report', file)
   for (const text of [printed.text, fs.readFileSync(file, 'utf8')])
     expect(JSON.parse(text).applications).toMatchObject([{ change: { status: 'unchanged' } }])
+})
+
+test('the library lists every application, as JSON does', () => {
+  commit()
+  write(EDIT)
+  const { applications } = checkWithLibrary({ paths: ['.'] }, { base: 'HEAD', static: true })
+  expect(applications).toMatchObject([{ outcome: 'unchanged' }])
 })

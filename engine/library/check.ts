@@ -240,6 +240,7 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
     forbidsAssumptions: options.noAssumptions ?? false,
     requiresCoverage: options.requireCoverage ?? false,
     baseline: options.baseline,
+    writesJson: true,
     writesBaseline: options.writeBaseline ?? false,
   })
   return JSON.parse(stringifyJson(reportJson(report, exitCodeOf(report, { strict, allowInconclusive }))))
