@@ -8,9 +8,11 @@ import { kindOf } from '../model/identity.ts'
 import type { Secrets } from '../model/secrets.ts'
 import { referenceFinder } from './files/kustomize-references.ts'
 import type { Revision } from './revision.ts'
+import { defaultsInSecrets, userValuesInSecrets } from './secrets/chart-values.ts'
+import { isDistinctive } from './secrets/copies.ts'
 import { chartsOfKustomization } from './secrets/kustomize-input.ts'
 import { collectionsIn } from './secrets/scalars.ts'
-import { secretDataIn } from './secrets/secret-data.ts'
+import { type SecretEntry, secretDataIn } from './secrets/secret-data.ts'
 import { type ReleaseOrigin, secretsOf } from './secrets/secrets.ts'
 
 /** The chart and values of an application, also if Helm fails on them. */
@@ -29,6 +31,17 @@ function releasesOfRevision({ files, applications }: Revision): readonly Release
   return [...applications.flatMap(releasesOf), ...inKustomizations]
 }
 
+/** The values that deferred charts would write to Secrets. The defaults of a chart that nothing is known to deploy are no real values. */
+function deferredSecretsOf(applications: readonly Application[]): readonly SecretEntry[] {
+  const deployed = applications.filter(
+    ({ deployedBy, chartValues }) => deployedBy || chartValues?.files.length || chartValues?.set.length,
+  )
+  return [...new Set(deployed.flatMap(({ outline }) => outline ?? []))]
+    .flatMap(({ deferred }) => deferred.flatMap(({ secretInput }) => secretInput?.() ?? []))
+    .flatMap((input) => [...userValuesInSecrets(input), ...defaultsInSecrets(input.chart)])
+    .filter(isDistinctive)
+}
+
 /** The input is the checked manifests, `cluster.existing`, test files (Checks), and `kubectl get` output given as `--base`. */
 export function secretsOfInput(revisions: readonly Revision[], base: Base | undefined): Secrets {
   const manifests = revisions.flatMap(({ applications }) => applications.flatMap((one) => one.manifests))
@@ -37,6 +50,9 @@ export function secretsOfInput(revisions: readonly Revision[], base: Base | unde
   return secretsOf({
     manifests: [...manifests, ...existing, ...(base && 'dump' in base ? base.dump : [])],
     releases: lazy(() => revisions.flatMap(releasesOfRevision)),
-    entries: () => checkFiles.flatMap(({ text }) => secretDataIn(collectionsIn(text))),
+    entries: () => [
+      ...checkFiles.flatMap(({ text }) => secretDataIn(collectionsIn(text))),
+      ...deferredSecretsOf(revisions.flatMap(({ applications }) => applications)),
+    ],
   })
 }

@@ -11,6 +11,7 @@ import type { Environment } from '../model/environment.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import type { Finding } from '../model/finding.ts'
 import { isCheck } from '../model/kinds.ts'
+import type { Manifest } from '../model/manifest.ts'
 import { withPluginGuesses } from './argocd/discovered-plugins.ts'
 import { bundledKindFinder } from './crds/bundled-kinds.ts'
 import { loadConfiguredSchemas } from './crds/configured.ts'
@@ -41,6 +42,8 @@ export interface Revision {
   readonly applications: readonly Application[]
   /** The problems that belong to no application. */
   readonly findings: readonly Finding[]
+  /** The CRDs of `cluster.crds`. */
+  readonly configuredCrds: readonly Manifest[]
   readonly schemasOf: (application: Application) => SchemaSources
 }
 
@@ -94,6 +97,7 @@ export function loadRevision(files: FileTree, options: RevisionOptions): Revisio
     sources,
     applications: withAdmissionGuesses(applications, environment.existing),
     findings: [...sources.findings, ...findings, ...crds.findings],
+    configuredCrds: crds.definitions,
     schemasOf: schemaSourceFinder(applications, environment.existing, crds, bundledFor),
   }
 }

@@ -11,6 +11,7 @@ import type { Finding } from './finding.ts'
 import type { Guess } from './guess.ts'
 import type { RenderedRelease } from './helm-revision.ts'
 import type { Manifest } from './manifest.ts'
+import type { Outline } from './outline.ts'
 import type { SetFlag } from './set-flags.ts'
 
 export type SourceType = 'manifests' | 'kustomize' | 'helm'
@@ -46,6 +47,8 @@ export interface Application {
   /** For the old revision from a dump, the titles of the objects that were copied from the new revision. */
   readonly copiedFromNewRevision?: ReadonlySet<string>
   readonly builtImages?: readonly BuiltImage[]
+  /** Set if its unit was only outlined, so that it may lack its objects and findings. */
+  readonly outline?: Outline | undefined
 }
 
 /** A file or document that was not checked. */

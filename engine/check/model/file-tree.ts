@@ -1,6 +1,8 @@
 /** The read-only file system from which sources are loaded. Paths use forward slashes and may be relative to the working directory. */
+
 import { strToU8 } from 'fflate'
 import { cleanPath } from '../../kubectl/paths.ts'
+import type { DeferredSource } from './outline.ts'
 import type { Located, RemoteSource } from './remote-source.ts'
 
 export interface FileInfo {
@@ -32,6 +34,8 @@ export interface FileTree {
   readonly outsideShardInputs?: FileTree
   /** Set if every access is traced: the cached charts whose accesses the trace already has. */
   readonly tracedCharts?: Set<object>
+  /** Set while an outline is loaded. A chart or kustomization that can be deferred is added here, and gives no objects. */
+  readonly deferred?: DeferredSource[]
   /** Converts a path as the user typed it to forward slashes. */
   readonly normalize: (path: string) => string
   /** Throws the caller's usage error, for a path that the user named and that cannot be used. */

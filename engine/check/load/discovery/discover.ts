@@ -14,6 +14,7 @@ import { type FileTree, isFile, isFolder } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
 import { type Guess, withGuesses } from '../../model/guess.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import type { Outline } from '../../model/outline.ts'
 import { clean, join } from '../../model/paths.ts'
 import { renderGitOpsApplications } from '../entry-points/deployments.ts'
 import type { DiscoveryContext, SourceOptions } from '../files/discovery-context.ts'
@@ -21,6 +22,7 @@ import { type KustomizationReference, referenceFinder } from '../files/kustomize
 import { startOf } from '../files/positions.ts'
 import { isChart, kustomizationFile } from '../files/source-folders.ts'
 import { fileText } from '../files/text.ts'
+import { withoutOutlines } from '../outline/outlines.ts'
 import { withoutPlaceholders } from '../prepare/placeholders.ts'
 import { withoutSharedValues } from '../unused-values/shared-values.ts'
 import { ciDraftsOf } from './ci-values.ts'
@@ -36,7 +38,8 @@ import { type FoundSources, findSources } from './find.ts'
 import { foreignFileGuesses } from './foreign-files.ts'
 import { type ApplicationFiles, groupFiles, type JoinedFolder, joinGuess } from './grouping.ts'
 import { toolGaps } from './other-tools.ts'
-import { readFile, readLooseFiles } from './read-files.ts'
+import { readFile } from './read-files.ts'
+import { isWorthOutlining, scanOf } from './scan.ts'
 import { withSharedConfigMaps } from './shared-config-maps.ts'
 import { unlistedFiles } from './unlisted-files.ts'
 
@@ -52,6 +55,8 @@ export interface Sources {
   readonly fileCount: number
   /** What its kustomizations refer to in other repositories. */
   readonly remoteReferences?: readonly KustomizationReference[]
+  /** Those of the discovered charts and kustomizations, including the ones that Flux or Argo CD deploys. */
+  readonly discoveredOutlines: readonly Outline[]
 }
 
 const isPlainManifestFile = (file: SourceFile): boolean =>
@@ -110,18 +115,10 @@ function joinGuessesOf(
  * With `isOneSet`, all plain manifests form one application, however they are laid out. Otherwise they are grouped by folder, which may
  * rest on guesses: that `joinedFolders` are deployed together, and that a file is not meant for another tool (`foreignFileGuesses`).
  */
-function discover(context: DiscoveryContext, paths: readonly string[], { isOneSet = false } = {}): Sources {
-  const { files, referencesOf } = context
-  const found = findSources(context, paths)
-  const allReferences = found.kustomizations.flatMap(referencesOf)
-  const references = allReferences.filter(({ state }) => state === 'present')
-  const used = new Set(references.map(({ path }) => files.realPath(path)))
-  // A file that a kustomization uses is checked as a part of it, and not again on its own.
-  const named = [...new Set(found.named)]
-    .filter((path) => !used.has(files.realPath(path)))
-    .map((path) => readFile(context, path, { isNamed: true }))
-  // The files in the searched folders that are not part of a chart or a kustomization.
-  const looseFiles = readLooseFiles(context, found, references, used)
+function discover(outer: DiscoveryContext, paths: readonly string[], { isOneSet = false } = {}): Sources {
+  const { files } = outer
+  const { found, used, named, looseFiles, referencesOf, remoteReferences } = scanOf(outer, paths)
+  const context = { ...(isWorthOutlining(outer, found) ? outer : withoutOutlines(outer)), referencesOf }
   const read = [...named, ...looseFiles]
   const parts = [loadKustomizations(context, found, used), loadCharts(context, found, used)]
   const built = parts.flatMap((part) => part.drafts)
@@ -129,7 +126,6 @@ function discover(context: DiscoveryContext, paths: readonly string[], { isOneSe
     ...read.filter(isPlainManifestFile).map(({ path, manifests }) => ({ path, file: path, manifests })),
     ...built.map((draft) => ({ path: draft.path, file: mainFileOf(files, draft), manifests: draft.manifests })),
   ]
-  const remoteReferences = allReferences.filter(({ source }) => source !== undefined)
   const deployments = renderGitOpsApplications(
     { ...context, remoteReferences },
     context.followsDeployers ? discovered : [],
@@ -169,6 +165,7 @@ function discover(context: DiscoveryContext, paths: readonly string[], { isOneSe
     applications: [...finished.applications, ...deployments.applications],
     emptyCharts: finished.emptyCharts,
     remoteReferences,
+    discoveredOutlines: built.flatMap(({ outline }) => outline ?? []),
     checkFiles: checkFiles.map(({ path, text }) => ({ path, text })),
     findings: [
       ...checkFiles.flatMap(({ findings }) => findings),
@@ -263,6 +260,7 @@ export function loadSources(files: FileTree, options: SourceOptions): Sources {
     checkFiles: [...new Map(checkFiles.map((file) => [files.realPath(file.path), file])).values()],
     findings: [...parts.flatMap(({ findings }) => findings), ...unusedValues(options, applications)],
     remoteReferences: parts.flatMap(({ remoteReferences = [] }) => remoteReferences),
+    discoveredOutlines: parts.flatMap((part) => part.discoveredOutlines),
     skipped: parts.flatMap(({ skipped }) => skipped),
     fileCount: parts.reduce((sum, { fileCount }) => sum + fileCount, 0),
   }

@@ -19,6 +19,7 @@ import { withDefaultsOnly } from '../helm/chart-defaults.ts'
 import { type LoadedChart, loadChart } from '../helm/helm.ts'
 import { loadKustomization } from '../kustomize/kustomize.ts'
 import { buildRepeatably, type RepeatableBuild } from '../kustomize/kustomize-charts.ts'
+import { isOutlined, loadUnit, unitName } from '../outline/outlines.ts'
 import { prepare } from '../prepare/prepare.ts'
 import { runOrReuse } from '../reuse/reuse.ts'
 import { HELM_COMMAND, helmDelivery } from '../steps/helm.ts'
@@ -37,10 +38,10 @@ export function unpreparedApplicationOf(
   type: SourceType,
   path: string,
   loaded: SourceLoadResult &
-    Pick<UnpreparedApplication, 'blankValueKeys' | 'rendered' | 'needsValues' | 'repeatableBuild'>,
+    Pick<UnpreparedApplication, 'blankValueKeys' | 'rendered' | 'needsValues' | 'repeatableBuild' | 'outline'>,
   name = path,
 ): UnpreparedApplication {
-  const { manifests, findings, assumptions, blankValueKeys, rendered, needsValues, repeatableBuild } = loaded
+  const { manifests, findings, assumptions, blankValueKeys, rendered, needsValues, repeatableBuild, outline } = loaded
   // `installed` is set if the base is a dump, and `source` is the Config's entry for this application.
   const namespaceFromDump = options.installed && (rendered?.namespace ?? options.installed.namespace)
   const namespace = options.namespace ?? source?.namespace ?? namespaceFromDump
@@ -56,6 +57,7 @@ export function unpreparedApplicationOf(
     ...(rendered && { rendered }),
     ...(needsValues && { needsValues }),
     ...(repeatableBuild && { repeatableBuild }),
+    ...(outline && { outline }),
   }
 }
 
@@ -90,7 +92,7 @@ export function prepareApplications(
         run: (seed) => prepareDraft(repeatableBuild.run(seed)),
       })
     const delivery = byHelm ?? byKubectl
-    const isEmpty = loaded.manifests.length + loaded.findings.length === 0
+    const isEmpty = !draft.outline && loaded.manifests.length + loaded.findings.length === 0
     // `needsValues` takes the place of `rendered` for a chart that renders only with further values.
     const chart = rendered ?? needsValues
     const release = chart && withPostProcessing(chart, (one) => prepareDraft(one))
@@ -145,6 +147,12 @@ function asInstalled(
   }
 }
 
+/** The unit of a chart or kustomization, if it may be loaded as an outline. */
+function outlineName(context: DiscoveryContext, path: string): string | undefined {
+  const unit = unitName(context, path)
+  return isOutlined(context, unit) ? unit : undefined
+}
+
 interface LoadedSources {
   readonly drafts: readonly UnpreparedApplication[]
   readonly skipped: readonly Skipped[]
@@ -167,15 +175,15 @@ export function loadCharts(
   const release = releaseOf(context)
   const hasOnlyDefaults = (chart: string): boolean =>
     !context.source && !roots.includes(chart) && release.values.length + release.set.length === 0
-  const render = (chart: string, installed: Release): LoadedChart =>
+  const render = (chart: string, installed: Release): LoadedChart & Pick<Application, 'outline'> =>
     runOrReuse(
       { context },
       {
         name: `chart ${chart}`,
-        arguments: [installed],
+        arguments: [installed, outlineName(context, chart)],
         // An entry point that is the first to read a chart counts every file in its folder as deployed. The revisions must agree on that.
         onReuse: () => void cachedChart(files, chart),
-        run: (traced) => loadChart(traced.files, chart, installed),
+        run: (traced) => loadUnit(traced, unitName(context, chart), (unit) => loadChart(unit.files, chart, installed)),
       },
     )
   const loaded = own
@@ -183,7 +191,7 @@ export function loadCharts(
     .map((chart) => ({ chart, ...render(chart, asInstalled(context, release, chart, own.length === 1)) }))
   return {
     drafts: loaded.map((one) => {
-      const rendered = hasOnlyDefaults(one.chart) ? withDefaultsOnly(files, one.chart, one) : one
+      const rendered = hasOnlyDefaults(one.chart) && !one.outline ? withDefaultsOnly(files, one.chart, one) : one
       const chartValues = { files: release.values, set: release.set }
       return { ...unpreparedApplicationOf(context, 'helm', one.chart, rendered), chartValues }
     }),
@@ -213,9 +221,11 @@ export function loadKustomizations(
       { context },
       {
         name: `kustomization ${folder}`,
-        arguments: [],
+        arguments: [outlineName(context, folder)],
         run: (traced) =>
-          buildRepeatably((seed) => loadKustomization(traced.files, folder, traced.referencesOf(folder), { seed })),
+          loadUnit(traced, unitName(context, folder), (unit) =>
+            buildRepeatably((seed) => loadKustomization(unit.files, folder, unit.referencesOf(folder), { seed })),
+          ),
       },
     )
   return {

@@ -82,6 +82,7 @@ export function renderGitOpsApplications(
           delivery: target.delivery,
           release: target.release,
           chartValues: target.chartValues,
+          ...(entry.outline && { outline: entry.outline }),
         }
         return { application, skipped }
       }),

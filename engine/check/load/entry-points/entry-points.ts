@@ -11,10 +11,11 @@ import type { Manifest } from '../../model/manifest.ts'
 import { clean, join, parentOf, segmentsOf } from '../../model/paths.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { fileText } from '../files/text.ts'
-import type { RenderedGitOpsObject, RenderScope } from '../gitops/tool.ts'
+import type { RenderScope } from '../gitops/tool.ts'
+import { isOutlined, unitName } from '../outline/outlines.ts'
 import { runOrReuse } from '../reuse/reuse.ts'
 import { clusterFolders } from './cluster-folders.ts'
-import { renderRecursively } from './follow.ts'
+import { type RenderedEntry, renderOrOutline } from './outlined-entry.ts'
 import { gitOpsToolOf } from './tools.ts'
 
 /** A file of plain manifests, a built kustomization or a rendered chart, as discovery found it. */
@@ -25,7 +26,7 @@ export interface DiscoveredSource {
   readonly manifests: readonly Manifest[]
 }
 
-export interface EntryPoint {
+export interface EntryPoint extends RenderedEntry {
   /** Usually a folder, such as `clusters/prod`. */
   readonly label: string
   /** The name of its environment, if that comes from a values file. */
@@ -33,7 +34,6 @@ export interface EntryPoint {
   readonly sources: readonly DiscoveredSource[]
   /** The sources without GitOps objects in the same folder. */
   readonly siblings?: readonly DiscoveredSource[]
-  readonly rendered: readonly RenderedGitOpsObject[]
   /** The real paths of the files that its GitOps objects read. */
   readonly filesRead: ReadonlySet<string>
 }
@@ -83,20 +83,30 @@ function renderEntryPoint(
   label: string,
   manifests: readonly Manifest[],
   declaredOfKind: RenderScope['declaredOfKind'],
-): Pick<EntryPoint, 'rendered' | 'filesRead'> {
+): RenderedEntry & Pick<EntryPoint, 'filesRead'> {
   const { context, used } = withRecordedFileReads(outer)
   const root = repositoryRoot(outer.files, label)
   const existing = outer.existing.map(({ object, place }) => [object, place])
   // These decide the lines of their fields.
   const existingTexts = unique(outer.existing.map(({ place }) => place.file)).map((file) => fileText(outer.files, file))
-  const rendered = runOrReuse(
+  // The installations of an app-of-apps chart share a label, and each has the place of its values file.
+  const unit = unitName(outer, label, manifests.find(gitOpsToolOf)!.place.file)
+  const entry = runOrReuse(
     { context, declaredOfKind },
     {
       name: `entry point ${label}`,
-      arguments: [manifests, root, existing, existingTexts, outer.source, outer.remoteReferences],
+      arguments: [
+        manifests,
+        root,
+        existing,
+        existingTexts,
+        outer.source,
+        outer.remoteReferences,
+        isOutlined(outer, unit),
+      ],
       onMiss: () => used.clear(),
       run: (traced, ask) =>
-        renderRecursively(manifests, {
+        renderOrOutline(unit, manifests, {
           context: traced,
           root,
           declaredOfKind: (kind) => ask(`every ${kind}`, (input) => input.declaredOfKind(kind)),
@@ -104,7 +114,7 @@ function renderEntryPoint(
         }),
     },
   )
-  return { rendered, filesRead: new Set(used) }
+  return { ...entry, filesRead: new Set(used) }
 }
 
 /** Only `roots` can become entry points. */

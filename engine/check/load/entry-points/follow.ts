@@ -24,7 +24,7 @@ import { gitOpsToolOf } from './tools.ts'
 
 export const GITOPS_OBJECTS: Limit = { what: 'Flux and Argo CD objects followed from one entry point', max: 5000 }
 
-type BaseScope = Pick<RenderScope, 'context' | 'root' | 'declaredOfKind' | 'askDeclared'>
+export type BaseScope = Pick<RenderScope, 'context' | 'root' | 'declaredOfKind' | 'askDeclared'>
 
 /** What an entry point has deployed so far. */
 function newDeployedIndex(): Pick<RenderScope, 'deployedOfKind'> & {
@@ -190,6 +190,7 @@ export function renderRecursively(
   deployed.add(manifests)
   enqueueGitOpsObjects(queue, manifests, undefined)
 
+  const { deferred = [] } = baseScope.context.files
   const rendered: RenderedGitOpsObject[] = []
   while (queue.pending.length > 0) {
     const scope = currentScope()
@@ -197,9 +198,11 @@ export function renderRecursively(
     const cluster = queue.clusters.get(gitOpsObject)
     if (rendered.length >= GITOPS_OBJECTS.max)
       return [...rendered, { gitOpsObject, cluster, applications: [tooManyObjectsResult(gitOpsObject)] }]
+    const deferredBefore = deferred.length
     const applications = renderedApplicationsOf(gitOpsObject, scope)
     rendered.push({ gitOpsObject, cluster, applications })
-    if (applications.some(isIncompletelyRendered)) incompletelyRendered.push(gitOpsObject)
+    if (deferred.length > deferredBefore || applications.some(isIncompletelyRendered))
+      incompletelyRendered.push(gitOpsObject)
     for (const application of applications) {
       deployed.add(application.manifests)
       enqueueGitOpsObjects(queue, application.manifests, destinationOf(application, cluster))
@@ -214,8 +217,10 @@ export function renderRecursively(
     result.applications.some(missedAnApi)
       ? { ...result, applications: renderedApplicationsOf(result.gitOpsObject, finalScope) }
       : result
-  return rendered
-    .map(withFinalApis)
+  const results = rendered.map(withFinalApis)
+  // An outline lacks most of the objects that these checks look for.
+  if (deferred.length > 0) return results
+  return results
     .map((result) => withObjectChecks(result, finalScope))
     .map((result, _index, all) => withReferenceFindings(result, finalScope, all))
 }

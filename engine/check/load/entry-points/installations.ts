@@ -12,6 +12,7 @@ import { join } from '../../model/paths.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { startOf } from '../files/positions.ts'
 import type { RenderedApplication } from '../gitops/tool.ts'
+import { withoutOutlines } from '../outline/outlines.ts'
 import { runOrReuse } from '../reuse/reuse.ts'
 import { chartInstallationsOf, commonValuesOf } from './app-of-apps.ts'
 import { type DiscoveredSource, type EntryPoint, renderEntryPoints, repositoryRoot } from './entry-points.ts'
@@ -81,14 +82,16 @@ function installationGuess({ path, file }: DiscoveredSource): Guess {
 
 /** One entry point for each environment. `charts` are all app-of-apps charts, and `plain` the other sources. */
 export function renderInstallations(
-  context: DiscoveryContext,
+  outer: DiscoveryContext,
   plain: readonly DiscoveredSource[],
   charts: readonly DiscoveredSource[],
   chart: DiscoveredSource,
 ): readonly EntryPoint[] {
+  const { common, uncertain } = commonValuesOf(outer, chart.path)
+  // Only rendering everything shows under which reading less fails.
+  const context = uncertain.length > 0 ? withoutOutlines(outer) : outer
   const root = repositoryRoot(context.files, chart.path)
   const others = charts.filter((source) => source !== chart).flatMap(({ manifests }) => manifests)
-  const { common, uncertain } = commonValuesOf(context, chart.path)
   const readingWith = (files: readonly string[]): Reading => ({
     common: files,
     entries: lazy(() =>

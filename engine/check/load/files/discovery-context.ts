@@ -44,13 +44,17 @@ export interface Reuse {
   readonly mode: 'record' | 'replay'
   /** By name. */
   readonly steps: Map<string, RecordedStep[]>
-  /** The steps of the previous run of `--watch`. Recording takes over those that are still valid. */
+  /** The same object for all loads of one revision, which differ only in their outlines. */
+  readonly revision?: object
+  /** The steps of the previous load or run of `--watch`. Recording takes over those that are still valid. */
   readonly earlier?: Map<string, RecordedStep[]>
 }
 
 export interface SourceOptions {
   /** Set if another revision is loaded with the same flags and the same Config. */
   readonly reuse?: Reuse | undefined
+  /** Whether a unit may be loaded as an outline. See `model/outline.ts`. */
+  readonly isOutlined?: ((unit: string) => boolean) | undefined
   /** Files, folders, or `-` for standard input. If there are none, the Config's `sources` are used, or else `.`. */
   readonly paths: readonly string[]
   readonly config?: Config | undefined

@@ -57,6 +57,14 @@ const PATH_FIELDS: Readonly<Record<string, readonly string[]>> = {
   helmCharts: ['valuesFile', 'additionalValuesFiles'],
 }
 
+const PATH_KEYS = Object.entries(PATH_FIELDS).flat(2)
+const PATH_KEY_IN_ANY_CASE = new RegExp(`\\b(${PATH_KEYS.join('|')})(?=["']?\\s*:)`, 'gi')
+const PLUGIN_OR_CHART_KEY = /\b(generators|transformers|validators|helmChart\w*)["']?\s*:/i
+
+/** Whether a kustomization may read files that are not among its references: through a plugin, a chart, or a key such as `Resources`. */
+export const mayHaveUnlistedReferences = (text: string): boolean =>
+  PLUGIN_OR_CHART_KEY.test(text) || (text.match(PATH_KEY_IN_ANY_CASE) ?? []).some((key) => !PATH_KEYS.includes(key))
+
 function pathEntries(kustomization: JsonObject, field: string): readonly string[] {
   const values = oneOrMany(getOwn(kustomization, field)).flatMap((item) =>
     isMap(item) ? PATH_FIELDS[field]!.flatMap((key) => oneOrMany(getOwn(item, key))) : [item],

@@ -53,6 +53,7 @@ import { readManifests } from '../files/read-manifests.ts'
 import { unlessRefused } from '../files/refused-paths.ts'
 import { withLocalPlaces } from '../files/remote-parts.ts'
 import { decodeText } from '../files/text.ts'
+import { deferredChart } from '../outline/deferrable.ts'
 import { maskHelmError, maskTemplate } from '../secrets/tool-errors.ts'
 import { chartReads } from '../unused-values/chart-reads.ts'
 import { ignoredUserValueFindings } from '../unused-values/forgotten-values.ts'
@@ -368,6 +369,11 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
     source = { ...source, files: read.files }
     const layers = readLayers(files, release)
     const values = mergedValues(files, layers, release.set)
+    const deferred = files.deferred && deferredChart(read, values, release)
+    if (deferred) {
+      files.deferred?.push(deferred)
+      return failedLoad([])
+    }
     chart = read.parsed().chart
     const defaults = chart.values
     const file = read.files.get('values.yaml')

@@ -30,6 +30,7 @@ import { downloadOf, withLocalPlaces } from '../files/remote-parts.ts'
 import { kustomizationFile } from '../files/source-folders.ts'
 import { uninitializedSubmoduleFinding } from '../files/submodules.ts'
 import { decodeText, fileText } from '../files/text.ts'
+import { deferredKustomization } from '../outline/deferrable.ts'
 import { secretsOfKustomization } from '../secrets/kustomize-input.ts'
 import { maskKustomizeError } from '../secrets/tool-errors.ts'
 import { ksopsOutput } from './ksops.ts'
@@ -159,6 +160,11 @@ export function loadKustomization(
   references: readonly KustomizationReference[],
   options: KustomizationOptions = {},
 ): SourceLoadResult {
+  const deferred = files.deferred && deferredKustomization(files, root, references)
+  if (deferred) {
+    files.deferred?.push(deferred)
+    return failedLoad([])
+  }
   const absent = references.filter(({ state }) => state !== 'present' && state !== 'fetched')
   const file = kustomizationFile(files, root) ?? root
   const built = absent.every(canBeLeftOut)

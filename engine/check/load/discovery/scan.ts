@@ -1,0 +1,64 @@
+/** The first step of discovery, which renders nothing: finds the sources, follows the references of kustomizations, and reads the other files. */
+import { weakCache } from '../../../std/cache.ts'
+import type { DiscoveryContext } from '../files/discovery-context.ts'
+import type { KustomizationReference } from '../files/kustomize-references.ts'
+import type { SourceFile } from './classify.ts'
+import { type FoundSources, findSources } from './find.ts'
+import { readFile, readLooseFiles } from './read-files.ts'
+
+export interface Scan extends Pick<DiscoveryContext, 'referencesOf'> {
+  readonly found: FoundSources
+  /** The real paths of the files and folders that kustomizations refer to. */
+  readonly used: ReadonlySet<string>
+  /** The files that the user named. One that a kustomization uses is checked as a part of it, and not again on its own. */
+  readonly named: readonly SourceFile[]
+  /** The files in the searched folders that are not part of a chart or a kustomization. */
+  readonly looseFiles: readonly SourceFile[]
+  readonly remoteReferences: readonly KustomizationReference[]
+}
+
+function scanPaths(context: DiscoveryContext, paths: readonly string[]): Scan {
+  const { files, referencesOf } = context
+  const found = findSources(context, paths)
+  const allReferences = found.kustomizations.flatMap(referencesOf)
+  const references = allReferences.filter(({ state }) => state === 'present')
+  const used = new Set(references.map(({ path }) => files.realPath(path)))
+  const named = [...new Set(found.named)]
+    .filter((path) => !used.has(files.realPath(path)))
+    .map((path) => readFile(context, path, { isNamed: true }))
+  return {
+    referencesOf,
+    found,
+    used,
+    named,
+    looseFiles: readLooseFiles(context, found, references, used),
+    remoteReferences: allReferences.filter(({ source }) => source !== undefined),
+  }
+}
+
+const scansByRevision = weakCache<object, Map<string, Scan>>()
+
+/** The loads of one revision share their scans. */
+export function scanOf(context: DiscoveryContext, paths: readonly string[]): Scan {
+  const revision = context.options.reuse?.revision
+  if (!revision) return scanPaths(context, paths)
+  const scans = scansByRevision.get(revision) ?? new Map<string, Scan>()
+  scansByRevision.set(revision, scans)
+  const key = JSON.stringify([paths, context.source])
+  const scan = scans.get(key) ?? scanPaths(context, paths)
+  scans.set(key, scan)
+  return scan
+}
+
+/** Outlines cost a second load, which pays only from about this many files on. */
+export const MIN_FILES_TO_OUTLINE = 100
+const FILES_PER_CHART = 10
+
+/** Each source of the Config is scanned on its own, and counts like a chart. */
+export function isWorthOutlining(
+  { config }: DiscoveryContext,
+  { files, kustomizations, charts }: FoundSources,
+): boolean {
+  const chartCount = charts.length + (config.sources?.length ?? 0)
+  return files.length + kustomizations.length + FILES_PER_CHART * chartCount >= MIN_FILES_TO_OUTLINE
+}

@@ -1,0 +1,71 @@
+/** Decides by their text which charts and kustomizations an outline can do without. Any doubt means that the source is rendered. */
+import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
+import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
+import { memoize } from '../../../std/cache.ts'
+import { type FileTree, isFile } from '../../model/file-tree.ts'
+import type { Release } from '../../model/helm-release.ts'
+import type { DeferredSource } from '../../model/outline.ts'
+import type { ReadChart } from '../charts/chart-cache.ts'
+import { type KustomizationReference, mayHaveUnlistedReferences } from '../files/kustomize-references.ts'
+import { kustomizationFile } from '../files/source-folders.ts'
+import { fileText } from '../files/text.ts'
+import { CREATES_SECRET, holdsSecret } from '../secrets/secret-data.ts'
+
+/** What decides which applications exist and how they are rendered: the objects, settings and installations of Flux and Argo CD. */
+const GITOPS_SIGNS: readonly RegExp[] = [
+  /(kustomize|helm|source)\.\w+\.fluxcd\.io\/v\d|fluxcd\.controlplane\.io\/v\d/,
+  /(kustomize|helm|source)-controller|part-of\W+flux\b/,
+  /kind\W+(Application|ApplicationSet|AppProject)\b/,
+  /argocd-cm|argoproj\.io\/secret-type|\/argocd\b(?![.-])/,
+]
+
+const mayAffectGitOps = (text: string): boolean => GITOPS_SIGNS.some((sign) => sign.test(text))
+
+/** The values of a Secret are masked in the results of all applications. */
+const mustBeRendered = (text: string): boolean =>
+  mayAffectGitOps(text) || holdsSecret(text) || CREATES_SECRET.test(text)
+
+/** It reads the files that a build would read, so that they count as deployed. */
+export function deferredKustomization(
+  files: FileTree,
+  root: string,
+  references: readonly KustomizationReference[],
+): DeferredSource | undefined {
+  if (references.some(({ state }) => state !== 'present' && state !== 'fetched')) return undefined
+  const texts: string[] = []
+  const inputs: unknown[] = []
+  for (const path of [root, ...references.map((reference) => reference.path)]) {
+    const file = isFile(files, path) ? path : kustomizationFile(files, path)
+    if (file === undefined) return undefined
+    const text = fileText(files, file)
+    if (mustBeRendered(text) || (file !== path && mayHaveUnlistedReferences(text))) return undefined
+    texts.push(text)
+    inputs.push([file, files.read(file)])
+  }
+  return { texts, inputs }
+}
+
+const deferredChartFiles = memoize(({ files }: ReadChart): DeferredSource | undefined => {
+  const texts = [...files].filter(([name]) => !name.endsWith('.md')).map(([, { text }]) => text)
+  return texts.some(mayAffectGitOps) ? undefined : { texts, inputs: [...files] }
+})
+
+const hasSecretTemplate = memoize(({ texts }: DeferredSource) => texts.some(holdsSecret))
+
+/** A template of a Secret does not prevent this: `secretInput` tells which values would go into it. */
+export function deferredChart(read: ReadChart, values: ValueMap, release: Release): DeferredSource | undefined {
+  const ofFiles = deferredChartFiles(read)
+  const valuesText = JSON.stringify(toJson(values))
+  if (!ofFiles || mustBeRendered(valuesText)) return undefined
+  // `values` has the contents of the layers.
+  const { layers: _layers, place: _place, ...settings } = release
+  return {
+    texts: [...ofFiles.texts, valuesText],
+    inputs: [ofFiles.inputs, values, settings],
+    secretInput() {
+      if (!hasSecretTemplate(ofFiles)) return undefined
+      const parsed = catchTemplateOrLimitError(read.parsed)
+      return isTemplateError(parsed) ? undefined : { chart: parsed.chart, values }
+    },
+  }
+}

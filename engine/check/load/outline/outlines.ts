@@ -1,0 +1,52 @@
+/** Loads a unit as an outline, and tells what an outline may lack. See `model/outline.ts`. */
+import type { DeferredSource, Outline } from '../../model/outline.ts'
+import type { DiscoveryContext } from '../files/discovery-context.ts'
+
+export const isOutlined = ({ options }: DiscoveryContext, unit: string): boolean => options.isOutlined?.(unit) === true
+
+/** The Config may list one path several times. */
+export const unitName = ({ source }: DiscoveryContext, ...parts: readonly string[]): string =>
+  JSON.stringify([...parts, source])
+
+export const withoutOutlines = (context: DiscoveryContext): DiscoveryContext => ({
+  ...context,
+  options: { ...context.options, isOutlined: undefined },
+})
+
+/** Lets `load` defer sources if the unit is outlined. If it defers none, its result is complete and has no outline. */
+export function loadUnit<Loaded extends object>(
+  context: DiscoveryContext,
+  unit: string,
+  load: (context: DiscoveryContext) => Loaded,
+): Loaded & { readonly outline?: Outline } {
+  if (!isOutlined(context, unit)) return load(context)
+  const deferred: DeferredSource[] = []
+  const loaded = load({ ...context, files: { ...context.files, deferred } })
+  return deferred.length > 0 ? { ...loaded, outline: { unit, deferred } } : loaded
+}
+
+/** An object that is looked for. Its definition would contain `word`, such as its name or its API group. */
+export interface WantedObject {
+  readonly kind: keyof typeof DEFINITIONS
+  readonly word?: string
+}
+
+const sourceMentions = ({ texts }: DeferredSource, word: string): boolean => texts.some((text) => text.includes(word))
+
+export const mentions = ({ deferred }: Outline, word: string): boolean =>
+  deferred.some((source) => sourceMentions(source, word))
+
+/** What the text of a source contains if it defines an object of the kind. */
+const DEFINITIONS = {
+  ConfigMap: /kind\W+ConfigMap\b|configMapGenerator/i,
+  CustomResourceDefinition: /kind\W+CustomResourceDefinition\b/,
+  Namespace: /kind\W+Namespace\b/,
+  NetworkPolicy: /kind\W+NetworkPolicy\b/,
+  Secret: /kind\W+Secret\b/,
+  StorageClass: /kind\W+StorageClass\b/,
+}
+
+export function mayDefine({ deferred }: Outline, { kind, word = '' }: WantedObject): boolean {
+  const definition = DEFINITIONS[kind]
+  return deferred.some((source) => sourceMentions(source, word) && source.texts.some((text) => definition.test(text)))
+}
