@@ -15,6 +15,7 @@ import { defaultsFrom } from './load/dump/defaults.ts'
 import { selectEnvironment } from './load/environments.ts'
 import { secretsOfInput } from './load/input-secrets.ts'
 import { loadRevision, type Revision } from './load/revision.ts'
+import { NO_SECRETS } from './load/secrets/secrets.ts'
 import type { Application } from './model/application.ts'
 import type { Base } from './model/base.ts'
 import type { CheckResult } from './model/check-result.ts'
@@ -65,7 +66,14 @@ function loadInput(files: FileTree, options: RunOptions): LoadedInput {
   if (options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')
   const installed = 'dump' in base ? defaultsFrom(files, base.dump) : undefined
   const revisionOptions = { ...revisionOptionsOf(options), installed }
-  const { revision, before, after } = loadChange(files, revisionOptions, { base, environmentName, kubernetesVersion })
+  const { revision, before, after } = loadChange(files, revisionOptions, {
+    base,
+    environmentName,
+    kubernetesVersion,
+    // A chart is searched if its files have changed, even if no application is affected.
+    rendersEverything: options.searchesValues === true,
+    applicationOptionsOf: (either) => applicationOptionsOf(either, options, NO_SECRETS),
+  })
   return { revision, change: { base, before, after }, secrets: secretsOfInput([before, after], base) }
 }
 

@@ -1,6 +1,9 @@
 /** Small repositories of every kind of source, and random edits to them. Each file lists its versions, of which the first is valid. */
 import fc from 'fast-check'
 
+export const RUNS = Number(process.env.SHORTCUTS_RUNS ?? 3)
+export const SEED = Number(process.env.SHORTCUTS_SEED ?? 1)
+
 /** `undefined` stands for an absent file. */
 type Versions = readonly (string | undefined)[]
 type Part = Readonly<Record<string, Versions>>
@@ -122,7 +125,11 @@ metadata: {name: flux-system, namespace: flux-system}
 spec: {interval: 1m, url: "${REMOTE}"}
 `
 
-const fluxKustomization = (name: string, path: string, more = ''): string => `apiVersion: kustomize.toolkit.fluxcd.io/v1
+export const fluxKustomization = (
+  name: string,
+  path: string,
+  more = '',
+): string => `apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata: {name: ${name}, namespace: flux-system}
 spec:
@@ -162,7 +169,11 @@ const FLUX = inEnvironments((environment) => ({
 const argoSpec = (environment: string, source: string): string =>
   `{project: default, source: {repoURL: "${REMOTE}", ${source}}, destination: {name: ${environment}, namespace: default}, syncPolicy: {automated: {prune: true}}}`
 
-const argoApplication = (name: string, environment: string, source: string): string => `apiVersion: argoproj.io/v1alpha1
+export const argoApplication = (
+  name: string,
+  environment: string,
+  source: string,
+): string => `apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata: {name: ${name}-${environment}, namespace: argocd}
 spec: ${argoSpec(environment, source)}
@@ -204,6 +215,20 @@ type Layout = keyof typeof LAYOUTS
 
 /** A number selects a version of the file. `comment` moves its lines, and `truncate` leaves it half-written. */
 export type Edit = readonly [path: string, action: number | 'delete' | 'rename' | 'comment' | 'truncate']
+
+/** The files that an edit writes or removes. `text` is what its file holds now. */
+export function editedFiles(
+  layout: Layout,
+  [path, action]: Edit,
+  text: string | undefined,
+): Record<string, string | undefined> {
+  const versions = LAYOUTS[layout][path]!
+  if (typeof action === 'number') return { [path]: versions[action % versions.length] }
+  if (action === 'comment') return { [path]: text && `# A comment.\n${text}` }
+  if (action === 'truncate') return { [path]: text?.slice(0, text.length / 2) }
+  if (action === 'rename') return { [path]: undefined, [path.replace(/[^/]+$/, 'renamed-$&')]: text }
+  return { [path]: undefined }
+}
 
 export interface History {
   readonly layout: Layout

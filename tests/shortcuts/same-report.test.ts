@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, dirname, join } from 'node:path'
+import { dirname, join } from 'node:path'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
@@ -25,10 +25,7 @@ import type { ReportJson } from '../../engine/check/report/results/json.ts'
 import { checkSources, touchesNoInput } from '../../engine/check/run.ts'
 import { withoutOptimizations } from '../../engine/std/cache.ts'
 import { runCommand } from '../run-command.ts'
-import { type Edit, type History, histories, LAYOUTS, REMOTE } from './repositories.ts'
-
-const RUNS = Number(process.env.SHORTCUTS_RUNS ?? 3)
-const SEED = Number(process.env.SHORTCUTS_SEED ?? 1)
+import { type Edit, editedFiles, type History, histories, LAYOUTS, REMOTE, RUNS, SEED } from './repositories.ts'
 
 function write(file: string, text: string | undefined): void {
   rmSync(file, { force: true })
@@ -37,15 +34,10 @@ function write(file: string, text: string | undefined): void {
   writeFileSync(file, text)
 }
 
-function applyEdit(root: string, { layout }: History, [path, action]: Edit): void {
-  const file = join(root, path)
-  const versions = LAYOUTS[layout][path]!
-  const text = existsSync(file) ? readFileSync(file, 'utf8') : undefined
-  if (typeof action === 'number') write(file, versions[action % versions.length])
-  if (action === 'comment') write(file, text && `# A comment.\n${text}`)
-  if (action === 'truncate') write(file, text?.slice(0, text.length / 2))
-  if (action === 'rename') write(join(dirname(file), `renamed-${basename(file)}`), text)
-  if (action === 'rename' || action === 'delete') write(file, undefined)
+function applyEdit(root: string, { layout }: History, edit: Edit): void {
+  const file = join(root, edit[0])
+  const current = existsSync(file) ? readFileSync(file, 'utf8') : undefined
+  for (const [path, text] of Object.entries(editedFiles(layout, edit, current))) write(join(root, path), text)
 }
 
 const git = (cwd: string, ...args: string[]) =>

@@ -4,7 +4,7 @@ import type { ApplicationOptions } from '../deploy/cluster/installation.ts'
 import { selectEnvironment } from '../load/environments.ts'
 import type { Revision } from '../load/revision.ts'
 import { deliveryOf } from '../load/steps/kubectl.ts'
-import type { Application } from '../model/application.ts'
+import { type Application, leavesInputUnread } from '../model/application.ts'
 import type { ChangeResult } from '../model/change-result.ts'
 import type { Executor, ItemInputs } from '../model/executor.ts'
 import type { Finding } from '../model/finding.ts'
@@ -66,13 +66,21 @@ function versionFinder({
   })
 }
 
+/** A deferred chart has no `delivery`, unless Argo CD deploys it. */
+function toolOf(application: Application): ChangeResult['tool'] {
+  const { outline, type, delivery, deployedBy, findings } = application
+  const isDeferredChart = outline && type === 'helm' && !delivery && !findings.some(leavesInputUnread)
+  if (!isDeferredChart) return deliveryOf(application).tool
+  return deployedBy ? 'Flux' : 'Helm'
+}
+
 const withStatus = (
   result: ApplicationResult,
   application: Application,
   status: ChangeResult['status'],
 ): ApplicationResult => ({
   ...result,
-  change: { ...result.change, status, tool: deliveryOf(application).tool },
+  change: { ...result.change, status, tool: toolOf(application) },
 })
 
 /** The result of an application that is not simulated. It has only the findings from loading it. */
@@ -239,9 +247,8 @@ function withoutFalseChanges(
     .map((one) => (one.after ? one : { ...one, removalGuess: removalGuessOf(one, pairs) }))
 }
 
-/** The affected applications come first. */
-export function checkChangedApplications(comparison: RevisionComparison): readonly CheckedPair[] {
-  const { before, after, executor, environmentName } = comparison
+function comparedPairs(comparison: RevisionComparison): readonly PairWithOptions[] {
+  const { before, after, environmentName } = comparison
   const matched = withUnbuiltSourcesPaired(
     pairApplications(before.applications, after.applications),
     before.files,
@@ -250,9 +257,21 @@ export function checkChangedApplications(comparison: RevisionComparison): readon
   const pairs = withoutFalseChanges(matched, comparison)
   const running = [...after.applications, ...stillRunning(matched).map(comparison.inBase)]
   const only = environmentName === undefined ? undefined : selectEnvironment(after.files, pairs, environmentName)
-  const all = pairs
+  return pairs
     .filter(({ environment }) => only === undefined || environment === only)
     .map(pairOptionsFinder({ ...comparison, after: { ...after, applications: running } }))
+}
+
+/** The applications of all environments that would be simulated. */
+export const affectedPairs = (before: RevisionWithOptions, after: RevisionWithOptions): readonly ApplicationPair[] =>
+  comparedPairs({ before, after, inBase: (application) => application, forbidsAssumptions: false }).filter(
+    ({ isUnchanged }) => !isUnchanged,
+  )
+
+/** The affected applications come first. */
+export function checkChangedApplications(comparison: RevisionComparison): readonly CheckedPair[] {
+  const { after, executor } = comparison
+  const all = comparedPairs(comparison)
   const affected = all.filter(({ isUnchanged }) => !isUnchanged)
   const checked = mapApplications(
     affected,

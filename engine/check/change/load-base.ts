@@ -1,6 +1,7 @@
 /** Loads the old revision of `kubefold check --base`, from a commit, a folder or a dump of a cluster, so that it can be compared with the new one. */
 
 import { optimizationsEnabled } from '../../std/cache.ts'
+import type { ApplicationOptions } from '../deploy/cluster/installation.ts'
 import { withKubernetesVersion } from '../deploy/versions/with-target.ts'
 import { withRemoteSources } from '../load/base/views.ts'
 import { shareCharts } from '../load/charts/chart-cache.ts'
@@ -14,11 +15,18 @@ import type { Base, DumpBase, SourceBase } from '../model/base.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import { choicesOf, withoutConfirmedGuesses } from '../model/guess.ts'
 import type { KubernetesVersion } from '../model/kubernetes-version.ts'
+import { affectedPairs, type RevisionWithOptions } from './changed-applications.ts'
+import { reachedUnits } from './reach/reached-units.ts'
 import { withExistingPrerequisites } from './select/existing-prerequisites.ts'
 
 export interface Revisions {
   readonly before: Revision
   readonly after: Revision
+}
+
+export interface LoadedChange extends Revisions {
+  /** The new revision as a plain check has it, apart from outlines. `after` is adapted to the base. */
+  readonly revision: Revision
 }
 
 export interface BaseOptions {
@@ -27,6 +35,9 @@ export interface BaseOptions {
   readonly environmentName: string | undefined
   /** `--kubernetes-version`, which overrides the version in the Config of the base too. */
   readonly kubernetesVersion: KubernetesVersion | undefined
+  /** No unit stays an outline. */
+  readonly rendersEverything: boolean
+  readonly applicationOptionsOf: (revision: Revision) => ApplicationOptions
 }
 
 /** The applications of the environment (target cluster) `name`. A dump, which is output of `kubectl get`, shows only one cluster. */
@@ -39,79 +50,116 @@ function ofOneCluster({ files, applications }: Revision, name: string | undefine
 }
 
 /** A dump holds only objects. Those that belong to no application exist in both revisions, and it has no Checks. */
-function revisionsWithDump(base: DumpBase, revision: Revision, name: string | undefined): Revisions {
+function revisionsWithDump(base: DumpBase, revision: Revision, name: string | undefined): LoadedChange {
   const { before, after, existing } = revisionsFromDump(base, ofOneCluster(revision, name))
   const environment = { ...revision.environment, existing: [...revision.environment.existing, ...existing] }
   const sources = { ...revision.sources, checkFiles: [] }
   return {
     before: { ...revision, environment, sources, applications: before, findings: [] },
     after: { ...revision, environment, applications: after },
+    revision,
   }
 }
 
-function loadSide(tree: FileTree, options: RevisionOptions): Revision {
-  if (!options.reuse) return loadRevision(tree, options)
-  const { files, forget } = rememberAnswers(tree)
-  const revision = loadRevision(files, options)
-  forget()
-  return revision
-}
-
-function revisionsWithSources(
-  base: SourceBase,
-  after: Revision,
-  options: RevisionOptions,
-  kubernetesVersion: KubernetesVersion | undefined,
-): Revisions {
-  const config = withKubernetesVersion(base.config, kubernetesVersion)
-  const files = withRemoteSources(base.files, after.files)
-  shareCharts(after.files, files)
-  const before = loadSide(files, { ...options, config, paths: base.paths, values: base.values })
+/** Adapts the new revision to what the base shows. */
+function adaptedToBase(revision: Revision, before: Revision): LoadedChange {
   // A chart that renders nothing is usually skipped. If it had objects in the base, the change deletes them.
-  const emptied = after.sources.emptyCharts.filter(({ path }) =>
+  const emptied = revision.sources.emptyCharts.filter(({ path }) =>
     before.applications.some((old) => old.path === path && old.type === 'helm' && !old.deployedBy),
   )
-  const confirmed = withoutConfirmedGuesses(after.applications, before.applications)
+  const confirmed = withoutConfirmedGuesses(revision.applications, before.applications)
   const applications = [...withExistingPrerequisites(confirmed, before.applications), ...emptied]
-  return { before, after: { ...after, applications } }
+  return { before, after: { ...revision, applications }, revision }
 }
 
-export interface LoadedChange extends Revisions {
-  /** The new revision as a plain check has it. `after` is adapted to the base. */
-  readonly revision: Revision
+/** The files of a revision, and how to load them. */
+interface Side {
+  readonly files: FileTree
+  readonly options: RevisionOptions
 }
 
 /** Any step of loading may depend on the Config and on the list of values files, so nothing is reused if they differ. */
-function recordingFor(
-  { config, values = [] }: RevisionOptions,
-  { base, kubernetesVersion }: BaseOptions,
-): Reuse | undefined {
-  if ('dump' in base || !optimizationsEnabled()) return undefined
+function sharedSettingsOf({ options: { config, values = [] } }: Side): unknown {
   // `target` holds functions that follow from the version.
-  const { target: _old, ...oldConfig } = withKubernetesVersion(base.config, kubernetesVersion)
-  const { target: _new, ...newConfig } = config
-  return isSameData([oldConfig, base.values], [newConfig, values]) ? { mode: 'record', steps: new Map() } : undefined
+  const { target: _, ...settings } = config
+  return [settings, values]
+}
+
+type ChangeLoader = (isOutlined?: RevisionOptions['isOutlined']) => LoadedChange
+
+/** The base takes over steps from the new revision, and each load of the new revision takes over those of the previous one. */
+function reusingLoader(old: Side, next: Side): ChangeLoader {
+  let earlier: Reuse['steps'] = new Map()
+  return (isOutlined) => {
+    const steps: Reuse['steps'] = new Map()
+    const revision = loadRevision(next.files, {
+      ...next.options,
+      isOutlined,
+      reuse: { mode: 'record', steps, earlier, revision: next },
+    })
+    // The base removes the steps that it takes.
+    earlier = new Map([...steps].map(([name, recorded]) => [name, [...recorded]]))
+    const before = loadRevision(old.files, {
+      ...old.options,
+      isOutlined,
+      reuse: { mode: 'replay', steps, revision: old },
+    })
+    return adaptedToBase(revision, before)
+  }
+}
+
+/** Each load may show that further units are needed. After this many, rendering all of them is cheaper than going on. */
+const MAX_OUTLINED_LOADS = 4
+
+const hasOutlines = ({ applications, sources }: Revision): boolean =>
+  sources.discoveredOutlines.length > 0 || applications.some(({ outline }) => outline)
+
+/** Renders only the units that the change reaches. */
+function loadReached(load: ChangeLoader, { applicationOptionsOf }: BaseOptions): LoadedChange {
+  const withOptions = (one: Revision): RevisionWithOptions => ({ ...one, options: applicationOptionsOf(one) })
+  const rendered = new Set<string>()
+  for (let count = 0; count < MAX_OUTLINED_LOADS; count++) {
+    const loaded = load((unit) => !rendered.has(unit))
+    const { before, after } = loaded
+    if (!hasOutlines(before) && !hasOutlines(after)) return loaded
+    const reached = reachedUnits(before, after, affectedPairs(withOptions(before), withOptions(after)))
+    if (reached === 'all') break
+    if (reached.length === 0) return loaded
+    for (const unit of reached) rendered.add(unit)
+  }
+  return load()
+}
+
+function loadWithSources(next: Side, base: SourceBase, baseOptions: BaseOptions): LoadedChange {
+  const config = withKubernetesVersion(base.config, baseOptions.kubernetesVersion)
+  const old: Side = {
+    files: withRemoteSources(base.files, next.files),
+    options: { ...next.options, config, paths: base.paths, values: base.values },
+  }
+  shareCharts(next.files, old.files)
+  if (!optimizationsEnabled() || !isSameData(sharedSettingsOf(old), sharedSettingsOf(next)))
+    return adaptedToBase(loadRevision(next.files, next.options), loadRevision(old.files, old.options))
+  const oldAnswers = rememberAnswers(old.files)
+  const newAnswers = rememberAnswers(next.files)
+  const load = reusingLoader({ ...old, files: oldAnswers.files }, { ...next, files: newAnswers.files })
+  const loaded = baseOptions.rendersEverything ? load() : loadReached(load, baseOptions)
+  oldAnswers.forget()
+  newAnswers.forget()
+  return loaded
 }
 
 /** Loads both revisions. The new one is read like the old one, or the plan would show a different guess as a change. */
 export function loadChange(files: FileTree, options: RevisionOptions, baseOptions: BaseOptions): LoadedChange {
-  const { base, environmentName, kubernetesVersion } = baseOptions
-  const reuse = recordingFor(options, baseOptions)
-  const revision = loadSide(files, { ...options, reuse })
-  const revisions =
+  const { base, environmentName } = baseOptions
+  const loaded =
     'dump' in base
-      ? revisionsWithDump(base, revision, environmentName)
-      : revisionsWithSources(
-          base,
-          revision,
-          { ...options, reuse: reuse && { ...reuse, mode: 'replay' } },
-          kubernetesVersion,
-        )
+      ? revisionsWithDump(base, loadRevision(files, options), environmentName)
+      : loadWithSources({ files, options }, base, baseOptions)
   // A choice is the reading that a guess picked. If the revisions differ in one, both are loaded again with the choices of the base.
-  const choices = choicesOf(revisions.before.applications)
-  const isReadAlike = [...choicesOf(revision.applications)].every(
+  const choices = choicesOf(loaded.before.applications)
+  const isReadAlike = [...choicesOf(loaded.revision.applications)].every(
     ([subject, choice]) => (choices.get(subject) ?? choice) === choice,
   )
-  if (isReadAlike || options.choices) return { ...revisions, revision }
+  if (isReadAlike || options.choices) return loaded
   return loadChange(files, { ...options, choices }, baseOptions)
 }

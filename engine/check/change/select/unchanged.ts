@@ -10,10 +10,11 @@ import { NO_NODES, startCluster } from '../../deploy/apply/start.ts'
 import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'
 import { referenceFinder } from '../../load/files/kustomize-references.ts'
 import { kustomizationFile } from '../../load/files/source-folders.ts'
-import { haveSameBytes } from '../../load/reuse/same-data.ts'
+import { haveSameBytes, isSameData } from '../../load/reuse/same-data.ts'
 import type { Application } from '../../model/application.ts'
 import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import type { Outline } from '../../model/outline.ts'
 import { join } from '../../model/paths.ts'
 import { stableMessage } from '../../model/stable-text.ts'
 import { dependenciesOf, gitOpsObjectInputsOf, settingsAndSchemasOf } from './dependencies.ts'
@@ -75,7 +76,7 @@ function haveSameUpgrade({ delivery: old }: Application, { delivery: next }: App
 /** Symbolic links may form a loop. */
 const MAX_DEPTH = 12
 
-function haveSameFiles(old: FileTree, next: FileTree, path: string, depth = 0): boolean {
+export function haveSameFiles(old: FileTree, next: FileTree, path: string, depth = 0): boolean {
   if (isFile(old, path) && isFile(next, path)) return haveSameBytes(old.read(path), next.read(path))
   if (!isFolder(old, path) || !isFolder(next, path)) return !old.stat(path) === !next.stat(path)
   const names = [...new Set([...sortedNames(old, path), ...sortedNames(next, path)])].filter((name) => name !== '.git')
@@ -146,12 +147,21 @@ function haveSameDependencies(before: ApplicationVersion, after: ApplicationVers
   return equalJson(describe(before.application, before.options), describe(after.application, after.options))
 }
 
+const inputsOf = ({ deferred, otherInputs }: Outline): unknown => [deferred.map(({ inputs }) => inputs), otherInputs]
+
+const haveSameInputs = memoizeWithDependency((old: Outline, next: Outline) => isSameData(inputsOf(old), inputsOf(next)))
+
+/** Also true if both are rendered in full. */
+const haveSameOutline = ({ outline: old }: Application, { outline: next }: Application): boolean =>
+  old === next || (old !== undefined && next !== undefined && haveSameInputs(old, next))
+
 /**
  * A dump does not show all that was deployed, so it cannot prove that nothing changes. Only a base from a dump has
  * `copiedFromNewRevision`.
  */
 export const isUnaffected = (before: ApplicationVersion, after: ApplicationVersion): boolean =>
   before.application.copiedFromNewRevision === undefined &&
+  haveSameOutline(before.application, after.application) &&
   haveSameObjects(before.application, after.application) &&
   equalJson(deliveryOptionsOf(before.application), deliveryOptionsOf(after.application)) &&
   haveSameOmissions(before, after) &&
