@@ -14,9 +14,10 @@ function pointsPerMinute(command: string, file: string): { readonly rate: number
   const { stdout, stderr } = spawnSync(process.execPath, argv, { encoding: 'utf8', maxBuffer: 2 ** 28 })
   const seconds = (performance.now() - began) / 1000
   if (stdout === '') throw new Error(`cannot explore ${file}: ${stderr}`)
-  const { points, failures, unconfirmed } = JSON.parse(stdout) as ProcessReport
+  const { runs, points, failures, unconfirmed } = JSON.parse(stdout) as ProcessReport
   const tried = points.filter(({ outcome }) => outcome !== 'not tried').length
-  const found = `${failures.length} failed, ${unconfirmed.length} unconfirmed`
+  const caveat = tried === points.length ? '; it ran out of points, so its rate is a lower bound' : ''
+  const found = `${runs} runs, ${failures.length} failed, ${unconfirmed.length} unconfirmed${caveat}`
   return { rate: (60 * tried) / seconds, text: `${tried} of ${points.length} in ${seconds.toFixed(0)} s (${found})` }
 }
 

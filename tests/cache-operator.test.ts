@@ -15,6 +15,7 @@ import { findNamespaceTools } from '../cli/explore/process/network-namespace.ts'
 import { reservePort } from '../cli/explore/process/ports.ts'
 import { prepareWorld } from '../cli/explore/process/prepare.ts'
 import { readExploration } from '../cli/explore/process/read.ts'
+import { referenceOf } from '../cli/explore/process/reference.ts'
 import { runOnce } from '../cli/explore/process/run.ts'
 import { searchProcess } from '../cli/explore/process/search.ts'
 import { explore } from '../cli/explore.ts'
@@ -91,6 +92,15 @@ describe.concurrent('the seeded bugs', () => {
     const { failures, text } = await exploreProcess(exploration(bug, { steps }), { replay: point })
     expect(failures, text).toMatchObject([{ point, hasFired: true, step: point.step }])
     expect(failures[0].problems.join('\n')).toMatch(problem)
+  })
+
+  test('a shared run injects each of its faults, and fails at the one with the bug', async () => {
+    const { bug, create, point, problem } = SEEDED[1]
+    const prepared = await prepareWorld(readExploration(exploration(bug, { steps: [create, stepNamed(point.step)] })))
+    const reference = referenceOf(prepared.spec, [await runOnce(prepared, {})])
+    const first = { ...point, fault: 'ControllerCrash', step: 'create', verb: 'create' }
+    const run = await runOnce(prepared, { point: first, laterPoints: [point], reference })
+    expect(run).toMatchObject({ earlierPoints: [first], point, problems: [{ text: expect.stringMatching(problem) }] })
   })
 
   test('missing-verb fails without a fault', async () => {

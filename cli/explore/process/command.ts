@@ -62,6 +62,7 @@ function optionsOf(spec: Exploration, args: ParsedArgs): SearchOptions {
     isSelected: shard && ((point) => isInShard(point, shard)),
     replay: text === undefined ? undefined : readPoint(parseJson(text), spec, '--replay'),
     isFaultFree: args.isSet('no-faults'),
+    needsOwnRuns: args.isSet('require-coverage'),
   }
 }
 

@@ -42,8 +42,20 @@ function decide(run: ActiveRun, point: FaultPoint & NamedWrite, request: ClientR
 }
 
 export function interceptWrites(run: ActiveRun): void {
-  const { point, session } = run
-  if (point && 'verb' in point) session.server.clients.intercept(session.user, (request) => decide(run, point, request))
+  const { server, user } = run.session
+  server.clients.intercept(user, (request) =>
+    run.point && 'verb' in run.point ? decide(run, run.point, request) : undefined,
+  )
+}
+
+/** Moves a shared run on to the point of the current step, if it has one. */
+export function takeNextPoint(run: ActiveRun, laterPoints: readonly FaultPoint[] = []): void {
+  const next = laterPoints.find(({ step }) => step === currentStep(run).name)
+  if (!next) return
+  if (run.firedAt !== undefined) run.earlierPoints.push(run.point!)
+  run.point = next
+  run.exits = 0
+  delete run.firedAt
 }
 
 async function kill({ session }: ActiveRun): Promise<void> {

@@ -23,7 +23,7 @@ function faulted(value, writtenAt = 20) {
   const problems = differencesFrom(reference, run.world, run.steps)
   const point = { fault: 'ControllerCrash', step: 'create', untilStep: 'create' }
   const timeline = [{ at: 10, actor: 'FAULT', text: 'the process is killed' }]
-  return { ...run, point, problems, differs: problems.length > 0, firedAt: 10, timeline }
+  return { ...run, point, earlierPoints: [], problems, differs: problems.length > 0, firedAt: 10, timeline }
 }
 
 function searchWith(repetition, control = faultFree('usual')) {
@@ -68,6 +68,14 @@ test('a confirmed failure is not repeated for another run', async () => {
   expect(search.plans).toHaveLength(3)
 })
 
+test('a known failure after several faults is not blamed on the last one', async () => {
+  const search = searchWith(faulted('wrong'))
+  await investigate(search, faulted('wrong'))
+  search.run = async () => faulted('usual')
+  const shared = { ...faulted('wrong'), earlierPoints: [{ fault: 'ControllerCrash', step: '(start)' }] }
+  expect(await investigate(search, shared)).toMatchObject({ outcome: 'unconfirmed' })
+})
+
 test('runs in a namespace do not count as passed if the search stops before the run outside has ended', async () => {
   let started = 0
   async function use() {
@@ -79,6 +87,7 @@ test('runs in a namespace do not count as passed if the search stops before the 
     signal: AbortSignal.abort(),
     slots: { use, count: () => 4, close() {} },
     notes: new Set(),
+    lengths: [],
     coverage: new Set(),
   }
   expect(await runFaultFree(runner)).toEqual([])

@@ -53,7 +53,10 @@ export interface Incarnation {
 }
 
 export interface RunRecord {
-  readonly point: FaultPoint | undefined
+  /** In a shared run, the latest one. */
+  point: FaultPoint | undefined
+  /** The points of a shared run that fired before `point`. */
+  readonly earlierPoints: FaultPoint[]
   readonly steps: StepRecord[]
   /** Its times are real. */
   readonly timeline: TimelineEntry[]

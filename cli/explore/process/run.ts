@@ -1,4 +1,4 @@
-/** One run of an Exploration: starts the process, performs the steps with at most one fault, and judges the state after each. */
+/** One run of an Exploration: starts the process, performs the steps with at most one fault at a time, and judges the state after each. */
 import { START_POINTS } from '../../../engine/check/spec/file/check-file.ts'
 import { run as runWorld } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
@@ -7,7 +7,7 @@ import type { Problem } from '../../../engine/library/explore/writes.ts'
 import type { FaultPoint } from '../../../engine/library/process-types.ts'
 import { type Millis, minutes, seconds } from '../../../engine/std/time.ts'
 import { AT_END, decideDeadlines, type Expectations, startExpectations, watchExpectations } from './expectations.ts'
-import { endFault, injectAfterStep, injectBeforeStep, interceptWrites } from './inject.ts'
+import { endFault, injectAfterStep, injectBeforeStep, interceptWrites, takeNextPoint } from './inject.ts'
 import { openSession } from './launch.ts'
 import { startProcess, superviseProcess } from './lifecycle.ts'
 import { writeLogFile } from './log-files.ts'
@@ -24,6 +24,8 @@ import { observeChanges, observeRequests } from './traffic.ts'
 
 export interface RunPlan {
   readonly point?: FaultPoint | undefined
+  /** The points of later steps that share the run. */
+  readonly laterPoints?: readonly FaultPoint[]
   /** Without it, the run is a fault-free run, which is judged by itself and waits for late writes after each step. */
   readonly reference?: Reference | undefined
   /** The step at which the run waits much longer, to confirm a failure. A fault-free run ends there. */
@@ -65,7 +67,8 @@ function hasRepeatedStep({ steps, point, session }: ActiveRun, reference: Refere
 
 /** A fault-free run waits for late writes. Another run goes on as soon as it has the same state. */
 function waitOf(run: ActiveRun, plan: RunPlan): Wait {
-  const [{ reference, suspectStep }, { name }] = [plan, currentStep(run)]
+  const { reference, suspectStep } = plan
+  const { name } = currentStep(run)
   const { quiet, patience } = run.prepared.spec.timing
   if (!reference && name === suspectStep) return accusingWait(run, plan)
   if (!reference)
@@ -171,6 +174,7 @@ async function runSteps(run: ActiveRun, plan: RunPlan, expectations: Expectation
   for (const step of [undefined, ...spec.steps]) {
     if (step) {
       await beginStep(run, step.name)
+      takeNextPoint(run, plan.laterPoints)
       await injectBeforeStep(run)
       await performStep(run, step)
     } else await startProcess(run)
@@ -184,7 +188,7 @@ async function runSteps(run: ActiveRun, plan: RunPlan, expectations: Expectation
     if (!step) run.watchedAtStart = plan.reference ? run.watchedAtStart : [...run.watched]
     if (!step) startExpectations(run, expectations, [START_POINTS.deployed])
     if (!run.endFault) await decideDeadlines(run, expectations, accusingWait(run, plan))
-    const isMissed = run.point?.step === name && run.firedAt === undefined
+    const isMissed = !plan.laterPoints?.length && run.point?.step === name && run.firedAt === undefined
     if (run.problems.length > 0 || isMissed || (!plan.reference && name === plan.suspectStep)) return false
   }
   if (plan.reference) return false
@@ -214,9 +218,22 @@ export async function runOnce(prepared: Prepared, plan: RunPlan): Promise<Finish
   try {
     const [first, ...others] = plan.reference?.runs.map(({ watchedAtStart }) => watchedAtStart) ?? []
     const run: ActiveRun = {
-      ...{ prepared, session, point: plan.point, startedAt, lastActivity: startedAt, process: newIncarnation() },
-      ...{ steps: [], timeline: [], problems: [], notes: new Set(), watched: new Set(), locks: new Map() },
-      ...{ exits: 0, endFault: undefined, isKeptDown: false },
+      prepared,
+      session,
+      point: plan.point,
+      startedAt,
+      lastActivity: startedAt,
+      process: newIncarnation(),
+      steps: [],
+      timeline: [],
+      problems: [],
+      notes: new Set(),
+      watched: new Set(),
+      locks: new Map(),
+      exits: 0,
+      endFault: undefined,
+      isKeptDown: false,
+      earlierPoints: [],
       watchedAtStart: first?.filter((resource) => others.every((other) => other.includes(resource))) ?? [],
     }
     await beginStep(run, START)
@@ -227,8 +244,17 @@ export async function runOnce(prepared: Prepared, plan: RunPlan): Promise<Finish
     const seconds = (performance.now() - startedAt) / 1000
     const { point, steps, notes, watched, watchedAtStart, firedAt } = run
     return {
-      ...{ point, steps, notes, watched, watchedAtStart, startedAt, ...(firedAt !== undefined && { firedAt }) },
-      ...{ timeline: [...run.timeline], problems: [...run.problems], log: [...session.log] },
+      point,
+      steps,
+      notes,
+      watched,
+      watchedAtStart,
+      startedAt,
+      ...(firedAt !== undefined && { firedAt }),
+      timeline: [...run.timeline],
+      problems: [...run.problems],
+      log: [...session.log],
+      earlierPoints: run.earlierPoints,
       expectations,
       differs,
       world,

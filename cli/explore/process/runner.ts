@@ -14,6 +14,8 @@ export interface Runner {
   readonly coverage: CoverageCollector
   /** The number of finished runs, without those that were discarded because of a fixed port. */
   runs: number
+  /** The real time of each finished run, in seconds. */
+  readonly lengths: number[]
   slots: Slots
   /** With these, each run gets a network namespace. */
   namespaces?: NamespaceTools | undefined
@@ -23,7 +25,15 @@ export interface Runner {
 export function newRunner(prepared: Prepared, jobs: number | undefined, signal: AbortSignal): Runner {
   setMaxListeners(0, signal)
   const notes = new Set(prepared.notes)
-  return { prepared, signal, notes, coverage: expectationCoverage(prepared), runs: 0, slots: openSlots(jobs) }
+  return {
+    prepared,
+    signal,
+    notes,
+    coverage: expectationCoverage(prepared),
+    runs: 0,
+    lengths: [],
+    slots: openSlots(jobs),
+  }
 }
 
 function unmodelledNotes({ world }: FinishedRun): readonly string[] {
@@ -40,6 +50,7 @@ export async function runInTurn(runner: Runner, plan: RunPlan, onStart?: () => v
     return runOnce(prepared, { signal, namespaces, ...plan })
   })
   runner.runs++
+  runner.lengths.push(finished.seconds)
   for (const text of [...finished.notes, ...unmodelledNotes(finished)]) runner.notes.add(text)
   runner.coverage.add(finished)
   return finished

@@ -17,10 +17,13 @@ async function orderOf({ isDue = false, errorAt = -1, error = new Stopped() }) {
       if (errorAt >= 0 && index >= errorAt) throw error
       order.push(index)
       await setImmediate()
-      return [failed('a'), { problems: [] }][index] ?? { problems: [], firedAt: 1 }
+      const run = [failed('a'), { problems: [] }][index] ?? { problems: [], firedAt: 1 }
+      return { ...run, index }
     })
-  const judge = async (index) => index < 2 && use(async () => order.push(`again ${index}`))
-  await runSchedule({ points: 5, runFirst, judge, isDue: () => isDue })
+  const judge = async ({ index }) => index < 2 && use(async () => order.push(`again ${index}`))
+  let started = 0
+  const startNext = (onStart) => (started < 5 ? [runFirst(started++, onStart)] : [])
+  await runSchedule({ startNext, judge, isDue: () => isDue })
   return order
 }
 

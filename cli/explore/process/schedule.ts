@@ -6,11 +6,13 @@ import { CONFIRMATION_FACTOR, type FinishedRun } from './run.ts'
 import { all, unlessStopped } from './stop.ts'
 
 export interface Schedule {
-  readonly points: number
-  /** Calls `onStart` when the run has got its turn. */
-  readonly runFirst: (index: number, onStart: () => void) => Promise<FinishedRun>
+  /**
+   * Starts a run, and calls `onStart` when that has got its turn. For each of its points, returns the first run, or undefined if there is
+   * nothing to judge. The list is empty if no point is left.
+   */
+  readonly startNext: (onStart: () => void) => readonly Promise<FinishedRun | undefined>[]
   /** Decides the point, with further runs if it needs them. It is called for each first run, also after the search was stopped. */
-  readonly judge: (index: number, first: FinishedRun) => Promise<void>
+  readonly judge: (first: FinishedRun) => Promise<void>
   /** Whether the repetitions of these failed runs must begin now. */
   readonly isDue: (suspects: readonly FinishedRun[]) => boolean
 }
@@ -42,29 +44,31 @@ function newGate(): { readonly open: () => void; readonly opened: Promise<void> 
   return { open, opened }
 }
 
-export async function runSchedule({ points, runFirst, judge, isDue }: Schedule): Promise<void> {
+export async function runSchedule({ startNext, judge, isDue }: Schedule): Promise<void> {
   const allStarted = newGate()
   const due = newGate()
   const suspects: FinishedRun[] = []
   const tasks: Promise<unknown>[] = []
   let hasEnded = false
-  async function tryPoint(index: number, onStart: () => void): Promise<void> {
-    const run = await runFirst(index, onStart)
-    if (run.problems.length > 0) suspects.push(run)
+  async function judgeInTurn(first: Promise<FinishedRun | undefined>): Promise<void> {
+    const run = await first
+    if (run && run.problems.length > 0) suspects.push(run)
     if (suspects.length > 0 && isDue(suspects)) due.open()
+    if (!run) return
     if (run.problems.length > 0) await due.opened
     else if (run.firedAt === undefined) await allStarted.opened
-    await judge(index, run)
+    await judge(run)
   }
   // Only one first run waits for its turn, so repetitions that are due do not queue behind the others.
-  for (let index = 0; index < points && !hasEnded; index++) {
+  while (!hasEnded) {
     const started = newGate()
-    const task = tryPoint(index, started.open)
-    task.catch(() => {
+    const next = startNext(started.open).map(judgeInTurn)
+    if (next.length === 0) break
+    Promise.all(next).catch(() => {
       hasEnded = true
       started.open()
     })
-    tasks.push(task)
+    tasks.push(...next)
     await started.opened
   }
   due.open()

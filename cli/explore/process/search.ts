@@ -10,6 +10,7 @@ import { causeOf } from './causes.ts'
 import type { ExpectationCoverage } from './expectation-coverage.ts'
 import { failureOf, symptomOf } from './failure.ts'
 import { runFaultFree } from './fault-free.ts'
+import { type FirstRuns, firstRuns } from './first-runs.ts'
 import { idOf, pointsOf } from './points.ts'
 import { differencesFrom, masksOf, type Reference, referenceOf } from './reference.ts'
 import type { FinishedRun, RunPlan } from './run.ts'
@@ -17,6 +18,7 @@ import { currentStep } from './run-state.ts'
 import { newRunner, type Runner, runInTurn } from './runner.ts'
 import { confirmationTime, runSchedule } from './schedule.ts'
 import type { Prepared } from './session.ts'
+import { timeForRuns } from './shared-runs.ts'
 import { all, Stopped } from './stop.ts'
 
 export interface SearchOptions {
@@ -31,6 +33,8 @@ export interface SearchOptions {
   readonly replay?: FaultPoint | undefined
   /** Skips the fault points. */
   readonly isFaultFree?: boolean | undefined
+  /** Fault points share no runs, even if the time is short. */
+  readonly needsOwnRuns?: boolean
   readonly onProgress?: ((text: string) => void) | undefined
 }
 
@@ -111,7 +115,8 @@ export async function investigate(search: Search, suspect: FinishedRun): Promise
     return undefined
   }
   const cause = causeOf(judged)
-  if (search.failures.some((known) => known.cause === cause))
+  // After several faults, a known failure may be due to an earlier one.
+  if (suspect.earlierPoints.length === 0 && search.failures.some((known) => known.cause === cause))
     return { outcome: 'failed', symptom: symptomOf(judged), cause }
   const suspectStep = currentStep(suspect).name
   const control = suspect.differs ? addControl(search, suspectStep) : Promise.resolve()
@@ -175,34 +180,70 @@ async function judgePoint(search: Search, first: FinishedRun, isRegular: boolean
   }
 }
 
+const sharedRunsNote = (count: number): string =>
+  `${counted(count, 'fault point')} passed only in a run with faults in other steps, because the time did not suffice for a run each.`
+
+const resultOf = (point: FaultPoint, verdict: Verdict, seconds = 0): PointResult => ({
+  point,
+  ...verdict,
+  seconds: Math.round(seconds * 1000) / 1000,
+})
+
+function progressReporter(total: number, { onProgress }: SearchOptions): (run: FinishedRun) => void {
+  const tried = new Set<FaultPoint>()
+  const causes = new Set<string>()
+  return (run) => {
+    for (const point of [...run.earlierPoints, run.point!]) tried.add(point)
+    if (run.problems.length > 0) causes.add(causeOf(run))
+    onProgress?.(`${tried.size} of ${total} fault points, ${counted(causes.size, 'failure')} to confirm`)
+  }
+}
+
 async function tryPoints(
   search: Search,
   runner: Runner,
   options: SearchOptions,
   began: number,
 ): Promise<PointResult[]> {
-  const { replay, isSelected = () => true, onProgress, time = MAX_TIME } = options
-  const found = pointsOf(search.reference.runs, search.prepared.spec.faults.kinds ?? CLIENT_FAULT_KINDS)
+  const { replay, isSelected = () => true, time = MAX_TIME } = options
+  const { faults, timing } = search.prepared.spec
+  const found = pointsOf(search.reference.runs, faults.kinds ?? CLIENT_FAULT_KINDS)
   const points = replay ? [replay] : found.all.filter(isSelected)
-  const results = points.map((point): PointResult => ({ point, outcome: 'not tried', seconds: 0 }))
-  const causes = new Set<string>()
-  let tried = 0
-  async function runFirst(index: number, onStart: () => void): Promise<FinishedRun> {
-    const run = await runInTurn(runner, { point: points[index], reference: search.reference }, onStart)
-    if (run.problems.length > 0) causes.add(causeOf(run))
-    onProgress?.(`${++tried} of ${points.length} fault points, ${counted(causes.size, 'failure')} to confirm`)
-    return run
+  const results = new Map(points.map((point) => [point, resultOf(point, { outcome: 'not tried' })]))
+  const onlyShared = new Set<FaultPoint>()
+  const reportProgress = progressReporter(points.length, options)
+  const isRegular = (point: FaultPoint): boolean => point === replay || found.regular.has(idOf(point))
+  const timeLeft = (): Millis => began + time - performance.now()
+  const plan: FirstRuns = {
+    points,
+    steps: [...search.reference.steps.keys()],
+    mayShare: (point) => !options.needsOwnRuns && isRegular(point),
+    hasTimeFor: (runs) => timeForRuns(runs, runner.lengths, runner.slots.count()) < timeLeft(),
+    async run([point, ...laterPoints], onStart) {
+      const run = await runInTurn(runner, { point, laterPoints, reference: search.reference }, onStart)
+      reportProgress(run)
+      return run
+    },
+    onSharedPass(point, { seconds }) {
+      onlyShared.add(point)
+      results.set(point, resultOf(point, { outcome: 'passed' }, seconds))
+    },
   }
-  async function judge(index: number, run: FinishedRun): Promise<void> {
-    const point = points[index]!
-    const verdict = await judgePoint(search, run, point === replay || found.regular.has(idOf(point)), point === replay)
-    results[index] = { point, ...verdict, seconds: Math.round(run.seconds * 1000) / 1000 }
+  async function judge(run: FinishedRun): Promise<void> {
+    const point = run.point!
+    const verdict = await judgePoint(search, run, isRegular(point), point === replay)
+    const hasFired = verdict.outcome !== 'never fired' && verdict.outcome !== 'not tried'
+    if (hasFired) onlyShared.delete(point)
+    if (!onlyShared.has(point)) results.set(point, resultOf(point, verdict, run.seconds))
   }
-  const { patience } = search.prepared.spec.timing
   const isDue = (suspects: readonly FinishedRun[]): boolean =>
-    performance.now() + confirmationTime(suspects, patience, runner.slots.count(), time) >= began + time
-  await runSchedule({ points: points.length, runFirst, judge, isDue })
-  return results
+    confirmationTime(suspects, timing.patience, runner.slots.count(), time) >= timeLeft()
+
+  await runSchedule({ startNext: firstRuns(plan), judge, isDue })
+  const ownRuns = { ...plan, points: points.filter((point) => onlyShared.has(point)), mayShare: () => false }
+  await runSchedule({ startNext: firstRuns(ownRuns), judge, isDue })
+  if (onlyShared.size > 0) search.notes.add(sharedRunsNote(onlyShared.size))
+  return [...results.values()]
 }
 
 async function searchWith(runner: Runner, options: SearchOptions, began: number): Promise<SearchPart> {
@@ -218,14 +259,23 @@ async function searchWith(runner: Runner, options: SearchOptions, began: number)
     name: prepared.spec.name,
     runs: runner.runs,
     seconds: Math.round(performance.now() - began) / 1000,
-    ...{ ...part, wantsFaults: !options.isFaultFree, notes: [...notes], expectations: coverage.result() },
+    ...part,
+    wantsFaults: !options.isFaultFree,
+    notes: [...notes],
+    expectations: coverage.result(),
     ...(options.signal?.aborted && { isInterrupted: true }),
   })
   if (failed.length > 1) return finish({ points: [], failures: found, unconfirmed: [], masks: [] })
   if (passed.length === 0) return finish({ points: [], failures: [], unconfirmed: found, masks: [] })
   const search: Search = {
-    ...{ prepared, run, notes, reference: referenceOf(prepared.spec, passed) },
-    ...{ controls: new Map(), investigations: new Map(), failures: [], unconfirmed: found },
+    prepared,
+    run,
+    notes,
+    reference: referenceOf(prepared.spec, passed),
+    controls: new Map(),
+    investigations: new Map(),
+    failures: [],
+    unconfirmed: found,
   }
   const points = options.isFaultFree ? [] : await tryPoints(search, runner, options, began)
   const { failures, unconfirmed, reference } = search

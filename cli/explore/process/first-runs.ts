@@ -1,0 +1,58 @@
+/** Decides which fault points the next run of a search tries, and which run each point is judged by. */
+import type { FaultPoint } from '../../../engine/library/process-types.ts'
+import type { FinishedRun } from './run.ts'
+import type { Schedule } from './schedule.ts'
+import { compatiblePoints, roleIn } from './shared-runs.ts'
+import { unlessStopped } from './stop.ts'
+
+export interface FirstRuns {
+  /** The likeliest first. */
+  readonly points: readonly FaultPoint[]
+  readonly steps: readonly string[]
+  readonly mayShare: (point: FaultPoint) => boolean
+  readonly hasTimeFor: (runs: number) => boolean
+  readonly run: (points: readonly FaultPoint[], onStart?: () => void) => Promise<FinishedRun>
+  readonly onSharedPass: (point: FaultPoint, run: FinishedRun) => void
+}
+
+/** The failure of the shared run stands unless the point also fails alone, so that neither a race nor the end of the time hides it. */
+async function isolateFailure({ run }: FirstRuns, shared: FinishedRun): Promise<FinishedRun> {
+  const alone = await unlessStopped(run([shared.point!]))
+  return alone && alone.problems.length > 0 ? alone : shared
+}
+
+/** A point that passes in a shared run goes to `onSharedPass`, and still needs a run of its own. */
+export function firstRuns(plan: FirstRuns): Schedule['startNext'] {
+  const { points, steps, mayShare, hasTimeFor, run, onSharedPass } = plan
+  const waiting = new Set(points)
+  let sharedPasses = 0
+
+  function nextGroup(): readonly FaultPoint[] {
+    const candidates = points.filter((point) => waiting.has(point))
+    const isShared = mayShare(candidates[0]!) && !hasTimeFor(waiting.size + sharedPasses)
+    return isShared ? compatiblePoints(candidates.filter(mayShare), steps) : candidates.slice(0, 1)
+  }
+
+  async function runToJudge(point: FaultPoint, finished: FinishedRun): Promise<FinishedRun | undefined> {
+    const role = roleIn(finished, point)
+    if (role === 'alone') return finished
+    if (role === 'passed') {
+      sharedPasses++
+      onSharedPass(point, finished)
+      return undefined
+    }
+    if (role === 'suspected' && point === finished.point) return isolateFailure(plan, finished)
+    // Once no point is waiting, the schedule may have stopped asking for more.
+    if (role !== 'not reached' || waiting.size === 0) return run([point])
+    waiting.add(point)
+    return undefined
+  }
+
+  return (onStart) => {
+    if (waiting.size === 0) return []
+    const group = nextGroup()
+    for (const point of group) waiting.delete(point)
+    const running = run(group, onStart)
+    return group.map(async (point) => runToJudge(point, await running))
+  }
+}
