@@ -31,7 +31,7 @@ export const EXPLORE_FLAGS: Readonly<Record<string, Flag>> = {
   logs: {
     value: 'DIR',
     completion: 'file',
-    help: "With an Exploration, keep the log of each run under this folder, and not under the system's temporary one.",
+    help: 'With an Exploration, keep the log of each run under this folder. By default, only those of failures are kept.',
   },
   report: {
     value: 'FILES',

@@ -133,7 +133,7 @@ export async function exploreFile(file: string, args: ParsedArgs): Promise<numbe
   const [part, signalCode] = await interruptible((signal) =>
     searchProcess(prepared, { ...options, onProgress, signal }).finally(progress.end),
   )
-  if (prepared.logs.path && !shard && !args.isSet('json'))
+  if (prepared.logs.parent !== undefined && prepared.logs.path && !shard && !args.isSet('json'))
     console.error(`The log of each run is in ${prepared.logs.path}`)
   if (signalCode !== undefined) {
     console.error('Interrupted. These are the findings so far.')

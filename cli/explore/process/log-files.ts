@@ -1,7 +1,8 @@
 /** Writes the whole output of each run to a file. The log in memory drops old lines and cuts long ones. */
-import { appendFileSync, mkdirSync, mkdtempSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import type { ProcessFailure } from '../../../engine/library/process-types.ts'
 import { pointText } from './points.ts'
 import type { ActiveRun } from './run-state.ts'
 import type { LogFolder } from './session.ts'
@@ -32,4 +33,18 @@ export function writeLogFile(run: ActiveRun): void {
       run.notes.add(`A log could not be written in ${logs.parent ?? tmpdir()} (${code}). Choose a folder with --logs.`)
     }
   })
+}
+
+/** In the system's temporary folder, only the logs of `failures` stay. A folder that the user chose keeps all. */
+export function removeUnneededLogs(folder: LogFolder, failures: readonly ProcessFailure[]): void {
+  const { parent, path } = folder
+  if (parent !== undefined || path === undefined || !existsSync(path)) return
+  const needed = failures.flatMap(({ logFile }) => logFile ?? [])
+  const unneeded = readdirSync(path)
+    .map((name) => join(path, name))
+    .filter((file) => !needed.includes(file))
+  for (const file of unneeded) rmSync(file, { force: true })
+  if (needed.length > 0) return
+  rmSync(path, { recursive: true, force: true })
+  delete folder.path
 }

@@ -11,6 +11,7 @@ import type { ExpectationCoverage } from './expectation-coverage.ts'
 import { failureOf, symptomOf } from './failure.ts'
 import { runFaultFree } from './fault-free.ts'
 import { type FirstRuns, firstRuns } from './first-runs.ts'
+import { removeUnneededLogs } from './log-files.ts'
 import { idOf, pointsOf } from './points.ts'
 import { differencesFrom, masksOf, type Reference, referenceOf } from './reference.ts'
 import type { FinishedRun, RunPlan } from './run.ts'
@@ -251,9 +252,8 @@ async function searchWith(runner: Runner, options: SearchOptions, began: number)
   const run = (plan: RunPlan): Promise<FinishedRun> => runInTurn(runner, plan)
   options.onProgress?.('the fault-free runs')
   const faultFree = await runFaultFree(runner)
-  const [failed, passed] = [true, false].map((hasFailed) =>
-    faultFree.filter(({ problems }) => problems.length > 0 === hasFailed),
-  ) as [FinishedRun[], FinishedRun[]]
+  const failed = faultFree.filter(({ problems }) => problems.length > 0)
+  const passed = faultFree.filter(({ problems }) => problems.length === 0)
   const found = failed.slice(0, 1).map((one) => failureOf(one, failed.length, faultFree.length))
   const finish = (part: Pick<SearchPart, 'points' | 'failures' | 'unconfirmed' | 'masks'>): SearchPart => ({
     name: prepared.spec.name,
@@ -290,10 +290,14 @@ export async function searchProcess(prepared: Prepared, options: SearchOptions =
   const remaining = Math.max(0, began + time - performance.now())
   const timer = setTimeout(stop, Math.min(MAX_TIME, remaining))
   const runner = newRunner(prepared, options.jobs, controller.signal)
+  const reported: ProcessFailure[] = []
   try {
-    return await searchWith(runner, options, began)
+    const part = await searchWith(runner, options, began)
+    reported.push(...part.failures, ...part.unconfirmed)
+    return part
   } finally {
     clearTimeout(timer)
     runner.slots.close()
+    removeUnneededLogs(prepared.logs, reported)
   }
 }
