@@ -30,6 +30,8 @@ import {
 export interface TestCase {
   readonly name: string
   readonly failure?: string | undefined
+  /** Why it could not be completed. Such a case has no other verdict. */
+  readonly error?: string
   /** Why it neither passed nor failed. */
   readonly skipped?: string | undefined
   readonly output?: string | undefined
@@ -50,11 +52,12 @@ const content = (text: string): string => escapeXml(printableLines(text).join('\
 
 const outputXml = (output: string | undefined): string => (output ? `<system-out>${content(output)}</system-out>` : '')
 
-function verdictXml({ failure, skipped }: TestCase): string {
+function verdictXml({ error, failure, skipped }: TestCase): string {
   const element = (tag: string, text: string): string => {
     const firstLine = text.split('\n')[0]!
     return `<${tag} message="${attribute(firstLine)}">${content(text)}</${tag}>`
   }
+  if (error) return element('error', error)
   if (failure) return element('failure', failure)
   return skipped ? element('skipped', skipped) : ''
 }
@@ -67,7 +70,8 @@ function caseXml(testCase: TestCase, suite: string): string {
 function countsXml(cases: readonly TestCase[]): string {
   const failures = cases.filter(({ failure }) => failure).length
   const skipped = cases.filter(({ failure, skipped }) => skipped && !failure).length
-  return `tests="${cases.length}" failures="${failures}" errors="0" skipped="${skipped}"`
+  const errors = cases.filter(({ error }) => error).length
+  return `tests="${cases.length}" failures="${failures}" errors="${errors}" skipped="${skipped}"`
 }
 
 function suiteXml({ name, cases, output, environment }: Suite): readonly string[] {

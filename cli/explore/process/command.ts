@@ -82,7 +82,7 @@ function printReport(parts: readonly SearchPart[], args: ParsedArgs, output: Par
   const { text, ...data } = report
   console.log(output.isSet('json') ? jsonText(data) : text)
   for (const path of reportPaths(output)) {
-    const content = /\.xml$/i.test(path) ? junitOf(parts[0]!.name, report, repetitionOf(args)) : `${jsonText(data)}\n`
+    const content = /\.xml$/i.test(path) ? junitOf(parts[0]!, report, repetitionOf(args)) : `${jsonText(data)}\n`
     writeOutput(path, content, '--report: ')
   }
   const lacksCoverage = report.points.some(({ outcome }) => outcome === 'not tried' || outcome === 'never fired')

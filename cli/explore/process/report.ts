@@ -134,8 +134,8 @@ export function reportOf(parts: readonly SearchPart[], repetition: Repetition): 
   return { ...data, text: reportText(data, repetition) }
 }
 
-/** A test case for the fault-free run, for each fault point, and for each reason why the search is inconclusive. */
-export function junitOf(name: string, report: ProcessReport, repetition: Repetition): string {
+/** A test case for the fault-free run, for each fault point, and for each reason why the search is inconclusive. An interruption is an error. */
+export function junitOf({ name, isInterrupted }: SearchPart, report: ProcessReport, repetition: Repetition): string {
   const textOf = (failure: ProcessFailure | undefined): string | undefined =>
     failure && failureLines(failure, report, repetition).join('\n')
   const caseOf = (result: PointResult): TestCase => {
@@ -144,13 +144,12 @@ export function junitOf(name: string, report: ProcessReport, repetition: Repetit
     if (outcome === 'failed') return { name: pointText(point), failure: details }
     return { name: pointText(point), skipped: outcome === 'passed' ? undefined : outcome, output: details }
   }
-  const [failure, output] = [report.failures, report.unconfirmed].map((some) =>
-    textOf(some.find(({ point }) => !point)),
-  )
-  const cases = [
-    { name: 'without any fault', failure, output },
-    ...report.points.map(caseOf),
-    ...report.inconclusive.map((text) => ({ name: text, skipped: `Inconclusive: ${text}` })),
-  ]
+  const failure = textOf(report.failures.find(({ point }) => !point))
+  const output = textOf(report.unconfirmed.find(({ point }) => !point))
+  const skipped = isUndecided(report) ? 'The search ended during these runs.' : undefined
+  const gaps = isInterrupted
+    ? [{ name: 'the search', error: 'The search was interrupted, so its results are incomplete.' }]
+    : report.inconclusive.map((text) => ({ name: text, skipped: `Inconclusive: ${text}` }))
+  const cases = [{ name: 'without any fault', failure, skipped, output }, ...report.points.map(caseOf), ...gaps]
   return junitXml([{ name, cases, output: report.notes.join('\n') }])
 }

@@ -163,9 +163,19 @@ describe('the report', () => {
     expect(report.text).toContain('\\::error::<b>\\x1b[2J')
     expect(report.text).toContain('The same failure occurs with:\n    WatchDelay of pods in step "b"')
     expect(report.text).toContain('never fired:\n  WatchDelay of pods in step "c"')
-    const xml = junitOf('x', report, repetition)
+    const xml = junitOf(unfired, report, repetition)
     expect(xml).toContain('tests="4" failures="2" errors="0" skipped="1"')
     expect(xml).toContain('&lt;b&gt;')
+  })
+
+  test.each([
+    [part({ runs: 1 }), 'tests="2" failures="0" errors="1" skipped="1"'],
+    [failed('a'), 'tests="3" failures="1" errors="1" skipped="0"'],
+  ])('an interruption is an error in JUnit: %#', (found, counts) => {
+    const interrupted = { ...found, isInterrupted: true }
+    const xml = junitOf(interrupted, reportOf([interrupted], repetition), repetition)
+    expect(xml).toContain(counts)
+    expect(xml).toContain('<error message="The search was interrupted')
   })
 
   test("a shard's line keeps the log, but cannot act on a terminal or a CI runner", () => {
