@@ -4,9 +4,10 @@
  */
 import type { ProcessReport } from '../../../engine/library/process-types.ts'
 import { PORT_IN_USE } from './advice.ts'
+import { causeOf } from './causes.ts'
 import { fixedWebhookPort } from './environment.ts'
 import { isInOwnNamespace } from './loopback.ts'
-import { findNamespaceTools } from './network-namespace.ts'
+import { findNamespaceTools, type NamespaceTools } from './network-namespace.ts'
 import { differencesFrom, referenceOf } from './reference.ts'
 import type { FinishedRun } from './run.ts'
 import { type Runner, runInTurn } from './runner.ts'
@@ -56,17 +57,16 @@ function runOneAtATime(runner: Runner, reason: string): Promise<readonly Finishe
 /** A namespace cuts the process off from other servers, such as a fake of its cloud, so a run outside must end in the same way. */
 function behavesAlike({ spec }: Prepared, outside: FinishedRun, inside: readonly FinishedRun[]): boolean {
   if (hasCollided(outside)) return true
-  if (hasFailed(outside) || inside.some(hasFailed)) return false
+  if (inside.some(hasFailed)) return false
   const reference = referenceOf(spec, inside)
   const { steps } = outside
   return steps.every(({ end }, index) => differencesFrom(reference, end!, steps.slice(0, index + 1)).length === 0)
 }
 
-async function runWithFixedPort(runner: Runner): Promise<readonly FinishedRun[]> {
+async function runWithFixedPort(runner: Runner, tools: NamespaceTools | string): Promise<readonly FinishedRun[]> {
   const fallBack = (cause: string): Promise<readonly FinishedRun[]> =>
     runOneAtATime(runner, `the process has a fixed port, and ${cause}. Pass it a free port, such as $(WEBHOOK_PORT)`)
   runner.runs = 0
-  const tools = findNamespaceTools()
   if (typeof tools === 'string') return fallBack(`a network namespace cannot be created (${tools})`)
   runner.namespaces = tools
   const control = isInOwnNamespace() ? undefined : unlessStopped(runInTurn(runner, { namespaces: undefined }))
@@ -78,6 +78,10 @@ async function runWithFixedPort(runner: Runner): Promise<readonly FinishedRun[]>
     runner.runs = kept.length
     return kept
   }
+  if (outside && hasFailed(outside) && !hasCollided(outside)) {
+    const failsAlike = inside.some((run) => hasFailed(run) && causeOf(run) === causeOf(outside))
+    return failsAlike ? [outside, ...inside] : fallBack('a fault-free run failed on your network')
+  }
   if (outside && !behavesAlike(runner.prepared, outside, inside))
     return fallBack('it fails or behaves differently in a network namespace')
   runner.notes.add(
@@ -87,10 +91,10 @@ async function runWithFixedPort(runner: Runner): Promise<readonly FinishedRun[]>
 }
 
 /** Returns fewer runs if the search was stopped. */
-export async function runFaultFree(runner: Runner): Promise<readonly FinishedRun[]> {
+export async function runFaultFree(runner: Runner, findTools = findNamespaceTools): Promise<readonly FinishedRun[]> {
   if (runner.slots.count() === 1) return runSeveral(runner)
   if (runner.prepared.isExclusive) return runOneAtATime(runner, 'controller.webhooks.certDir is a fixed folder')
-  if (declaresFixedPort(runner.prepared)) return runWithFixedPort(runner)
+  if (declaresFixedPort(runner.prepared)) return runWithFixedPort(runner, findTools())
   const runs = await runSeveral(runner)
-  return runs.some(hasCollided) ? runWithFixedPort(runner) : runs
+  return runs.some(hasCollided) ? runWithFixedPort(runner, findTools()) : runs
 }

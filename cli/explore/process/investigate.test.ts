@@ -76,20 +76,30 @@ test('a known failure after several faults is not blamed on the last one', async
   expect(await investigate(search, shared)).toMatchObject({ outcome: 'unconfirmed' })
 })
 
+const runnerWithFixedPort = (use, signal) => ({
+  prepared: { spec: { controller: { metrics: 'http://127.0.0.1:8080' } }, webhooks: [] },
+  signal,
+  slots: { use, count: () => 4, close() {} },
+  notes: new Set(),
+  lengths: [],
+  coverage: new Set(),
+})
+
+const findTools = () => ({ unshare: [], nsenter: [] })
+
+test('the namespace is not blamed for a process that fails outside it too', async () => {
+  const runner = runnerWithFixedPort(async () => ({ ...faulted('wrong'), notes: [] }), new AbortController().signal)
+  expect(await runFaultFree(runner, findTools)).toHaveLength(4)
+  expect([...runner.notes]).toEqual([])
+})
+
 test('runs in a namespace do not count as passed if the search stops before the run outside has ended', async () => {
   let started = 0
   async function use() {
     if (started++ === 0) throw new Stopped()
     return { ...faulted('wrong'), notes: [] }
   }
-  const runner = {
-    prepared: { spec: { controller: { metrics: 'http://127.0.0.1:8080' } }, webhooks: [] },
-    signal: AbortSignal.abort(),
-    slots: { use, count: () => 4, close() {} },
-    notes: new Set(),
-    lengths: [],
-    coverage: new Set(),
-  }
-  expect(await runFaultFree(runner)).toEqual([])
+  const runner = runnerWithFixedPort(use, AbortSignal.abort())
+  expect(await runFaultFree(runner, findTools)).toEqual([])
   expect(runner.runs).toBe(0)
 })
