@@ -21,11 +21,17 @@ async function prepare({ env = {}, cluster = {}, ...fields }) {
   const exploration = {
     apiVersion: 'kubefold/v1',
     kind: 'Exploration',
-    controller: { command: [process.execPath, 'operator.mjs'], serviceAccount: 'default/op', env },
+    controller: {
+      command: [process.execPath, 'operator.mjs'],
+      serviceAccount: 'default/op',
+      env: { ...env, METRICS_PORT: '$(METRICS_PORT)' },
+      metrics: 'http://127.0.0.1:$(METRICS_PORT)',
+    },
     install: ['install.yaml'],
     cluster: { nodes: 1, ...cluster },
     steps: [create],
-    timing: { quiet: '100ms', patience: '300ms' },
+    // The metrics show when the operator is idle, so no verdict depends on the length of a wait.
+    timing: { quiet: '10ms', patience: '10ms' },
     ...fields,
   }
   const spec = explorationFrom(exploration, join(import.meta.dirname, 'testdata/verdicts'))

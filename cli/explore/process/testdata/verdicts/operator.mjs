@@ -1,10 +1,12 @@
 /** Copies the ConfigMap "wanted" into a Secret. With USE, it runs a Pod that reads it, and restarts that only in the pass that changed it. */
+import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
+import { createServer } from 'node:http'
 import { request } from 'node:https'
 import { json } from 'node:stream/consumers'
 import { setTimeout } from 'node:timers/promises'
 
-const { KUBECONFIG, USE } = process.env
+const { KUBECONFIG, METRICS_PORT, USE } = process.env
 const field = (key) => new RegExp(`\\b${key}: (\\S+)`).exec(readFileSync(KUBECONFIG, 'utf8'))[1]
 const ca = Buffer.from(field('certificate-authority-data'), 'base64')
 const headers = { authorization: `Bearer ${field('token')}`, 'content-type': 'application/json' }
@@ -42,8 +44,16 @@ async function reconcile() {
   if (USE) await api('POST', 'pods', { metadata: { name: 'app' }, spec })
 }
 
+let workers = 0
+const metrics = createServer((_request, response) => response.end(`controller_runtime_active_workers ${workers}\n`))
+await once(metrics.listen(Number(METRICS_PORT), '127.0.0.1'), 'listening')
+
 console.log('started'.padEnd(5000, '.'))
 for (;;) {
-  for await (const events of await send('GET', 'configmaps?watch=1')) if (!String(events).includes('"ERROR"')) await reconcile()
+  for await (const events of await send('GET', 'configmaps?watch=1')) {
+    workers++
+    if (!String(events).includes('"ERROR"')) await reconcile()
+    workers--
+  }
   await setTimeout(1500)
 }
