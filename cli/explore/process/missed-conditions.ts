@@ -44,9 +44,8 @@ export function fillInConditions(object: KubernetesObject, missed: readonly Rais
   for (const { resource, key, type } of missed) {
     const counterpart = getObject(expected, resource, key)
     if (counterpart?.kind !== object.kind || key !== keyOf(object as KubeObject)) continue
-    const [usual, own] = [counterpart, object].map((one) =>
-      conditionsOf(one).find((condition) => condition.type === type),
-    )
+    const usual = conditionsOf(counterpart).find((condition) => condition.type === type)
+    const own = conditionsOf(object).find((condition) => condition.type === type)
     if (usual?.status !== 'False' || (own && own.status !== 'False')) continue
     const conditions = [...conditionsOf(object).filter((condition) => condition !== own), usual]
     Object.assign(object, { status: { ...object.status, conditions } })

@@ -1,6 +1,6 @@
 /**
  * The kernel deletes the routes and neighbor entries of an interface that goes down. When it comes up, the kernel restores
- * only the route to the interface's own subnet. Whoever added the others must add them again.
+ * only the route to the interface's own subnet. The program that added the others must add them again.
  *
  * Upstream: the kernel's fib_netdev_event; flannel-io/flannel, pkg/backend
  * Left out: the delay before a daemon restores its routes; the `linkdown` flag of a route whose veth peer is down.
