@@ -24,19 +24,34 @@ function startUpGoal(name: string, must: number, flags: readonly string[]): Goal
   }
 }
 
-function speedUpGoal(name: string, title: string, argumentsOf: () => readonly string[]): Goal {
+/** Measures a command against `--before`: as a speed-up if higher is better, and otherwise as a cost. */
+function goalAgainstBefore(
+  goal: Omit<Goal, 'unit' | 'measure'>,
+  argumentsOf: () => readonly string[],
+  options: Pick<Command, 'mustPass'> = {},
+): Goal {
+  const command = (name: string, clone?: string): Command => ({
+    name,
+    argv: [process.execPath, installedCommand(clone), ...argumentsOf(), '--jobs=1'],
+    ...options,
+  })
   return {
-    ...{ name, title: `${title}: speed-up over --before`, unit: 'x', better: 'higher', must: 3, stretch: 5 },
+    ...goal,
+    unit: 'x',
     async measure({ before, rounds }, onProgress) {
       if (!before) return { value: undefined, details: 'not measured: give --before DIR' }
-      const command = (label: string, clone?: string): Command => ({
-        name: label,
-        argv: [process.execPath, installedCommand(clone), ...argumentsOf(), '--jobs=1'],
-        mustPass: true,
-      })
-      return compare(command('before', before), command('now'), rounds, onProgress)
+      const earlier = command('before', before)
+      const now = command('now')
+      return goal.better === 'higher'
+        ? compare(earlier, now, rounds, onProgress)
+        : compare(now, earlier, rounds, onProgress)
     },
   }
+}
+
+function speedUpGoal(name: string, title: string, argumentsOf: () => readonly string[]): Goal {
+  const goal = { name, title: `${title}: speed-up over --before`, better: 'higher', must: 3, stretch: 5 } as const
+  return goalAgainstBefore(goal, argumentsOf, { mustPass: true })
 }
 
 function checkArguments(): readonly string[] {
@@ -46,22 +61,10 @@ function checkArguments(): readonly string[] {
 }
 
 /** New rules must not make a plain check noticeably slower. */
-const CHECK_COST_GOAL: Goal = {
-  name: 'check-cost',
-  title: 'check on 490 objects against --before',
-  unit: 'x',
-  better: 'lower',
-  must: 1.05,
-  stretch: 1,
-  async measure({ before, rounds }, onProgress) {
-    if (!before) return { value: undefined, details: 'not measured: give --before DIR' }
-    const command = (name: string, clone?: string): Command => ({
-      name,
-      argv: [process.execPath, installedCommand(clone), 'check', manifestFile(14), '--jobs=1'],
-    })
-    return compare(command('now'), command('before', before), rounds, onProgress)
-  },
-}
+const CHECK_COST_GOAL = goalAgainstBefore(
+  { name: 'check-cost', title: 'check on 490 objects against --before', better: 'lower', must: 1.05, stretch: 1 },
+  () => ['check', manifestFile(14)],
+)
 
 export const COMMAND_GOALS: readonly Goal[] = [
   startUpGoal('small-static', 5, ['--static']),
