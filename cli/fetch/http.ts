@@ -22,6 +22,8 @@ export interface Login {
 export interface Request {
   readonly maxBytes: number
   readonly method?: 'GET' | 'HEAD'
+  /** Also reads the body of a 404, in which a registry says what it lacks. */
+  readonly readsNotFound?: boolean
   readonly accept?: string
   readonly login?: Login | undefined
   /** Makes it a POST. A form holds credentials, so redirects are not followed. */
@@ -33,7 +35,7 @@ export interface Response {
   readonly url: URL
   readonly status: number
   readonly headers: IncomingHttpHeaders
-  /** Empty unless the status is 200. */
+  /** Empty unless the status is 200, or 404 with `readsNotFound`. */
   readonly body: Buffer
 }
 
@@ -94,7 +96,8 @@ async function exchange(network: Network, url: URL, options: Request, isPlain: b
     sent.on('error', () => {}).end(options.form?.toString())
     const [message] = (await once(sent, 'response')) as [IncomingMessage]
     const { statusCode: status = 0, headers } = message
-    const hasBody = status === 200 && options.method !== 'HEAD'
+    const isWanted = status === 200 || (status === 404 && options.readsNotFound)
+    const hasBody = isWanted && options.method !== 'HEAD'
     const body = hasBody ? await readBody(message, url, options.maxBytes) : Buffer.alloc(0)
     return { url, status, headers, body }
   } catch (error) {

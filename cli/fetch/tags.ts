@@ -1,4 +1,5 @@
 /** Lists the tags of a repository of an OCI registry. Each page links to the next. */
+import { jsonAtPath } from '../../engine/std/json-value.ts'
 import { unavailable } from './failure.ts'
 import { bodyOf, jsonOf } from './http.ts'
 import { LIMITS } from './limits.ts'
@@ -18,6 +19,15 @@ export async function* tagPages(repository: Repository): AsyncGenerator<readonly
     const link = /<([^<>]+)>; *rel="?next/.exec(String(response.headers.link))?.[1]
     next = link && parseUrl(link, response.url)
   }
+}
+
+/** A bare 404 does not show it, because some mirrors list no tags at all. */
+export async function isUnknownRepository(repository: Repository): Promise<boolean> {
+  const { status, body } = await repository.get('tags/list?n=1', {
+    maxBytes: LIMITS.metadataBytes / 8,
+    readsNotFound: true,
+  })
+  return status === 404 && jsonAtPath(jsonOf(body), 'errors', 0, 'code') === 'NAME_UNKNOWN'
 }
 
 export async function listTags(repository: Repository): Promise<readonly string[]> {

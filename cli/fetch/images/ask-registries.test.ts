@@ -48,7 +48,9 @@ test('a second run asks only whether tags have moved', async () => {
   expect(takeRequests()).toEqual(['HEAD /v2/web/manifests/1'])
   registry.tag('web', '1', registry.addImage({ User: '1000' }))
   expect(await ask(...names)).toMatchObject([{ platforms: [{ config: { user: '1000' } }] }, found])
-  expect(await ask(`images.invalid/other@${image.digest}`)).toEqual([{ type: 'missing', tags: [] }])
+  expect(await ask(`images.invalid/other@${image.digest}`)).toEqual([
+    { type: 'missing', tags: [], lacksRepository: true },
+  ])
 })
 
 test('damaged entries of the cache are fetched again', async () => {
@@ -87,6 +89,13 @@ test('missing tags share one token and all pages of one list', async () => {
   const missing = { type: 'missing', tags: ['1', '2', '3', '4'] }
   expect(await ask(`${WEB}:5`, WEB)).toEqual([missing, missing])
   expect(takeRequests().filter((line) => line.startsWith('GET'))).toHaveLength(1 + 3)
+})
+
+test('a repository is missing only if the registry says so', async () => {
+  const { ask } = await setUp()
+  expect(await ask('images.invalid/wbe:1')).toEqual([{ type: 'missing', tags: [], lacksRepository: true }])
+  const withoutLists = await setUp(failing(404, ({ url }) => url.includes('/tags/')))
+  expect(await withoutLists.ask(`${WEB}:2`)).toEqual([{ type: 'missing', tags: [] }])
 })
 
 test('a repository that may be hidden from anonymous users is not missing', async () => {

@@ -7,7 +7,7 @@ import { FetchFailure, unavailable } from '../failure.ts'
 import { LIMITS, MEBIBYTE } from '../limits.ts'
 import type { Repository } from '../registry.ts'
 import { startSession } from '../session.ts'
-import { TAG, tagPages } from '../tags.ts'
+import { isUnknownRepository, TAG, tagPages } from '../tags.ts'
 import { removeAbandoned } from '../temporary.ts'
 import { resolveDigest } from './documents.ts'
 import { readAnswer, storeAnswer } from './image-cache.ts'
@@ -36,6 +36,12 @@ async function visibleTags(repository: Repository): Promise<readonly string[]> {
   return tags.slice(0, LIMITS.imageTags)
 }
 
+const isCertainlyUnknown = (repository: Repository): Promise<boolean> =>
+  isUnknownRepository(repository).catch((error) => {
+    if (error instanceof FetchFailure) return false
+    throw error
+  })
+
 async function confirmMissing({ session }: ImageRun, repository: Repository, reference: string): Promise<MissingImage> {
   const tags = await session.once(`visible tags ${repository.name}`, () => visibleTags(repository))
   if (tags.includes(reference))
@@ -44,7 +50,9 @@ async function confirmMissing({ session }: ImageRun, repository: Repository, ref
     throw unavailable(
       `${repository.name} is private or does not exist. Check the name, or run docker login ${repository.host}`,
     )
-  return { type: 'missing', tags }
+  const lacksRepository =
+    tags.length === 0 && (await session.once(`lacks ${repository.name}`, () => isCertainlyUnknown(repository)))
+  return { type: 'missing', tags, ...(lacksRepository && { lacksRepository }) }
 }
 
 async function askAbout(run: ImageRun, image: ImageReference): Promise<ImageAnswer> {

@@ -53,6 +53,7 @@ export function testRegistry(): TestRegistry {
       if (tags && endpoint === 'tags') sendTags(response, url, [...tags.keys()])
       else if (tags && documents.has(digest))
         response.setHeader('docker-content-digest', digest).end(documents.get(digest))
+      else if (endpoint === 'tags') response.writeHead(404).end('{"errors":[{"code":"NAME_UNKNOWN"}]}')
       else response.writeHead(404).end()
     },
   }

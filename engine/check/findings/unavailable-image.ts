@@ -6,7 +6,8 @@ export type ImageUnavailability =
   /** `similarImage` is a whole image reference. */
   | { readonly type: 'unknown-name'; readonly name: string; readonly similarImage: string | undefined }
   | { readonly type: 'unknown-tag'; readonly name: string; readonly tag: string | undefined }
-  /** These two are answers of the real registry. */
+  /** These three are answers of the real registry. */
+  | { readonly type: 'missing-repository'; readonly repository: string }
   | { readonly type: 'missing-tag'; readonly tag: string | undefined; readonly nearestTag: string | undefined }
   | { readonly type: 'missing-digest' }
   /** An image rule of kubefold.yaml says so. */
@@ -37,6 +38,11 @@ export function describeUnavailability(cause: ImageUnavailability): Unavailabili
       return {
         reason: `${cause.name} has no tag "${cause.tag}"`,
         fix: `Correct the tag. If it does exist, ${DESCRIBE_IMAGE}.`,
+      }
+    case 'missing-repository':
+      return {
+        reason: `the registry has no repository "${cause.repository}"`,
+        fix: `Correct the name of the image. ${IF_UNBUILT}`,
       }
     case 'missing-tag': {
       const correction = cause.nearestTag ? `The nearest tag is "${cause.nearestTag}".` : 'Correct the name or the tag.'

@@ -42,6 +42,8 @@ export interface MissingImage {
   readonly type: 'missing'
   /** The tags of the repository. Empty if the registry does not list them. */
   readonly tags: readonly string[]
+  /** The registry says that the whole repository does not exist. */
+  readonly lacksRepository?: boolean
 }
 
 /** The registry did not say whether the image exists. That is a gap in the coverage, and never an error. */

@@ -52,7 +52,7 @@ export interface PublishedPlatform {
 
 /** What a real registry says about an image reference. */
 export type PublishedImage =
-  | { readonly type: 'missing'; readonly nearestTag?: string }
+  | { readonly type: 'missing'; readonly nearestTag?: string; readonly lacksRepository?: boolean }
   | {
       readonly type: 'found'
       readonly digest: string

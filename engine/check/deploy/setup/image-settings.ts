@@ -30,6 +30,7 @@ function publishedImageFrom(answer: FoundImage | MissingImage, { tag, digest }: 
     const platforms = answer.platforms.map(publishedPlatformFrom)
     return { type: 'found', digest: answer.digest, isSingleManifest: answer.isSingleManifest === true, platforms }
   }
+  if (answer.lacksRepository) return { type: 'missing', lacksRepository: true }
   const nearest = digest === undefined ? nearestTag(tag!, answer.tags) : undefined
   return { type: 'missing', ...(nearest && { nearestTag: nearest }) }
 }

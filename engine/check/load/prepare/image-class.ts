@@ -52,10 +52,11 @@ function unavailabilityOf(
   const name = bareNameOf(reference) ?? reference.repository
   if (type === 'rule') return { type, match: rule?.match }
   if (type === 'not-in-registry') {
-    if (reference.digest !== undefined) return { type: 'missing-digest' }
     const published = publishedImageOf(settings, { image })
-    const nearestTag = published?.type === 'missing' ? published.nearestTag : undefined
-    return { type: 'missing-tag', tag: reference.tag, nearestTag }
+    const missing = published?.type === 'missing' ? published : undefined
+    if (missing?.lacksRepository) return { type: 'missing-repository', repository: reference.path }
+    if (reference.digest !== undefined) return { type: 'missing-digest' }
+    return { type: 'missing-tag', tag: reference.tag, nearestTag: missing?.nearestTag }
   }
   if (type === 'unknown-tag') return { type, name, tag: reference.tag }
   if (type === 'not-modelled') return { type }

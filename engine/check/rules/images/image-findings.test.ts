@@ -23,6 +23,7 @@ const FACTS = {
   'r.example/good:1': found({ exposedPorts: ['8080/tcp'], env: ['ADMIN=:7000'] }),
   'r.example/gone:1.5': { type: 'missing', tags: ['1.3', '1.4', '2.0'] },
   [`r.example/gone:1@${DIGEST}`]: { type: 'missing', tags: [] },
+  'r.example/godo:1': { type: 'missing', tags: [], lacksRepository: true },
   'r.example/root:1': found({ user: '' }),
   'r.example/named:1': found({ user: 'app:app' }),
   'r.example/empty:1': found({ entrypoint: [''] }),
@@ -69,6 +70,7 @@ const ON_AMD64 = 'nodeSelector: {kubernetes.io/arch: amd64},'
 const FAILURES = [
   ['r.example/gone:1.5', '', 'unpullable-image', 'The nearest tag is "1.4".'],
   [`r.example/gone:1@${DIGEST}`, '', 'unpullable-image', `r.example/gone@${DIGEST}: not found`],
+  ['r.example/godo:1', '', 'unpullable-image', 'the registry has no repository "godo"'],
   ['nginx:1.27', '', 'unpullable-image', 'docker.io/library/nginx:1.27: not found'],
   ['r.example/root:1', NON_ROOT, 'image-user', 'image will run as root'],
   ['r.example/named:1', NON_ROOT, 'image-user', 'image has non-numeric user (app)'],
