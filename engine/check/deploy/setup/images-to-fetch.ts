@@ -4,7 +4,7 @@ import { equalJson } from '../../../api/equal.ts'
 import { type ImageReference, isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
 import { ruleFor } from '../../../images/registry/image-rules.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import { madeUpImageTest } from '../../load/prepare/stand-in-values.ts'
+import { madeUpImageTest } from '../../load/prepare/made-up-images.ts'
 import type { Application } from '../../model/application.ts'
 import type { Environment } from '../../model/environment.ts'
 import { titleOf } from '../../model/identity.ts'
@@ -15,7 +15,13 @@ import type { Workload } from '../../model/workload.ts'
 import { NO_NODES, startCluster } from '../apply/start.ts'
 import { originOutsideRegistries } from './built-images.ts'
 
-function pulledImages(workload: Workload, application: Application, environment: Environment): ImageReference[] {
+interface PulledImage {
+  /** As the container names it. */
+  readonly written: string
+  readonly reference: ImageReference
+}
+
+function pulledImages(workload: Workload, application: Application, environment: Environment): PulledImage[] {
   const settings = { unknownImages: 'stand-in', rules: environment.config.images } as const
   return allContainers(workload).flatMap((container) => {
     const reference = parseImage(container.image ?? '')
@@ -24,7 +30,7 @@ function pulledImages(workload: Workload, application: Application, environment:
       reference.repository.startsWith('docker.io/kubefold/') ||
       ruleFor(settings, reference, container.name)?.pull === 'fails' ||
       originOutsideRegistries(container, { builtImages: application.builtImages, environment }) !== undefined
-    return isInNoRegistry ? [] : reference
+    return isInNoRegistry ? [] : { written: container.image!, reference }
   })
 }
 
@@ -61,10 +67,10 @@ export function selectImages(
   base: readonly Application[] = [],
 ): readonly ImageReference[] {
   const changedWorkloadsOf = changedWorkloadFinder(base)
-  const references = applications.flatMap((application) =>
+  const pulled = applications.flatMap((application) =>
     changedWorkloadsOf(application).flatMap((workload) => pulledImages(workload, application, environment)),
   )
-  const isMadeUp = madeUpImageTest(applications.flatMap(({ assumptions }) => assumptions))
-  const real = references.filter(({ name }) => !isMadeUp(name))
-  return [...new Map(real.map((reference) => [reference.name, reference])).values()]
+  const isMadeUp = madeUpImageTest(applications)
+  const real = pulled.filter(({ written }) => !isMadeUp(written))
+  return [...new Map(real.map(({ reference }) => [reference.name, reference])).values()]
 }

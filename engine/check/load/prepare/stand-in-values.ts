@@ -7,8 +7,6 @@ import type { FieldType } from '../../../api/schema.ts'
 import { base64OfText } from '../../../std/base64.ts'
 import { draw } from '../../../std/draw.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import { DECRYPTED_STAND_IN } from '../files/sops.ts'
 
 /** A field of an object that holds a placeholder. */
 export interface PlaceholderField {
@@ -23,7 +21,7 @@ export interface PlaceholderField {
 /** Replaces each placeholder in the field's text. */
 export type Fill = (replacement: (name: string) => string) => string
 
-const dnsLabel = (name: string): string =>
+export const dnsLabel = (name: string): string =>
   name
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
@@ -36,7 +34,7 @@ const numberFor = (name: string, range: number): number => Math.floor(draw(0, 'p
 const isPortField = (field: string): boolean => /(^p|P)ort$|^number$/.test(field)
 
 /** The value at a path, unless it has a variable too. */
-function literalAt(object: JsonObject, path: readonly string[]): JsonValue | undefined {
+export function literalAt(object: JsonObject, path: readonly string[]): JsonValue | undefined {
   const value = jsonAtPath(object, ...path.map((key) => (/^\d+$/.test(key) ? Number(key) : key)))
   return String(value).includes('$') ? undefined : value
 }
@@ -81,19 +79,6 @@ function imageFor(fill: Fill): string {
   if (isKept) return `${repository}:placeholder`
   const lastSegment = repository.split('/').at(-1)!
   return `registry.example/${dnsLabel(lastSegment)}:placeholder`
-}
-
-/** The keys from which charts and kustomizations compose an image: `image.tag`, `global.imageRegistry`, `newTag`. */
-const IMAGE_PART = /image|tag$|registry|repository|version$/i
-
-/** Returns a test for whether a part of an image is a stand-in, as `web-tag` is for `tag: ${WEB_TAG}` in the values of a HelmRelease. */
-export function madeUpImageTest(assumptions: readonly Assumption[]): (image: string) => boolean {
-  const isImagePart = (path: readonly string[]): boolean =>
-    path.at(-1) !== 'image' && path.some((key) => IMAGE_PART.test(key))
-  const standIns = assumptions
-    .filter(({ standInFields }) => standInFields?.some(({ path }) => isImagePart(path)))
-    .map(({ subject }) => dnsLabel(subject))
-  return (image) => [':placeholder', `:${DECRYPTED_STAND_IN}`, ...standIns].some((standIn) => image.includes(standIn))
 }
 
 const FIXED_VALUES: ReadonlyMap<string, string> = new Map(

@@ -194,16 +194,29 @@ test('images that no registry should have are not asked about', async () => {
   expect(asked).toEqual(['r.example/good:1'])
 })
 
-test('a tag from an unknown Flux variable in the values of a chart is not asked about', async () => {
+const SIMILAR_IMAGES = [
+  'docker.io/library/registry:2',
+  'r.example/docker-registry/web:staging',
+  'registry.example.org/pause:3',
+]
+
+test.each([
+  [`tag: "\${WEB_TAG}"`, 'r.example/web:{{ .Values.tag }}'],
+  [`tag: "\${TAG}"`, 'r.example/web:v{{ .Values.tag }}-alpine'],
+  [`registry: "\${REGISTRY}"`, '{{ .Values.registry }}/web:1'],
+  [`registry: "\${REGISTRY}.example.com"`, '{{ .Values.registry }}/web:1'],
+  [`repository: "\${REGISTRY}/web"`, '{{ .Values.repository }}:1'],
+])('an unknown Flux variable in the value %s hides only the image that it is a part of', async (value, image) => {
   const source = 'sourceRef: {kind: GitRepository, name: flux-system}'
   const metadata = 'metadata: {name: web, namespace: flux-system}'
   const { asked } = await run({
     '.git/HEAD': '',
     'new/sync.yaml': `apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\n${metadata}\nspec: {interval: 1m, prune: true, path: ./apps, ${source}, postBuild: {substituteFrom: [{kind: Secret, name: settings}]}}`,
-    'apps/web.yaml': `apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n${metadata}\nspec: {interval: 1m, chart: {spec: {chart: ./chart, ${source}}}, values: {tag: "\${WEB_TAG}"}}`,
-    ...chart('chart', 'pre-install', 'r.example/web:{{ .Values.tag }}', ''),
+    'apps/web.yaml': `apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n${metadata}\nspec: {interval: 1m, chart: {spec: {chart: ./chart, ${source}}}, values: {${value}}}`,
+    ...chart('chart', 'pre-install', image, ''),
+    'chart/templates/web.yaml': SIMILAR_IMAGES.map((one, index) => deployment(one, {}, `web-${index}`)).join('---\n'),
   })
-  expect(asked).toEqual(['r.example/good:1'])
+  expect(asked.sort()).toEqual(SIMILAR_IMAGES)
 })
 
 test.each([
