@@ -3,7 +3,6 @@
  * of values), and turns their results into the report.
  */
 
-import type { ImageReference } from '../images/registry/image-reference.ts'
 import { optimizationsEnabled } from '../std/cache.ts'
 import { type CheckedRevision, checkRevisions } from './change/check-revisions.ts'
 import { loadChange, type Revisions } from './change/load-base.ts'
@@ -22,7 +21,7 @@ import type { CheckResult } from './model/check-result.ts'
 import { type Executor, IN_ORDER } from './model/executor.ts'
 import type { FileTree } from './model/file-tree.ts'
 import { type Finding, placeText } from './model/finding.ts'
-import type { ImageFacts } from './model/image-facts.ts'
+import type { ImageFacts, ImageToFetch } from './model/image-facts.ts'
 import type { ApplicationResult, Report } from './model/report.ts'
 import type { Secrets } from './model/secrets.ts'
 import { isPartialFile } from './model/template-files.ts'
@@ -219,16 +218,16 @@ function assembleReport(revision: Revision, checked: CheckedRevision, options: R
 }
 
 /** Loads the input, and lists each image to ask a registry about once. The answers go into `imageFacts`, under the reference's `name`. */
-export function imagesToFetch(files: FileTree, requested: RunOptions): readonly ImageReference[] {
+export function imagesToFetch(files: FileTree, requested: RunOptions): readonly ImageToFetch[] {
   const options = { ...requested, config: withKubernetesVersion(requested.config, requested.kubernetesVersion) }
-  const { revision, change } = loadInput(files, options)
+  const { revision, change, secrets } = loadInput(files, options)
   const { applications, environment } = change?.after ?? revision
   const base = change?.before.applications ?? []
   const { environmentName } = options
   const only =
     environmentName === undefined ? undefined : selectEnvironment(files, [...applications, ...base], environmentName)
   const selected = applications.filter((application) => only === undefined || application.environment === only)
-  return selectImages(selected, environment, base)
+  return selectImages(selected, environment, secrets, base)
 }
 
 export function touchesNoInput(files: FileTree, options: RunOptions): boolean {

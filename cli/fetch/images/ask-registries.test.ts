@@ -143,6 +143,13 @@ test('content with another digest is refused', async () => {
   expect(await ask(`${WEB}:1`)).toEqual([unknown('does not have the digest')])
 })
 
+test('a name with a secret is not sent', async () => {
+  const { cache, network, takeRequests } = await setUp()
+  const facts = await askRegistries({ images: [{ ...parseImage(`${WEB}:1`), hasSecret: true }], cache, network })
+  expect(Object.values(facts)).toEqual([{ ...unknown('the value of a Secret'), hasSecret: true }])
+  expect(takeRequests()).toEqual([])
+})
+
 test('a private address needs a flag', async () => {
   const { server, ask, takeRequests } = await setUp(undefined, { mirror: [] })
   expect(await ask(`${server.host}/web:1`)).toEqual([unknown('--allow-host')])

@@ -1,6 +1,5 @@
 /** Asks the registries about images. An image is missing only if its registry says so of the tag or digest. Any failure leaves it unknown. */
-import type { ImageAnswer, ImageFacts, MissingImage } from '../../../engine/check/model/image-facts.ts'
-import type { ImageReference } from '../../../engine/images/registry/image-reference.ts'
+import type { ImageAnswer, ImageFacts, ImageToFetch, MissingImage } from '../../../engine/check/model/image-facts.ts'
 import type { Network } from '../connect.ts'
 import { DIGEST } from '../digest.ts'
 import { FetchFailure, unavailable } from '../failure.ts'
@@ -15,7 +14,7 @@ import { asksDockerHub, type ImageRun, openImageRepository } from './image-repos
 import { describeImage } from './platforms.ts'
 
 export interface ImageJob {
-  readonly images: readonly ImageReference[]
+  readonly images: readonly ImageToFetch[]
   readonly cache: string
   readonly network: Network
   /** Gets the number of images that have an answer. */
@@ -55,7 +54,8 @@ async function confirmMissing({ session }: ImageRun, repository: Repository, ref
   return { type: 'missing', tags, ...(lacksRepository && { lacksRepository }) }
 }
 
-async function askAbout(run: ImageRun, image: ImageReference): Promise<ImageAnswer> {
+async function askAbout(run: ImageRun, image: ImageToFetch): Promise<ImageAnswer> {
+  if (image.hasSecret) return { type: 'unknown', reason: 'its name contains the value of a Secret', hasSecret: true }
   if (image.name.length > LIMITS.addressLength) throw unavailable('the reference is too long')
   if (image.digest && !DIGEST.test(image.digest)) throw unavailable('the digest is neither SHA-256 nor SHA-512')
   const repository = await openImageRepository(run, image)
@@ -89,12 +89,12 @@ export async function askRegistries({ images, cache, network, onProgress }: Imag
   const run: ImageRun = { session: startSession(network), cache, failures: new Map(), bytes: 0 }
   const answers = new Map<string, ImageAnswer>()
   const withinLimit = answerLimiter()
-  const record = ({ name }: ImageReference, answer: ImageAnswer): void => {
+  const record = ({ name }: ImageToFetch, answer: ImageAnswer): void => {
     answers.set(name, answer)
     storeAnswer(cache, name, answer)
     onProgress?.(answers.size)
   }
-  const askAll = (selected: readonly ImageReference[], concurrency: number): Promise<unknown> => {
+  const askAll = (selected: readonly ImageToFetch[], concurrency: number): Promise<unknown> => {
     const queue = selected.values()
     const work = async (): Promise<void> => {
       for (const image of queue) record(image, await askAbout(run, image).then(withinLimit, asUnknown))

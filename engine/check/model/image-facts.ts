@@ -1,7 +1,12 @@
 /** What the registries answered about images, with `--fetch-images`. The command asks, and the engine gets the answers as plain data. */
 import type { Container } from '../../api/types.generated.ts'
-import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
+import { type ImageReference, isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { getOwn } from '../../std/own.ts'
+
+export interface ImageToFetch extends ImageReference {
+  /** Reports mask a part of the name, so it must not be sent to a registry. */
+  readonly hasSecret?: boolean
+}
 
 /** The image for one platform. The names are those of the OCI image configuration. */
 export interface PlatformImage {
@@ -51,6 +56,8 @@ export interface UnknownImage {
   readonly type: 'unknown'
   /** A clause without credentials, which is only shown: `ghcr.io refused the login (401)`. */
   readonly reason: string
+  /** The registry was not asked, because the name contains a secret. */
+  readonly hasSecret?: boolean
 }
 
 export type ImageAnswer = FoundImage | MissingImage | UnknownImage

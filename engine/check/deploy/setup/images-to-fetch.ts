@@ -8,9 +8,11 @@ import { madeUpImageTest } from '../../load/prepare/made-up-images.ts'
 import type { Application } from '../../model/application.ts'
 import type { Environment } from '../../model/environment.ts'
 import { titleOf } from '../../model/identity.ts'
+import type { ImageToFetch } from '../../model/image-facts.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { allContainers } from '../../model/pod-template.ts'
+import type { Secrets } from '../../model/secrets.ts'
 import type { Workload } from '../../model/workload.ts'
 import { NO_NODES, startCluster } from '../apply/start.ts'
 import { originOutsideRegistries } from './built-images.ts'
@@ -64,13 +66,17 @@ function changedWorkloadFinder(base: readonly Application[]): (application: Appl
 export function selectImages(
   applications: readonly Application[],
   environment: Environment,
+  { mask }: Secrets,
   base: readonly Application[] = [],
-): readonly ImageReference[] {
+): readonly ImageToFetch[] {
   const changedWorkloadsOf = changedWorkloadFinder(base)
   const pulled = applications.flatMap((application) =>
     changedWorkloadsOf(application).flatMap((workload) => pulledImages(workload, application, environment)),
   )
   const isMadeUp = madeUpImageTest(applications)
   const real = pulled.filter(({ written }) => !isMadeUp(written))
-  return [...new Map(real.map(({ reference }) => [reference.name, reference])).values()]
+  return [...groupBy(real, ({ reference }) => reference.name).values()].map((uses) => ({
+    ...uses[0]!.reference,
+    hasSecret: uses.some(({ written }) => mask(written) !== written),
+  }))
 }

@@ -38,7 +38,7 @@ const MAX_PARSED_LENGTH = 200_000
 const SECTION_HEADER = /^\[.*\][ \t]*\r?\n\s*\S/m
 
 /** The values in a file of YAML or JSON, or else its lines. */
-function innerValuesOf(text: string): readonly SecretEntry[] {
+export function innerValuesOf(text: string): readonly SecretEntry[] {
   if (text.length > MAX_PARSED_LENGTH || !/\n|^[{[]|: /.test(text)) return []
   const documents = collectionsIn(text)
   const lines = documents.length === 0 || SECTION_HEADER.test(text) ? entriesOfConfigFile(text) : []

@@ -6,22 +6,25 @@ import { CONTAINER_LISTS, POD_SPEC_PATHS } from '../../model/pod-template.ts'
 
 const CLUSTER_DOMAIN = '.svc.cluster.local'
 
-function publicNamesIn(object: JsonObject): readonly unknown[] {
-  const containers = POD_SPEC_PATHS.flatMap((path) =>
-    CONTAINER_LISTS.flatMap((field) => jsonAtPath(object, ...path, field) ?? []),
-  )
-  return [
-    object.apiVersion,
-    object.kind,
-    writtenMetadata(object).name,
-    writtenMetadata(object).namespace,
-    ...containers.flatMap((container) => [jsonAtPath(container, 'name'), jsonAtPath(container, 'image')]),
-  ]
-}
+const writtenContainers = (object: JsonObject): readonly unknown[] =>
+  POD_SPEC_PATHS.flatMap((path) => CONTAINER_LISTS.flatMap((field) => jsonAtPath(object, ...path, field) ?? []))
+
+export const imagesIn = (object: JsonObject): readonly unknown[] =>
+  writtenContainers(object).map((container) => jsonAtPath(container, 'image'))
+
+export const objectNamesIn = (object: JsonObject): readonly unknown[] => [
+  object.apiVersion,
+  object.kind,
+  writtenMetadata(object).name,
+  writtenMetadata(object).namespace,
+  ...writtenContainers(object).map((container) => jsonAtPath(container, 'name')),
+]
+
+const publicNamesIn = (object: JsonObject): readonly unknown[] => [...objectNamesIn(object), ...imagesIn(object)]
 
 /** Returns a test of whether a text is part of such a name. */
-export function publicNameTest(manifests: readonly Manifest[]): (text: string) => boolean {
-  const names = new Set(manifests.flatMap(({ object }) => publicNamesIn(object)))
+export function publicNameTest(manifests: readonly Manifest[], namesIn = publicNamesIn): (text: string) => boolean {
+  const names = new Set(manifests.flatMap(({ object }) => namesIn(object)))
   const joined = [CLUSTER_DOMAIN, ...names].filter((name) => typeof name === 'string').join('\n')
   return (text) => /^[\w./:-]{1,253}$/.test(text) && joined.includes(text)
 }

@@ -16,6 +16,7 @@ import {
 } from './chart-values.ts'
 import { copiesOf, isConstant, isDistinctive, isShortWord } from './copies.ts'
 import { withoutUrlPasswords } from './credentials.ts'
+import { secretsInImages } from './in-images.ts'
 import { chartValuesOf, inlineVariablesOf } from './inline-values.ts'
 import { publicNamePartsIn, publicNameTest } from './public-names.ts'
 import { asWholeValue, copyReplacer } from './replace-copies.ts'
@@ -96,8 +97,10 @@ function maskerOf(origins: SecretOrigins): Pick<Secrets, 'mask' | 'maskInputs'> 
   if (entries.length === 0) return { mask: (text) => text }
   const isPublicName = publicNameTest(manifests)
   const distinct = new Map(entries.map((entry) => [`${entry.key}=${entry.text}`, entry]))
-  // The texts to mask: each value, its parts and their encodings, except the names of objects, containers and images.
-  const copies = [...distinct.values()].flatMap(copiesOf).filter((text) => !isPublicName(text))
+  // The texts to mask: each value, its parts and their encodings, except the names of objects, containers and most images.
+  const allCopies = [...distinct.values()].flatMap(copiesOf)
+  const inNames = new Set(allCopies.filter(isPublicName))
+  const copies = [...allCopies.filter((text) => !inNames.has(text)), ...secretsInImages([...inNames], data, manifests)]
   const replaceCopies = copyReplacer(copies, asWholeValue)
   const isInData = partTest(data)
   const keys = keysOfSecrets(manifests)

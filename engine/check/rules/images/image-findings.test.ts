@@ -29,6 +29,7 @@ const FACTS = {
   'r.example/empty:1': found({ entrypoint: [''] }),
   'r.example/arm:1': found({}, ['arm64']),
   'r.example/single:1': { ...found({}, ['arm64']), isSingleManifest: true },
+  'r.example/acme-corp/x7k2-q9z4:1': { type: 'unknown', reason: 'it was not asked', hasSecret: true },
   'r.example/private:1': { type: 'unknown', reason: 'the login was refused' },
   'docker.io/library/nginx:1.27': { type: 'missing', tags: [] },
   'docker.io/library/redis:nope': found(),
@@ -55,12 +56,13 @@ async function run(files, ...args) {
     files: memoryFiles(files, '/example'),
     findConfig,
   })
-  const asked = imagesToFetch(options.files, options).map(({ name }) => name)
+  const images = imagesToFetch(options.files, options)
+  const asked = images.map(({ name }) => name)
   const imageFacts = Object.fromEntries(Object.entries(FACTS).filter(([name]) => asked.includes(name)))
   const report = checkSources(options.files, { ...options, imageFacts })
   const findings = allFindings(report).filter(({ isLint }) => !isLint)
   const summary = findings.map(({ severity, cause, place }) => `${severity} ${cause.type} ${place.line}`)
-  return { asked, report, summary, text: findingsText(report) }
+  return { images, asked, report, summary, text: findingsText(report) }
 }
 
 const NON_ROOT = 'securityContext: {runAsNonRoot: true},'
@@ -193,6 +195,30 @@ test('images that no registry should have are not asked about', async () => {
   })
   expect(asked).toEqual(['r.example/good:1'])
 })
+
+const withSecret = (data) =>
+  app(
+    deployment('r.example/acme-corp/x7k2-q9z4:1'),
+    `{apiVersion: v1, kind: Secret, metadata: {name: web}, stringData: {${data}}}`,
+  )
+
+test.each(['project: x7k2-q9z4', 'config: "token: x7k2-q9z4"'])(
+  'a secret in an image is withheld and masked: %s',
+  async (data) => {
+    const { images, summary, text } = await run(withSecret(data), '--static')
+    expect(images).toMatchObject([{ hasSecret: true }])
+    expect(summary).toEqual(['note secret-in-name 2'])
+    expect(text).toContain('r.example/acme-corp/***:1')
+    expect(text).not.toContain('x7k2-q9z4')
+  },
+)
+
+test.each(['server: r.example', 'username: acme-corp', 'values: "repository: acme-corp/x7k2-q9z4"'])(
+  'an image is asked about although a Secret has %s',
+  async (data) => {
+    expect((await run(withSecret(data), '--static')).images).toMatchObject([{ hasSecret: false }])
+  },
+)
 
 const SIMILAR_IMAGES = [
   'docker.io/library/registry:2',

@@ -117,12 +117,13 @@ const containerImageFindings = (
 function unansweredImageNotes(workload: Workload, facts: ImageFacts): readonly Finding[] {
   const unanswered = containersOf(workload).flatMap(({ container, path }) => {
     const answer = answerAbout(facts, container)
-    return answer?.type === 'unknown' ? { image: container.image!, reason: answer.reason, path } : []
+    return answer?.type === 'unknown' ? { ...answer, image: container.image!, path } : []
   })
   if (unanswered.length === 0) return []
   const images = [...new Map(unanswered.map(({ image, reason }) => [image, { image, reason }])).values()]
   const location = locationIn(workload.manifest, [...unanswered[0]!.path, 'image'])
-  return [createFinding(imageNotCheckedRule, location, { type: 'no-answer', images })]
+  const type = unanswered.every(({ hasSecret }) => hasSecret) ? 'secret-in-name' : 'no-answer'
+  return [createFinding(imageNotCheckedRule, location, { type, images })]
 }
 
 const ASSUMED_PLATFORM =
