@@ -95,7 +95,7 @@ describe('with Flux', () => {
   ])('a secret in %s is masked', (_, files) => {
     const edits = replaced(IMAGE_EDIT.file, 'images:', 'labels: [{pairs: {word: correct-horse-4711}}]\nimages:')
     const text = JSON.stringify(expectOutlined({ ...FILES, ...files }, edits, [SECOND], { static: false }))
-    expect(text).toContain('***')
+    expect(text).toContain('"isSecret":true')
     expect(text).not.toContain('correct-horse')
   })
 })
