@@ -4,7 +4,7 @@ import type { Millis } from '../std/time.ts'
 import type { ApplicationOptions } from './deploy/cluster/installation.ts'
 import type { SourceOptions } from './load/files/discovery-context.ts'
 import type { Revision, RevisionOptions } from './load/revision.ts'
-import type { RevisionLoader } from './load/successive-loads.ts'
+import type { SuccessiveLoader } from './load/successive-loads.ts'
 import type { Base } from './model/base.ts'
 import type { Config, LintSelection } from './model/config.ts'
 import type { Environment } from './model/environment.ts'
@@ -45,7 +45,7 @@ export interface RunOptions extends Omit<SourceOptions, 'installed' | 'choices' 
   /** Computes the independent results, for example in worker threads. By default they are computed one after another. */
   readonly executor?: Executor
   /** `--watch`: loads the input if there is no base. */
-  readonly loader?: RevisionLoader
+  readonly loader?: SuccessiveLoader
   readonly lints: LintSelection
   readonly scenarios: readonly ScenarioName[] | undefined
   /** `--static`: validate and lint without simulating. */

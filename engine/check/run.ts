@@ -13,8 +13,9 @@ import { requireInput } from './load/discovery/require-input.ts'
 import { defaultsFrom } from './load/dump/defaults.ts'
 import { selectEnvironment } from './load/environments.ts'
 import { secretsOfInput } from './load/input-secrets.ts'
-import { loadRevision, type Revision } from './load/revision.ts'
+import type { Revision } from './load/revision.ts'
 import { NO_SECRETS } from './load/secrets/secrets.ts'
+import { loadNext } from './load/successive-loads.ts'
 import type { Application } from './model/application.ts'
 import type { Base } from './model/base.ts'
 import type { CheckResult } from './model/check-result.ts'
@@ -57,9 +58,9 @@ interface LoadedInput {
 }
 
 function loadInput(files: FileTree, options: RunOptions): LoadedInput {
-  const { base, environmentName, kubernetesVersion, loader = loadRevision } = options
+  const { base, environmentName, kubernetesVersion, loader } = options
   if (!base) {
-    const revision = loader(files, revisionOptionsOf(options))
+    const revision = loadNext(loader, files, revisionOptionsOf(options))
     return { revision, secrets: secretsOfInput([revision], undefined) }
   }
   if (options.writesBaseline) files.reject('a baseline needs all findings, so it cannot be written with a base')
@@ -69,6 +70,7 @@ function loadInput(files: FileTree, options: RunOptions): LoadedInput {
     base,
     environmentName,
     kubernetesVersion,
+    loader,
     // A chart is searched if its files have changed, even if no application is affected.
     rendersEverything: options.searchesValues === true,
     applicationOptionsOf: (either) => applicationOptionsOf(either, options, NO_SECRETS),

@@ -7,10 +7,10 @@ import { withRemoteSources } from '../load/base/views.ts'
 import { shareCharts } from '../load/charts/chart-cache.ts'
 import { revisionsFromDump } from '../load/dump/assign.ts'
 import { selectEnvironment } from '../load/environments.ts'
-import type { Reuse } from '../load/files/discovery-context.ts'
 import { isSameData } from '../load/reuse/same-data.ts'
 import { rememberAnswers } from '../load/reuse/traced-files.ts'
 import { loadRevision, type Revision, type RevisionOptions } from '../load/revision.ts'
+import { isSameConfig, type SuccessiveLoader, successiveLoader } from '../load/successive-loads.ts'
 import type { Base, DumpBase, SourceBase } from '../model/base.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import { choicesOf, withoutConfirmedGuesses } from '../model/guess.ts'
@@ -35,6 +35,8 @@ export interface BaseOptions {
   readonly environmentName: string | undefined
   /** `--kubernetes-version`, which overrides the version in the Config of the base too. */
   readonly kubernetesVersion: KubernetesVersion | undefined
+  /** Under `--watch`, it has the steps of the previous run. */
+  readonly loader?: SuccessiveLoader | undefined
   /** No unit stays an outline. */
   readonly rendersEverything: boolean
   readonly applicationOptionsOf: (revision: Revision) => ApplicationOptions
@@ -79,31 +81,16 @@ interface Side {
 }
 
 /** Any step of loading may depend on the Config and on the list of values files, so nothing is reused if they differ. */
-function sharedSettingsOf({ options: { config, values = [] } }: Side): unknown {
-  // `target` holds functions that follow from the version.
-  const { target: _, ...settings } = config
-  return [settings, values]
-}
+const haveSameSettings = ({ options: old }: Side, { options: next }: Side): boolean =>
+  isSameConfig(old.config, next.config) && isSameData(old.values, next.values ?? [])
 
 type ChangeLoader = (isOutlined?: RevisionOptions['isOutlined']) => LoadedChange
 
 /** The base takes over steps from the new revision, and each load of the new revision takes over those of the previous one. */
-function reusingLoader(old: Side, next: Side): ChangeLoader {
-  let earlier: Reuse['steps'] = new Map()
+function reusingLoader(old: Side, next: Side, loader: SuccessiveLoader = successiveLoader()): ChangeLoader {
   return (isOutlined) => {
-    const steps: Reuse['steps'] = new Map()
-    const revision = loadRevision(next.files, {
-      ...next.options,
-      isOutlined,
-      reuse: { mode: 'record', steps, earlier, revision: next },
-    })
-    // The base removes the steps that it takes.
-    earlier = new Map([...steps].map(([name, recorded]) => [name, [...recorded]]))
-    const before = loadRevision(old.files, {
-      ...old.options,
-      isOutlined,
-      reuse: { mode: 'replay', steps, revision: old },
-    })
+    const { revision, steps } = loader(next.files, { ...next.options, isOutlined })
+    const before = loadRevision(old.files, { ...old.options, isOutlined, reuse: { mode: 'replay', steps } })
     return adaptedToBase(revision, before)
   }
 }
@@ -137,11 +124,15 @@ function loadWithSources(next: Side, base: SourceBase, baseOptions: BaseOptions)
     options: { ...next.options, config, paths: base.paths, values: base.values },
   }
   shareCharts(next.files, old.files)
-  if (!optimizationsEnabled() || !isSameData(sharedSettingsOf(old), sharedSettingsOf(next)))
+  if (!optimizationsEnabled() || !haveSameSettings(old, next))
     return adaptedToBase(loadRevision(next.files, next.options), loadRevision(old.files, old.options))
   const oldAnswers = rememberAnswers(old.files)
   const newAnswers = rememberAnswers(next.files)
-  const load = reusingLoader({ ...old, files: oldAnswers.files }, { ...next, files: newAnswers.files })
+  const load = reusingLoader(
+    { ...old, files: oldAnswers.files },
+    { ...next, files: newAnswers.files },
+    baseOptions.loader,
+  )
   const loaded = baseOptions.rendersEverything ? load() : loadReached(load, baseOptions)
   oldAnswers.forget()
   newAnswers.forget()
@@ -161,5 +152,5 @@ export function loadChange(files: FileTree, options: RevisionOptions, baseOption
     ([subject, choice]) => (choices.get(subject) ?? choice) === choice,
   )
   if (isReadAlike || options.choices) return loaded
-  return loadChange(files, { ...options, choices }, baseOptions)
+  return loadChange(files, { ...options, choices }, { ...baseOptions, loader: undefined })
 }

@@ -1,41 +1,81 @@
-/** Loads the same paths with the same flags again and again, as `--watch` does. Each load takes over what is unchanged since the last. */
+/**
+ * Loads the same paths with the same flags again and again: after each save under `--watch`, and with fewer outlines under `--base`. Each
+ * load takes over what is unchanged since the last.
+ */
 import { optimizationsEnabled } from '../../std/cache.ts'
+import type { Config } from '../model/config.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import type { Reuse } from './files/discovery-context.ts'
 import { isSameData } from './reuse/same-data.ts'
 import { rememberAnswers } from './reuse/traced-files.ts'
 import { loadRevision, type Revision, type RevisionOptions } from './revision.ts'
 
-export type RevisionLoader = (files: FileTree, options: RevisionOptions) => Revision
+type Steps = Reuse['steps']
+
+export interface RecordedLoad {
+  readonly revision: Revision
+  /** For the base, which removes the steps that it takes over. */
+  readonly steps: Steps
+}
+
+/** A revision is valid only until the next one is loaded. Loads of the same `files` must see the same contents. */
+export type SuccessiveLoader = (files: FileTree, options: RevisionOptions) => RecordedLoad
 
 /** The functions in a result can keep parts of the load that made it. Starting afresh after this many loads bounds that memory. */
 export const MAX_LINKED_LOADS = 25
 
 interface PreviousLoad {
-  readonly config: unknown
-  readonly steps: Reuse['steps']
+  readonly files: FileTree
+  readonly config: Config
+  readonly steps: Steps
   readonly linkedLoads: number
 }
 
-/** A revision is valid only until the next one is loaded. */
-export function successiveLoader(): RevisionLoader {
+/** Any step may depend on the Config. `target` holds functions that follow from the version. */
+export const isSameConfig = ({ target: _old, ...old }: Config, { target: _next, ...next }: Config): boolean =>
+  isSameData(old, next)
+
+function copyOf(...tables: readonly Steps[]): Steps {
+  const copy: Steps = new Map()
+  for (const table of tables)
+    for (const [name, recorded] of table) copy.set(name, [...(copy.get(name) ?? []), ...recorded])
+  return copy
+}
+
+export function successiveLoader(): SuccessiveLoader {
   let previous: PreviousLoad | undefined
-  return (tree, options) => {
-    if (!optimizationsEnabled()) return loadRevision(tree, options)
-    // Any step may depend on the Config. `target` holds functions that follow from the version.
-    const { target: _, ...config } = options.config
-    if (previous?.linkedLoads === MAX_LINKED_LOADS || !isSameData(previous?.config, config)) previous = undefined
-    const earlier: Reuse['steps'] = previous?.steps ?? new Map()
-    const steps: Reuse['steps'] = new Map()
-    const { files, forget } = rememberAnswers(tree)
+  return (files, options) => {
+    const { config } = options
+    const isSameRevision = previous?.files === files
+    if (
+      previous &&
+      !isSameRevision &&
+      (previous.linkedLoads >= MAX_LINKED_LOADS || !isSameConfig(previous.config, config))
+    )
+      previous = undefined
+    const earlier: Steps = previous?.steps ?? new Map()
+    const steps: Steps = new Map()
     try {
-      return loadRevision(files, { ...options, reuse: { mode: 'record', steps, earlier } })
+      const revision = loadRevision(files, { ...options, reuse: { mode: 'record', steps, earlier } })
+      return { revision, steps: copyOf(steps) }
     } finally {
-      previous = { config, steps: new Map(steps), linkedLoads: (previous?.linkedLoads ?? 0) + 1 }
+      // A further load of a revision repeats neither its scan nor every outline, but the first load after a save does.
+      const kept = isSameRevision ? copyOf(steps, earlier) : copyOf(steps)
+      previous = { files, config, steps: kept, linkedLoads: (previous?.linkedLoads ?? 0) + 1 }
       // Each result refers to these tables through its options.
       steps.clear()
       earlier.clear()
-      forget()
     }
+  }
+}
+
+/** Loads a revision that has no base. */
+export function loadNext(loader: SuccessiveLoader | undefined, tree: FileTree, options: RevisionOptions): Revision {
+  if (!loader || !optimizationsEnabled()) return loadRevision(tree, options)
+  const { files, forget } = rememberAnswers(tree)
+  try {
+    return loader(files, options).revision
+  } finally {
+    forget()
   }
 }

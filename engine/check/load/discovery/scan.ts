@@ -38,13 +38,13 @@ function scanPaths(context: DiscoveryContext, paths: readonly string[]): Scan {
 
 const scansByRevision = weakCache<object, Map<string, Scan>>()
 
-/** The loads of one revision share their scans. */
+/** The loads of one revision share their scans. With `reuse`, each revision has a tree of its own. */
 export function scanOf(context: DiscoveryContext, paths: readonly string[]): Scan {
-  const revision = context.options.reuse?.revision
-  if (!revision) return scanPaths(context, paths)
-  const scans = scansByRevision.get(revision) ?? new Map<string, Scan>()
-  scansByRevision.set(revision, scans)
-  const key = JSON.stringify([paths, context.source])
+  const { files, options } = context
+  if (!options.reuse) return scanPaths(context, paths)
+  const scans = scansByRevision.get(files) ?? new Map<string, Scan>()
+  scansByRevision.set(files, scans)
+  const key = JSON.stringify([paths, context.source, options.readsTestData])
   const scan = scans.get(key) ?? scanPaths(context, paths)
   scans.set(key, scan)
   return scan

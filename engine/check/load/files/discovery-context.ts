@@ -44,8 +44,6 @@ export interface Reuse {
   readonly mode: 'record' | 'replay'
   /** By name. */
   readonly steps: Map<string, RecordedStep[]>
-  /** The same object for all loads of one revision, which differ only in their outlines. */
-  readonly revision?: object
   /** The steps of the previous load or run of `--watch`. Recording takes over those that are still valid. */
   readonly earlier?: Map<string, RecordedStep[]>
 }
