@@ -59,40 +59,41 @@ function isSynonym(key: string, known: string): boolean {
   return areSwitches(key, known) || (short.length > 3 && (long.startsWith(short) || long.endsWith(short)))
 }
 
+/** The releases of one chart have the same unread keys, and compare them with mostly the same siblings. */
+const resemblances = boundedCache<string, boolean>()
+
+/** Whether the keys are alike in any of the ways that lead to a suggestion. */
+function resembles(key: string, known: string): boolean {
+  const pair = `${key.length} ${key}${known}`
+  const cached = resemblances.get(pair)
+  if (cached !== undefined) return cached
+  const areAlike = keyStem(key) === keyStem(known) || isSynonym(key, known) || isMisspelling(key, known)
+  resemblances.set(pair, areAlike)
+  return areAlike
+}
+
 const MAX_LISTED_SIBLINGS = 8
 
-function findSuggestion(root: ReadNode, path: FieldPath, siblings: readonly string[]): KeySuggestion {
+/** @param siblings The keys that the chart reads in the same map, and that the map does not set. */
+export function suggestionFor(root: ReadNode, path: FieldPath, siblings: readonly string[]): KeySuggestion {
   const key = String(path.at(-1))
   const parent = path.slice(0, -1)
-  const meant = siblings.find((sibling) => isNearMiss(key, sibling))
+  const alike = siblings.filter((sibling) => resembles(key, sibling))
+  const meant = alike.find((sibling) => isNearMiss(key, sibling))
   if (meant !== undefined) return { type: 'misspelling', meant }
   const nested = [...parent, ...key.split('.')]
   if (key.includes('.') && nested.reduce(childNodes, [root]).length > 0) return { type: 'dotted-key', key }
   const pathsBeside = (keys: readonly string[]): readonly string[] =>
     keys.map((sibling) => pathText([...parent, sibling]))
-  const synonyms = siblings.filter((sibling) => isSynonym(key, sibling)).toSorted((a, b) => a.length - b.length)
+  const synonyms = alike.filter((sibling) => isSynonym(key, sibling)).toSorted((a, b) => a.length - b.length)
   // The likeliest kind of mistake comes first.
   const similar = [
-    pathsBeside(siblings.filter((sibling) => keyStem(sibling) === keyStem(key) || areSwitches(key, sibling))),
+    pathsBeside(alike.filter((sibling) => keyStem(sibling) === keyStem(key) || areSwitches(key, sibling))),
     atOtherDepth(root, path.map(String)),
     pathsBeside(synonyms),
-    pathsBeside(siblings.filter((sibling) => isMisspelling(key, sibling))),
+    pathsBeside(alike.filter((sibling) => isMisspelling(key, sibling))),
   ].find((paths) => paths.length > 0)
   if (similar) return { type: 'similar-paths', paths: similar.slice(0, MAX_SUGGESTED_PATHS) }
   const areFew = parent.length > 0 && siblings.length > 0 && siblings.length <= MAX_LISTED_SIBLINGS
   return areFew ? { type: 'few-other-keys', keys: siblings.toSorted() } : { type: 'none' }
-}
-
-const MAX_CACHED_SUGGESTIONS = 1000
-
-/** The releases of one chart often have the same unread keys. */
-const suggestionsOfChart = memoize((_root: ReadNode) => boundedCache<string, KeySuggestion>(MAX_CACHED_SUGGESTIONS))
-
-/** @param siblings The keys that the chart reads in the same map, and that the map does not set. */
-export function suggestionFor(root: ReadNode, path: FieldPath, siblings: readonly string[]): KeySuggestion {
-  const cache = suggestionsOfChart(root)
-  const key = JSON.stringify([path, siblings])
-  const suggestion = cache.get(key) ?? findSuggestion(root, path, siblings)
-  cache.set(key, suggestion)
-  return suggestion
 }
