@@ -2,8 +2,10 @@
  * Knows which values are secret, by their origin: a value is secret if it comes from a Secret or ends up in one, whole or as a part.
  * What a value or its key looks like can only add to that (`credentials.ts`).
  */
+
 import { lazy, memoizeByString } from '../../../std/cache.ts'
 import { jsonKeysAt } from '../../../std/json-value.ts'
+import { unique } from '../../../std/lists.ts'
 import { builtInKindOf, kindOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { type ChartInput, MASK, type Secrets } from '../../model/secrets.ts'
@@ -91,9 +93,10 @@ const MIN_CONTAINED_LENGTH = 10
 const QUOTED = /"((?:[^"\\\n]|\\.)*)(")?/g
 
 function maskerOf(origins: SecretOrigins): Pick<Secrets, 'mask' | 'maskInputs'> {
-  const { manifests } = origins
+  // The two revisions of a change share most of their manifests.
+  const manifests = unique(origins.manifests)
   const data = [...dataOfSecrets(manifests), ...(origins.entries?.() ?? [])]
-  const entries = [...data, ...inputsOfSecretData(data, origins)]
+  const entries = [...data, ...inputsOfSecretData(data, { ...origins, manifests })]
   if (entries.length === 0) return { mask: (text) => text }
   const isPublicName = publicNameTest(manifests)
   const distinct = new Map(entries.map((entry) => [`${entry.key}=${entry.text}`, entry]))
