@@ -4,7 +4,7 @@
  * one source of values, such as a values file.
  */
 import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
-import { memoizeByString } from '../../../std/cache.ts'
+import { memoize, memoizeByString } from '../../../std/cache.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { Place } from '../../model/finding.ts'
 import type { ValuesLayer } from '../../model/helm-release.ts'
@@ -175,18 +175,36 @@ function pathCloseness({ words }: LocatedValue, context: ReadonlySet<string>): n
   return (shared + 1 / (2 + words.filter((word) => !context.has(word)).length)) / 100
 }
 
-function valueBehindField(values: readonly LocatedValue[], field: Field): LocatedValue | undefined {
+/**
+ * The values for which `scalarMatch` may be positive, by the text of the field. A chart that renders hundreds of Argo CD Applications
+ * has thousands of values, and each Application asks for the same URL and revision.
+ */
+const scalarCandidatesAmong = memoize((values: readonly LocatedValue[]) =>
+  memoizeByString((text) =>
+    values.filter(({ path, value }) => path.at(-1) === text || (isScalarValue(value) && text.includes(String(value)))),
+  ),
+)
+
+function valueBehindField(
+  values: readonly LocatedValue[],
+  field: Field,
+  isInScope: (given: LocatedValue) => boolean,
+): LocatedValue | undefined {
   const match = (given: LocatedValue): number => {
     const score = (isScalarValue(field.value) ? scalarMatch : collectionMatch)(given, field)
     // Anything but a full match may be a coincidence.
     return score === MATCH.none || score === MATCH.full || given.isRead() ? score : MATCH.none
   }
-  const found = best(values, (given) => match(given) && match(given) + pathCloseness(given, field.context))
+  const candidates = isScalarValue(field.value) ? scalarCandidatesAmong(values)(String(field.value)) : values
+  const found = best(
+    candidates.filter(isInScope),
+    (given) => match(given) && match(given) + pathCloseness(given, field.context),
+  )
   if (!found || match(found) > MATCH.part) return found
   // If the field is put together from several values of one map, as an image is, that map is its source.
   const parent = found.path.slice(0, -1)
   const family = values.filter(
-    (given) => given.layer.values === found.layer.values && hasPathPrefix(given.path, parent),
+    (given) => given.layer.values === found.layer.values && hasPathPrefix(given.path, parent) && isInScope(given),
   )
   const parts = family.filter((given) => given.path.length === found.path.length && match(given) === MATCH.part)
   return parts.length > 1 && parent.length > 0 ? family[0] : found
@@ -216,11 +234,13 @@ export function placeOfSource(
   within: readonly (readonly string[])[] = [[]],
 ): Place | undefined {
   if (steps.length === 0) return undefined
-  const candidates = values.filter(({ path }) => within.some((prefix) => hasPathPrefix(path, prefix)))
+  const isInScope = ({ path }: LocatedValue): boolean => within.some((prefix) => hasPathPrefix(path, prefix))
+  const valueBehind = (fieldSteps: readonly PathStep[]): LocatedValue | undefined =>
+    valueBehindField(values, describeField(object, fieldSteps), isInScope)
   const { value } = follow(object, steps)
   const inner = word ? pathOfWord(value, word) : undefined
-  const exact = inner && valueBehindField(candidates, describeField(object, [...steps, ...pathStepsOf(value, inner)]))
-  return placeOfValue(exact ?? valueBehindField(candidates, describeField(object, steps)))
+  const exact = inner && valueBehind([...steps, ...pathStepsOf(value, inner)])
+  return placeOfValue(exact ?? valueBehind(steps))
 }
 
 /** The line of a field in a named list item that the values hold too, such as an entry of `extraEnv`. */
