@@ -9,8 +9,8 @@ const THIS_CLONE = fileURLToPath(new URL('..', import.meta.url))
 const SEARCH = fileURLToPath(new URL('../tests/bench/time-to-bugs.ts', import.meta.url))
 
 /** Tune the search on lower seeds, so that these remain a fair test. Each round takes the next one. */
-const FIRST_SEED = 101
-const MAX_SECONDS = 15
+const FIRST_SEED = 201
+const MAX_SECONDS = 60
 
 /** The median CPU seconds over the seeds. */
 interface Comparison {
@@ -63,7 +63,12 @@ let comparison: Promise<readonly Comparison[]> | undefined
 
 function bugGoal(name: string, title: string, must: number, summarize: typeof worstRatio): Goal {
   return {
-    ...{ name, title, unit: 'x', better: 'lower', must, stretch: must / 2 },
+    name,
+    title,
+    unit: 'x',
+    better: 'lower',
+    must,
+    stretch: must / 2,
     async measure({ before, rounds }, onProgress) {
       if (!before) return { value: undefined, details: 'not measured: give --before DIR' }
       comparison ??= compareWith(before, rounds, onProgress)

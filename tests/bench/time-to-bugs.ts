@@ -2,15 +2,18 @@
  * `node tests/bench/time-to-bugs.ts CLONE SEED SECONDS` prints, as JSON, the CPU time in which the search of `kubefold explore` in that
  * clone reaches each seeded bug of the default preset. Loading and shrinking are not counted, and preparing worlds is.
  *
- * A search for each bug would repeat the same passing runs, so one search has all bugs at once. A bug is found, and turned off, when a
- * run fails with that bug alone. Its time is that of this run and of the runs before it.
+ * A search for each bug would repeat the same passing runs, so one search without bugs is timed first. Each bug is then tried alone, in
+ * the runs in which it would have changed a value. By then the code is compiled and the caches are full, so such a run counts with its
+ * first time, in proportion to its facts. Further facts that the bug causes count with their own time.
  */
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { tuneV8 } from '../../cli/tune-v8.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import type { EachFact } from '../../engine/search/property.ts'
+import type { PropertyRun } from '../../engine/search/property-run.ts'
 import { SEEDED_BUGS } from '../seeded-bugs/bugs.ts'
-import { type SeededBug, seedBugs, withBugs } from '../seeded-bugs/seed.ts'
+import { recordingTriggers, type SeededBug, seedBugs, withBugs } from '../seeded-bugs/seed.ts'
 
 export interface TimeToBug {
   readonly name: string
@@ -20,10 +23,14 @@ export interface TimeToBug {
   readonly run?: number
 }
 
-type Bugs = readonly SeededBug[]
-
-/** Does one run with these bugs. Its result is the description of the violated property, if any. */
-type Attempt = (bugs: Bugs) => { readonly result: string | undefined; readonly seconds: number }
+/** A run without bugs. */
+interface TimedRun {
+  readonly secondsToPrepare: number
+  readonly secondsPerFact: number
+  readonly facts: number
+  readonly triggered: ReadonlySet<string>
+  readonly repeat: () => PropertyRun
+}
 
 const [clone = '.', seed = '1', limit = '10'] = process.argv.slice(2)
 const ENGINE = pathToFileURL(`${resolve(clone, 'engine')}/`)
@@ -37,10 +44,11 @@ const { runPlan } = await load('properties/search.ts')
 const { presetTask } = await load('properties/workloads/preset-task.ts')
 const { indexProperties } = await load('search/property.ts')
 
+tuneV8()
 const task = { ...presetTask('three-nodes'), seed: Number(seed) }
 
-/** Bugs can put a controller into a hot loop that takes minutes. An ordinary run has a few hundred facts. */
-const MAX_FACTS = 3000
+/** A bug could cause an endless hot loop. Such a run is cut off and finds nothing. An ordinary run has a few hundred facts. */
+const MAX_FACTS = 200_000
 const HOT_LOOP = 'the run ends'
 
 const factLimitFrom = (start: World): EachFact => ({
@@ -58,53 +66,45 @@ function timed<Result>(body: () => Result): { readonly result: Result; readonly 
   return { result, seconds: (user + system) / 1e6 }
 }
 
-function prepare(run: number): Attempt {
+const properties = indexProperties(task.properties)
+
+function prepare(run: number): () => PropertyRun {
   const generated = generate(task, run)
   const world = task.begin(generated.seed)
-  const properties = indexProperties([...task.properties, factLimitFrom(world)])
-  const violated = () => runPlan(properties, world, planOf(generated.steps), task.recovery).violations[0]?.description
-  return (bugs) => timed(() => withBugs(bugs, violated))
+  const limited = { ...properties, eachFact: [...properties.eachFact, factLimitFrom(world)] }
+  return () => runPlan(limited, world, planOf(generated.steps), task.recovery)
 }
 
-/** A bug that fails the run alone. It tries those that name the violated property, and then bisects the others. */
-function culpritOf(attempt: Attempt, bugs: Bugs, violated: string): TimeToBug | undefined {
-  const suspects = bugs.filter(({ violates }) => violated.startsWith(violates))
-  const others = bugs.filter((bug) => !suspects.includes(bug))
-  const half = Math.ceil(others.length / 2)
-  const groups = [...suspects.map((bug) => [bug]), others.slice(0, half), others.slice(half)]
-  for (const group of groups.filter(({ length }) => length > 0)) {
-    const { result, seconds } = attempt(group)
-    if (result === undefined || (result === HOT_LOOP && group.length === 1)) continue
-    const culprit = group.length === 1 ? { name: group[0]!.name, seconds } : culpritOf(attempt, group, result)
-    if (culprit) return culprit
+const violationOf = ({ violations }: PropertyRun): string | undefined =>
+  violations.find(({ description }) => description !== HOT_LOOP)?.description
+
+function searchWithoutBugs(maxSeconds: number): readonly TimedRun[] {
+  const runs: TimedRun[] = []
+  for (let elapsed = 0; elapsed < maxSeconds; ) {
+    const { result: repeat, seconds: secondsToPrepare } = timed(() => prepare(runs.length))
+    const triggered = new Set<string>()
+    const { result, seconds } = timed(() => recordingTriggers(triggered, repeat))
+    const violated = violationOf(result)
+    if (violated) throw new Error(`seed ${seed}, run ${runs.length}: "${violated}" is violated without a seeded bug`)
+    runs.push({ secondsToPrepare, secondsPerFact: seconds / result.facts, facts: result.facts, triggered, repeat })
+    elapsed += secondsToPrepare + seconds
   }
-  return undefined
+  return runs
 }
 
-/** The bugs that one run finds, and the time that it takes without them. */
-function judge(attempt: Attempt, bugs: Bugs): { readonly culprits: readonly TimeToBug[]; readonly seconds: number } {
-  const { result, seconds } = attempt(bugs)
-  if (result === undefined) return { culprits: [], seconds }
-  if (bugs.length === 0) throw new Error(`seed ${seed}: "${result}" is violated without a seeded bug`)
-  const culprit = culpritOf(attempt, bugs, result)
-  if (!culprit) return judge(attempt, [])
-  const remaining = bugs.filter(({ name }) => name !== culprit.name)
-  const rest = judge(attempt, remaining)
-  return { ...rest, culprits: [culprit, ...rest.culprits] }
-}
-
-function timesToBugs(maxSeconds: number): readonly TimeToBug[] {
-  const found = new Map<string, TimeToBug>()
-  for (let run = 0, elapsed = 0; elapsed < maxSeconds && found.size < BUGS.length; run++) {
-    const prepared = timed(() => prepare(run))
-    elapsed += prepared.seconds
-    const remaining = BUGS.filter(({ name }) => !found.has(name))
-    const judged = judge(prepared.result, remaining)
-    for (const { name, seconds } of judged.culprits)
-      found.set(name, { name, run, seconds: Math.min(elapsed + seconds, maxSeconds) })
-    elapsed += judged.seconds
+function timeToBug(bug: SeededBug, runs: readonly TimedRun[], maxSeconds: number): TimeToBug {
+  const { name } = bug
+  let seconds = 0
+  for (const [run, { secondsToPrepare, secondsPerFact, facts, triggered, repeat }] of runs.entries()) {
+    const withBug = triggered.has(name) ? timed(() => withBugs([bug], repeat)) : undefined
+    const factsWithBug = withBug?.result.facts ?? facts
+    seconds += secondsToPrepare + secondsPerFact * Math.min(facts, factsWithBug)
+    if (withBug && factsWithBug > facts) seconds += withBug.seconds * (1 - facts / factsWithBug)
+    if (seconds >= maxSeconds) break
+    if (withBug && violationOf(withBug.result)) return { name, run, seconds }
   }
-  return BUGS.map(({ name }) => found.get(name) ?? { name, seconds: maxSeconds })
+  return { name, seconds: maxSeconds }
 }
 
-console.log(JSON.stringify(timesToBugs(Number(limit))))
+const timedRuns = searchWithoutBugs(Number(limit))
+console.log(JSON.stringify(BUGS.map((bug) => timeToBug(bug, timedRuns, Number(limit)))))

@@ -4,11 +4,12 @@
  */
 import { readFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
+import { isDeepStrictEqual } from 'node:util'
 
 export interface Patch {
   /** Relative to `engine/`. */
   readonly file: string
-  /** An expression inside a function. Its text must occur exactly once in the file. */
+  /** An expression without side effects inside a function. Its text must occur exactly once in the file. */
   readonly replace: string
   readonly with: string
 }
@@ -25,18 +26,24 @@ export interface SeededBug {
   readonly violates: string
   /** The types of the faults without which it does not show. The shrunk plan has at least one of them. */
   readonly needs?: readonly string[]
-  /** The most actions that its shrunk plan may have. By default 4; a generated plan has at least 8. */
+  /** The most actions that its shrunk plan may have. By default 4; that of a long run has at least 8. */
   readonly maxActions?: number
 }
 
 const ENGINE = new URL('../../engine/', import.meta.url)
 
-const ACTIVE = 'activeSeededBugs'
+/** Evaluates a patched expression. */
+type Choice = (name: string, original: () => unknown, buggy: () => unknown) => unknown
+
+/** The global variable that holds the current Choice. */
+const CHOICE = 'chooseSeededBug'
+
+const NO_BUGS: Choice = (_name, original) => original()
 
 function patched(source: string, name: string, patch: Patch): string {
   const parts = source.split(patch.replace)
   if (parts.length === 2)
-    return parts.join(`(globalThis.${ACTIVE}?.has(${JSON.stringify(name)}) ? (${patch.with}) : (${patch.replace}))`)
+    return parts.join(`${CHOICE}(${JSON.stringify(name)}, () => (${patch.replace}), () => (${patch.with}))`)
   throw new Error(
     `seeded bug "${name}": engine/${patch.file} has ${parts.length - 1} occurrences of \`${patch.replace}\` and must have one. Update the patch in tests/seeded-bugs/.`,
   )
@@ -50,6 +57,7 @@ export function seedBugs(bugs: readonly SeededBug[], engine: URL = ENGINE): void
       const url = new URL(patch.file, engine)
       sources.set(url.href, patched(sources.get(url.href) ?? readFileSync(url, 'utf8'), name, patch))
     }
+  Reflect.set(globalThis, CHOICE, NO_BUGS)
   registerHooks({
     load(url, context, nextLoad) {
       const loaded = nextLoad(url, context)
@@ -58,13 +66,27 @@ export function seedBugs(bugs: readonly SeededBug[], engine: URL = ENGINE): void
   })
 }
 
-/** Runs `body` with these bugs and no others. */
-export function withBugs<Result>(bugs: readonly SeededBug[], body: () => Result): Result {
-  const before: unknown = Reflect.get(globalThis, ACTIVE)
-  Reflect.set(globalThis, ACTIVE, new Set(bugs.map(({ name }) => name)))
+function withChoice<Result>(choice: Choice, body: () => Result): Result {
+  const before: unknown = Reflect.get(globalThis, CHOICE)
+  Reflect.set(globalThis, CHOICE, choice)
   try {
     return body()
   } finally {
-    Reflect.set(globalThis, ACTIVE, before)
+    Reflect.set(globalThis, CHOICE, before)
   }
+}
+
+/** Runs `body` with these bugs and no others. */
+export function withBugs<Result>(bugs: readonly SeededBug[], body: () => Result): Result {
+  const active = new Set(bugs.map(({ name }) => name))
+  return withChoice((name, original, buggy) => (active.has(name) ? buggy() : original()), body)
+}
+
+/** Runs `body` without bugs, and adds to `triggered` the names of those that would have changed a value. No other bug can affect it. */
+export function recordingTriggers<Result>(triggered: Set<string>, body: () => Result): Result {
+  return withChoice((name, original, buggy) => {
+    const value = original()
+    if (!triggered.has(name) && !isDeepStrictEqual(value, buggy())) triggered.add(name)
+    return value
+  }, body)
 }
