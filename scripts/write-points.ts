@@ -1,14 +1,16 @@
 /**
- * Generates the table of controller writes at which `kubefold explore` aims faults. Run `npm run write-points` after you
- * change a workload or what a controller writes: a test fails if a write in the table no longer occurs. The table comes
- * from `three-nodes`, so a fault can miss its write on another preset. The scheduler and the kubelets get only random faults.
+ * Generates the table of controller writes at which `kubefold explore` aims faults, and that of the commands that it tries alone.
+ * Run `npm run write-points` after you change a workload or what a controller writes: a test fails if a row no longer occurs.
+ * The tables come from `three-nodes`, so a fault can miss its write on another preset. No fault is aimed at a write of a kubelet.
  */
 import { writeFileSync } from 'node:fs'
 import '../engine/parts/index.ts'
 import { WORKLOADS } from '../engine/properties/workloads/catalog.ts'
+import { coveringCommands } from '../engine/properties/workloads/command-cover.ts'
 import { writePointsOf } from '../engine/properties/workloads/pilot.ts'
 
 const TABLE = new URL('../engine/properties/workloads/write-points.generated.json', import.meta.url)
+const COMMANDS = new URL('../engine/properties/workloads/single-commands.generated.json', import.meta.url)
 
 const entries = WORKLOADS.map((workload) => {
   const rows = writePointsOf(workload).map((point) => `    ${JSON.stringify(point)}`)
@@ -16,3 +18,7 @@ const entries = WORKLOADS.map((workload) => {
 })
 
 writeFileSync(TABLE, `{\n${entries.join(',\n')}\n}\n`)
+
+const commands = coveringCommands(WORKLOADS).map((command) => `  ${JSON.stringify(command)}`)
+
+writeFileSync(COMMANDS, `[\n${commands.join(',\n')}\n]\n`)

@@ -9,6 +9,7 @@ import type { Fact } from '../cluster/fact.ts'
 import { type Fails, removeChunks, shrinkEach, simplify, withBudget, withoutRepeats } from '../search/shrink.ts'
 import { draw } from '../std/draw.ts'
 import type { Millis } from '../std/time.ts'
+import { positionOfRun, type ShortRunType } from './run-order.ts'
 
 /** An action and its delay after the previous one. */
 export interface PlannedAction {
@@ -25,8 +26,20 @@ export interface AimedFault {
   readonly firesAfter: Millis
 }
 
+export interface ShortRun {
+  /** The seed of the initial world. */
+  readonly world: number
+  readonly plans: fc.Arbitrary<Plan>
+}
+
+/** An endless series of short runs for each seed of a search. */
+export type ShortRuns = (seed: number, turn: number) => ShortRun
+
 /** Swarm testing: each run starts from a world with a few features, and its actions concern only those. */
 export interface Swarm {
+  /** Without them, all runs are long. */
+  readonly shortRuns?: Readonly<Record<ShortRunType, ShortRuns>>
+  /** The initial worlds of long runs. */
   readonly worlds: fc.Arbitrary<number>
   /** `focus` is a random 32-bit integer that is fixed for a run, so that its actions can have one target. */
   readonly actionsIn: (world: number, focus?: number) => fc.Arbitrary<Fact>
@@ -60,10 +73,15 @@ export interface Generated {
   /** The seed of the initial world. */
   readonly seed: number
   readonly steps: readonly Step[]
+  /** The generator that can shrink the actions. */
+  readonly actions: fc.Arbitrary<Fact>
 }
 
 export const planOf = (steps: readonly Step[]): Plan =>
   steps.map(({ after, action }) => ({ after, fact: action.value }))
+
+const stepsOf = (plan: Plan): readonly Step[] =>
+  plan.map(({ after, fact }) => ({ after, action: new fc.Value(fact, undefined) }))
 
 /** Generates the values of an arbitrary together with their shrinking context. The result is only sampled, never shrunk. */
 const withContext = <Item>(inner: fc.Arbitrary<Item>): fc.Arbitrary<fc.Value<Item>> =>
@@ -77,46 +95,66 @@ const LONG_PAUSE = 20
 const pauses = (pause: Millis): fc.Arbitrary<Millis> =>
   fc.oneof({ weight: 3, arbitrary: fc.nat(pause) }, { weight: 1, arbitrary: fc.nat(pause * LONG_PAUSE) })
 
-/** One run in this many prefers extreme values, such as very short delays. */
+/** One long run in this many prefers extreme values, such as very short delays. */
 const BIASED_EVERY = 4
 
 const seedFor = ({ seed }: PlanSpace, purpose: string, run: number): number =>
   Math.floor(draw(seed, purpose, run) * 2 ** 32)
 
-/** The seed of a run's initial world, if the space has a swarm. */
-export const swarmWorld = (space: PlanSpace, run: number): number | undefined =>
+const worldOfLongRun = (space: PlanSpace, run: number): number | undefined =>
   space.swarm && fc.sample(space.swarm.worlds, { seed: seedFor(space, 'world', run), numRuns: 1, unbiased: true })[0]!
 
-export const actionsOfRun = (space: PlanSpace, run: number, world: number): fc.Arbitrary<Fact> =>
+const actionsOfRun = (space: PlanSpace, run: number, world: number): fc.Arbitrary<Fact> =>
   space.swarm?.actionsIn(world, seedFor(space, 'focus', run)) ?? space.actions
 
-/** One run in this many begins with an aimed fault. The others stay random, for bugs that nothing is aimed at. */
+/** One long run in this many begins with an aimed fault. The others stay random, for bugs that nothing is aimed at. */
 const AIMED_EVERY = 2
 
 /** Replaces the first steps with an aimed fault. The others wait until it has fired. */
-function withAimedFault(space: PlanSpace, run: number, { seed, steps }: Generated): Generated {
+function withAimedFault(space: PlanSpace, run: number, seed: number, steps: Steps): Steps {
   const aimed = run % AIMED_EVERY === AIMED_EVERY - 1 ? space.swarm?.aimedIn?.(seed) : undefined
-  if (!aimed) return { seed, steps }
+  if (!aimed) return steps
   const { plan, firesAfter } = fc.sample(aimed, { seed: seedFor(space, 'aim', run), numRuns: 1, unbiased: true })[0]!
-  if (plan.length > steps.length) return { seed, steps }
-  const opening = plan.map(({ after, fact }) => ({ after, action: new fc.Value(fact, undefined) }))
+  if (plan.length > steps.length) return steps
   const rest = steps.slice(plan.length).map((step, i) => (i === 0 ? { ...step, after: step.after + firesAfter } : step))
-  return { seed, steps: [...opening, ...rest] }
+  return [...stepsOf(plan), ...rest]
 }
 
-/** Depends only on the space and the number of the run, so runs can be done in any order and on any machine. */
-export function generate(space: PlanSpace, run: number): Generated {
+/** `run` counts only the long runs. */
+function generateLong(space: PlanSpace, run: number): Generated {
   const { swarm, worlds, minActions = 1, maxActions = 8, pause = 5000 } = space
-  const world = swarmWorld(space, run)
+  const world = worldOfLongRun(space, run)
   const actions = actionsOfRun(space, run, world ?? 0)
   const step = fc.record({ after: pauses(pause), action: withContext(actions) })
   const arbitrary = fc.record({
     seed: swarm ? fc.constant(world!) : fc.nat(worlds === undefined ? undefined : worlds - 1),
     steps: fc.array(step, { minLength: Math.min(minActions, maxActions), maxLength: maxActions, size: 'max' }),
   })
-  const seed = seedFor(space, 'run', run)
   const unbiased = run % BIASED_EVERY !== BIASED_EVERY - 1
-  return withAimedFault(space, run, fc.sample(arbitrary, { seed, numRuns: 1, unbiased })[0]!)
+  const { seed, steps } = fc.sample(arbitrary, { seed: seedFor(space, 'run', run), numRuns: 1, unbiased })[0]!
+  return { seed, steps: withAimedFault(space, run, seed, steps), actions }
+}
+
+/** A short run, or the number of a long run among the long ones. */
+function selectRun({ swarm, seed }: PlanSpace, run: number): { readonly short: ShortRun } | { readonly long: number } {
+  if (!swarm?.shortRuns) return { long: run }
+  const { type, turn } = positionOfRun(run)
+  return type === 'long' ? { long: turn } : { short: swarm.shortRuns[type](seed, turn) }
+}
+
+/** The seed of a run's initial world, if the space has a swarm. */
+export function swarmWorld(space: PlanSpace, run: number): number | undefined {
+  const selected = selectRun(space, run)
+  return 'long' in selected ? worldOfLongRun(space, selected.long) : selected.short.world
+}
+
+/** Depends only on the space and the number of the run, so runs can be done in any order and on any machine. */
+export function generate(space: PlanSpace, run: number): Generated {
+  const selected = selectRun(space, run)
+  if ('long' in selected) return generateLong(space, selected.long)
+  const { world, plans } = selected.short
+  const plan = fc.sample(plans, { seed: seedFor(space, 'short run', run), numRuns: 1, unbiased: true })[0]!
+  return { seed: world, steps: stepsOf(plan), actions: space.actions }
 }
 
 type Steps = readonly Step[]

@@ -13,7 +13,7 @@ import { type PropertyRun, recover, startRun } from '../search/property-run.ts'
 import { followPlan, perform } from '../search/runner.ts'
 import { simplify } from '../search/shrink.ts'
 import { FAULT_EFFECTS } from './fired-faults.ts'
-import { actionsOfRun, generate, type Plan, type PlanSpace, planOf, shrinkPlan } from './random-plans.ts'
+import { generate, type Plan, type PlanSpace, planOf, shrinkPlan } from './random-plans.ts'
 
 export interface SearchTask extends PlanSpace {
   /** Builds the initial world for a seed. */
@@ -120,7 +120,7 @@ export function searcherFor(task: Omit<SearchTask, 'runs'>): Searcher {
       return { totals: totalsOf(last), hasFailed: last.violations.length > 0 }
     },
     shrink(run, onAttempt) {
-      const { seed, steps } = generate(task, run)
+      const { seed, steps, actions } = generate(task, run)
       let shrinks = 0
       let { violations } = execute(seed, planOf(steps))
       const fails = (plan: Plan, world = seed): boolean => {
@@ -131,7 +131,7 @@ export function searcherFor(task: Omit<SearchTask, 'runs'>): Searcher {
         if (world === seed) shrinks++
         return true
       }
-      const plan = shrinkPlan(steps, actionsOfRun(task, run, seed), fails, task.maxShrinks ?? MAX_SHRINKS)
+      const plan = shrinkPlan(steps, actions, fails, task.maxShrinks ?? MAX_SHRINKS)
       const simplestSeed = simplify(seed, (world) => fails(plan, world), task.swarm?.simpler ?? (() => []))
       return { run, seed: simplestSeed, plan, broken: violations.map(reported), shrinks }
     },

@@ -7,6 +7,7 @@ import { startRun } from '../../search/property-run.ts'
 import { advance, followPlan, perform } from '../../search/runner.ts'
 import { FAULT_EFFECTS } from '../fired-faults.ts'
 import { generate, planOf } from '../random-plans.ts'
+import { positionOfRun } from '../run-order.ts'
 import { WRITE_POINTS } from './aimed-faults.ts'
 import { WORKLOADS } from './catalog.ts'
 import { pointsAfter } from './pilot.ts'
@@ -33,9 +34,9 @@ test('a plan depends only on the seed and the number of its run', () => {
   expect([3, 2, 1, 0].map((run) => planOf(generate(webTask(), run).steps))).toEqual(plans.toReversed())
 })
 
-test('in at least one run of eight, the first two actions crash a controller between two writes', () => {
+test('in at least one long run of eight, the first two actions crash a controller between two writes', () => {
   const task = webTask()
-  const runs = [...Array(64).keys()]
+  const runs = [...Array(1000).keys()].filter((run) => positionOfRun(run).type === 'long').slice(0, 64)
   const interrupted = runs.filter((number) => {
     const { seed, steps } = generate(task, number)
     const run = startRun(indexProperties([]), task.begin(seed), FAULT_EFFECTS)

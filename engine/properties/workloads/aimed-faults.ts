@@ -47,8 +47,10 @@ const MID_RECONCILE_FACTOR = 3
 const weightOf = (point: WritePoint): number =>
   Math.ceil((WEIGHT_OF_KIND * (point.next ? MID_RECONCILE_FACTOR : 1)) / POINTS_BY_KIND.get(kindOfPoint(point))!)
 
-function faultsAt(point: WritePoint, terminal: string): fc.Arbitrary<AimedFault> {
-  const { client, next, number, since, at, line } = point
+export type AimedFaultType = 'crash' | 'lostRequest' | 'lostResponse' | 'relist'
+
+export function faultsAt(point: WritePoint, terminal: string): Record<AimedFaultType, fc.Arbitrary<AimedFault>> {
+  const { client, number, since, at, line } = point
   const command: Fact = { type: 'line/entered', terminal, line }
   const halfway = Math.floor((since + at) / 2)
   const crash = (restartAfter: Millis): AimedFault => ({
@@ -77,11 +79,21 @@ function faultsAt(point: WritePoint, terminal: string): fc.Arbitrary<AimedFault>
     ],
     firesAfter: 0,
   }
+  return {
+    crash: fc.nat(MAX_RESTART_DELAY).map(crash),
+    lostRequest: fc.constant(beforeWrite(loss)),
+    lostResponse: fc.constant(beforeWrite({ ...loss, responseOnly: true })),
+    relist: fc.constant(relist),
+  }
+}
+
+function anyFaultAt(point: WritePoint, terminal: string): fc.Arbitrary<AimedFault> {
+  const { crash, lostRequest, lostResponse, relist } = faultsAt(point, terminal)
   return fc.oneof(
-    { weight: next ? 8 : 1, arbitrary: fc.nat(MAX_RESTART_DELAY).map(crash) },
-    { weight: 2, arbitrary: fc.constant(beforeWrite(loss)) },
-    { weight: 2, arbitrary: fc.constant(beforeWrite({ ...loss, responseOnly: true })) },
-    { weight: 1, arbitrary: fc.constant(relist) },
+    { weight: point.next ? 8 : 1, arbitrary: crash },
+    { weight: 2, arbitrary: lostRequest },
+    { weight: 2, arbitrary: lostResponse },
+    { weight: 1, arbitrary: relist },
   )
 }
 
@@ -94,5 +106,5 @@ export function aimedFaults(
   if (points.length === 0) return undefined
   return fc
     .oneof(...points.map((point) => ({ weight: weightOf(point), arbitrary: fc.constant(point) })))
-    .chain((point) => faultsAt(point, terminal))
+    .chain((point) => anyFaultAt(point, terminal))
 }

@@ -37,11 +37,38 @@ function writesOf(before: World, { client, key, count }: Extract<Fact, { type: '
   return { made: describeWrites(requests), remaining: describeWrites(commands.slice(next)) }
 }
 
+/** The distinct command lines of a workload. */
+export function linesOf({ commands }: SampleWorkload): readonly string[] {
+  const lines = commands.flatMap((command) =>
+    COUNTS.map((count) => command({ count, image: IMAGES[0]!, node: 'node-1' })),
+  )
+  return [...new Set(lines)]
+}
+
+const worldWith = (workload: SampleWorkload): World => initialHistory('three-nodes', worldSeed(0, [workload])).world
+
+/** Enters the command, and passes on each fact within `duration`. */
+export function observeCommand(
+  workload: SampleWorkload,
+  line: string,
+  onFact: (before: World, after: World, fact: Fact) => void,
+  duration: Millis = DURATION,
+): void {
+  const start = worldWith(workload)
+  const run: Run = {
+    world: start,
+    isStopped: false,
+    observer: { onFact: ({ world }, before, fact) => onFact(before, world, fact) },
+  }
+  perform(run, { type: 'line/entered', terminal: 'main', line })
+  advance(run, start.now + duration)
+}
+
 /** All writes of controllers within `duration` of the command. */
 export function pointsAfter(workload: SampleWorkload, line: string, duration: Millis): readonly WritePoint[] {
-  const start = initialHistory('three-nodes', worldSeed(0, [workload])).world
+  const start = worldWith(workload)
   const points: WritePoint[] = []
-  const onFact = ({ world }: Run, before: World, fact: Fact): void => {
+  const onFact = (before: World, world: World, fact: Fact): void => {
     if (fact.type !== 'request/arrived') return
     const { client } = fact
     const { made, remaining } = writesOf(before, fact)
@@ -57,21 +84,14 @@ export function pointsAfter(workload: SampleWorkload, line: string, duration: Mi
       line,
     })
   }
-  const run: Run = { world: start, isStopped: false, observer: { onFact } }
-  perform(run, { type: 'line/entered', terminal: 'main', line })
-  advance(run, start.now + duration)
+  observeCommand(workload, line, onFact, duration)
   return points
 }
 
 /** One point of each kind: the one with the fewest writes before it, because other workloads are least likely to shift it. */
 export function writePointsOf(workload: SampleWorkload): readonly WritePoint[] {
-  const lines = new Set(
-    workload.commands.flatMap((command) =>
-      COUNTS.map((count) => command({ count, image: IMAGES[0]!, node: 'node-1' })),
-    ),
-  )
   const earliest = new Map<string, WritePoint>()
-  for (const point of [...lines].flatMap((line) => pointsAfter(workload, line, DURATION))) {
+  for (const point of linesOf(workload).flatMap((line) => pointsAfter(workload, line, DURATION))) {
     const kind = kindOfPoint(point)
     if (point.number < (earliest.get(kind)?.number ?? Number.POSITIVE_INFINITY)) earliest.set(kind, point)
   }

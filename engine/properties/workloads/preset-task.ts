@@ -1,8 +1,8 @@
 /**
  * Configures the random fault search of `kubefold explore` for a preset, which is a predefined simulated cluster. It uses swarm testing:
- * each run deploys up to three sample workloads, so that its few commands and faults hit the same controllers. Some runs begin with a
+ * each long run deploys up to three sample workloads, so that its few commands and faults hit the same controllers. Some begin with a
  * fault that is aimed at one write (aimed-faults.ts). A Fact is one injected action, `world` is the seed of an initial cluster, and
- * `focus` is a random number that picks the component to disturb.
+ * `focus` is a random number that picks the component to disturb. Short runs have one workload.
  */
 import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'
@@ -14,7 +14,6 @@ import {
   faultsFor,
   faultsOfComponent,
   healAllFaults,
-  IMAGES,
 } from '../arbitraries.ts'
 import { controlPlaneActions } from '../control-plane/actions.ts'
 import { hasControlPlane } from '../control-plane/scope.ts'
@@ -22,27 +21,19 @@ import { withControlPlaneRuns } from '../control-plane/swarm.ts'
 import type { Swarm } from '../random-plans.ts'
 import type { SearchTask } from '../search.ts'
 import { aimedFaults } from './aimed-faults.ts'
+import { aimedRuns } from './aimed-runs.ts'
+import { bursts } from './bursts.ts'
 import { NODE_COMMANDS, WORKLOADS } from './catalog.ts'
-import type { SampleWorkload, UserCommand } from './workload.ts'
+import { commandsFrom } from './commands.ts'
+import { singleCommands } from './single-commands.ts'
+import type { SampleWorkload } from './workload.ts'
 import { CLUSTER_SEEDS, initialHistory, workloadsOf, worldSeed } from './worlds.ts'
 
 const MAX_WORKLOADS = 3
-/** A fault has an effect only if later actions give its component work, so a short plan is mostly wasted. */
+/** A random fault has an effect only if later actions give its component work, so a long run needs many. */
 const MIN_ACTIONS = 8
 const MAX_ACTIONS = 12
-const MAX_COUNT = 5
 const HALF_OF_FOCUS_RANGE = 2 ** 31
-
-function commandsFrom(commands: readonly UserCommand[], { machines, terminal }: ActionTargets): fc.Arbitrary<Fact> {
-  const choices = fc.record({
-    count: fc.nat(MAX_COUNT),
-    image: fc.constantFrom(...IMAGES),
-    node: fc.constantFrom(...(machines.length > 0 ? machines : ['node-1'])),
-  })
-  return fc
-    .tuple(fc.constantFrom(...commands), choices)
-    .map(([command, chosen]) => ({ type: 'line/entered', terminal, line: command(chosen) }))
-}
 
 /** These act on every workload. */
 const GENERIC_CONTROLLERS = ['generic-garbage-collector', 'namespace-controller']
@@ -97,7 +88,15 @@ export interface PresetOptions {
 
 function swarmOf(targets: ActionTargets, { workloads = WORKLOADS, faults }: PresetOptions): Swarm {
   const enabled = fc.subarray([...workloads], { minLength: 1, maxLength: Math.min(MAX_WORKLOADS, workloads.length) })
+  // Short runs have no faults of a cloud or a control plane, and would delay the runs that do.
+  const hasOwnFaults = faults !== undefined || targets.inCloud
+  const shortRuns = {
+    single: singleCommands(workloads, targets.terminal),
+    aimed: aimedRuns(workloads, targets.terminal),
+    burst: bursts(workloads, targets),
+  }
   return {
+    ...(!hasOwnFaults && { shortRuns }),
     worlds: fc.tuple(fc.nat(CLUSTER_SEEDS - 1), enabled).map(([seed, chosen]) => worldSeed(seed, chosen)),
     actionsIn: (world, focus = 0) => actionsOn(workloadsOf(world), targets, focus, faults),
     aimedIn: (world) => aimedFaults(workloadsOf(world), targets.terminal),
