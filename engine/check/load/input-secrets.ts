@@ -5,15 +5,14 @@ import { helmFailureOf } from '../findings/helm/helm-render.ts'
 import type { Application } from '../model/application.ts'
 import type { Base } from '../model/base.ts'
 import { kindOf } from '../model/identity.ts'
-import type { Secrets } from '../model/secrets.ts'
+import type { ReleaseOrigin, Secrets } from '../model/secrets.ts'
 import { referenceFinder } from './files/kustomize-references.ts'
+import { outlinesOf } from './outline/outlines.ts'
 import type { Revision } from './revision.ts'
-import { defaultsInSecrets, userValuesInSecrets } from './secrets/chart-values.ts'
-import { isDistinctive } from './secrets/copies.ts'
 import { chartsOfKustomization } from './secrets/kustomize-input.ts'
 import { collectionsIn } from './secrets/scalars.ts'
-import { type SecretEntry, secretDataIn } from './secrets/secret-data.ts'
-import { type ReleaseOrigin, secretsOf } from './secrets/secrets.ts'
+import { secretDataIn } from './secrets/secret-data.ts'
+import { dataOfSecrets, secretsOf } from './secrets/secrets.ts'
 
 /** The chart and values of an application, also if Helm fails on them. */
 export function releasesOf({ release, manifests, findings }: Application): readonly ReleaseOrigin[] {
@@ -31,15 +30,13 @@ function releasesOfRevision({ files, applications }: Revision): readonly Release
   return [...applications.flatMap(releasesOf), ...inKustomizations]
 }
 
-/** The values that deferred charts would write to Secrets. The defaults of a chart that nothing is known to deploy are no real values. */
-function deferredSecretsOf(applications: readonly Application[]): readonly SecretEntry[] {
+/** The deferred charts that may write Secrets. The defaults of a chart that nothing is known to deploy are no real values. */
+function deferredReleasesOf(applications: readonly Application[]): readonly ReleaseOrigin[] {
   const deployed = applications.filter(
     ({ deployedBy, chartValues }) => deployedBy || chartValues?.files.length || chartValues?.set.length,
   )
-  return [...new Set(deployed.flatMap(({ outline }) => outline ?? []))]
-    .flatMap(({ deferred }) => deferred.flatMap(({ secretInput }) => secretInput?.() ?? []))
-    .flatMap((input) => [...userValuesInSecrets(input), ...defaultsInSecrets(input.chart)])
-    .filter(isDistinctive)
+  const sources = outlinesOf(deployed).flatMap(({ deferred }) => deferred)
+  return sources.flatMap(({ renderSecrets }) => renderSecrets?.() ?? [])
 }
 
 /** The input is the checked manifests, `cluster.existing`, test files (Checks), and `kubectl get` output given as `--base`. */
@@ -47,12 +44,13 @@ export function secretsOfInput(revisions: readonly Revision[], base: Base | unde
   const manifests = revisions.flatMap(({ applications }) => applications.flatMap((one) => one.manifests))
   const existing = revisions.flatMap(({ environment }) => environment.existing)
   const checkFiles = revisions.flatMap(({ sources }) => sources.checkFiles)
+  const deferredReleases = lazy(() => deferredReleasesOf(revisions.flatMap(({ applications }) => applications)))
   return secretsOf({
     manifests: [...manifests, ...existing, ...(base && 'dump' in base ? base.dump : [])],
-    releases: lazy(() => revisions.flatMap(releasesOfRevision)),
+    releases: lazy(() => [...revisions.flatMap(releasesOfRevision), ...deferredReleases()]),
     entries: () => [
       ...checkFiles.flatMap(({ text }) => secretDataIn(collectionsIn(text))),
-      ...deferredSecretsOf(revisions.flatMap(({ applications }) => applications)),
+      ...deferredReleases().flatMap((release) => dataOfSecrets(release.manifests ?? [])),
     ],
   })
 }

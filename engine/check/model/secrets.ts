@@ -1,6 +1,7 @@
 /** What the stages of the checker need to keep the values of Secrets out of reports. */
 import type { Chart } from '../../helm/chart/chart.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
+import type { Manifest } from './manifest.ts'
 
 export interface Secrets {
   /** The text with each copy of a secret masked. Its lines keep their numbers. */
@@ -15,6 +16,11 @@ export interface ChartInput {
   readonly chart: Chart
   /** The values that the user supplies. */
   readonly values: ValueMap
+}
+
+/** A Helm release, with the objects that it renders. Without them, the chart does not render. */
+export interface ReleaseOrigin extends ChartInput {
+  readonly manifests?: readonly Manifest[]
 }
 
 export const MASK = '***'

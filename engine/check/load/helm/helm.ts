@@ -369,7 +369,9 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
     source = { ...source, files: read.files }
     const layers = readLayers(files, release)
     const values = mergedValues(files, layers, release.set)
-    const deferred = files.deferred && deferredChart(read, values, release)
+    const renderLater = (parsed: ParsedChart): SourceLoadResult =>
+      renderWithDependencies(files, source, parsed, values, release, newRenderState(FIRST_REVISION))
+    const deferred = files.deferred && deferredChart(read, values, release, renderLater)
     if (deferred) {
       files.deferred?.push(deferred)
       return failedLoad([])

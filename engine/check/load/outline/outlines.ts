@@ -1,4 +1,6 @@
 /** Loads a unit as an outline, and tells what an outline may lack. See `model/outline.ts`. */
+import { lazyTable, memoize } from '../../../std/cache.ts'
+import type { Application } from '../../model/application.ts'
 import type { DeferredSource, Outline } from '../../model/outline.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 
@@ -25,6 +27,10 @@ export function loadUnit<Loaded extends object>(
   return deferred.length > 0 ? { ...loaded, outline: { unit, deferred } } : loaded
 }
 
+export const outlinesOf = (applications: readonly Application[]): readonly Outline[] => [
+  ...new Set(applications.flatMap(({ outline }) => outline ?? [])),
+]
+
 /** An object that is looked for. Its definition would contain `word`, such as its name or its API group. */
 export interface WantedObject {
   readonly kind: keyof typeof DEFINITIONS
@@ -46,7 +52,20 @@ const DEFINITIONS = {
   StorageClass: /kind\W+StorageClass\b/,
 }
 
-export function mayDefine({ deferred }: Outline, { kind, word = '' }: WantedObject): boolean {
-  const definition = DEFINITIONS[kind]
-  return deferred.some((source) => sourceMentions(source, word) && source.texts.some((text) => definition.test(text)))
-}
+/** Many objects are looked for, and few sources define any of their kind. */
+const sourcesByKind = memoize(({ deferred }: Outline) =>
+  lazyTable((kind: WantedObject['kind']) =>
+    deferred.filter(({ texts }) => texts.some((text) => DEFINITIONS[kind].test(text))),
+  ),
+)
+
+const NAME_AFFIX = /name(?:Prefix|Suffix)\W+(\w+)/gi
+
+/** With `namePrefix: tenant-`, kustomize builds `tenant-settings` from `settings`. */
+const mayComposeName = ({ texts }: DeferredSource, name: string): boolean =>
+  texts.some((text) => [...text.matchAll(NAME_AFFIX)].some(([, affix]) => name.includes(affix!)))
+
+export const mayDefine = (outline: Outline, { kind, word = '' }: WantedObject): boolean =>
+  sourcesByKind(outline)(kind).some(
+    (source) => sourceMentions(source, word) || (kind === 'ConfigMap' && mayComposeName(source, word)),
+  )

@@ -104,7 +104,7 @@ export function userValuesInSecrets(input: ChartInput): readonly SecretEntry[] {
 }
 
 /** Keeps only the helpers and the templates with a Secret, to save analysing all of a chart that is checked with its defaults. */
-function withOnlySecretTemplates(chart: Chart): Chart {
+export function withOnlySecretTemplates(chart: Chart): Chart {
   const templates = Object.entries(chart.templates).filter(([name, text]) => isPartial(name) || holdsSecret(text))
   return { ...chart, templates: Object.fromEntries(templates), subcharts: chart.subcharts.map(withOnlySecretTemplates) }
 }

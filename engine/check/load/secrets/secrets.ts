@@ -8,7 +8,7 @@ import { jsonKeysAt } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
 import { builtInKindOf, kindOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import { type ChartInput, MASK, type Secrets } from '../../model/secrets.ts'
+import { MASK, type ReleaseOrigin, type Secrets } from '../../model/secrets.ts'
 import {
   allValuesOf,
   defaultsInSecrets,
@@ -24,11 +24,6 @@ import { publicNamePartsIn, publicNameTest } from './public-names.ts'
 import { asWholeValue, copyReplacer } from './replace-copies.ts'
 import { entryOfScalar, type SecretEntry, secretDataIn } from './secret-data.ts'
 
-/** A Helm release, with the objects that it renders. Without them, the chart does not render. */
-export interface ReleaseOrigin extends ChartInput {
-  readonly manifests?: readonly Manifest[]
-}
-
 export interface SecretOrigins {
   readonly manifests: readonly Manifest[]
   readonly releases?: () => readonly ReleaseOrigin[]
@@ -40,7 +35,7 @@ const isCustom = (manifest: Manifest): boolean =>
   builtInKindOf(manifest) === undefined && kindOf(manifest) !== 'CustomResourceDefinition'
 
 /** Of the built-in kinds, only a Secret has such data. */
-const dataOfSecrets = (manifests: readonly Manifest[]): readonly SecretEntry[] =>
+export const dataOfSecrets = (manifests: readonly Manifest[]): readonly SecretEntry[] =>
   manifests
     .filter((manifest) => kindOf(manifest) === 'Secret' || isCustom(manifest))
     .flatMap(({ object }) => secretDataIn(object))

@@ -17,10 +17,10 @@ import {
   type SecretEntry,
   secretDataIn,
 } from '../../load/secrets/secret-data.ts'
-import { type ReleaseOrigin, secretsOf } from '../../load/secrets/secrets.ts'
+import { secretsOf } from '../../load/secrets/secrets.ts'
 import { kindOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { ReleaseOrigin, Secrets } from '../../model/secrets.ts'
 import { applySetFlag } from '../../model/set-flags.ts'
 import type { LoadedInputs } from './inputs.ts'
 
