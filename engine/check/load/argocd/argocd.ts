@@ -2,9 +2,11 @@
 
 import { kindOf } from '../../model/identity.ts'
 import type { GitOpsTool } from '../gitops/tool.ts'
+import { toolVersion } from '../gitops/tool-version.ts'
 import { renderApplication } from './application.ts'
 import { renderApplicationSet } from './application-set.ts'
 import { isApplicationOrSet } from './repositories.ts'
+import { declaredSettingValues } from './settings.ts'
 import { checkSync } from './sync-checks.ts'
 
 export const ARGO_CD: GitOpsTool = {
@@ -16,4 +18,8 @@ export const ARGO_CD: GitOpsTool = {
     (kindOf(gitOpsObject) === 'Application' ? renderApplication : renderApplicationSet)(gitOpsObject, scope),
   ],
   checkObjects: checkSync,
+  outlineInputs: (gitOpsObject, scope) => [
+    toolVersion(scope, 'argocd', gitOpsObject).minor,
+    declaredSettingValues(scope),
+  ],
 }

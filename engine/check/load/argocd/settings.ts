@@ -90,6 +90,13 @@ function declaredSettings(scope: RenderScope): readonly LocatedField[] {
   return settings
 }
 
+/** The settings that are written anywhere in the input, as plain data. A values file does not count as deployed because of this read. */
+export function declaredSettingValues(scope: RenderScope): readonly unknown[] {
+  const { files } = scope.context
+  const context = { ...scope.context, files: files.unrecorded ?? files }
+  return declaredSettings({ ...scope, context }).map(({ value }) => value)
+}
+
 /** A deployed `argocd-cm` replaces what is only written in the input, which may be a patch or belong to another cluster. */
 export function argoSetting(scope: RenderScope, key: string): ArgoSetting {
   const deployed = settingsInConfigMaps(scope.deployedOfKind('ConfigMap'))

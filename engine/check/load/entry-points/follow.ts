@@ -136,6 +136,17 @@ function withObjectChecks(rendered: RenderedGitOpsObject, scope: RenderScope): R
   return { ...rendered, applications }
 }
 
+function withOutlineInputs(rendered: RenderedGitOpsObject, scope: RenderScope): RenderedGitOpsObject {
+  const { gitOpsObject } = rendered
+  // After an error, this symbol differs from the inputs of any other outline, so a full render reports it.
+  let outlineInputs: unknown = Symbol('unknown inputs')
+  catchInternalErrors(gitOpsObject.place.file, () => {
+    outlineInputs = gitOpsToolOf(gitOpsObject)!.outlineInputs(gitOpsObject, scope)
+    return failedLoad([])
+  })
+  return { ...rendered, outlineInputs }
+}
+
 /** The GitOps objects that wait to be rendered. Each is queued once for each cluster. */
 interface RenderQueue {
   /** The manifests of the entry point itself, as they are written. */
@@ -219,7 +230,7 @@ export function renderRecursively(
       : result
   const results = rendered.map(withFinalApis)
   // An outline lacks most of the objects that these checks look for.
-  if (deferred.length > 0) return results
+  if (deferred.length > 0) return results.map((result) => withOutlineInputs(result, finalScope))
   return results
     .map((result) => withObjectChecks(result, finalScope))
     .map((result, _index, all) => withReferenceFindings(result, finalScope, all))

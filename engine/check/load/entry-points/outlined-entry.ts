@@ -4,7 +4,7 @@ import { missingObjectRule } from '../../findings/cluster/missing-object.ts'
 import type { Finding } from '../../model/finding.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { Outline } from '../../model/outline.ts'
-import { fluxObjectKey, referencedTitle, referencesAt } from '../flux/objects.ts'
+import { type FluxReference, findDeclared, fluxObjectKey, referencedTitle, referencesAt } from '../flux/objects.ts'
 import type { RenderedGitOpsObject } from '../gitops/tool.ts'
 import { loadUnit, mayDefine, type WantedObject } from '../outline/outlines.ts'
 import { type BaseScope, renderRecursively } from './follow.ts'
@@ -15,30 +15,43 @@ export interface RenderedEntry {
 }
 
 /** The ConfigMaps and Secrets from which the Flux objects among `manifests` take values or variables, and which are not among them. */
-export function missingDataObjects(manifests: readonly Manifest[]): readonly WantedObject[] {
+function missingDataReferences(manifests: readonly Manifest[]): readonly FluxReference[] {
   const present = new Set(manifests.map(fluxObjectKey))
   const references = manifests.flatMap((manifest) => [
     ...referencesAt(manifest, ['spec', 'valuesFrom']),
     ...referencesAt(manifest, ['spec', 'postBuild', 'substituteFrom']),
   ])
   const missing = references.filter((reference) => !present.has(referencedTitle(reference)))
-  return distinctBy(missing, referencedTitle).flatMap(({ kind, name }) =>
+  return distinctBy(missing, referencedTitle)
+}
+
+export const missingDataObjects = (manifests: readonly Manifest[]): readonly WantedObject[] =>
+  missingDataReferences(manifests).flatMap(({ kind, name }) =>
     kind === 'ConfigMap' || kind === 'Secret' ? [{ kind, word: name }] : [],
   )
-}
 
 /** Flux renders nothing without such an object, and a deferred source may compute its name. */
 const lacksObject = ({ rule, cause }: Finding): boolean =>
   rule === missingObjectRule.name || cause?.type === 'no-copy-source'
 
-function needsDeferredObjects(written: readonly Manifest[], { rendered, outline }: Required<RenderedEntry>): boolean {
+function needsDeferredObjects(
+  written: readonly Manifest[],
+  { rendered, outline }: Required<RenderedEntry>,
+  scope: BaseScope,
+): boolean {
   const applications = rendered.flatMap((result) => result.applications)
   const missedApis = applications.flatMap(({ missedApiVersions = [] }) => missedApiVersions)
+  const deployed = [...written, ...applications.flatMap(({ manifests }) => manifests)]
+  // An outline takes the only definition in the input for a missing object, which a fully rendered cluster does not. See `findData`.
+  const guessesDefinition = missingDataReferences(deployed).some(
+    (reference) => findDeclared(scope, reference).length === 1,
+  )
   const wanted = [
-    ...missingDataObjects([...written, ...applications.flatMap(({ manifests }) => manifests)]),
+    ...missingDataObjects(deployed),
     ...missedApis.map((api): WantedObject => ({ kind: 'CustomResourceDefinition', word: api.split('/')[0]! })),
   ]
   return (
+    guessesDefinition ||
     applications.some(({ findings }) => findings.some(lacksObject)) ||
     wanted.some((object) => mayDefine(outline, object))
   )
@@ -68,8 +81,9 @@ export function renderOrOutline(unit: string, manifests: readonly Manifest[], sc
     rendered: renderRecursively(manifests, { ...withRecordedLookups(scope, answers), context }),
   }))
   if (!outline) return { rendered }
-  const isInsufficient = needsDeferredObjects(manifests, { rendered, outline })
+  const isInsufficient = needsDeferredObjects(manifests, { rendered, outline }, scope)
   // An outline is not checked against its projects, but they may forbid a deferred object.
-  const otherInputs = [manifests, scope.declaredOfKind('AppProject'), ...answers.values()].map(asPlainData)
+  const objects = [manifests, scope.declaredOfKind('AppProject'), ...answers.values()].map(asPlainData)
+  const otherInputs = [objects, rendered.map(({ outlineInputs }) => outlineInputs)]
   return { rendered, outline: { ...outline, otherInputs, isInsufficient } }
 }

@@ -133,6 +133,12 @@ function missingDependencyFindings(scope: RenderScope, reference: FluxReference)
   ]
 }
 
+/** For each dependency, whether the input defines it at all. */
+export const areDependenciesDefined = (fluxObject: GitOpsObject, scope: RenderScope): readonly boolean[] =>
+  dependsOnReferences(fluxObject).map(
+    (reference) => findDeployed(scope, reference) !== undefined || findDeclared(scope, reference).length > 0,
+  )
+
 export const dependencyFindings = (fluxObject: GitOpsObject, scope: RenderScope): readonly Finding[] =>
   dependsOnReferences(fluxObject)
     .flatMap((reference) =>

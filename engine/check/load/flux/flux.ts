@@ -6,7 +6,9 @@ import { memoizeWithDependency } from '../../../std/cache.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { GitOpsTool } from '../gitops/tool.ts'
-import { dependencyFindings, nextToRender } from './dependencies.ts'
+import { toolVersion } from '../gitops/tool-version.ts'
+import { substitutionMode } from './controller-flags.ts'
+import { areDependenciesDefined, dependencyFindings, nextToRender } from './dependencies.ts'
 import { renderHelmRelease } from './helm-release.ts'
 import { renderFluxInstance } from './instance.ts'
 import { renderKustomization } from './kustomization.ts'
@@ -41,5 +43,10 @@ export const FLUX: GitOpsTool = {
   checkReferences: (fluxObject, scope, allRendered) => [
     ...dependencyFindings(fluxObject, scope),
     ...obstacleFindings(fluxObject, scope, allRendered),
+  ],
+  outlineInputs: (fluxObject, scope) => [
+    toolVersion(scope, 'flux', fluxObject).minor,
+    jsonAtPath(fluxObject.object, 'spec', 'postBuild') && substitutionMode(scope, fluxObject).isStrict,
+    areDependenciesDefined(fluxObject, scope),
   ],
 }

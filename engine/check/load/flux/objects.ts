@@ -87,7 +87,7 @@ export const findDeployed = (
  * matches.
  */
 export const findDeclared = (
-  { declaredOfKind }: RenderScope,
+  { declaredOfKind }: Pick<RenderScope, 'declaredOfKind'>,
   { from, kind, namespace, name }: FluxReference,
 ): readonly Manifest[] =>
   declaredOfKind(kind).filter(

@@ -50,6 +50,8 @@ export interface RenderedGitOpsObject {
   /** The destination of the GitOps object itself. */
   readonly cluster: string | undefined
   readonly applications: readonly RenderedApplication[]
+  /** Set in an outline. See `GitOpsTool`. */
+  readonly outlineInputs?: unknown
 }
 
 export interface GitOpsTool {
@@ -81,6 +83,8 @@ export interface GitOpsTool {
     manifests: readonly Manifest[],
     scope: RenderScope,
   ) => Pick<RenderedApplication, 'findings' | 'assumptions'>
+  /** Takes the place of both checks in an outline. Returns, as plain data, what they and the deferred objects use from outside the entry point. */
+  readonly outlineInputs: (gitOpsObject: GitOpsObject, scope: RenderScope) => unknown
 }
 
 /** The destination of an Argo CD Application that deploys to the cluster in which Argo CD runs. */
