@@ -7,7 +7,7 @@ import { jsonTextAt } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
 import { isCatalog, isUrl } from '../../load/files/crds-location.ts'
 import { requiredObjectsOf } from '../../load/files/links.ts'
-import { mayDefine, mentions, type WantedObject } from '../../load/outline/outlines.ts'
+import { mayDefine, mentions, outlinesOf, type WantedObject } from '../../load/outline/outlines.ts'
 import type { Revision } from '../../load/revision.ts'
 import type { Application } from '../../model/application.ts'
 import { builtInKindOf, groupOf, kindOf, nameOf } from '../../model/identity.ts'
@@ -65,10 +65,10 @@ export const reachesEverything = (before: Revision, after: Revision, affected: r
   affected.some((pair) => isRegrouped(pair) || hasNewUnreadValue(pair)) ||
   affected.some((pair) => mayUseAnyObject(pair.before) || mayUseAnyObject(pair.after))
 
-/** What a chart or kustomization without an environment takes from other applications, apart from ConfigMaps. */
-function sharedObjectsUsedBy({ manifests }: Application): readonly WantedObject[] {
+/** What charts and kustomizations without an environment take from other applications, apart from ConfigMaps. */
+function sharedObjectsUsedBy(manifests: readonly Manifest[], existing: readonly Manifest[]): readonly WantedObject[] {
   const groups = unique(manifests.filter((manifest) => !builtInKindOf(manifest)).map(groupOf))
-  const hasPolicy = manifests.some((manifest) => kindOf(manifest) === 'NetworkPolicy')
+  const hasPolicy = [...manifests, ...existing].some((manifest) => kindOf(manifest) === 'NetworkPolicy')
   return [
     ...groups.map((group): WantedObject => ({ kind: 'CustomResourceDefinition', word: group })),
     ...(hasPolicy ? [{ kind: 'NetworkPolicy' } as const] : []),
@@ -90,20 +90,17 @@ function changedSharedNames({ before, after }: ApplicationPair): readonly string
   return [...without(old, next), ...without(next, old)].flatMap((manifest) => sharedNameOf(manifest) ?? [])
 }
 
-const outlinesOf = (applications: readonly Application[]): readonly Outline[] => [
-  ...new Set(applications.flatMap(({ outline }) => outline ?? [])),
-]
-
 /** The outlines that an affected application without an environment may use, and those without one that may use what has changed. */
 export function reachWithoutEnvironment(
-  applications: readonly Application[],
+  { applications, environment: { existing } }: Revision,
   affected: readonly ApplicationPair[],
 ): readonly Outline[] {
   if (affected.length === 0) return []
-  const used = affected
+  const manifests = affected
     .filter(({ environment }) => environment === undefined)
     .flatMap(({ before, after }) => [before ?? [], after ?? []].flat())
-    .flatMap(sharedObjectsUsedBy)
+    .flatMap((application) => application.manifests)
+  const used = manifests.length > 0 ? sharedObjectsUsedBy(manifests, existing) : []
   const changedNames = unique(affected.flatMap(changedSharedNames))
   const unplaced = applications.filter(({ environment, outline }) => outline && environment === undefined)
   return [

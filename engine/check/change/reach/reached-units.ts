@@ -3,11 +3,13 @@
  * those that may define an object which is looked for beyond an environment. See `model/outline.ts`.
  */
 import { groupBy } from '../../../std/group-by.ts'
+import { jsonTextAt } from '../../../std/json-value.ts'
 import { isCreatedNamespace } from '../../load/argocd/sync-steps.ts'
 import { missingDataObjects } from '../../load/entry-points/outlined-entry.ts'
-import { mayDefine, type WantedObject } from '../../load/outline/outlines.ts'
+import { mayDefine, outlinesOf, type WantedObject } from '../../load/outline/outlines.ts'
 import type { Revision } from '../../load/revision.ts'
-import { nameOf } from '../../model/identity.ts'
+import type { Application } from '../../model/application.ts'
+import { kindOf, nameOf } from '../../model/identity.ts'
 import type { Outline } from '../../model/outline.ts'
 import type { ApplicationPair } from '../select/pairs.ts'
 import { reachesEverything, reachWithoutEnvironment } from './beyond-environments.ts'
@@ -24,6 +26,26 @@ function lookupsInWholeInput({ applications }: Revision): readonly WantedObject[
   ]
 }
 
+function removedNamespaces({ before, after }: ApplicationPair): readonly string[] {
+  const declaredIn = (application: Application | undefined): readonly string[] =>
+    (application?.manifests ?? [])
+      .filter((manifest) => kindOf(manifest) === 'Namespace' && !isCreatedNamespace(manifest))
+      .flatMap((namespace) => nameOf(namespace) ?? [])
+  const kept = new Set(declaredIn(after))
+  return declaredIn(before).filter((name) => !kept.has(name))
+}
+
+/** Argo CD may now have to create such a Namespace in any cluster, which a project may forbid. */
+function usersOfRemovedNamespaces(
+  applications: readonly Application[],
+  affected: readonly ApplicationPair[],
+): readonly Application[] {
+  const removed = new Set(affected.flatMap(removedNamespaces))
+  return applications.filter(({ deployedBy }) =>
+    removed.has(jsonTextAt(deployedBy?.object, 'spec', 'destination', 'namespace')),
+  )
+}
+
 function reachedOutlines(revision: Revision, affected: readonly ApplicationPair[]): readonly Outline[] {
   const { applications, sources } = revision
   const changed = affected.flatMap(({ before, after }) => [before ?? [], after ?? []].flat())
@@ -31,10 +53,10 @@ function reachedOutlines(revision: Revision, affected: readonly ApplicationPair[
   const members = applications.filter(({ environment }) => environment !== undefined && environments.has(environment))
   const lookups = lookupsInWholeInput(revision)
   return [
-    ...[...changed, ...members].flatMap(({ outline }) => outline ?? []),
-    ...applications.flatMap(({ outline }) => (outline?.isInsufficient ? outline : [])),
+    ...outlinesOf([...changed, ...members, ...usersOfRemovedNamespaces(applications, affected)]),
+    ...outlinesOf(applications).filter(({ isInsufficient }) => isInsufficient),
     ...sources.discoveredOutlines.filter((outline) => lookups.some((object) => mayDefine(outline, object))),
-    ...reachWithoutEnvironment(applications, affected),
+    ...reachWithoutEnvironment(revision, affected),
   ]
 }
 
