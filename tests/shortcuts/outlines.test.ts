@@ -46,6 +46,13 @@ function expectOutlined(before: Files, edits: Files, outlined: readonly string[]
   return expectSameWithOutlines(before, after, options)
 }
 
+const SECRET_VALUE = 'correct-horse-4711'
+
+const secret = (value) => object('v1', 'Secret', 'db', `stringData: {key: "${value}"}`)
+
+const expectSame = (before: Files, edits: Files, options = {}) =>
+  expectSameWithOutlines(before, { ...before, ...edits }, options)
+
 describe('with Flux', () => {
   const FILES = gitopsRepository({ applications: 4, environments: 2 })
   const FIRST = 'clusters/env-0'
@@ -68,32 +75,102 @@ describe('with Flux', () => {
     ['a value that another chart may read', replaced(RELEASE, 'replicas: 2', 'unknown: 2'), []],
   ])('a change to %s', (_, edits, outlined) => void expectOutlined(FILES, edits, outlined))
 
-  test('a path that depends on a ConfigMap of another Kustomization is followed', () => {
-    const substitutes = 'postBuild: {substituteFrom: [{kind: ConfigMap, name: tenant-settings, optional: true}]}'
+  const substitutes = 'postBuild: {substituteFrom: [{kind: ConfigMap, name: tenant-settings, optional: true}]}'
+  const TENANTS = {
+    ...FILES,
+    [`${FIRST}/tenants.yaml`]: fluxKustomization('tenants', 'tenants', substitutes),
+    ...kustomization('tenants', fluxKustomization('tenant', `\${COLOR:=green}`)),
+    ...kustomization('blue', pod('blue')),
+    ...kustomization('green', pod('green')),
+  }
+
+  test.each([
+    ['tenant-settings', ''],
+    ['settings', 'namePrefix: tenant-'],
+  ])('a path that depends on the ConfigMap %s of another Kustomization is followed', (name, prefix) => {
     const before = {
-      ...FILES,
-      [`${FIRST}/settings.yaml`]: fluxKustomization('settings', 'settings'),
-      [`${FIRST}/tenants.yaml`]: fluxKustomization('tenants', 'tenants', substitutes),
-      ...kustomization('settings', configMap('tenant-settings', 'COLOR: blue', 'flux-system')),
-      ...kustomization('tenants', fluxKustomization('tenant', `\${COLOR:=green}`)),
-      ...kustomization('blue', configMap('blue', '')),
-      ...kustomization('green', configMap('green', '')),
+      ...TENANTS,
+      [`${FIRST}/settings.yaml`]: fluxKustomization('settings', 'settings', prefix),
+      ...kustomization('settings', configMap(name, 'COLOR: blue', 'flux-system')),
     }
-    const report = expectOutlined(before, { 'blue/all.yaml': configMap('blue', 'a: b') }, [SECOND, 'green'])
+    const report = expectOutlined(before, { 'blue/all.yaml': pod('dark-blue') }, [SECOND, 'green'])
     expect(report.applications[0]).toMatchObject({ environment: `new/${FIRST}`, path: 'new/blue' })
   })
 
+  test('the ConfigMap of another cluster does not decide a path', () => {
+    const settings = { [`${SECOND}/settings.yaml`]: configMap('tenant-settings', 'COLOR: blue', 'flux-system') }
+    const report = expectSame({ ...TENANTS, ...settings }, { 'green/all.yaml': pod('dark-green') })
+    expect(report.applications[0]).toMatchObject({ environment: `new/${FIRST}`, path: 'new/green' })
+  })
+
+  test('a chart may compute the API version of a Flux object', () => {
+    const template = fluxKustomization('web', 'web').replace('/v1', '/{{ .Values.version }}')
+    const before = { ...chart('root', template, 'version: v1'), ...kustomization('web', pod('web')) }
+    expectSame(before, kustomization('web', pod('other')))
+  })
+
+  test('removing the last definition of a dependency reaches the clusters that wait for it', () => {
+    const before = {
+      ...FILES,
+      [`${FIRST}/web.yaml`]: fluxKustomization('web', 'web', 'dependsOn: [{name: database}]'),
+      [`${SECOND}/database.yaml`]: fluxKustomization('database', 'web'),
+      ...kustomization('web', configMap('web', '')),
+    }
+    expect(expectSame(before, { [`${SECOND}/database.yaml`]: undefined }).exit).toBe(1)
+  })
+
+  const fluxNamespace = (version) =>
+    `{apiVersion: v1, kind: Namespace, metadata: {name: flux-system, labels: {app.kubernetes.io/part-of: flux, app.kubernetes.io/version: ${version}}}}`
+  const fluxUrl = (version) => `https://github.com/fluxcd/flux2/releases/download/${version}/install.yaml`
+
   test.each([
-    ['a kustomization', kustomization('other', object('v1', 'Secret', 'db', 'stringData: {key: correct-horse-4711}'))],
+    ['an object', (version) => kustomization('install', fluxNamespace(version))],
+    ['a URL', (version) => ({ 'install/kustomization.yaml': `resources: ['${fluxUrl(version)}']` })],
+  ])('a new version of Flux in %s reaches the variables of every cluster', (_, installation) => {
+    const before = {
+      [`${FIRST}/web.yaml`]: fluxKustomization('web', 'web', 'postBuild: {substitute: {A: b}}'),
+      ...kustomization('web', configMap('web', `mode: 'is-\${UNSET}'`)),
+      ...installation('v2.7.0'),
+    }
+    expect(expectSame(before, installation('v2.9.0')).exit).toBe(1)
+  })
+
+  const releaseWith = (template, values = 'replicas: 3') => ({
+    ...chart('vault', template),
+    'releases/env-1/service-1.yaml': FILES['releases/env-1/service-1.yaml']
+      .replace('charts/shop', 'vault')
+      .replace('replicas: 3', values),
+  })
+
+  test.each([
+    ['a kustomization', kustomization('other', secret(SECRET_VALUE))],
     [
-      'the values of a release that is not rendered',
+      'the file of a generator',
       {
-        'charts/shop/templates/db.yaml': object('v1', 'Secret', 'db', 'stringData: {key: "{{ .Values.word }}"}'),
-        ...replaced('releases/env-1/service-1.yaml', 'replicas: 3', 'word: correct-horse-4711'),
+        'other/kustomization.yaml': 'secretGenerator: [{name: db, envs: [db.env]}]',
+        'other/db.env': `key=${SECRET_VALUE}`,
       },
     ],
-  ])('a secret in %s is masked', (_, files) => {
-    const edits = replaced(IMAGE_EDIT.file, 'images:', 'labels: [{pairs: {word: correct-horse-4711}}]\nimages:')
+    ['the values of a release', releaseWith(secret('{{ .Values.word }}'), `word: ${SECRET_VALUE}`)],
+    ['a template', releaseWith(secret(SECRET_VALUE))],
+    ['a file of a chart', { ...releaseWith(secret('{{ .Files.Get `key` }}')), 'vault/key': SECRET_VALUE }],
+    [
+      'a named template',
+      {
+        ...releaseWith('{{ include "db" . }}'),
+        'vault/templates/_db.tpl': `{{ define "db" }}\n${secret(SECRET_VALUE)}{{ end }}`,
+      },
+    ],
+    [
+      'a template that includes another',
+      {
+        ...releaseWith(`# {{ include "vault/templates/other.yaml" . | sha256sum }}\n${secret(SECRET_VALUE)}`),
+        'vault/templates/other.yaml': configMap('other', ''),
+      },
+    ],
+    ['a manifest in a value', releaseWith('{{ .Values.extra }}', `extra: ${JSON.stringify(secret(SECRET_VALUE))}`)],
+  ])('a secret in %s is masked in other environments', (_, files) => {
+    const edits = replaced(IMAGE_EDIT.file, 'images:', `labels: [{pairs: {word: ${SECRET_VALUE}}}]\nimages:`)
     const text = JSON.stringify(expectOutlined({ ...FILES, ...files }, edits, [SECOND], { static: false }))
     expect(text).toContain('"isSecret":true')
     expect(text).not.toContain('correct-horse')
@@ -125,6 +202,45 @@ describe('with Argo CD', () => {
 
   test('a change to a project reaches every cluster', () => {
     expect(expectOutlined(FILES, { 'projects/all.yaml': project('Pod') }, []).exit).toBe(1)
+  })
+
+  test('a chart may get an integer that is too large for JSON', () => {
+    const source = `path: web, helm: {parameters: [{name: id, value: '9007199254740993'}]}`
+    const before = {
+      ...FILES,
+      'argocd/web/app.yaml': argoApplication('web', 'production', source),
+      ...chart('web', configMap('web', `id: '{{ .Values.id }}'`)),
+    }
+    expect(expectSame(before, chart('web', configMap('Web', `id: '{{ .Values.id }}'`))).exit).toBe(1)
+  })
+
+  test('the values file with the settings of Argo CD reaches every cluster', () => {
+    const installation = (kind) =>
+      chart('argo-cd', configMap('server', ''), `configs: {cm: {resource.exclusions: '[{kinds: [${kind}]}]'}}`)
+    const before = {
+      ...FILES,
+      'argocd/self/app.yaml': argoApplication('self', 'management', 'path: argo-cd'),
+      ...installation('Service'),
+    }
+    expect(JSON.stringify(expectSame(before, installation('Pod')))).toContain('excluded-resource')
+  })
+
+  test('a plugin in another cluster may replace a placeholder', () => {
+    const plugin = `plugin.yaml: '{kind: ConfigManagementPlugin, spec: {discover: {fileName: all.yaml}}}'`
+    const before = { ...FILES, 'three/all.yaml': configMap('plugin', plugin) }
+    expect(expectSame(before, { 'two/all.yaml': pod('two', `imagePullPolicy: '<path:a#b>'`) }).exit).not.toBe(1)
+  })
+
+  test('removing a Namespace reaches the Applications that would have to create it', () => {
+    const namespace = (name) => `{apiVersion: v1, kind: Namespace, metadata: {name: ${name}}}`
+    const before = {
+      ...FILES,
+      'argocd/three/app.yaml': FILES['argocd/three/app.yaml']
+        .replace('namespace: default', 'namespace: shop')
+        .replace('automated:', 'syncOptions: [CreateNamespace=true], automated:'),
+      ...kustomization('namespaces', namespace('shop')),
+    }
+    expect(expectSame(before, kustomization('namespaces', namespace('other'))).exit).toBe(1)
   })
 
   test('a values file of an app-of-apps chart reaches only its environment', () => {
@@ -171,6 +287,30 @@ describe('without environments', () => {
     const before = { 'top/kustomization.yaml': text, ...kustomization('extra', pod('extra')), ...files }
     const { applications } = expectOutlined(before, edits, [])
     expect(applications).toContainEqual(expect.objectContaining({ path: 'new/top', outcome: 'failed' }))
+  })
+
+  test('a second kustomization file is an input', () => {
+    expect(expectSame(FILES, { 'alone/kustomization.yml': 'resources: []' }).exit).toBe(1)
+  })
+
+  test('another application may allow the traffic that cluster.existing denies', () => {
+    const policy = (name, rules) =>
+      object('networking.k8s.io/v1', 'NetworkPolicy', name, `spec: {podSelector: {}, ${rules}}`, 'shop')
+    const application = (environment) =>
+      [
+        pod('web', environment),
+        pod('api', 'ports: [{containerPort: 80}]').replace('{name: api,', '{name: api, labels: {app: api},'),
+        object('v1', 'Service', 'api', 'spec: {selector: {app: api}, ports: [{port: 80}]}'),
+      ]
+        .join('---\n')
+        .replaceAll('namespace: default', 'namespace: shop')
+    const before = {
+      'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\ncluster: {existing: [.cluster/deny.yaml]}\n',
+      '.cluster/deny.yaml': policy('deny', 'ingress: []'),
+      ...kustomization('policies', policy('allow', 'ingress: [{}]')),
+      ...kustomization('shop', application('')),
+    }
+    expectSame(before, kustomization('shop', application(`env: [{name: API_URL, value: 'http://api:80'}]`)))
   })
 
   const schema = (type) => JSON.stringify({ type: 'object', properties: { size: { type } } })
