@@ -149,6 +149,7 @@ function flagOptionsOf(args: ParsedArgs): Omit<RunOptions, 'config'> {
     otherFlags: repeatedFlagsOf(args),
     isStatic: args.isSet('static'),
     forbidsAssumptions: args.isSet('no-assumptions'),
+    rendersAll: args.isSet('render-all'),
     skipsCiValues: args.isSet('no-ci-values'),
     allowsEmpty: args.isSet('allow-empty'),
     requiresCoverage: args.isSet('require-coverage'),

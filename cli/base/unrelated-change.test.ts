@@ -51,6 +51,7 @@ test('documents and programs pass without a read, and with the report of the ref
   const { code, text } = await runCommand(check, ...ARGUMENTS)
   expect(text).toContain('The change touches no input')
   expect(code).toBe(0)
+  expect((await runCommand(check, ...ARGUMENTS, '--render-all')).text).toContain('1 application unchanged')
   expect(await isUnrelated('notes=docs/README.md')).toBe(false)
 })
 

@@ -29,6 +29,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     completion: 'file',
     help: 'Check the change from this git ref, folder or `kubectl get -o yaml` dump, and print its plan.',
   },
+  'render-all': { help: 'With --base, also render the applications that the change does not reach.' },
   watch: { help: 'Check again when a file is saved, and print the findings that are new or fixed.' },
   scenarios: {
     value: 'NAMES',

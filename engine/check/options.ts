@@ -64,6 +64,8 @@ export interface RunOptions extends Omit<SourceOptions, 'installed' | 'choices' 
   readonly writesBaseline?: boolean
   /** The report becomes JSON, in which programs expect every application, even if the change touches none. */
   readonly writesJson?: boolean
+  /** `--render-all` */
+  readonly rendersAll?: boolean
   /** The executor computes only a part of the results. */
   readonly isShard?: boolean
   /** Each application gets its `graph`. */

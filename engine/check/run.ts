@@ -72,7 +72,7 @@ function loadInput(files: FileTree, options: RunOptions): LoadedInput {
     kubernetesVersion,
     loader,
     // A chart is searched if its files have changed, even if no application is affected.
-    rendersEverything: options.searchesValues === true,
+    rendersAll: Boolean(options.rendersAll || options.searchesValues),
     applicationOptionsOf: (either) => applicationOptionsOf(either, options, NO_SECRETS),
   })
   return { revision, change: { base, before, after }, secrets: secretsOfInput([before, after], base) }
@@ -234,7 +234,7 @@ export function imagesToFetch(files: FileTree, requested: RunOptions): readonly 
 
 export function touchesNoInput(files: FileTree, options: RunOptions): boolean {
   const { base, paths, values, set, config, controllers } = options
-  if (!base || 'dump' in base || !base.touchesNoInput || options.writesJson) return false
+  if (!base || 'dump' in base || !base.touchesNoInput || options.writesJson || options.rendersAll) return false
   // Only the loaded input can validate Helm values, an environment's name, a baseline, or the files of a shard.
   const validatesInput =
     Boolean(values?.length || set?.length) ||

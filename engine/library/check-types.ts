@@ -22,6 +22,8 @@ export interface CheckOptions {
    * memory, a path among its `files`.
    */
   readonly base?: string | undefined
+  /** With `base`, also renders the applications that the change does not reach. */
+  readonly renderAll?: boolean | undefined
   /** A Config as an object or as YAML text. By default, the `kubefold.yaml` nearest to `paths`. */
   readonly config?: ConfigInput | string | undefined
   /** Results of `defineController`, which a Check may name in its field `controllers`. */

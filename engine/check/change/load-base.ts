@@ -38,7 +38,7 @@ export interface BaseOptions {
   /** Under `--watch`, it has the steps of the previous run. */
   readonly loader?: SuccessiveLoader | undefined
   /** No unit stays an outline. */
-  readonly rendersEverything: boolean
+  readonly rendersAll: boolean
   readonly applicationOptionsOf: (revision: Revision) => ApplicationOptions
 }
 
@@ -133,7 +133,7 @@ function loadWithSources(next: Side, base: SourceBase, baseOptions: BaseOptions)
     { ...next, files: newAnswers.files },
     baseOptions.loader,
   )
-  const loaded = baseOptions.rendersEverything ? load() : loadReached(load, baseOptions)
+  const loaded = baseOptions.rendersAll ? load() : loadReached(load, baseOptions)
   oldAnswers.forget()
   newAnswers.forget()
   return loaded
