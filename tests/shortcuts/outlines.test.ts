@@ -313,6 +313,13 @@ describe('without environments', () => {
     expectSame(before, kustomization('shop', application(`env: [{name: API_URL, value: 'http://api:80'}]`)))
   })
 
+  test('an old error elsewhere is listed as accepted only with renderAll', () => {
+    const before = { ...FILES, ...chart('broken', '{{ end }}') }
+    const after = { ...before, ...kustomization('alone', pod('alone', 'tty: true')) }
+    expect(expectSameWithOutlines(before, after).accepted).toEqual([])
+    expect(expectSameWithOutlines(before, after, { renderAll: true }).accepted).toMatchObject([{ rule: 'helm-render' }])
+  })
+
   const schema = (type) => JSON.stringify({ type: 'object', properties: { size: { type } } })
 
   test.each([

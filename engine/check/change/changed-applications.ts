@@ -4,7 +4,7 @@ import type { ApplicationOptions } from '../deploy/cluster/installation.ts'
 import { selectEnvironment } from '../load/environments.ts'
 import type { Revision } from '../load/revision.ts'
 import { deliveryOf } from '../load/steps/kubectl.ts'
-import { type Application, leavesInputUnread } from '../model/application.ts'
+import type { Application } from '../model/application.ts'
 import type { ChangeResult } from '../model/change-result.ts'
 import type { Executor, ItemInputs } from '../model/executor.ts'
 import type { Finding } from '../model/finding.ts'
@@ -66,11 +66,10 @@ function versionFinder({
   })
 }
 
-/** A deferred chart has no `delivery`, unless Argo CD deploys it. */
+/** A chart that was not rendered has no `delivery`, unless Argo CD deploys it. */
 function toolOf(application: Application): ChangeResult['tool'] {
-  const { outline, type, delivery, deployedBy, findings } = application
-  const isDeferredChart = outline && type === 'helm' && !delivery && !findings.some(leavesInputUnread)
-  if (!isDeferredChart) return deliveryOf(application).tool
+  const { type, delivery, deployedBy } = application
+  if (delivery || type !== 'helm') return deliveryOf(application).tool
   return deployedBy ? 'Flux' : 'Helm'
 }
 
