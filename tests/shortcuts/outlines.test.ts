@@ -320,6 +320,11 @@ describe('without environments', () => {
     expect(expectSameWithOutlines(before, after, { renderAll: true }).accepted).toMatchObject([{ rule: 'helm-render' }])
   })
 
+  test('a change beside a kustomization that never built is inconclusive', () => {
+    const before = { ...kustomization('web', pod('web')), 'web/kustomization.yaml': 'resources: [all.yaml' }
+    expect(expectOutlined(before, { 'web/all.yaml': pod('other') }, []).exit).toBe(4)
+  })
+
   const schema = (type) => JSON.stringify({ type: 'object', properties: { size: { type } } })
 
   test.each([

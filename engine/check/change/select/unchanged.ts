@@ -4,10 +4,11 @@
  */
 
 import { equalJson } from '../../../api/equal.ts'
-import { lazy, memoizeWithDependency, optimizationsEnabled } from '../../../std/cache.ts'
+import { lazy, memoize, memoizeWithDependency, optimizationsEnabled } from '../../../std/cache.ts'
 import { isMap } from '../../../std/json-value.ts'
 import { NO_NODES, startCluster } from '../../deploy/apply/start.ts'
 import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'
+import { isCreatedNamespace } from '../../load/argocd/sync-steps.ts'
 import { referenceFinder } from '../../load/files/kustomize-references.ts'
 import { kustomizationFile } from '../../load/files/source-folders.ts'
 import { haveSameBytes, isSameData } from '../../load/reuse/same-data.ts'
@@ -92,33 +93,48 @@ export function kustomizationsIn(files: FileTree, path: string, depth = 0): read
     .flatMap((name) => kustomizationsIn(files, join(path, name), depth + 1))
 }
 
+const referencesIn = memoize(referenceFinder)
+
 /** The files from which the missing objects would have come. The file of a GitOps object may hold other GitOps objects too. */
 function sourcePathsOf({ application, files }: ApplicationVersion): readonly string[] {
   const { path, deployedBy } = application
   if (path === deployedBy?.place.file) return []
-  const references =
-    application.type === 'kustomize' ? kustomizationsIn(files, path).flatMap(referenceFinder(files)) : []
+  const references = application.type === 'kustomize' ? kustomizationsIn(files, path).flatMap(referencesIn(files)) : []
   const present = references.filter(({ state }) => state === 'present').map((one) => one.path)
   return application.type === 'manifests' && !deployedBy
     ? missingObjectCausesOf(application).map(({ place }) => place.file)
     : [path, ...present]
 }
 
+/** Many applications share a base or a chart. */
+const comparedPaths = memoizeWithDependency((_old: FileTree, _next: FileTree) => new Map<string, boolean>())
+
+function haveSameSourceFiles(before: ApplicationVersion, after: ApplicationVersion): boolean {
+  const known = comparedPaths(before.files, after.files)
+  const paths = [...sourcePathsOf(after), ...(after.application.chartValues?.files ?? [])]
+  return paths.every((path) => {
+    if (!known.has(path)) known.set(path, haveSameFiles(before.files, after.files, path))
+    return known.get(path)
+  })
+}
+
+/** A deferred source may fail when it is rendered, and would then depend on every file in its folders. */
+const mayBeDeferred = ({ outline, manifests }: Application): boolean =>
+  outline !== undefined && manifests.every(isCreatedNamespace)
+
 /** What was not rendered is unchanged only if everything that it would be rendered from is. */
 function haveSameOmissions(before: ApplicationVersion, after: ApplicationVersion): boolean {
   const old = missingObjectCausesOf(before.application)
   const next = missingObjectCausesOf(after.application)
   if (old.length !== next.length) return false
-  if (next.length === 0) return true
-  const { chartValues } = after.application
-  const paths = [...sourcePathsOf(after), ...(chartValues?.files ?? [])]
+  if (next.length === 0) return !mayBeDeferred(after.application) || haveSameSourceFiles(before, after)
   return (
     equalJson(
       gitOpsObjectInputsOf(before.application, before.options),
       gitOpsObjectInputsOf(after.application, after.options),
     ) &&
-    equalJson(before.application.chartValues, chartValues) &&
-    paths.every((path) => haveSameFiles(before.files, after.files, path))
+    equalJson(before.application.chartValues, after.application.chartValues) &&
+    haveSameSourceFiles(before, after)
   )
 }
 
