@@ -1,6 +1,7 @@
-import { symlinkSync } from 'node:fs'
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { restrictedFiles } from '../../engine/check/load/files/read-gate.ts'
 import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import { folderWith } from '../../tests/ci/runner.ts'
 import { attempt, diskFiles } from './files.ts'
@@ -25,4 +26,22 @@ test('every path has the answers of the disk, before and after its folder is lis
     const disk = rememberingDisk()
     for (const path of order) expect(answersOf(disk, path), path).toEqual(answersOf(diskFiles, path))
   }
+})
+
+// Other systems reject such a name.
+test.runIf(process.platform === 'linux')('a name that is not UTF-8 is not taken for another that decodes alike', () => {
+  const outer = folderWith({ private: 'outside', 'repo/folder\uFFFD/file': 'valid' })
+  const root = join(outer, 'repo')
+  const invalid = (path: string) => Buffer.concat([Buffer.from(root), Buffer.from(`/${path}`, 'latin1')])
+  mkdirSync(invalid('folder\xFF'))
+  for (const path of ['\xFF', 'folder\xFF/away', 'folder\xFF/file']) writeFileSync(invalid(path), 'invalid')
+  symlinkSync(invalid('folder\xFF'), join(root, 'alias'))
+  const links = [join(root, '\uFFFD'), join(root, 'folder\uFFFD/away')]
+  for (const link of links) symlinkSync(join(outer, 'private'), link)
+  const files = restrictedFiles(rememberingDisk(), { paths: [root] })
+  files.list(root)
+  files.list(join(root, 'alias'))
+  for (const link of links) expect(() => files.read(link)).toThrow('leads outside')
+  const texts = ['alias', 'folder\uFFFD'].map((folder) => String(files.read(join(root, folder, 'file'))))
+  expect(texts).toEqual(['invalid', 'valid'])
 })

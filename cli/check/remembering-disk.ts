@@ -21,6 +21,9 @@ const isAbsent = (path: string): boolean => attempt(() => !lstatSync(path, { thr
 /** On Windows, these characters separate segments or name a drive. */
 const hasWindowsSyntax = (name: string): boolean => /[\\:]/.test(name)
 
+/** Bytes that are not UTF-8 are decoded as U+FFFD, so a file and a link may seem to have the same path. */
+const isAmbiguous = (path: string): boolean => path.includes('\uFFFD')
+
 export function rememberingDisk(): FileTree {
   if (!optimizationsEnabled()) return diskFiles
   /** The files and subfolders of each listed folder, by its real path. Links are left out. */
@@ -34,7 +37,7 @@ export function rememberingDisk(): FileTree {
     // `C:` is the working directory of a drive, and not its root.
     if (parent.endsWith(':')) return undefined
     const folder = realPath(parent)
-    if (folder.length + name.length > MAX_DERIVED_LENGTH) return undefined
+    if (folder.length + name.length > MAX_DERIVED_LENGTH || isAmbiguous(folder) || isAmbiguous(name)) return undefined
     if (ordinaryNames.get(folder)?.has(name)) return join(folder, name)
     if (!isAbsent(path)) return undefined
     absentPaths.add(path)
@@ -55,7 +58,7 @@ export function rememberingDisk(): FileTree {
 
   function read(path: string): Uint8Array {
     // A path that cannot be opened, such as `absent/../web.yaml`, has a real path too.
-    if (!isFile(files, path)) return diskFiles.read(path)
+    if (!isFile(files, path) || isAmbiguous(realPath(path))) return diskFiles.read(path)
     const bytes = contents.get(realPath(path)) ?? diskFiles.read(path)
     contents.set(realPath(path), bytes)
     return bytes
