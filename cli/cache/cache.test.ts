@@ -138,14 +138,27 @@ test.each([
 
 test.each([
   ['apps/Hunter2Hunter2/web.yaml', undefined],
+  ['apps/jenkins/Hunter3/web.yaml', undefined],
   ['apps/jenkins/Chart.yaml', 'result'],
 ])('a local path is stored only without a secret: %s', (path, expected) => {
-  const entries = ['Hunter2Hunter2', '/jenkins'].map((text) => ({ key: 'password', text }))
+  const entries = ['Hunter2Hunter2', '/jenkins', 'jenkins/Hunter3'].map((text) => ({ key: 'password', text }))
   const store = openStore(folderWith({}))
   const trace = startTrace({ files: memoryFiles({ 'apps/jenkins/web.yaml': '' }) })
   trace.input.files.stat('apps/jenkins')
   trace.input.files.stat(path)
   saveVerified(store, 'key', trace.answers, 'result', secretsOf({ manifests: [], entries: () => entries }))
+  expect(loadVerified(store, 'key', trace)).toBe(expected)
+})
+
+test.each([
+  ['Hunter2Hunter2', undefined],
+  ['main', 'result'],
+])('a remote source without a URL scheme is stored only without a secret: %s', (ref, expected) => {
+  const secrets = secretsOf({ manifests: [], entries: () => [{ key: 'password', text: 'Hunter2Hunter2' }] })
+  const store = openStore(folderWith({}))
+  const trace = startTrace({ files: { ...memoryFiles({}), locate: () => ({ state: 'not-fetched' }) } })
+  trace.input.files.locate({ type: 'git', url: 'git@example.com:acme/web', ref })
+  saveVerified(store, 'key', trace.answers, 'result', secrets)
   expect(loadVerified(store, 'key', trace)).toBe(expected)
 })
 

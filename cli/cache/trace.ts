@@ -65,6 +65,8 @@ export function argumentOf(query: string): unknown {
   return json === '' ? undefined : JSON.parse(json)
 }
 
+export const isAboutRemoteSource = (query: string): boolean => query.endsWith('}]')
+
 /** The answers of `stat` and `read` for a path that exists. */
 const FOUND = /^(?:folder|file|special|bytes)\b/
 

@@ -6,7 +6,7 @@ import { segmentsOf } from '../../engine/check/model/paths.ts'
 import type { Secrets } from '../../engine/check/model/secrets.ts'
 import { sha256 } from '../fetch/cache.ts'
 import type { Store } from './store.ts'
-import { type Answers, argumentOf, existingPathsIn, type Trace } from './trace.ts'
+import { type Answers, argumentOf, existingPathsIn, isAboutRemoteSource, type Trace } from './trace.ts'
 
 const valueKey = (key: string, queries: readonly string[], answers: readonly (string | undefined)[]): string =>
   sha256(JSON.stringify([key, queries, answers]))
@@ -17,10 +17,14 @@ const URL_WITH_CREDENTIAL = /\w:\/+(?!git@)[^/"]*@|\w:\/[^"]*[?&](?!(?:ref|versi
 /** The pattern takes quadratic time, so a longer URL is not searched. */
 const MAX_URL_QUERY_LENGTH = 2000
 
-function hasSecretInUrl(query: string, secrets: Secrets | undefined): boolean {
-  if (!query.includes(':/')) return false
-  if (query.length > MAX_URL_QUERY_LENGTH || URL_WITH_CREDENTIAL.test(query)) return true
-  return secrets !== undefined && secrets.mask(query) !== query
+const hasSecret = (text: string, secrets: Secrets | undefined): boolean =>
+  secrets !== undefined && secrets.mask(text) !== text
+
+function hasSecretInAddress(query: string, secrets: Secrets | undefined): boolean {
+  const hasUrl = query.includes(':/')
+  if (hasUrl && (query.length > MAX_URL_QUERY_LENGTH || URL_WITH_CREDENTIAL.test(query))) return true
+  // A remote source need not have a URL: `git@example.com:acme/web`.
+  return (hasUrl || isAboutRemoteSource(query)) && hasSecret(query, secrets)
 }
 
 /**
@@ -30,14 +34,17 @@ function hasSecretInUrl(query: string, secrets: Secrets | undefined): boolean {
 function hasSecretInPath(answers: Answers, secrets: Secrets): boolean {
   const existing = existingPathsIn(answers)
   const fileNames = new Set([...existing].flatMap(segmentsOf))
-  let text = ''
-  for (const path of new Set([...answers.keys()].map(argumentOf))) {
-    if (typeof path !== 'string' || existing.has(path)) continue
+  const queried = new Set([...answers.keys()].map(argumentOf))
+  const missing = [...queried].flatMap((path) =>
+    typeof path === 'string' && !existing.has(path) ? `/${segmentsOf(path).join('/')}` : [],
+  )
+  if (!hasSecret(missing.join('\n'), secrets)) return false
+  return missing.some((path) => {
     const segments = segmentsOf(path)
     const firstUnknown = segments.findIndex((name) => !fileNames.has(name))
-    if (firstUnknown >= 0) text += `/${segments.slice(firstUnknown).join('/')}\n`
-  }
-  return secrets.mask(text) !== text
+    // The whole path is masked, because a secret may begin with the name of an existing folder.
+    return firstUnknown >= 0 && !secrets.mask(path).endsWith(segments.slice(firstUnknown).join('/'))
+  })
 }
 
 /** Undefined unless every query has the answer with which the value was stored. */
@@ -48,7 +55,7 @@ export function loadVerified(store: Store, key: string, { ask }: Pick<Trace, 'as
 
 export function saveVerified(store: Store, key: string, answers: Answers, value: unknown, secrets?: Secrets): void {
   const queries = [...answers.keys()]
-  if (queries.some((query) => hasSecretInUrl(query, secrets))) return
+  if (queries.some((query) => hasSecretInAddress(query, secrets))) return
   if (secrets && hasSecretInPath(answers, secrets)) return
   store.set(valueKey(key, queries, [...answers.values()]), value)
   store.set(key, queries)
