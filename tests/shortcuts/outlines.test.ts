@@ -162,6 +162,13 @@ describe('with Flux', () => {
       },
     ],
     [
+      'a named template outside a helper file',
+      {
+        ...releaseWith('{{ include "db" . }}'),
+        'vault/templates/db.yaml': `{{- define "db" }}\n${secret(SECRET_VALUE)}{{ end }}`,
+      },
+    ],
+    [
       'a template that includes another',
       {
         ...releaseWith(`# {{ include "vault/templates/other.yaml" . | sha256sum }}\n${secret(SECRET_VALUE)}`),

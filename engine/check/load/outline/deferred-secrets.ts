@@ -20,11 +20,14 @@ const filesWithSecrets = memoize(({ files }: ReadChart) =>
   [...files].filter(([name, { text }]) => !name.endsWith('.md') && mayWriteSecret(text)),
 )
 
+const DEFINES_TEMPLATE = /\{\{-?\s*(?:define|block)\b/
+
 /** Any template may write a Secret that is in a named template, a value or another file. */
 const partWithSecrets = memoize((read: ReadChart): ParsedChart => {
   const whole = read.parsed()
   const areInOwnTemplates = filesWithSecrets(read).every(
-    ([name, { text }]) => /(^|\/)templates\//.test(name) && !isPartial(name) && holdsSecret(text),
+    ([name, { text }]) =>
+      /(^|\/)templates\//.test(name) && !isPartial(name) && !DEFINES_TEMPLATE.test(text) && holdsSecret(text),
   )
   return areInOwnTemplates ? { ...whole, chart: withOnlySecretTemplates(whole.chart) } : whole
 })
