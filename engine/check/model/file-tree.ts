@@ -63,7 +63,8 @@ export function memoryFiles(contents: Readonly<Record<string, string | Uint8Arra
   const files = new Map<string, Uint8Array>()
   const folders = new Map<string, Set<string>>([['/', new Set()]])
   for (const [path, content] of Object.entries(contents)) {
-    files.set(realPath(path), typeof content === 'string' ? strToU8(content) : content)
+    // Decoded texts are cached by the identity of their bytes, and a user of the library may change a buffer between two checks.
+    files.set(realPath(path), typeof content === 'string' ? strToU8(content) : content.subarray())
     const names = realPath(path).split('/').slice(1)
     for (const [depth, name] of names.entries()) {
       const folder = `/${names.slice(0, depth).join('/')}`

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { decodeText } from './text.ts'
+import { memoryFiles } from '../../model/file-tree.ts'
+import { decodeText, fileText } from './text.ts'
 
 test.each([
   ['fffe6100', 'a'],
@@ -16,3 +17,10 @@ test.each([
 test.each(['00616263', '61006263', '61620063', '61626300'])('the bytes %s are binary data', (hex) =>
   expect(decodeText(Buffer.from(hex, 'hex'))).toBeUndefined(),
 )
+
+test('a buffer that the caller changes between two checks is decoded again', () => {
+  const contents = { file: Buffer.from('old') }
+  expect(fileText(memoryFiles(contents), 'file')).toBe('old')
+  contents.file.write('new')
+  expect(fileText(memoryFiles(contents), 'file')).toBe('new')
+})
