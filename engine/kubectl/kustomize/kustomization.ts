@@ -52,10 +52,16 @@ function warnDeprecatedFields(session: Session, kustomization: JsonObject): void
   }
 }
 
-/** The YAML of a kustomization file, which every overlay of a base reads again. */
-export const parseKustomizationYaml = memoizeByText((text) => parseYaml(text, { allowsRepeated: true }))
+/** The cache is bounded by the length of its texts, and YAML aliases can make a value a hundred times as large. */
+function memoizeUnlessAliased<Answer>(parse: (text: string) => Answer): (text: string) => Answer {
+  const memoized = memoizeByText(parse)
+  return (text) => (text.includes('&') && text.includes('*') ? parse(text) : memoized(text))
+}
 
-const decodeKustomization = memoizeByText((text): JsonObject | KubectlError => {
+/** The YAML of a kustomization file, which every overlay of a base reads again. */
+export const parseKustomizationYaml = memoizeUnlessAliased((text) => parseYaml(text, { allowsRepeated: true }))
+
+const decodeKustomization = memoizeUnlessAliased((text): JsonObject | KubectlError => {
   const parsed = parseKustomizationYaml(text)
   if (!parsed.ok) return kubectlError(`invalid Kustomization: yaml: ${parsed.problem.fullMessage}`)
   if (text.trim() === '' || !isMap(parsed.value)) return kubectlError('kustomization.yaml is empty')

@@ -8,7 +8,7 @@
 import { sizedCache } from '../../std/cache.ts'
 import { goValue } from '../../std/go-value.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
-import { newAliasUse } from '../../std/yaml/decode.ts'
+import { type AliasUse, newAliasUse } from '../../std/yaml/decode.ts'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
 import type { Client, FileContent } from '../client.ts'
 import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
@@ -95,9 +95,12 @@ function expandDocument(value: JsonValue): readonly Resource[] | KubectlError {
     : kubectlError(`missing metadata.name in object ${headText(value)}`)
 }
 
-export function parseResources(text: string, file: string): readonly Resource[] | KubectlError {
+export function parseResources(
+  text: string,
+  file: string,
+  aliases: AliasUse = newAliasUse(),
+): readonly Resource[] | KubectlError {
   const all: Resource[] = []
-  const aliases = newAliasUse()
   for (const part of splitYaml(text)) {
     // Unlike kubectl, kustomize adds no final newline, which changes a block scalar at the end of the file.
     const isUnterminated = !text.endsWith('\n') && text.endsWith(part.text.slice(0, -1))
@@ -119,6 +122,9 @@ export function parseResources(text: string, file: string): readonly Resource[] 
 /** In characters. It holds the CRDs of a few operators, which every cluster of a repository includes. */
 const PARSED_FILES_GENERATION = 4_000_000
 
+/** A value that an alias adds takes about as much memory as this much parsed text. */
+const CHARACTERS_PER_VALUE = 16
+
 const parsedFiles = sizedCache<string, { readonly resources: readonly Resource[]; readonly size: number }>(
   PARSED_FILES_GENERATION,
   ({ size }) => size,
@@ -128,7 +134,9 @@ const parsedFiles = sizedCache<string, { readonly resources: readonly Resource[]
 export function parseSharedResources(text: string, file: string): readonly Resource[] | KubectlError {
   const cached = parsedFiles.get(text)
   if (cached) return cached.resources
-  const resources = parseResources(text, file)
-  if (!isKubectlError(resources)) parsedFiles.set(text, { resources, size: text.length })
+  const aliases = newAliasUse()
+  const resources = parseResources(text, file, aliases)
+  const size = text.length + aliases.nodes * CHARACTERS_PER_VALUE
+  if (!isKubectlError(resources)) parsedFiles.set(text, { resources, size })
   return resources
 }

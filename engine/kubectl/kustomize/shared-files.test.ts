@@ -6,6 +6,8 @@ import { withoutOptimizations } from '../../std/cache.ts'
 import { kubectl } from '../kubectl.ts'
 import { emptyOutput } from '../session.ts'
 import { buildObjects } from './build.ts'
+import { parseKustomizationYaml } from './kustomization.ts'
+import { parseSharedResources } from './loader.ts'
 
 const widget = (spec) => JSON.stringify({ apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'w' }, spec })
 
@@ -49,4 +51,12 @@ test('builds share the objects of a file, but one that loads it twice has two co
   const specsOf = (path) => buildObjects({ client, output: emptyOutput() }, path).flatMap(({ spec }) => spec ?? [])
   expect(specsOf('copy')[0]).toBe(specsOf('base')[0])
   expect(new Set(specsOf('k')).size).toBe(2)
+})
+
+test('a short text that aliases make large is not kept', () => {
+  const text = `kind: Widget\nmetadata: {name: w}\none: &a [${'0,'.repeat(5000)}]\nmany: [${'*a, '.repeat(60)}]\n`
+  const resources = parseSharedResources(text, '')
+  expect(resources.length).toBe(1)
+  expect(parseSharedResources(text, '') === resources).toBe(false)
+  expect(Object.is(parseKustomizationYaml(text), parseKustomizationYaml(text))).toBe(false)
 })
