@@ -3,8 +3,9 @@
 import type { Batch, Executor } from '../../engine/check/model/executor.ts'
 import { sourceReader } from '../check/report/source-lines.ts'
 import { workerThreadData } from '../parallel/worker-thread.ts'
+import { unlessFailing } from '../unless-failing.ts'
 import { fingerprint } from './fingerprint.ts'
-import { type Store, unlessFailing } from './store.ts'
+import type { Store } from './store.ts'
 import type { Answers, Trace } from './trace.ts'
 import { loadVerified, saveVerified } from './verified-entries.ts'
 

@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import type { ParsedArgs } from '../command.ts'
 import { cacheFolder } from '../fetch/cache.ts'
 import { isInProject } from '../start/cache-folder.ts'
-import { unlessFailing } from './store.ts'
+import { unlessFailing } from '../unless-failing.ts'
 
 /** The group counts: on macOS, all users share one. */
 const WRITABLE_BY_OTHERS = 0o022

@@ -8,6 +8,7 @@ import { lstatSync, readdirSync, readFileSync, renameSync, rmSync, utimesSync, w
 import { join } from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
+import { unlessFailing } from '../unless-failing.ts'
 
 const MAX_CACHE_BYTES = 256 * 1024 * 1024
 
@@ -27,15 +28,6 @@ export interface Store {
   readonly set: (key: string, value: unknown) => void
   /** Removes the least recently used entries beyond the size limit. */
   readonly evict: () => void
-}
-
-/** Undefined if the call throws. */
-export function unlessFailing<Result>(call: () => Result): Result | undefined {
-  try {
-    return call()
-  } catch {
-    return undefined
-  }
 }
 
 const derive = (purpose: 'name' | 'cipher', key: string): Buffer =>

@@ -15,6 +15,7 @@ import {
 import { basename, dirname, join, resolve, sep } from 'node:path'
 import type { FileInfo, FileTree } from '../../engine/check/model/file-tree.ts'
 import { UsageError } from '../command.ts'
+import { unlessFailing } from '../unless-failing.ts'
 
 const MEBIBYTE = 1024 * 1024
 
@@ -50,15 +51,6 @@ function stat(path: string): FileInfo | undefined {
 /** As many as Linux follows in one path. */
 const MAX_LINKS = 40
 
-/** Undefined if the call fails. */
-export function attempt<T>(call: () => T): T | undefined {
-  try {
-    return call()
-  } catch {
-    return undefined
-  }
-}
-
 /** Stands for the unknown place of a file that has no real path. It is outside every repository. */
 const UNRESOLVED = `${sep}(unresolved)`
 
@@ -71,7 +63,7 @@ function existingPath(path: string): string | undefined {
     return realpathSync.native(path)
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    const opens = code === 'ENAMETOOLONG' ? attempt(() => lstatSync(path)) : code === 'ENOENT' && existsSync(path)
+    const opens = code === 'ENAMETOOLONG' ? unlessFailing(() => lstatSync(path)) : code === 'ENOENT' && existsSync(path)
     return opens ? join(UNRESOLVED, resolve(path)) : undefined
   }
 }
@@ -83,7 +75,7 @@ function resolveLinks(path: string, links = 0): string {
   if (existing !== undefined || dirname(absolute) === absolute) return existing ?? absolute
   const folder = resolveLinks(dirname(absolute), links)
   const entry = join(folder, basename(absolute))
-  const target = links < MAX_LINKS ? attempt(() => readlinkSync(entry)) : undefined
+  const target = links < MAX_LINKS ? unlessFailing(() => readlinkSync(entry)) : undefined
   return target === undefined ? entry : resolveLinks(resolve(folder, target), links + 1)
 }
 

@@ -4,14 +4,15 @@ import { expect, test } from 'vitest'
 import { restrictedFiles } from '../../engine/check/load/files/read-gate.ts'
 import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import { folderWith } from '../../tests/ci/runner.ts'
-import { attempt, diskFiles } from './files.ts'
+import { unlessFailing } from '../unless-failing.ts'
+import { diskFiles } from './files.ts'
 import { rememberingDisk } from './remembering-disk.ts'
 
 const answersOf = (files: FileTree, path: string) => ({
   realPath: files.realPath(path),
   isFolder: files.stat(path)?.isFolder,
-  names: attempt(() => files.list(path).toSorted()),
-  text: attempt(() => String(files.read(path))),
+  names: unlessFailing(() => files.list(path).toSorted()),
+  text: unlessFailing(() => String(files.read(path))),
 })
 
 test('every path has the answers of the disk, before and after its folder is listed', () => {

@@ -8,7 +8,8 @@ import { type FileTree, isFile } from '../../engine/check/model/file-tree.ts'
 import { baseName, join, parentOf } from '../../engine/check/model/paths.ts'
 import { isPlainPath } from '../../engine/kubectl/paths.ts'
 import { optimizationsEnabled, sizedCache } from '../../engine/std/cache.ts'
-import { attempt, diskFiles } from './files.ts'
+import { unlessFailing } from '../unless-failing.ts'
+import { diskFiles } from './files.ts'
 
 /** In characters. The system may be unable to resolve a longer path. */
 const MAX_DERIVED_LENGTH = 250
@@ -16,7 +17,7 @@ const MAX_DERIVED_LENGTH = 250
 const REMEMBERED_BYTES = 16 * 1024 * 1024
 
 /** A listing cannot show this, because the file system may ignore case. */
-const isAbsent = (path: string): boolean => attempt(() => !lstatSync(path, { throwIfNoEntry: false })) === true
+const isAbsent = (path: string): boolean => unlessFailing(() => !lstatSync(path, { throwIfNoEntry: false })) === true
 
 /** On Windows, these characters separate segments or name a drive. */
 const hasWindowsSyntax = (name: string): boolean => /[\\:]/.test(name)
@@ -47,7 +48,7 @@ export function rememberingDisk(): FileTree {
   const realPath = onceForEachPath((path): string => derivedRealPath(path) ?? diskFiles.realPath(path))
 
   function list(path: string): readonly string[] {
-    const entries = attempt(() => readdirSync(path, { withFileTypes: true }))
+    const entries = unlessFailing(() => readdirSync(path, { withFileTypes: true }))
     if (!entries) return diskFiles.list(path)
     const ordinary = entries.filter((entry) => entry.isFile() || entry.isDirectory())
     ordinaryNames.set(realPath(path), new Set(ordinary.map(({ name }) => name)))

@@ -6,6 +6,7 @@ import { fstatSync, readdirSync, type Stats, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { onceForEachPath } from '../../../engine/check/load/files/read-gate.ts'
 import type { FileTree } from '../../../engine/check/model/file-tree.ts'
+import { unlessFailing } from '../../unless-failing.ts'
 import type { FileSystem } from '../access.ts'
 import { diskFiles } from '../files.ts'
 import { CONFIG_FILES, findConfig } from '../find-config.ts'
@@ -32,15 +33,7 @@ const MEBIBYTE = 1024 * 1024
 /** The swap and lock files of Vim and Emacs, which change while the user types. */
 const EDITOR_FILE = /^(\..*\.sw[a-px]|\.#.*|#.*#)$/
 
-function orUndefined<Result>(call: () => Result): Result | undefined {
-  try {
-    return call()
-  } catch {
-    return undefined
-  }
-}
-
-const statsOf = (path: string): Stats | undefined => orUndefined(() => statSync(path, { throwIfNoEntry: false }))
+const statsOf = (path: string): Stats | undefined => unlessFailing(() => statSync(path, { throwIfNoEntry: false }))
 
 /** The rough size counts, because a file may have been skipped as empty or too large. */
 function typeAt(path: string): string {
@@ -54,12 +47,12 @@ function versionAt(path: string): string {
   return stats ? `${stats.ino} ${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}` : 'absent'
 }
 
-const namesIn = (folder: string): ReadonlySet<string> => new Set(orUndefined(() => readdirSync(folder)))
+const namesIn = (folder: string): ReadonlySet<string> => new Set(unlessFailing(() => readdirSync(folder)))
 
 /** True for the file of `> check.log`. A chart would read it like any other of its files. */
 function isRedirectedOutput(path: string): boolean {
   const stats = statsOf(path)
-  const streams = [1, 2].map((descriptor) => orUndefined(() => fstatSync(descriptor)))
+  const streams = [1, 2].map((descriptor) => unlessFailing(() => fstatSync(descriptor)))
   return streams.some((stream) => stream?.isFile() && stream.ino === stats?.ino && stream.dev === stats.dev)
 }
 
