@@ -44,7 +44,7 @@ export interface RunOptions extends Omit<SourceOptions, 'installed' | 'choices' 
   readonly otherFlags?: readonly string[]
   /** Computes the independent results, for example in worker threads. By default they are computed one after another. */
   readonly executor?: Executor
-  /** `--watch`: loads the input if there is no base. */
+  /** `--watch`: loads the new revision, and takes over the steps of the previous run. */
   readonly loader?: SuccessiveLoader
   readonly lints: LintSelection
   readonly scenarios: readonly ScenarioName[] | undefined

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest'
+import { withoutOptimizations } from '../../../std/cache.ts'
 import { chartAt, emptyFiles, tree } from '../fixtures.ts'
-import { checkedPaths, leavesWorkTree, restrictedFiles, restrictFilesAndLoadConfig } from './read-gate.ts'
+import {
+  checkedPaths,
+  leavesWorkTree,
+  onceForEachPath,
+  restrictedFiles,
+  restrictFilesAndLoadConfig,
+} from './read-gate.ts'
 
 const CONTENTS = {
   ...emptyFiles(
@@ -96,4 +103,10 @@ test.each([
 ])('the paths %j and a Config with %j open %j', (paths, config, expected) => {
   const { files } = restrictFilesAndLoadConfig(plain, { paths, configFile: 'conf/kubefold.yaml' }, () => config)
   expect(['conf', 'web', 'db'].filter(files.stat)).toEqual(expected)
+})
+
+test('an answer is remembered only with optimisations', () => {
+  let count = 0
+  const ask = onceForEachPath(() => ++count)
+  expect([ask('a'), ask('a'), withoutOptimizations(() => ask('a'))]).toEqual([1, 1, 2])
 })

@@ -4,6 +4,7 @@
  * reading below it is allowed.
  */
 
+import { optimizationsEnabled } from '../../../std/cache.ts'
 import type { Config } from '../../model/config.ts'
 import { type FileTree, isFile, isFolder } from '../../model/file-tree.ts'
 import { baseName, clean, isWithin, join, parentOf, segmentsOf } from '../../model/paths.ts'
@@ -72,6 +73,7 @@ function foldersAllowedBy(files: FileTree, path: string): readonly string[] {
 export function onceForEachPath<Answer>(ask: (path: string) => Answer): (path: string) => Answer {
   const answers = new Map<string, Answer>()
   return (path) => {
+    if (!optimizationsEnabled()) return ask(path)
     const known = answers.get(path)
     if (known !== undefined || answers.has(path)) return known as Answer
     const answer = ask(path)
