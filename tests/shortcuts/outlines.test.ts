@@ -207,6 +207,14 @@ describe('with Argo CD', () => {
     expect(expectOutlined(FILES, { 'one/all.yaml': configMap('settings', 'a: b') }, ['production']).exit).toBe(1)
   })
 
+  test('renaming the file of an Application does not make its old error new', () => {
+    const files = { ...chart('web', pod('web')), 'web/values.schema.json': '{"required": ["absent"]}' }
+    const application = argoApplication('web', 'staging', 'path: web')
+    const before = { ...files, 'argocd/old.yaml': application }
+    const report = expectSameWithOutlines(before, { ...files, 'argocd/new.yaml': application }, { renderAll: true })
+    expect(report).toMatchObject({ exit: 0, accepted: [{ file: 'new/argocd/new.yaml' }] })
+  })
+
   test('a change to a project reaches every cluster', () => {
     expect(expectOutlined(FILES, { 'projects/all.yaml': project('Pod') }, []).exit).toBe(1)
   })

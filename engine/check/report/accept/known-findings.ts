@@ -15,16 +15,22 @@ export interface BaseFindings {
   readonly others: readonly Finding[]
 }
 
+interface Matching {
+  /** A finding without an object is otherwise told from another by the name of its file. */
+  readonly ignoresFileName?: boolean
+}
+
 /** An IP address is not a version. */
 const VERSION = /(?<![\d.])\d+\.\d+\.\d+(?!\.?\d)/g
 
 /** The same for one problem in two revisions, although its file, its line, its index in a list or its chart's version differs. */
-function problemKey(finding: Finding): string {
+function problemKey(finding: Finding, { ignoresFileName }: Matching): string {
   const { object, place } = finding
   const message = stableMessage(finding)
     .replace(VERSION, 'N')
     .replace(/\[\d+\]/g, '[N]')
-  const subject = object === undefined ? baseName(place.pathInChange ?? place.file) : stableTitle(object)
+  const fileName = ignoresFileName ? '' : baseName(place.pathInChange ?? place.file)
+  const subject = object === undefined ? fileName : stableTitle(object)
   return [finding.rule, subject, message].join('\0')
 }
 
@@ -38,12 +44,17 @@ const instancesOf = (findings: readonly Finding[]): readonly (readonly Finding[]
 ]
 
 /** Returns the findings that the base has too. Each finding of the base matches at most one, preferably with the same message. */
-export function findingsAlsoInBase(findings: readonly Finding[], base: readonly Finding[]): readonly Finding[] {
+export function findingsAlsoInBase(
+  findings: readonly Finding[],
+  base: readonly Finding[],
+  matching: Matching = {},
+): readonly Finding[] {
+  const keyOf = (finding: Finding): string => problemKey(finding, matching)
   const earlier = instancesOf(base).map(([first]) => first!)
-  const unmatched = new Map([...groupBy(earlier, problemKey)].map(([key, same]) => [key, [...same]]))
+  const unmatched = new Map([...groupBy(earlier, keyOf)].map(([key, same]) => [key, [...same]]))
   // Uses up a matching finding of the base, and tells whether there was one.
   const take = (finding: Finding, { isExact }: { readonly isExact: boolean }): boolean => {
-    const candidates = unmatched.get(problemKey(finding)) ?? []
+    const candidates = unmatched.get(keyOf(finding)) ?? []
     const index = candidates.findIndex(
       (one) => isNoWorse(finding, one) && (!isExact || one.message === finding.message),
     )
@@ -57,7 +68,10 @@ export function findingsAlsoInBase(findings: readonly Finding[], base: readonly 
 export function knownFindings(report: Report, base: BaseFindings): ReadonlySet<Finding> {
   const others = [report, ...report.checks].flatMap(({ findings }) => findings)
   return new Set([
-    ...report.applications.flatMap(({ findings }, index) => findingsAlsoInBase(findings, base.applications[index]!)),
+    // If the problem of an unchanged application is in another file now, that file was renamed.
+    ...report.applications.flatMap(({ findings, change }, index) =>
+      findingsAlsoInBase(findings, base.applications[index]!, { ignoresFileName: change?.status === 'unchanged' }),
+    ),
     ...findingsAlsoInBase(others, base.others),
   ])
 }
