@@ -59,8 +59,8 @@ export function successiveLoader(): SuccessiveLoader {
       const revision = loadRevision(files, { ...options, reuse: { mode: 'record', steps, earlier } })
       return { revision, steps: copyOf(steps) }
     } finally {
-      // A further load of a revision repeats neither its scan nor every outline, but the first load after a save does.
-      const kept = isSameRevision ? copyOf(steps, earlier) : copyOf(steps)
+      // Each load of a change needs only some of the steps: the first the scan and the outlines, the others what is reached.
+      const kept = isSameRevision || options.isOutlined ? copyOf(steps, earlier) : copyOf(steps)
       previous = { files, config, steps: kept, linkedLoads: (previous?.linkedLoads ?? 0) + 1 }
       // Each result refers to these tables through its options.
       steps.clear()
