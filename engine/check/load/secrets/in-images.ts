@@ -11,10 +11,23 @@ import type { SecretEntry } from './secret-data.ts'
 /** The user is often the owner of the repository, or is named after the program. */
 const USER_KEY = /user(?:name)?$/i
 
+/** Settings that a Secret and an image share by chance: a word (`postgresql`), a version (`v1.2.3`) and a region (`eu-west-1`). */
+const ORDINARY_SETTINGS = [
+  /^[a-z]{1,15}$/,
+  /^v?\d+(?:\.\d+){1,2}(?:-[a-z]+)?$/,
+  /^[a-z]+-(?:gov-)?(?:north|south|central|(?:north|south)?(?:east|west))-?\d+$/,
+]
+
+function isOrdinarySetting({ key, text }: SecretEntry): boolean {
+  if (isCredentialKey(key)) return false
+  return USER_KEY.test(key) || ORDINARY_SETTINGS.some((pattern) => pattern.test(text.trim()))
+}
+
 /** The whole value, and the credentials inside it. */
 function confidentialTextsOf({ key, text }: SecretEntry): readonly string[] {
   const inner = innerValuesOf(text).filter((entry) => isCredentialKey(entry.key))
-  return [...(USER_KEY.test(key) ? [] : [text.trim()]), ...inner.map((entry) => entry.text), ...credentialsInText(text)]
+  const whole = isOrdinarySetting({ key, text }) ? [] : [text.trim()]
+  return [...whole, ...inner.map((entry) => entry.text), ...credentialsInText(text)]
 }
 
 /** `ghcr.io` or `ghcr.io/acme` in `ghcr.io/acme/web:1`. */

@@ -196,11 +196,8 @@ test('images that no registry should have are not asked about', async () => {
   expect(asked).toEqual(['r.example/good:1'])
 })
 
-const withSecret = (data) =>
-  app(
-    deployment('r.example/acme-corp/x7k2-q9z4:1'),
-    `{apiVersion: v1, kind: Secret, metadata: {name: web}, stringData: {${data}}}`,
-  )
+const withSecret = (data, image = 'r.example/acme-corp/x7k2-q9z4:1') =>
+  app(deployment(image), `{apiVersion: v1, kind: Secret, metadata: {name: web}, stringData: {${data}}}`)
 
 test.each(['project: x7k2-q9z4', 'config: "token: x7k2-q9z4"'])(
   'a secret in an image is withheld and masked: %s',
@@ -219,6 +216,18 @@ test.each(['server: r.example', 'username: acme-corp', 'values: "repository: acm
     expect((await run(withSecret(data), '--static')).images).toMatchObject([{ hasSecret: false }])
   },
 )
+
+test.each([
+  ['password: postgres', 'postgres', false],
+  ['password: postgres', `postgres:16@${DIGEST}`, false],
+  ['DB_TYPE: postgresql', 'bitnami/postgresql:16', false],
+  ['NODE_ENV: production', 'r.example/shop:production', false],
+  ['RELEASE: v1.20.3', 'r.example/shop:v1.20.3', false],
+  ['AWS_REGION: eu-west-1', 'ecr.eu-west-1.example/shop:1', false],
+  ['password: correcthorse', 'r.example/correcthorse:1', true],
+])('with %s in a Secret, %s is withheld: %s', async (data, image, hasSecret) => {
+  expect((await run(withSecret(data, image), '--static')).images).toMatchObject([{ hasSecret }])
+})
 
 const SIMILAR_IMAGES = [
   'docker.io/library/registry:2',
