@@ -20,7 +20,7 @@ import { isActive } from '../../../engine/search/monitor.ts'
 import { advanceClock } from './lifecycle.ts'
 import { missesEvents } from './missed-conditions.ts'
 import { awaitQuiet, type Wait } from './quiet.ts'
-import { type ActiveRun, addProblem } from './run-state.ts'
+import { type ActiveRun, addProblem, lastFiredPoint } from './run-state.ts'
 import type { Prepared } from './session.ts'
 
 export interface Expectations {
@@ -67,7 +67,7 @@ function observe(run: ActiveRun, { monitors, unmatched, unseen }: Expectations):
     const { expectation } = monitor
     if (expectation.is === 'when') {
       const { mayHold } = expectation.condition.evaluate(snapshot)
-      if (run.firedAt === undefined || !missesEvents(run)) unseen.delete(monitor)
+      if (!lastFiredPoint(run) || !missesEvents(run)) unseen.delete(monitor)
       else if (monitor.since === undefined) unseen.add(monitor)
       if (mayHold) monitor.since ??= snapshot.world.now
       else if (unseen.has(monitor)) monitor.since = undefined

@@ -52,10 +52,20 @@ export function interceptWrites(run: ActiveRun): void {
 export function takeNextPoint(run: ActiveRun, laterPoints: readonly FaultPoint[] = []): void {
   const next = laterPoints.find(({ step }) => step === currentStep(run).name)
   if (!next) return
-  if (run.firedAt !== undefined) run.earlierPoints.push(run.point!)
+  if (run.firedAt !== undefined) {
+    run.earlierPoints.push(run.point!)
+    run.earlierFiredAt = run.firedAt
+  }
   run.point = next
   run.exits = 0
   delete run.firedAt
+}
+
+/** A shared run that fails before its current point fires has failed with the previous one. */
+export function returnToFiredPoint(run: ActiveRun): void {
+  if (run.firedAt !== undefined || run.earlierFiredAt === undefined) return
+  run.point = run.earlierPoints.pop()
+  run.firedAt = run.earlierFiredAt
 }
 
 async function kill({ session }: ActiveRun): Promise<void> {

@@ -4,7 +4,7 @@ import { formatDuration } from '../../../engine/std/duration.ts'
 import { type Millis, minutes, seconds } from '../../../engine/std/time.ts'
 import { withoutHolder } from './leader-election.ts'
 import { awaitsRelist } from './relist.ts'
-import { type ActiveRun, addProblem, newIncarnation, note } from './run-state.ts'
+import { type ActiveRun, addProblem, lastFiredPoint, newIncarnation, note } from './run-state.ts'
 
 /** A process may exit on an error that a fault causes. More exits than this are a crash loop. */
 const MAX_EXITS = 2
@@ -35,8 +35,9 @@ function noteExit(run: ActiveRun): void {
   const how = exit?.signal ? `was ended by ${exit.signal}` : `exited with code ${exit?.code}`
   note(run, 'controller', how)
   run.exitLog = run.session.log.filter(({ wall }) => wall >= run.process.startedAt)
-  const isTolerated = run.firedAt !== undefined && ++run.exits <= MAX_EXITS
-  if (isTolerated) run.notes.add(`The process ${how} after a ${run.point?.fault}, and was restarted.`)
+  const fired = lastFiredPoint(run)
+  const isTolerated = fired !== undefined && ++run.exits <= MAX_EXITS
+  if (isTolerated) run.notes.add(`The process ${how} after a ${fired.fault}, and was restarted.`)
   else
     addProblem(
       run,

@@ -78,6 +78,8 @@ export interface ActiveRun extends RunRecord {
   /** The resource and the key of each leader election lock, by both. */
   readonly locks: Map<string, readonly [resource: string, key: string]>
   process: Incarnation
+  /** When the last of `earlierPoints` fired. */
+  earlierFiredAt?: number
   /** How often the process has exited by itself. */
   exits: number
   /** Ends a fault that lasts. The state is not judged while there is one. */
@@ -97,6 +99,10 @@ export function fire(run: RunRecord, text: string): void {
   run.firedAt ??= performance.now()
   note(run, 'FAULT', text)
 }
+
+/** The latest point that has fired. In a shared run, its effects may show while the next one is still waiting. */
+export const lastFiredPoint = ({ point, firedAt, earlierPoints }: RunRecord): FaultPoint | undefined =>
+  firedAt === undefined ? earlierPoints.at(-1) : point
 
 export function addProblem({ problems }: RunRecord, text: string, symptom = text, harm?: Problem['harm']): void {
   if (!problems.some((problem) => problem.text === text)) problems.push({ text, symptom, ...(harm && { harm }) })

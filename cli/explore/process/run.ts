@@ -7,7 +7,14 @@ import type { Problem } from '../../../engine/library/explore/writes.ts'
 import type { FaultPoint } from '../../../engine/library/process-types.ts'
 import { type Millis, minutes, seconds } from '../../../engine/std/time.ts'
 import { AT_END, decideDeadlines, type Expectations, startExpectations, watchExpectations } from './expectations.ts'
-import { endFault, injectAfterStep, injectBeforeStep, interceptWrites, takeNextPoint } from './inject.ts'
+import {
+  endFault,
+  injectAfterStep,
+  injectBeforeStep,
+  interceptWrites,
+  returnToFiredPoint,
+  takeNextPoint,
+} from './inject.ts'
 import { openSession } from './launch.ts'
 import { startProcess, superviseProcess } from './lifecycle.ts'
 import { writeLogFile } from './log-files.ts'
@@ -16,7 +23,16 @@ import { missingStorageClasses } from './obstacles.ts'
 import { oldConfigurationNotes } from './old-configuration.ts'
 import { awaitQuiet, pause, type Wait, workqueuesOf } from './quiet.ts'
 import { differencesFrom, maskOf, type Reference } from './reference.ts'
-import { type ActiveRun, addProblem, currentStep, newIncarnation, note, type RunRecord, START } from './run-state.ts'
+import {
+  type ActiveRun,
+  addProblem,
+  currentStep,
+  lastFiredPoint,
+  newIncarnation,
+  note,
+  type RunRecord,
+  START,
+} from './run-state.ts'
 import type { LogLine, Prepared, StepResult } from './session.ts'
 import type { ExplorationStep } from './spec.ts'
 import { Stopped } from './stop.ts'
@@ -104,7 +120,7 @@ async function attemptStep(run: ActiveRun, step: ExplorationStep, isRepeated = f
 async function performStep(run: ActiveRun, step: ExplorationStep): Promise<void> {
   note(run, 'user', step.name)
   let result = await attemptStep(run, step)
-  if (!result.ok && run.firedAt !== undefined) {
+  if (!result.ok && lastFiredPoint(run)) {
     await endFault(run)
     await awaitEffects(run)
     note(run, 'user', `${step.name} (again, because it failed)`)
@@ -240,6 +256,7 @@ export async function runOnce(prepared: Prepared, plan: RunPlan): Promise<Finish
     for (const observe of [observeRequests, observeChanges, interceptWrites, writeLogFile]) observe(run)
     const expectations = watchExpectations(run)
     const differs = await untilStopped(run, plan, () => runSteps(run, plan, expectations))
+    if (run.problems.length > 0) returnToFiredPoint(run)
     const world = session.server.live.now()
     const seconds = (performance.now() - startedAt) / 1000
     const { point, steps, notes, watched, watchedAtStart, firedAt } = run

@@ -40,8 +40,8 @@ export function timeForRuns(count: number, lengths: readonly number[], jobs: num
 }
 
 /**
- * What a run shows about one of its points. `not reached`: it failed earlier. `suspected`: it failed after this fault and another, or in
- * the steps of a later point. `alone`: no other fault was injected, so it is like a run of its own.
+ * What a run shows about one of its points. `not reached`: it failed earlier. `suspected`: it failed after this fault and another.
+ * `missed`: it passed, and this fault was not injected. `alone`: no other fault was injected, so it is like a run of its own.
  */
 export function roleIn(
   run: FinishedRun,

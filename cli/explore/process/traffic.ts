@@ -15,7 +15,7 @@ import { isLock, LEASES } from './leader-election.ts'
 import { missesEvents, noteConditions } from './missed-conditions.ts'
 import { noteContainerStarts } from './old-configuration.ts'
 import { noteWatch } from './relist.ts'
-import { type ActiveRun, addProblem, currentStep, note, type ProcessWrite } from './run-state.ts'
+import { type ActiveRun, addProblem, currentStep, lastFiredPoint, note, type ProcessWrite } from './run-state.ts'
 
 const storeOf = ({ session }: ActiveRun): Store => session.server.live.now().server.store
 
@@ -141,7 +141,7 @@ export function observeChanges(run: ActiveRun): void {
       if (isLock((after ?? before)!)) continue
       if (resource === 'pods' && after) noteContainerStarts(step, after as Pod, world.server.store)
       step.changed.add(resource)
-      step.hasMissedEvents ||= run.firedAt !== undefined && missesEvents(run)
+      step.hasMissedEvents ||= lastFiredPoint(run) !== undefined && missesEvents(run)
       step.afterFirstWrite ??= world
       run.lastActivity = performance.now()
     }

@@ -57,6 +57,18 @@ test.each(['env', 'file'])('a crash leaves a Pod on the old %s', async (USE) => 
   ])
 })
 
+test('a shared run that fails before its next fault is judged as a run of the previous one', async () => {
+  const prepared = await prepare({ steps: [create, change] })
+  const reference = referenceOf(prepared.spec, [await runOnce(prepared, {})])
+  const failing = await prepare({ steps: [create, { ...change, run: 'false' }] })
+  const point = { fault: 'WatchDelay', step: 'create', resource: 'configmaps' }
+  const write = { verb: 'update', resource: 'secrets', object: 'default/copy', occurrence: 1 }
+  const laterPoints = [{ fault: 'ServerError', step: 'change', ...write }]
+  const run = await runOnce(failing, { point, laterPoints, reference })
+  expect(run).toMatchObject({ point, earlierPoints: [], firedAt: expect.any(Number) })
+  expect(run.timeline.map(({ text }) => text)).toContain('change (again, because it failed)')
+})
+
 test('a client may pause for longer than the patience before it lists again', async () => {
   expect(await problemsAt({ fault: 'WatchDrop', step: 'create', resource: 'configmaps' })).toEqual([])
 })
