@@ -12,7 +12,7 @@ import type { Shard } from '../parallel/flags.ts'
 import { withScenarioGaps } from './format-3.ts'
 import { withRulesAndCauses } from './format-5.ts'
 
-export const SHARD_FORMAT = 8
+export const SHARD_FORMAT = 9
 
 /** Format 2 only adds optional fields, so format 1 is migrated in the same way. */
 function toFormat3(file: Partial<ShardFile>): Partial<ShardFile> {
@@ -40,6 +40,12 @@ const toFormat7 = (file: Partial<ShardFile>): Partial<ShardFile> =>
 /** Format 8 adds `cause`, `harm` and `logFile` to the failures of an Exploration. Without a cause, they are grouped by symptom. */
 const toFormat8 = (file: Partial<ShardFile>): Partial<ShardFile> =>
   file.kubefoldShard === 7 ? { ...file, kubefoldShard: 8 } : file
+
+/** Format 9 marks the points and failures of an Exploration's shared runs. Format 8 has at most a note about them, which is kept. */
+const toFormat9 = (file: Partial<ShardFile>): Partial<ShardFile> =>
+  file.kubefoldShard === 8 ? { ...file, kubefoldShard: 9 } : file
+
+const MIGRATIONS = [toFormat3, toFormat4, toFormat5, toFormat6, toFormat7, toFormat8, toFormat9]
 
 export const SHARD_START = '{"kubefoldShard":'
 
@@ -87,7 +93,7 @@ export const damaged = (source: string): UsageError =>
   new UsageError(`${source}: the result of the shard is cut off or damaged. Fetch it again, or repeat the shard.`)
 
 function readShard(parsed: Partial<ShardFile>, source: string): FoundShard {
-  const file = toFormat8(toFormat7(toFormat6(toFormat5(toFormat4(toFormat3(parsed))))))
+  const file = MIGRATIONS.reduce((older, migrate) => migrate(older), parsed)
   if (file.kubefoldShard !== SHARD_FORMAT)
     throw new UsageError(
       `${source}: the shard has format ${file.kubefoldShard}, and this kubefold reads formats up to ${SHARD_FORMAT}. Merge it with kubefold ${file.kubefold}.`,

@@ -30,6 +30,8 @@ export type Harm = 'deletion' | 'crash' | 'missing-object' | 'wrong-state' | 'le
 export interface ProcessFailure {
   /** Absent if the fault-free run fails. */
   readonly point?: FaultPoint
+  /** The faults that a shared run had before `point`. Any of them, or their combination, may be the cause. */
+  readonly earlierPoints?: readonly FaultPoint[]
   /** Whether the fault had been injected when the run failed. */
   readonly hasFired: boolean
   /** The step in which the run failed. */
@@ -56,6 +58,8 @@ export interface PointResult {
   readonly outcome: 'passed' | 'failed' | 'unconfirmed' | 'never fired' | 'not tried'
   readonly symptom?: string
   readonly cause?: string
+  /** It passed only in a run that had other faults too, which may have hidden its effect. */
+  readonly onlyInSharedRun?: boolean
   /** The real time of its first run. */
   readonly seconds: number
 }

@@ -130,3 +130,9 @@ test('shards of format 8 keep the cause, the harm and the log file of a failure'
     { cause: expect.stringMatching(/^no-fault/), harm: 'crash', logFile: expect.stringMatching(/fault-free\.log$/) },
   ])
 })
+
+test('shards of format 9 mark the points that passed only in a shared run', async () => {
+  const { code, points } = await mergeFixture('shards-9.jsonl', {})
+  expect(code).toBe(0)
+  expect(points.filter(({ onlyInSharedRun }) => onlyInSharedRun)).toHaveLength(6)
+})

@@ -51,7 +51,11 @@ test('failures with one symptom and different values are reported apart, after a
   const point = { fault: 'WatchDrop', step: 'create', resource: 'pods' }
   const deleting = stepWith(['False'], { deletions: [['widgets.example.com', 'a']] })
   const failures = [stepWith(['Unknown']), stepWith(['True']), stepWith(['True']), deleting].map((step) =>
-    failureOf({ point, firedAt: 1, steps: [step], problems: problemsOf(step), timeline: [], log: [] }, 3, 3),
+    failureOf(
+      { point, firedAt: 1, steps: [step], problems: problemsOf(step), earlierPoints: [], timeline: [], log: [] },
+      3,
+      3,
+    ),
   )
   expect(failures[0].symptom).toBe(failures[1].symptom)
   const part = { runs: 9, seconds: 1, points: [], failures, unconfirmed: [], masks: [], notes: [] }

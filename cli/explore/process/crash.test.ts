@@ -17,7 +17,17 @@ test.each([
   const lines = `${many('working')}${output}`.split('\n')
   expect(lines[findCrash(lines).cause]).toContain('CAUSE')
   const log = lines.map((text) => ({ text, wall: 1 }))
-  const run = { log, exitLog: log, point: {}, firedAt: 0, startedAt: 0, steps: [{}], problems: [], timeline: [] }
+  const run = {
+    log,
+    exitLog: log,
+    point: {},
+    firedAt: 0,
+    startedAt: 0,
+    steps: [{}],
+    problems: [],
+    earlierPoints: [],
+    timeline: [],
+  }
   expect(failureOf(run, 1, 1).log.join('\n')).toContain('CAUSE')
 })
 

@@ -41,6 +41,7 @@ function logAround({ log, exitLog, firedAt, startedAt }: FinishedRun): readonly 
 
 export const failureOf = (run: FinishedRun, occurrences: number, attempts: number): ProcessFailure => ({
   ...(run.point && { point: run.point }),
+  ...(run.earlierPoints.length > 0 && { earlierPoints: run.earlierPoints }),
   hasFired: run.firedAt !== undefined,
   step: currentStep(run).name,
   problems: [

@@ -76,6 +76,13 @@ test('a known failure after several faults is not blamed on the last one', async
   expect(await investigate(search, shared)).toMatchObject({ outcome: 'unconfirmed' })
 })
 
+test('a late recovery from the last fault does not excuse a shared run', async () => {
+  const search = searchWith(faulted('usual', 5000))
+  const earlierPoints = [{ fault: 'ControllerCrash', step: '(start)' }]
+  await investigate(search, { ...faulted('wrong'), earlierPoints })
+  expect(search.unconfirmed).toMatchObject([{ earlierPoints }])
+})
+
 const runnerWithFixedPort = (use, signal) => ({
   prepared: { spec: { controller: { metrics: 'http://127.0.0.1:8080' } }, webhooks: [] },
   signal,

@@ -15,6 +15,7 @@ export type Repetition = (failure: ProcessFailure) => string
 type Data = Omit<ProcessReport, 'text'>
 
 const MAX_LISTED = 8
+const ONLY_SHARED = 'Passed only in a run with other faults'
 
 const indented = (lines: readonly string[]): readonly string[] =>
   lines.flatMap((line) => line.split('\n')).map((line) => `  ${line}`)
@@ -25,9 +26,19 @@ const shortened = (lines: readonly string[]): readonly string[] =>
 const section = (title: string, lines: readonly string[]): readonly string[] =>
   lines.length > 0 ? [[title, ...indented(lines)].join('\n')] : []
 
-function causeText({ point, hasFired }: ProcessFailure): string {
+function causeText({ point, hasFired, earlierPoints }: ProcessFailure): string {
   if (!point) return 'without any fault'
+  if (earlierPoints) return `in a shared run with ${[...earlierPoints, point].map(pointText).join(', then ')}`
   return `${hasFired ? 'with' : 'before the fault'} ${pointText(point)}`
+}
+
+function repetitionText(failure: ProcessFailure, repetition: Repetition): string {
+  if (!failure.earlierPoints) return repetition(failure)
+  return [
+    'Any of these faults, or their combination, may be the cause. A replay injects only one, so try each.',
+    ...failure.earlierPoints.map((point) => repetition({ ...failure, point })),
+    repetition(failure),
+  ].join('\n')
 }
 
 function failureLines(failure: ProcessFailure, { points }: Data, repetition: Repetition): readonly string[] {
@@ -43,7 +54,7 @@ function failureLines(failure: ProcessFailure, { points }: Data, repetition: Rep
     ...section('Log of the process:', log),
     ...(failure.logFile ? [`The whole log: ${failure.logFile}`] : []),
     ...section('The same failure occurs with:', shortened(others)),
-    repetition(failure),
+    repetitionText(failure, repetition),
   ].flatMap((paragraph, index) => (index < 2 ? [paragraph] : ['', paragraph]))
 }
 
@@ -63,11 +74,14 @@ function summary({ failures, runs, seconds, points }: Data): string {
   )
   const verdict = failures.length > 0 ? counted(failures.length, 'distinct failure') : 'No failure'
   const untried = withOutcome(points, 'not tried').length
+  const shared = points.filter(({ onlyInSharedRun }) => onlyInSharedRun).length
+  const total = counted(points.length, 'fault point')
   return [
     `${verdict} in ${counted(runs, 'run')}, which took ${seconds.toFixed(1)}s.`,
     ...(table.length > 0 ? [row('FAULT', 'POINTS', 'FIRED', 'FAILED'), ...table.sort()] : []),
     ...(failures.some(({ point }) => !point) ? ['No fault was injected, because the fault-free run fails.'] : []),
-    ...(untried > 0 ? [`Not tried: ${untried} of ${counted(points.length, 'fault point')}.`] : []),
+    ...(shared > 0 ? [`${ONLY_SHARED}: ${shared} of ${total}.`] : []),
+    ...(untried > 0 ? [`Not tried: ${untried} of ${total}.`] : []),
   ].join('\n')
 }
 
@@ -140,6 +154,7 @@ export function junitOf({ name, isInterrupted }: SearchPart, report: ProcessRepo
     failure && failureLines(failure, report, repetition).join('\n')
   const caseOf = (result: PointResult): TestCase => {
     const { point, outcome } = result
+    if (result.onlyInSharedRun) return { name: pointText(point), output: `${ONLY_SHARED}.` }
     const details = textOf([...report.failures, ...report.unconfirmed].find((one) => groupOf(one) === groupOf(result)))
     if (outcome === 'failed') return { name: pointText(point), failure: details }
     return { name: pointText(point), skipped: outcome === 'passed' ? undefined : outcome, output: details }

@@ -155,6 +155,20 @@ describe('the report', () => {
     part({ failures: [failure(name)], points: [{ point: point(name), outcome: 'failed', symptom: 'Pod missing' }] })
   const repetition = () => 'To repeat it: …'
 
+  test('counts the points of all shards that had no run of their own', () => {
+    const shared = (name) => part({ points: [{ point: point(name), outcome: 'passed', onlyInSharedRun: true }] })
+    const report = reportOf([shared('a'), shared('b'), failed('c')], repetition)
+    expect(report.text).toContain('Passed only in a run with other faults: 2 of 3 fault points.')
+    expect(junitOf(shared('a'), report, repetition).match(/Passed only/g)).toHaveLength(2)
+  })
+
+  test('names each fault of a shared run that failed', () => {
+    const unconfirmed = [{ ...failure('b'), earlierPoints: [point('a')] }]
+    const { text } = reportOf([part({ unconfirmed })], (one) => `replay ${one.point.step}`)
+    expect(text).toContain('in a shared run with WatchDelay of pods in step "a", then WatchDelay of pods in step "b":')
+    expect(text).toContain('replay a\n  replay b')
+  })
+
   test('merges the shards, and prints the log as plain text', () => {
     const unfired = part({ points: [{ point: point('c'), outcome: 'never fired' }] })
     const report = reportOf([failed('a'), failed('b'), unfired], repetition)

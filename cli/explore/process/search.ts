@@ -104,7 +104,7 @@ async function repeat(search: Search, plan: RunPlan, suspect: FinishedRun): Prom
   }
 }
 
-type Verdict = Pick<PointResult, 'outcome' | 'symptom' | 'cause'>
+type Verdict = Pick<PointResult, 'outcome' | 'symptom' | 'cause' | 'onlyInSharedRun'>
 
 /** Undefined if the difference also occurs without a fault. */
 export async function investigate(search: Search, suspect: FinishedRun): Promise<Verdict | undefined> {
@@ -116,8 +116,9 @@ export async function investigate(search: Search, suspect: FinishedRun): Promise
     return undefined
   }
   const cause = causeOf(judged)
-  // After several faults, a known failure may be due to an earlier one.
-  if (suspect.earlierPoints.length === 0 && search.failures.some((known) => known.cause === cause))
+  // After several faults, neither a known failure nor a late recovery from the last one explains the run.
+  const isShared = suspect.earlierPoints.length > 0
+  if (!isShared && search.failures.some((known) => known.cause === cause))
     return { outcome: 'failed', symptom: symptomOf(judged), cause }
   const suspectStep = currentStep(suspect).name
   const control = suspect.differs ? addControl(search, suspectStep) : Promise.resolve()
@@ -126,7 +127,7 @@ export async function investigate(search: Search, suspect: FinishedRun): Promise
   await all<unknown>([control, ...repeated])
   const [first, ...others] = [suspect, ...(await all(repeated))].map((run) => rejudged(search, run))
   if (first!.problems.length === 0) return undefined
-  if (others.every((run) => recoversLate(run, search.prepared.spec.timing.patience))) {
+  if (!isShared && others.every((run) => recoversLate(run, search.prepared.spec.timing.patience))) {
     search.notes.add(LATE_RECOVERY)
     return { outcome: 'passed' }
   }
@@ -181,9 +182,6 @@ async function judgePoint(search: Search, first: FinishedRun, isRegular: boolean
   }
 }
 
-const sharedRunsNote = (count: number): string =>
-  `${counted(count, 'fault point')} passed only in a run with faults in other steps, because the time did not suffice for a run each.`
-
 const resultOf = (point: FaultPoint, verdict: Verdict, seconds = 0): PointResult => ({
   point,
   ...verdict,
@@ -211,7 +209,7 @@ async function tryPoints(
   const found = pointsOf(search.reference.runs, faults.kinds ?? CLIENT_FAULT_KINDS)
   const points = replay ? [replay] : found.all.filter(isSelected)
   const results = new Map(points.map((point) => [point, resultOf(point, { outcome: 'not tried' })]))
-  const onlyShared = new Set<FaultPoint>()
+  const needsOwnRun = (point: FaultPoint): boolean => results.get(point)!.onlyInSharedRun === true
   const reportProgress = progressReporter(points.length, options)
   const isRegular = (point: FaultPoint): boolean => point === replay || found.regular.has(idOf(point))
   const timeLeft = (): Millis => began + time - performance.now()
@@ -226,24 +224,21 @@ async function tryPoints(
       return run
     },
     onSharedPass(point, { seconds }) {
-      onlyShared.add(point)
-      results.set(point, resultOf(point, { outcome: 'passed' }, seconds))
+      results.set(point, resultOf(point, { outcome: 'passed', onlyInSharedRun: true }, seconds))
     },
   }
   async function judge(run: FinishedRun): Promise<void> {
     const point = run.point!
     const verdict = await judgePoint(search, run, isRegular(point), point === replay)
     const hasFired = verdict.outcome !== 'never fired' && verdict.outcome !== 'not tried'
-    if (hasFired) onlyShared.delete(point)
-    if (!onlyShared.has(point)) results.set(point, resultOf(point, verdict, run.seconds))
+    if (hasFired || !needsOwnRun(point)) results.set(point, resultOf(point, verdict, run.seconds))
   }
   const isDue = (suspects: readonly FinishedRun[]): boolean =>
     confirmationTime(suspects, timing.patience, runner.slots.count(), time) >= timeLeft()
 
   await runSchedule({ startNext: firstRuns(plan), judge, isDue })
-  const ownRuns = { ...plan, points: points.filter((point) => onlyShared.has(point)), mayShare: () => false }
+  const ownRuns = { ...plan, points: points.filter(needsOwnRun), mayShare: () => false }
   await runSchedule({ startNext: firstRuns(ownRuns), judge, isDue })
-  if (onlyShared.size > 0) search.notes.add(sharedRunsNote(onlyShared.size))
   return [...results.values()]
 }
 
