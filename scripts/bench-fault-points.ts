@@ -15,9 +15,11 @@ function pointsPerMinute(command: string, file: string): { readonly rate: number
   const seconds = (performance.now() - began) / 1000
   if (stdout === '') throw new Error(`cannot explore ${file}: ${stderr}`)
   const { runs, points, failures, unconfirmed } = JSON.parse(stdout) as ProcessReport
-  const tried = points.filter(({ outcome }) => outcome !== 'not tried').length
-  const caveat = tried === points.length ? '; it ran out of points, so its rate is a lower bound' : ''
-  const found = `${runs} runs, ${failures.length} failed, ${unconfirmed.length} unconfirmed${caveat}`
+  const attempted = points.filter(({ outcome }) => outcome !== 'not tried')
+  const tried = attempted.filter(({ outcome }) => outcome !== 'never fired').length
+  const shared = points.filter(({ onlyInSharedRun }) => onlyInSharedRun).length
+  const caveat = attempted.length === points.length ? '; it ran out of points, so its rate is a lower bound' : ''
+  const found = `${shared} only in shared runs, ${runs} runs, ${failures.length} failed, ${unconfirmed.length} unconfirmed${caveat}`
   return { rate: (60 * tried) / seconds, text: `${tried} of ${points.length} in ${seconds.toFixed(0)} s (${found})` }
 }
 
