@@ -9,6 +9,7 @@ import { storeOf, type World } from '../cluster/world.ts'
 import { changesSince, compactedTo, getObject, listObjects, objectsByIndex } from '../etcd/store.ts'
 import { isPodActive } from '../kinds/core/pod/pod-state.ts'
 import { always, eachStep, eventually, type Property, sometimes, type Violation } from '../search/property.ts'
+import { hasSorted } from '../std/sorted.ts'
 import { minutes } from '../std/time.ts'
 import { changesOwnedCount, hasNodes, hasObservedGeneration, hasReplicas } from './preconditions.ts'
 import { isPodQuotaExhausted } from './resourcequota.ts'
@@ -34,15 +35,23 @@ function maxRecentReplicas(world: World, { metadata, spec, status }: ReplicaSet)
   return Math.max(spec.replicas ?? 1, status?.replicas ?? 0, ...versions)
 }
 
+/**
+ * A controller that loses the response to a creation takes it as failed, as upstream's does. If it retries before its watch shows the
+ * Pod, it creates another, and deletes the excess later.
+ */
+const mayHaveRepeatedCreation = ({ faults: { lostResponses } }: World): boolean =>
+  lostResponses !== undefined && hasSorted(lostResponses, 'replicaset-controller')
+
 export const replicaSetProperties: readonly Property[] = [
   eachStep('a ReplicaSet never has more Pods than its highest desired replica count', {
     because: 'a controller that reads its own writes does not create duplicates',
     of: 'pods',
-    exercised: (change) => !change.before && changesOwnedCount('ReplicaSet', change),
+    exercised: (change, world) =>
+      !change.before && changesOwnedCount('ReplicaSet', change) && !mayHaveRepeatedCreation(world),
     check: ({ before, after }, world) => {
       const owner =
         !before && after?.metadata.ownerReferences?.find(({ controller, kind }) => controller && kind === 'ReplicaSet')
-      if (!owner || !after) return undefined
+      if (!owner || !after || mayHaveRepeatedCreation(world)) return undefined
       const replicaSet = getObject(storeOf(world), 'replicasets.apps', `${after.metadata.namespace}/${owner.name}`)
       if (!replicaSet || replicaSet.metadata.uid !== owner.uid) return undefined
       const count = podsOf(world, replicaSet).filter(isPodActive).length
