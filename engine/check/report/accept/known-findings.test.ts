@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { unreadyStateText } from '../../findings/cluster/unready-state.ts'
 import { aFinding } from '../../model/fixtures.ts'
 import { findingsAlsoInBase } from './known-findings.ts'
 
@@ -14,4 +15,19 @@ test.each([
   [[{ message: 'env[0]' }, { message: 'env[1]' }], [{ message: 'env[1]' }], ['env[1]']],
 ])('a finding is known if the base has the same problem, at least as severe (case %#)', (now, base, expected) => {
   expect(findingsAlsoInBase(now.map(aFinding), base.map(aFinding)).map(({ message }) => message)).toEqual(expected)
+})
+
+const notReady = (state) => aFinding({ rule: 'not-ready', message: unreadyStateText(state), cause: { state } })
+const replicas = (desired) => notReady({ type: 'replicas-not-available', actual: 0, desired })
+const selectedPods = (count) => notReady({ type: 'selected-pods-not-ready', count })
+const timeBudget = (message) => aFinding({ rule: 'check-time-budget', message })
+
+test.each([
+  ['a noun', replicas(1), replicas(3), 1],
+  ['a verb', timeBudget('1 run was made'), timeBudget('2 runs were made'), 1],
+  ['a sentence', selectedPods(1), selectedPods(3), 1],
+  ['another problem', replicas(1), selectedPods(3), 0],
+])('the singular and the plural of one problem match: %s', (_title, singular, plural, matches) => {
+  expect(findingsAlsoInBase([plural], [singular])).toHaveLength(matches)
+  expect(findingsAlsoInBase([singular], [plural])).toHaveLength(matches)
 })

@@ -1,5 +1,8 @@
 /** Determines which findings of the new revision also occur in the base, so that `--base` reports only new problems. */
 import { groupBy } from '../../../std/group-by.ts'
+import { notReadyRule } from '../../findings/cluster/not-ready.ts'
+import { unreadyStateText } from '../../findings/cluster/unready-state.ts'
+import { causeUnder } from '../../findings/rule.ts'
 import type { Config } from '../../model/config.ts'
 import type { Finding } from '../../model/finding.ts'
 import { bySeverity, findingKey, LEVELS, levelOf } from '../../model/finding-level.ts'
@@ -23,10 +26,25 @@ interface Matching {
 /** An IP address is not a version. */
 const VERSION = /(?<![\d.])\d+\.\d+\.\d+(?!\.?\d)/g
 
+/** A count that `stableMessage` has masked, with the words that agree with it: `N replicas` or `N run was`. */
+const COUNTED_NOUN = /\bN ([A-Za-z]+?)s?\b(?: (?:is|are|was|were|has|have)\b)?/g
+
+/** The stable message, made the same for a count of one and of several. */
+function messageForAnyCount(finding: Finding): string {
+  const cause = causeUnder(notReadyRule, finding)
+  const state = cause && 'state' in cause ? cause.state : undefined
+  // A Service with a single Pod has a sentence of its own.
+  const message =
+    state?.type === 'selected-pods-not-ready'
+      ? finding.message.replace(unreadyStateText(state), unreadyStateText({ ...state, count: 2 }))
+      : finding.message
+  return stableMessage({ ...finding, message }).replace(COUNTED_NOUN, 'N $1')
+}
+
 /** The same for one problem in two revisions, although its file, its line, its index in a list or its chart's version differs. */
 function problemKey(finding: Finding, { ignoresFileName }: Matching): string {
   const { object, place } = finding
-  const message = stableMessage(finding)
+  const message = messageForAnyCount(finding)
     .replace(VERSION, 'N')
     .replace(/\[\d+\]/g, '[N]')
   const fileName = ignoresFileName ? '' : baseName(place.pathInChange ?? place.file)
