@@ -303,3 +303,18 @@ test('missing-ingress-backend does not report the Service of the API server', ()
   const input = [ingress({ backend: 'kubernetes', port: 443 }), pod()]
   expect(lint('missing-ingress-backend', input)).toEqual([])
 })
+
+test.each([
+  ['it is named after a custom resource', customResource('llm-gpu'), false],
+  ['that resource is in another namespace', inKubePublic(customResource('llm-gpu')), true],
+  ['both Services are named after the resource', customResource('llm'), true],
+  ['it is named after a built-in object', account('llm-gpu'), true],
+])('whether a backend is a misspelling of a similar Service if %s', (_title, owner, isReported) => {
+  const similar = { ...service(), metadata: { name: 'llm-cpu-predictor' } }
+  const referrer = route({ rules: [{ backendRefs: [{ name: 'llm-gpu-predictor', port: 80 }] }] })
+  const problem = [
+    'backend Service default/llm-gpu-predictor is not in the manifests',
+    'Did you mean "llm-cpu-predictor"?',
+  ]
+  expect(lint('missing-route-backend', inEnvironment(referrer, similar, owner))).toEqual(isReported ? problem : [])
+})

@@ -80,11 +80,25 @@ const referencedIn = memoize((lintInput: LintInput): ReadonlySet<string> => {
 
 const extendsName = (long: string, short: string): boolean => long.startsWith(`${short}-`) || long.endsWith(`-${short}`)
 
-function misspelling(lintInput: LintInput, { target }: ReferenceByName): MistakeEvidence | undefined {
+const isNamedAfter = (name: string, owner: Manifest): boolean => `${name}-`.startsWith(`${nameOf(owner)}-`)
+
+/** The custom resources that the target is named after, and whose operator may create it. */
+const possibleOwners = (lintInput: LintInput, { from, target }: ReferenceByName): readonly Manifest[] =>
+  lookupsOf(lintInput)
+    .inCluster.inNamespace(target.namespace)
+    .filter((candidate) => candidate !== from && isNamedAfter(target.name, candidate))
+    .filter((candidate) => mayCreateNamed(candidate, `${target.kind.toLowerCase()}s`, target.name))
+
+/** A similar name is no evidence if a custom resource explains the difference: "llm-gpu" does for "llm-gpu-api" and "llm-cpu-api". */
+function misspelling(lintInput: LintInput, edge: ReferenceByName): MistakeEvidence | undefined {
+  const { target } = edge
+  const owners = possibleOwners(lintInput, edge)
   const names = lookupsOf(lintInput)
     .inCluster.ofKindInNamespace(target)
     .flatMap((candidate) => nameOf(candidate) ?? [])
-  const meant = names.find((name) => isMisspelling(target.name, name))
+  const meant = names.find(
+    (name) => isMisspelling(target.name, name) && owners.every((owner) => isNamedAfter(name, owner)),
+  )
   return meant === undefined ? undefined : { fix: `Did you mean "${meant}"?` }
 }
 
