@@ -166,7 +166,7 @@ export const asRenderRejection = (finding: Finding): Finding => ({
   ...finding,
   rule: upgradeRejectedRule.name,
   predictedBy: [finding.rule],
-  because: [...(finding.because ?? []), 'The chart of the base can be rendered, so the upgrade is what fails.'],
+  because: [...(finding.because ?? []), 'The chart of the base can be rendered, so the change introduces this error.'],
 })
 
 const SWITCH_TO_RECREATE = `first run "kubectl patch" on the Deployment with '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'`

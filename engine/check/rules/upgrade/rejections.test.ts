@@ -55,3 +55,8 @@ test.each([
 ])('the rule for %s', (_title, input, expected) => {
   expect(renderRejections(input.base, [input.finding])[0].rule).toEqual(expected)
 })
+
+test('a render error is attributed to the change, since an installation may fail too', () => {
+  const [{ because }] = renderRejections(RELEASE, [renderError('helm-error')])
+  expect(because.at(-1)).toBe('The chart of the base can be rendered, so the change introduces this error.')
+})
