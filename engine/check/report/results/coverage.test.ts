@@ -155,3 +155,18 @@ test.each([
 ])('with --base, only the changed applications must have been examined (case %#)', (fields, expected) => {
   expect(coverageProblem(aReport({ base: { name: 'main' }, ...fields }))).toEqual(expected)
 })
+
+const UNCHECKED = aFinding({ rule: 'change-not-checked', isInconclusive: true })
+const REMOTE = aFinding({ gap })
+const UNCHECKED_LINE = '1 source (app.yaml): it could not be checked [change-not-checked]; correct it'
+const REMOTE_LINE = '1 source (app.yaml): it is remote; fetch it'
+
+test.each([
+  [[UNCHECKED], [REMOTE], [UNCHECKED_LINE]],
+  [[UNCHECKED, REMOTE], [], [REMOTE_LINE]],
+  [[REMOTE], [UNCHECKED], [REMOTE_LINE]],
+  [[], [UNCHECKED, REMOTE], [`${REMOTE_LINE} (accepted)`]],
+  [[UNCHECKED], [{ ...REMOTE, place: { ...REMOTE.place, line: 90 } }], [UNCHECKED_LINE, `${REMOTE_LINE} (accepted)`]],
+])('a source whose change was not checked is left out once (case %#)', (findings, accepted, expected) => {
+  expect(leftOut({ applications: [anApplication({ findings, accepted })] })).toEqual(expected)
+})

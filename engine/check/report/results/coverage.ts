@@ -3,7 +3,8 @@
  * "Search" means `--search-values`, which tries many Helm values on a chart.
  */
 import { groupBy } from '../../../std/group-by.ts'
-import type { Finding, Gap } from '../../model/finding.ts'
+import { changeNotCheckedRule } from '../../findings/changes/change-not-checked.ts'
+import { type Finding, type Gap, placeText } from '../../model/finding.ts'
 import { levelOf } from '../../model/finding-level.ts'
 import type { ApplicationResult, ObjectResult, Report } from '../../model/report.ts'
 import type { ValuesSearch } from '../../model/values-result.ts'
@@ -94,6 +95,28 @@ function findingItem(finding: Finding): readonly GapItem[] {
   return gap ? [{ reason: gap.reason, remedy: gap.remedy, unit, name: finding.object ?? finding.place.file }] : []
 }
 
+const isUncheckedChange = ({ rule }: Finding): boolean => rule === changeNotCheckedRule.name
+
+const sourceKey = ({ place }: Finding): string => placeText(place)
+
+/**
+ * The findings that leave something out. `change-not-checked` is at the place of the finding that says why its source was not rendered,
+ * and only one of the two counts: the one that is not accepted, or else the one that says why.
+ */
+function gapFindings(report: Report): Record<'reported' | 'accepted', readonly Finding[]> {
+  const isGap = (finding: Finding): boolean => findingItem(finding).length > 0
+  const withoutRepeats = (gaps: readonly Finding[]): readonly Finding[] => {
+    const explained = new Set(gaps.filter((gap) => !isUncheckedChange(gap)).map(sourceKey))
+    return gaps.filter((gap) => !isUncheckedChange(gap) || !explained.has(sourceKey(gap)))
+  }
+  const reported = withoutRepeats(allFindings(report).filter(isGap))
+  const listed = new Set(reported.map(sourceKey))
+  const unchecked = new Set(reported.filter(isUncheckedChange).map(sourceKey))
+  const isListed = (gap: Finding): boolean => (isUncheckedChange(gap) ? listed : unchecked).has(sourceKey(gap))
+  const accepted = withoutRepeats(allAccepted(report).filter(isGap)).filter((gap) => !isListed(gap))
+  return { reported, accepted }
+}
+
 function scenarioItems({ name, scenarios, objects }: ApplicationResult): readonly GapItem[] {
   const hasLongRunningWorkload = objects.some(({ object }) => /^(Deployment|StatefulSet|DaemonSet) /.test(object))
   return scenarios.flatMap(({ scenario, skipped, gap }): readonly GapItem[] => {
@@ -127,8 +150,9 @@ function itemsOf(report: Report, objects: readonly ObjectResult[]): readonly Gap
   const open = report.checks.filter(({ expectations }) =>
     expectations.some(({ verdict }) => verdict === 'not reached' || verdict === 'undecided'),
   )
+  const { reported, accepted } = gapFindings(report)
   return [
-    ...allFindings(report).flatMap(findingItem),
+    ...reported.flatMap(findingItem),
     ...objects
       .filter(({ isValidated }) => isValidated === false)
       .map(({ object }): GapItem => ({ ...NO_SCHEMA, unit: 'object', name: object })),
@@ -141,9 +165,7 @@ function itemsOf(report: Report, objects: readonly ObjectResult[]): readonly Gap
     ...open.map(
       ({ name, isWaived }): GapItem => ({ ...OPEN_CHECK, unit: 'Check', name, ...(isWaived && { accepted: true }) }),
     ),
-    ...allAccepted(report)
-      .flatMap(findingItem)
-      .map((item): GapItem => ({ ...item, accepted: true })),
+    ...accepted.flatMap(findingItem).map((item): GapItem => ({ ...item, accepted: true })),
   ]
 }
 
