@@ -42,6 +42,7 @@ import { readFile } from './read-files.ts'
 import { isWorthOutlining, scanOf } from './scan.ts'
 import { withSharedConfigMaps } from './shared-config-maps.ts'
 import { unlistedFiles } from './unlisted-files.ts'
+import { withUnreferencedGuesses } from './unreferenced-flux-objects.ts'
 
 export interface Sources {
   readonly applications: readonly Application[]
@@ -161,8 +162,9 @@ function discover(outer: DiscoveryContext, paths: readonly string[], { isOneSet 
   const finished = prepareDrafts(context, found, drafts)
   const checkFiles = read.filter(({ hasCheck }) => hasCheck)
   const unused = [...read, ...parts].flatMap(({ skipped }) => skipped).filter(({ file }) => isNotDeployedByGitOps(file))
+  const applications = [...finished.applications, ...deployments.applications]
   return {
-    applications: [...finished.applications, ...deployments.applications],
+    applications: environments.size > 0 ? withUnreferencedGuesses(applications, found) : applications,
     emptyCharts: finished.emptyCharts,
     remoteReferences,
     discoveredOutlines: built.flatMap(({ outline }) => outline ?? []),

@@ -132,3 +132,33 @@ test.each([
     expected,
   )
 })
+
+const incompleteBase = (folder) => ({
+  [`${folder}/kustomization.yaml`]:
+    '{resources: [release.yaml], configMapGenerator: [{name: values, namespace: flux-system, literals: [a=b]}]}',
+  [`${folder}/release.yaml`]: release({ valuesFrom: [{ kind: 'ConfigMap', name: 'values' }] })['web/release.yaml'],
+})
+
+test.each([
+  ['no cluster references', {}, 'base/db', 'warning'],
+  ['a cluster references', { path: 'base/db' }, 'base/db', 'error'],
+  ['is a cluster itself', {}, 'clusters/edge', 'error'],
+])('a missing ConfigMap in a folder that %s', async (_, spec, folder, severity) => {
+  expect(await severities(spec, incompleteBase(folder), 'missing-object')).toEqual([severity])
+})
+
+test.each([
+  ['in a repository without clusters', {}, '.'],
+  ['that the user names', { 'clusters/prod/web.yaml': kustomization('web') }, 'base/db'],
+])('a missing ConfigMap is an error in a folder %s', async (_, files, path) => {
+  const report = await checkFiles({ ...incompleteBase('base/db'), ...files }, path, '--static')
+  expect(allFindings(report).filter(({ rule }) => rule === 'missing-object')).toMatchObject([{ severity: 'error' }])
+})
+
+test.each([
+  ['a missing field', { interval: undefined }, 'warning'],
+  ['a wrong value', { suspend: 'maybe' }, 'error'],
+])('%s in a HelmRelease that no cluster references', async (_, spec, severity) => {
+  const files = { ...incompleteBase('base/db'), 'base/db/release.yaml': release(spec)['web/release.yaml'] }
+  expect((await severities({}, files, 'invalid-manifest')).toSorted()[0]).toBe(severity)
+})
