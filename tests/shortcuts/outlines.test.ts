@@ -182,6 +182,16 @@ describe('with Flux', () => {
     expect(text).toContain('"isSecret":true')
     expect(text).not.toContain('correct-horse')
   })
+
+  test('Flux does not take over a build of discovery that used a plugin', () => {
+    const overlay = 'apps/service-0/overlays/env-0'
+    const edits = {
+      ...replaced(IMAGE_EDIT.file, 'images:', 'generators: [ksops.yaml]\nimages:'),
+      [`${overlay}/ksops.yaml`]: object('viaduct.ai/v1', 'ksops', 'secrets', 'files: [db.yaml]'),
+      [`${overlay}/db.yaml`]: object('v1', 'Secret', 'db', 'sops: {version: 3.9.0}'),
+    }
+    expect(JSON.stringify(expectOutlined(FILES, edits, [SECOND]).findings)).toContain('plugin')
+  })
 })
 
 describe('with Argo CD', () => {

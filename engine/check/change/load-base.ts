@@ -120,7 +120,7 @@ function loadReached(load: ChangeLoader, { applicationOptionsOf }: BaseOptions):
 function loadWithSources(next: Side, base: SourceBase, baseOptions: BaseOptions): LoadedChange {
   const config = withKubernetesVersion(base.config, baseOptions.kubernetesVersion)
   const old: Side = {
-    files: withRemoteSources(base.files, next.files),
+    files: { ...withRemoteSources(base.files, next.files), loadSeries: next.files.loadSeries },
     options: { ...next.options, config, paths: base.paths, values: base.values },
   }
   shareCharts(next.files, old.files)
@@ -145,7 +145,7 @@ export function loadChange(files: FileTree, options: RevisionOptions, baseOption
   const loaded =
     'dump' in base
       ? revisionsWithDump(base, loadRevision(files, options), environmentName)
-      : loadWithSources({ files, options }, base, baseOptions)
+      : loadWithSources({ files: { ...files, loadSeries: files.loadSeries ?? {} }, options }, base, baseOptions)
   // A choice is the reading that a guess picked. If the revisions differ in one, both are loaded again with the choices of the base.
   const choices = choicesOf(loaded.before.applications)
   const isReadAlike = [...choicesOf(loaded.revision.applications)].every(

@@ -30,7 +30,6 @@ export function withRemoteSources(base: FileTree, files: FileTree): FileTree {
   return {
     ...base,
     locate: files.locate,
-    loadSeries: files.loadSeries,
     stat: (path) => treeOf(path).stat(path),
     list: (path) => treeOf(path).list(path),
     read: (path) => treeOf(path).read(path),

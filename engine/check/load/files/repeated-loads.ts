@@ -1,6 +1,6 @@
 /**
- * `--fetch` loads the input again after each round of downloads, and `--fetch-images` loads it once before the check. These loads share
- * kustomize builds and parsed charts, and with a chart its renders, so that a round builds only what its downloads have changed.
+ * `--fetch` loads the input again after each round of downloads, `--fetch-images` loads it once before the check, and `--base` loads two
+ * revisions. These loads share kustomize builds and parsed charts, and with a chart its renders, so that each builds only what has changed.
  */
 import { weakCache } from '../../../std/cache.ts'
 import type { FileTree } from '../../model/file-tree.ts'

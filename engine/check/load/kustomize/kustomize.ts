@@ -179,6 +179,8 @@ export function loadKustomization(
 interface KustomizeRun {
   readonly built: ReturnType<typeof buildResources>
   readonly leavesRoot: boolean
+  /** It has met a chart or a plugin, or has failed, so it may depend on its `KustomizationOptions`. */
+  readonly usesSettings: boolean
   readonly renders: readonly ChartRender[]
   /** Of the files that it read. */
   readonly contents: readonly Uint8Array[]
@@ -204,13 +206,19 @@ function runKustomize(
   const client = copies.clientIn(root) ?? offlineClient(recorded, root, seed)
   // A build reads no flags: they only describe the connection to a cluster.
   const session: Session = { client, commandPath: 'kustomize build', flags: NO_FLAGS, output: emptyOutput(), state: {} }
-  const options = { charts, copies, ...(!refusesPlugins && { pluginOutput: ksopsOutput }) }
+  let hasPlugin = false
+  const pluginOutput: typeof ksopsOutput = (loader, config) => {
+    hasPlugin = true
+    return refusesPlugins ? undefined : ksopsOutput(loader, config)
+  }
+  const options = { charts, copies, pluginOutput }
   let leavesRoot = false
   const onLeavingRoot = (): void => {
     leavesRoot = true
   }
   const built = buildResources(session, '.', { ...options, onLeavingRoot })
-  return { built, leavesRoot, renders, contents }
+  const usesSettings = hasPlugin || renders.length > 0 || isKubectlError(built)
+  return { built, leavesRoot, usesSettings, renders, contents }
 }
 
 function buildKustomization(
@@ -222,7 +230,7 @@ function buildKustomization(
   const remote = references.filter(({ source }) => source)
   const { built, leavesRoot, renders, contents } = sharedBuild(
     files,
-    [root, remote, capabilities, seed, refusesPlugins],
+    { source: [root, remote], settings: [capabilities, seed, refusesPlugins] },
     (traced) => runKustomize(traced, root, remote, { capabilities, seed, refusesPlugins }),
   )
   if (isKubectlError(built)) {
