@@ -50,6 +50,20 @@ function releaseOrphanPods(view: View, key: Key, running?: Job): readonly Comman
     .map((pod) => removeTrackingFinalizer(pod, 0))
 }
 
+/**
+ * Appends `releases` to a sync, and to what follows each failed request, which ends the sync with a retry. Upstream has a
+ * separate queue for orphans, so a Job that cannot create Pods does not block them, and they do not block the Job.
+ */
+function withOrphanReleases(commands: readonly Command[], releases: readonly Command[]): readonly Command[] {
+  if (releases.length === 0) return commands
+  const sync = commands.map((command): Command => {
+    if (command.kind !== 'request') return command
+    const beforeRetry = (command.fallback ?? []).filter(({ kind }) => kind !== 'requeue')
+    return { ...command, fallback: [...withOrphanReleases(beforeRetry, releases), { kind: 'requeue' }] }
+  })
+  return [...sync, ...releases]
+}
+
 const SUSPENDED = { type: 'Suspended', reason: 'JobSuspended', message: 'Job suspended' }
 const RESUMED = { type: 'Suspended', reason: 'JobResumed', message: 'Job resumed' }
 
@@ -133,7 +147,8 @@ export function reconcileJob(view: View, key: Key, saved: unknown): readonly Com
   const job = view.get<Job>(JOBS, key)
   const savedState = saved as SavedState | undefined
   if (!job || isFinishedJob(job)) return [{ kind: 'saveState', value: undefined }, ...releaseOrphanPods(view, key)]
-  if (job.spec.managedBy !== undefined && job.spec.managedBy !== 'kubernetes.io/job-controller') return []
+  if (job.spec.managedBy !== undefined && job.spec.managedBy !== 'kubernetes.io/job-controller')
+    return releaseOrphanPods(view, key, job)
   const deferred = deferSync(job, savedState, view.now)
   if (deferred) return deferred
   const claimed = claimObjects<Pod>(view, 'pods', job, job.spec.selector!, () => true, [TRACKING_FINALIZER])
@@ -152,5 +167,5 @@ export function reconcileJob(view: View, key: Key, saved: unknown): readonly Com
     ...(requeueAfter !== undefined && { timerAt: view.now + requeueAfter }),
   }
   const requeue: readonly Command[] = requeueAfter === undefined ? [] : [{ kind: 'requeueAfter', after: requeueAfter }]
-  return [saveState(nextState), ...commands, ...releaseOrphanPods(view, key, job), ...requeue]
+  return [saveState(nextState), ...withOrphanReleases(commands, releaseOrphanPods(view, key, job)), ...requeue]
 }
