@@ -41,7 +41,7 @@ import { getSorted, hasSorted, setNamed, setSorted } from '../std/sorted.ts'
 import { visitDifferences } from '../std/sorted-differences.ts'
 import type { Millis } from '../std/time.ts'
 import type { ControllerFact, Fact } from './fact.ts'
-import { countWriteTowardCrash, isCrashing, loseRequest } from './faults/lost-requests.ts'
+import { countWriteTowardCrash, isCrashing, loseRequest, recordUnconfirmedCreation } from './faults/lost-requests.ts'
 import { staleStoreFor } from './faults/stale-store.ts'
 import { requestLatency } from './latency.ts'
 import { type ClientIdentity, recordEvent, sendAs } from './send.ts'
@@ -211,7 +211,11 @@ function executeRequest(
     : sendAs(start, clientIdentity, command.request)
   if (response.after) latencies.push(response.after)
   const counted = countWriteTowardCrash(responded, client)
-  if (lost) return [sendWatchEvents(counted, client, storeOf(start)), CONNECTION_LOST]
+  if (lost) {
+    const createdUid = command.request.verb === 'create' && uidIn(response)
+    const recorded = createdUid ? recordUnconfirmedCreation(counted, createdUid) : counted
+    return [sendWatchEvents(recorded, client, storeOf(start)), CONNECTION_LOST]
+  }
   const error = untoleratedErrorOf(command, response.body)
   if (isFailure(response.body)) {
     const event = error && command.onError && withEventArgument(command.onError, error.message ?? '')
@@ -224,6 +228,9 @@ function executeRequest(
 
 /** The name of the returned object, which the server may have generated. */
 const nameIn = ({ body }: Response): string => ('metadata' in body && (body as KubeObject).metadata.name) || ''
+
+const uidIn = ({ body }: Response): string | undefined =>
+  'metadata' in body ? (body as KubeObject).metadata.uid : undefined
 
 /** The error that a client sees when no response arrives. */
 const CONNECTION_LOST: Status = {

@@ -56,7 +56,7 @@ export interface Faults {
   readonly down: Sorted<true | 'permanent'>
   readonly stalledWatches: Sorted<true>
   readonly pendingLosses: Sorted<PendingLoss>
-  /** The clients that have lost the response to a request that took effect. */
+  /** The clients that have lost the response to a request that took effect, and the uids of the objects that controllers created that way. */
   readonly lostResponses?: Sorted<true>
   readonly pendingCrashes: Sorted<PendingCrash>
   /** Partitioned links, by `linkName`. */

@@ -5,11 +5,11 @@
  */
 
 import type { Pod, ReplicaSet } from '../api/types.generated.ts'
+import { isUnconfirmedCreation } from '../cluster/faults/lost-requests.ts'
 import { storeOf, type World } from '../cluster/world.ts'
 import { changesSince, compactedTo, getObject, listObjects, objectsByIndex } from '../etcd/store.ts'
 import { isPodActive } from '../kinds/core/pod/pod-state.ts'
 import { always, eachStep, eventually, type Property, sometimes, type Violation } from '../search/property.ts'
-import { hasSorted } from '../std/sorted.ts'
 import { minutes } from '../std/time.ts'
 import { changesOwnedCount, hasNodes, hasObservedGeneration, hasReplicas } from './preconditions.ts'
 import { isPodQuotaExhausted } from './resourcequota.ts'
@@ -37,26 +37,26 @@ function maxRecentReplicas(world: World, { metadata, spec, status }: ReplicaSet)
 
 /**
  * A controller that loses the response to a creation takes it as failed, as upstream's does. If it retries before its watch shows the
- * Pod, it creates another, and deletes the excess later.
+ * Pod, it creates another, and deletes the excess later. Each such Pod therefore allows one extra Pod in its own ReplicaSet.
  */
-const mayHaveRepeatedCreation = ({ faults: { lostResponses } }: World): boolean =>
-  lostResponses !== undefined && hasSorted(lostResponses, 'replicaset-controller')
+const countConfirmed = (world: World, pods: readonly Pod[]): number =>
+  pods.filter(({ metadata }) => !isUnconfirmedCreation(world, metadata.uid)).length
 
 export const replicaSetProperties: readonly Property[] = [
   eachStep('a ReplicaSet never has more Pods than its highest desired replica count', {
     because: 'a controller that reads its own writes does not create duplicates',
     of: 'pods',
-    exercised: (change, world) =>
-      !change.before && changesOwnedCount('ReplicaSet', change) && !mayHaveRepeatedCreation(world),
+    exercised: (change) => !change.before && changesOwnedCount('ReplicaSet', change),
     check: ({ before, after }, world) => {
       const owner =
         !before && after?.metadata.ownerReferences?.find(({ controller, kind }) => controller && kind === 'ReplicaSet')
-      if (!owner || !after || mayHaveRepeatedCreation(world)) return undefined
+      if (!owner || !after) return undefined
       const replicaSet = getObject(storeOf(world), 'replicasets.apps', `${after.metadata.namespace}/${owner.name}`)
       if (!replicaSet || replicaSet.metadata.uid !== owner.uid) return undefined
-      const count = podsOf(world, replicaSet).filter(isPodActive).length
+      const active = podsOf(world, replicaSet).filter(isPodActive)
+      const count = countConfirmed(world, active)
       return count > (replicaSet.spec.replicas ?? 1) && count > maxRecentReplicas(world, replicaSet)
-        ? `${replicaSet.metadata.name} wants ${replicaSet.spec.replicas} Pods and now has ${count}`
+        ? `${replicaSet.metadata.name} wants ${replicaSet.spec.replicas} Pods and now has ${active.length}`
         : undefined
     },
   }),

@@ -93,6 +93,27 @@ test('a controller that ignores its own writes is caught, and the counterexample
   expect(replayed.violations.map(reported)).toEqual(found!.broken)
 })
 
+test('a lost response does not excuse later duplicates', () => {
+  const scaleTo = (replicas: number) =>
+    ({ type: 'line/entered', terminal: 'main', line: `kubectl scale deployment web --replicas=${replicas}` }) as const
+  const losing = act(begin(), { type: 'requests/lost', client: 'replicaset-controller', count: 1, responseOnly: true })
+  const world = run(act(losing, scaleTo(1)), losing.now + minutes(1))
+  expect(world.faults.lostResponses).toBeDefined()
+  breakReplicaSetController()
+  const plan = [
+    { after: 0, fact: { type: 'watch/stalled', client: 'kube-scheduler' } as const },
+    { after: 0, fact: scaleTo(3) },
+    { after: 200, fact: { type: 'watch/resumed', client: 'kube-scheduler' } as const },
+  ]
+  const { violations } = runPlan(
+    indexProperties(properties),
+    world,
+    plan,
+    healAllFaults(actionTargetsOf(world, ['web'])),
+  )
+  expect(violations[0]?.description).toContain(NO_DUPLICATES)
+})
+
 test('the correct controller passes', () => {
   const report = searchFrom(begin())
   expect(report.found && formatCounterexample(report.found)).toBeUndefined()

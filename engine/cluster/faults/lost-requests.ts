@@ -1,6 +1,6 @@
 /** Faults that act on a client's requests: losing them, and crashing the client after a number of writes. */
 import { schedule } from '../../std/agenda.ts'
-import { deleteSorted, emptySorted, getSorted, setSorted } from '../../std/sorted.ts'
+import { deleteSorted, emptySorted, getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
 
 export interface LostRequest {
@@ -26,6 +26,15 @@ export function loseRequest(world: World, client: string): LostRequest | undefin
     responseOnly: lost.responseOnly,
   }
 }
+
+/** Records that a controller has created the object with this uid, and has lost the response. */
+export function recordUnconfirmedCreation(world: World, uid: string): World {
+  const lostResponses = setSorted(world.faults.lostResponses ?? emptySorted<true>(), uid, true as const)
+  return { ...world, faults: { ...world.faults, lostResponses } }
+}
+
+export const isUnconfirmedCreation = ({ faults: { lostResponses } }: World, uid: string): boolean =>
+  lostResponses !== undefined && hasSorted(lostResponses, uid)
 
 /** Whether the client has made its last write before a pending crash. It then sends nothing more. */
 export const isCrashing = (world: World, client: string): boolean =>
