@@ -18,9 +18,10 @@ export const worstFirst = <Item extends { readonly harm?: Harm }>(items: readonl
 export const harmOf = (problems: readonly Problem[]): Harm => worstFirst(problems)[0]?.harm ?? DEFAULT_HARM
 
 /** Faults that need the same kind of fix. */
-function triggerOf(point: FaultPoint): string {
+function triggerOf(point: FaultPoint, { hadNoStaleRead }: RunRecord): string {
   if ('verb' in point) return 'interrupted-write'
-  return 'cacheStep' in point || point.fault === 'WatchDelay' ? 'stale-cache' : 'missed-events'
+  const wasStale = 'cacheStep' in point ? !hadNoStaleRead : point.fault === 'WatchDelay'
+  return wasStale ? 'stale-cache' : 'missed-events'
 }
 
 /** Without addresses, ports and times. */
@@ -31,7 +32,7 @@ function crashMessage({ exitLog = [] }: RunRecord): string | undefined {
 
 /** Equal for runs in which the same kind of fault did the same to the same objects. */
 export function causeOf(run: RunRecord): string {
-  const trigger = run.point && run.firedAt !== undefined ? triggerOf(run.point) : 'no-fault'
+  const trigger = run.point && run.firedAt !== undefined ? triggerOf(run.point, run) : 'no-fault'
   const effects = run.problems.map(({ symptom, detail, harm }) =>
     JSON.stringify([symptom, harm === 'crash' ? crashMessage(run) : detail]),
   )

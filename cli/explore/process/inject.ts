@@ -17,6 +17,9 @@ const FAILURES: Readonly<Partial<Record<ClientFaultKind, readonly [WriteFailure,
   ResponseLoss: ['lose-response', 'the next write takes effect, but times out'],
 }
 
+const NO_STALE_READ =
+  'In at least one run, StaleControllerRestart tested only the restart: the process made no read that may be stale, such as a list with resourceVersion=0.'
+
 function decide(run: ActiveRun, point: FaultPoint & NamedWrite, request: ClientRequest): WriteDecision | undefined {
   const step = currentStep(run)
   if (run.firedAt !== undefined || step.name !== point.step || isRoutine(run, request)) return undefined
@@ -106,8 +109,9 @@ export async function injectAfterStep(run: ActiveRun): Promise<boolean> {
   const end = session.server.clients.serveStale(session.user, world)
   fire(run, `the process restarts, and lists the cluster as it was at the ${point.cacheFrom} of "${point.cacheStep}"`)
   run.endFault = () => {
-    note(run, 'FAULT', 'the cache catches up')
-    if (end() === 0) delete run.firedAt
+    run.hadNoStaleRead = end() === 0
+    note(run, 'FAULT', run.hadNoStaleRead ? 'the fault ends, and no read was stale' : 'the cache catches up')
+    if (run.hadNoStaleRead) run.notes.add(NO_STALE_READ)
   }
   await startProcess(run)
   return true

@@ -67,6 +67,8 @@ export interface RunRecord {
   watchedAtStart: readonly string[]
   readonly startedAt: number
   firedAt?: number
+  /** The latest StaleControllerRestart was only a restart, because the process made only consistent reads. */
+  hadNoStaleRead?: boolean | undefined
   logFile?: string | undefined
   /** The output of the latest start of the process that ended by itself. */
   exitLog?: readonly LogLine[] | undefined

@@ -278,6 +278,7 @@ export async function runOnce(prepared: Prepared, plan: RunPlan): Promise<Finish
       seconds,
       logFile: run.logFile,
       exitLog: run.exitLog,
+      hadNoStaleRead: run.hadNoStaleRead,
     }
   } finally {
     await session.close()

@@ -69,6 +69,19 @@ test('a shared run that fails before its next fault is judged as a run of the pr
   expect(run.timeline.map(({ text }) => text)).toContain('change (again, because it failed)')
 })
 
+test('a restart has fired even if no read was stale', async () => {
+  const prepared = await prepare({})
+  const reference = referenceOf(prepared.spec, [await runOnce(prepared, {})])
+  const point = { fault: 'StaleControllerRestart', step: 'create', cacheStep: 'create', cacheFrom: 'first write' }
+  const run = await runOnce(prepared, { point, reference })
+  expect([...run.notes]).toEqual([expect.stringContaining('tested only the restart')])
+  expect(failureOf(run, 1, 1)).toMatchObject({
+    hasFired: true,
+    cause: expect.stringMatching(/^missed-events/),
+    log: expect.arrayContaining([expect.stringContaining('-- FAULT --')]),
+  })
+})
+
 test('a client may pause for longer than the patience before it lists again', async () => {
   expect(await problemsAt({ fault: 'WatchDrop', step: 'create', resource: 'configmaps' })).toEqual([])
 })
