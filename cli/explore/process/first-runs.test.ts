@@ -50,6 +50,7 @@ async function search({ failing = [], missed = '', hasTime = false, maxRuns = 99
         onStart?.()
         return perform(group)
       }),
+    isolate: (point) => use(async () => perform([point])),
     onSharedPass: ({ step }) => result.shared.push(step),
   })
   await runSchedule({ startNext, judge: async ({ name }) => result.judged.push(name), isDue: () => false })

@@ -12,12 +12,14 @@ export interface FirstRuns {
   readonly mayShare: (point: FaultPoint) => boolean
   readonly hasTimeFor: (runs: number) => boolean
   readonly run: (points: readonly FaultPoint[], onStart?: () => void) => Promise<FinishedRun>
+  /** Tries the last point of a failed shared run alone, ahead of other first runs. */
+  readonly isolate: (point: FaultPoint) => Promise<FinishedRun>
   readonly onSharedPass: (point: FaultPoint, run: FinishedRun) => void
 }
 
 /** The failure of the shared run stands unless the point also fails alone, so that neither a race nor the end of the time hides it. */
-async function isolateFailure({ run }: FirstRuns, shared: FinishedRun): Promise<FinishedRun> {
-  const alone = await unlessStopped(run([shared.point!]))
+async function isolateFailure({ isolate }: FirstRuns, shared: FinishedRun): Promise<FinishedRun> {
+  const alone = await unlessStopped(isolate(shared.point!))
   return alone && alone.problems.length > 0 ? alone : shared
 }
 

@@ -46,6 +46,8 @@ export interface RunPlan {
   readonly reference?: Reference | undefined
   /** The step at which the run waits much longer, to confirm a failure. A fault-free run ends there. */
   readonly suspectStep?: string | undefined
+  /** The point was the last fault of a shared run that failed. */
+  readonly isolatesFailure?: boolean
   /** Ends the run at once, which then rejects with `Stopped`. */
   readonly signal?: AbortSignal
   /** Gives the process its own network namespace. */

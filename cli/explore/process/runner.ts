@@ -43,12 +43,18 @@ function unmodelledNotes({ world }: FinishedRun): readonly string[] {
   )
 }
 
+/** A shared run can leave many separate runs waiting. Those that confirm a failure must not queue behind them. */
+export function runPriority({ suspectStep, isolatesFailure }: RunPlan): number {
+  if (suspectStep !== undefined) return 2
+  return isolatesFailure ? 1 : 0
+}
+
 export async function runInTurn(runner: Runner, plan: RunPlan, onStart?: () => void): Promise<FinishedRun> {
   const { prepared, signal, namespaces } = runner
   const finished = await runner.slots.use(() => {
     onStart?.()
     return runOnce(prepared, { signal, namespaces, ...plan })
-  })
+  }, runPriority(plan))
   runner.runs++
   runner.lengths.push(finished.seconds)
   for (const text of [...finished.notes, ...unmodelledNotes(finished)]) runner.notes.add(text)

@@ -1,6 +1,7 @@
 /** The order and the number of a search's runs, with stand-ins for the runs. */
 import { setImmediate } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { runPriority } from './runner.ts'
 import { confirmationTime, runSchedule } from './schedule.ts'
 import { coreTimes, openSlots } from './slots.ts'
 import { Stopped } from './stop.ts'
@@ -46,6 +47,19 @@ test('time is kept for each symptom, up to half of the budget', () => {
   expect(timeFor('aaa')).toBe(timeFor('a'))
   expect(timeFor('ab')).toBeGreaterThan(timeFor('a'))
   expect(timeFor('abcdefgh')).toBe(50_000)
+})
+
+test('more time is kept if the runs in progress are longer than the failed one', () => {
+  const timeWith = (usualLength) => confirmationTime([failed('a')], 1000, 3, 100_000, usualLength)
+  expect(timeWith(8000)).toBeGreaterThan(timeWith(2000))
+})
+
+test('the runs that confirm a failure overtake those that are waiting', async () => {
+  const { use } = openSlots(1)
+  const plans = [{}, {}, {}, { isolatesFailure: true }, { suspectStep: 'a' }, { suspectStep: 'b' }]
+  const order = []
+  await Promise.all(plans.map((plan, index) => use(async () => order.push(index), runPriority(plan))))
+  expect(order).toEqual([0, 4, 5, 3, 1, 2])
 })
 
 test('without --jobs, the number of runs follows the load', () => {

@@ -27,12 +27,14 @@ export function confirmationTime(
   patience: Millis,
   jobs: number,
   time: Millis,
+  usualLength: Millis = 0,
 ): Millis {
   const longest = 1000 * Math.max(0, ...suspects.map(({ seconds }) => seconds))
   const round = longest + CONFIRMATION_FACTOR * patience
-  // The runs that have begun must end first.
+  // The runs that have begun must end first. A shared run can take much longer than one that fails early.
+  const delay = 2 * Math.max(longest, usualLength)
   const timeFor = (causes: number): Millis =>
-    SAFETY_FACTOR * (2 * longest + round * Math.ceil((RUNS_PER_CAUSE * causes) / jobs))
+    SAFETY_FACTOR * (delay + round * Math.ceil((RUNS_PER_CAUSE * causes) / jobs))
   return Math.max(timeFor(1), Math.min(time / 2, timeFor(groupBy(suspects, causeOf).size)))
 }
 

@@ -213,16 +213,18 @@ async function tryPoints(
   const reportProgress = progressReporter(points.length, options)
   const isRegular = (point: FaultPoint): boolean => point === replay || found.regular.has(idOf(point))
   const timeLeft = (): Millis => began + time - performance.now()
+  async function runFirst(runPlan: RunPlan, onStart?: () => void): Promise<FinishedRun> {
+    const run = await runInTurn(runner, { ...runPlan, reference: search.reference }, onStart)
+    reportProgress(run)
+    return run
+  }
   const plan: FirstRuns = {
     points,
     steps: [...search.reference.steps.keys()],
     mayShare: (point) => !options.needsOwnRuns && isRegular(point),
     hasTimeFor: (runs) => timeForRuns(runs, runner.lengths, runner.slots.count()) < timeLeft(),
-    async run([point, ...laterPoints], onStart) {
-      const run = await runInTurn(runner, { point, laterPoints, reference: search.reference }, onStart)
-      reportProgress(run)
-      return run
-    },
+    run: ([point, ...laterPoints], onStart) => runFirst({ point, laterPoints }, onStart),
+    isolate: (point) => runFirst({ point, isolatesFailure: true }),
     onSharedPass(point, { seconds }) {
       results.set(point, resultOf(point, { outcome: 'passed', onlyInSharedRun: true }, seconds))
     },
@@ -233,8 +235,11 @@ async function tryPoints(
     const hasFired = verdict.outcome !== 'never fired' && verdict.outcome !== 'not tried'
     if (hasFired || !needsOwnRun(point)) results.set(point, resultOf(point, verdict, run.seconds))
   }
-  const isDue = (suspects: readonly FinishedRun[]): boolean =>
-    confirmationTime(suspects, timing.patience, runner.slots.count(), time) >= timeLeft()
+  function isDue(suspects: readonly FinishedRun[]): boolean {
+    const jobs = runner.slots.count()
+    const usualLength = timeForRuns(1, runner.lengths, jobs)
+    return confirmationTime(suspects, timing.patience, jobs, time, usualLength) >= timeLeft()
+  }
 
   await runSchedule({ startNext: firstRuns(plan), judge, isDue })
   const ownRuns = { ...plan, points: points.filter(needsOwnRun), mayShare: () => false }

@@ -5,8 +5,8 @@ import { performance } from 'node:perf_hooks'
 export interface Slots {
   /** How many tasks may run now. */
   readonly count: () => number
-  /** Tasks start in the order in which they arrive. */
-  readonly use: <Result>(task: () => Promise<Result>) => Promise<Result>
+  /** Tasks start by their priority, the highest first, and then in the order in which they arrive. */
+  readonly use: <Result>(task: () => Promise<Result>, priority?: number) => Promise<Result>
   readonly close: () => void
 }
 
@@ -49,11 +49,11 @@ function loadMeter(): () => number {
 /** With `jobs`, the number is fixed. */
 export function openSlots(jobs: number | undefined, measureLoad = loadMeter()): Slots {
   const least = jobs ?? Math.min(MAX_INITIAL_JOBS, 2 * availableParallelism())
-  const waiting: (() => void)[] = []
+  const waiting: { readonly start: () => void; readonly priority: number }[] = []
   let count = least
   let running = 0
   function admit(): void {
-    for (; running < count && waiting.length > 0; running++) waiting.shift()!()
+    for (; running < count && waiting.length > 0; running++) waiting.shift()!.start()
   }
   function followLoad(): void {
     const load = measureLoad()
@@ -62,9 +62,10 @@ export function openSlots(jobs: number | undefined, measureLoad = loadMeter()): 
     admit()
   }
   const timer = jobs === undefined ? setInterval(followLoad, SAMPLE_MS) : undefined
-  async function use<Result>(task: () => Promise<Result>): Promise<Result> {
+  async function use<Result>(task: () => Promise<Result>, priority = 0): Promise<Result> {
     await new Promise<void>((start) => {
-      waiting.push(start)
+      waiting.push({ start, priority })
+      waiting.sort((one, other) => other.priority - one.priority)
       admit()
     })
     try {
