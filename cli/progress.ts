@@ -32,3 +32,20 @@ export function startProgress(): Progress {
     },
   }
 }
+
+/** For an operation that mostly waits: repeats the latest text with the elapsed time, even if nothing has happened. */
+export function startTimedProgress(): Progress {
+  const began = performance.now()
+  const progress = startProgress()
+  let latest: (() => string) | undefined
+  function update(text: () => string): void {
+    latest = text
+    progress.update(() => `${text()} (${Math.round((performance.now() - began) / 1000)}s)`)
+  }
+  const timer = setInterval(() => latest && update(latest), TERMINAL_INTERVAL_MS).unref()
+  function end(): void {
+    clearInterval(timer)
+    progress.end()
+  }
+  return { update, end }
+}

@@ -7,7 +7,7 @@ import { writeOutput } from '../../check/write-output.ts'
 import { EXIT, type ParsedArgs, UsageError } from '../../command.ts'
 import { damaged, type FoundShard, shardLine } from '../../merge/shard-file.ts'
 import { jobsOf, shardOf, timeOf } from '../../parallel/flags.ts'
-import { startProgress } from '../../progress.ts'
+import { startTimedProgress } from '../../progress.ts'
 import { replayText, requireSupportedFlags, searchArguments } from '../flags.ts'
 import { jobManifest } from '../job.ts'
 import { inputsOf } from './inputs.ts'
@@ -128,7 +128,7 @@ export async function exploreFile(file: string, args: ParsedArgs): Promise<numbe
   const prepared = await prepareWorld(spec, shard ? filesWithDigestRecording(diskFiles, manifests) : diskFiles)
   prepared.logs.parent = args.text('logs')
   const inputs = shard ? inputsOf(spec, manifests) : {}
-  const progress = startProgress()
+  const progress = startTimedProgress()
   const onProgress = (text: string): void => progress.update(() => `Exploring: ${text}`)
   const [part, signalCode] = await interruptible((signal) =>
     searchProcess(prepared, { ...options, onProgress, signal }).finally(progress.end),

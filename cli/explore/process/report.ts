@@ -16,6 +16,7 @@ type Data = Omit<ProcessReport, 'text'>
 
 const MAX_LISTED = 8
 const ONLY_SHARED = 'Passed only in a run with other faults'
+const MORE_TIME = 'Raise it, or lower timing.patience: a fault-free run may wait that long after each step.'
 
 const indented = (lines: readonly string[]): readonly string[] =>
   lines.flatMap((line) => line.split('\n')).map((line) => `  ${line}`)
@@ -61,7 +62,15 @@ function failureLines(failure: ProcessFailure, { points }: Data, repetition: Rep
 const withOutcome = (points: readonly PointResult[], ...outcomes: PointResult['outcome'][]): readonly PointResult[] =>
   points.filter(({ outcome }) => outcomes.includes(outcome))
 
-function summary({ failures, runs, seconds, points }: Data): string {
+function verdictText(report: Data): string {
+  const { failures, unconfirmed } = report
+  if (failures.length > 0) return counted(failures.length, 'distinct failure')
+  if (unconfirmed.length > 0) return counted(unconfirmed.length, 'unconfirmed failure')
+  return isUndecided(report) ? 'No verdict' : 'No failure'
+}
+
+function summary(report: Data): string {
+  const { failures, runs, seconds, points } = report
   const row = (name: string, ...cells: readonly (string | number)[]): string =>
     `  ${name.padEnd(24)}${cells.map((cell) => String(cell).padStart(8)).join('')}`
   const table = [...groupBy(points, ({ point }) => point.fault)].map(([fault, some]) =>
@@ -72,12 +81,11 @@ function summary({ failures, runs, seconds, points }: Data): string {
       withOutcome(some, 'failed').length,
     ),
   )
-  const verdict = failures.length > 0 ? counted(failures.length, 'distinct failure') : 'No failure'
   const untried = withOutcome(points, 'not tried').length
   const shared = points.filter(({ onlyInSharedRun }) => onlyInSharedRun).length
   const total = counted(points.length, 'fault point')
   return [
-    `${verdict} in ${counted(runs, 'run')}, which took ${seconds.toFixed(1)}s.`,
+    `${verdictText(report)} in ${counted(runs, 'run')}, which took ${seconds.toFixed(1)}s.`,
     ...(table.length > 0 ? [row('FAULT', 'POINTS', 'FIRED', 'FAILED'), ...table.sort()] : []),
     ...(failures.some(({ point }) => !point) ? ['No fault was injected, because the fault-free run fails.'] : []),
     ...(shared > 0 ? [`${ONLY_SHARED}: ${shared} of ${total}.`] : []),
@@ -105,11 +113,17 @@ function reportText(report: Data, repetition: Repetition): string {
     .join('\n')
 }
 
+function noFaultReason(points: readonly PointResult[]): string {
+  if (withOutcome(points, 'not tried').length > 0)
+    return `no run injected a fault. The time budget may have ended first. ${MORE_TIME}`
+  return 'no run injected a fault, because the process reached no fault point. If its writes have changed, run a whole search to find the new points.'
+}
+
 /** An expectation is tested if any shard has tested it. */
 function gapsOf(parts: readonly SearchPart[]): readonly string[] {
   if (parts.some(({ isInterrupted }) => isInterrupted)) return ['the search was interrupted.']
   if (parts.some(isUndecided))
-    return ['no run injected a fault, because the time budget ended during the fault-free runs. Raise it.']
+    return [`no run injected a fault, because the time budget ended during the fault-free runs. ${MORE_TIME}`]
   const points = parts.flatMap((part) => part.points)
   const hasFired = withOutcome(points, 'passed', 'unconfirmed').length > 0
   return [
@@ -122,7 +136,7 @@ function gapsOf(parts: readonly SearchPart[]): readonly string[] {
     ...(parts.some(({ unconfirmed }) => unconfirmed.some(({ attempts }) => attempts === 1))
       ? ['the time budget ended before a failure was confirmed. Repeat its fault point, or raise the budget.']
       : []),
-    ...(points.length > 0 && !hasFired ? ['no run injected a fault. If the time budget ended first, raise it.'] : []),
+    ...(points.length > 0 && !hasFired ? [noFaultReason(points)] : []),
   ]
 }
 

@@ -209,6 +209,14 @@ describe('the report', () => {
     expect(reportOf([part(fields)], repetition)).toMatchObject({ ok: false, inconclusive })
   })
 
+  test.each([
+    [{ runs: 0 }, /timing\.patience.*No verdict in 0 runs/s],
+    [{ unconfirmed: [failure('a')] }, /^1 unconfirmed failure in 4 runs/m],
+    [{ points: [{ point: point('a'), outcome: 'never fired' }] }, /reached no fault point/],
+  ])('says why it has no confirmed failure: %#', (fields, expected) => {
+    expect(reportOf([part(fields)], repetition).text).toMatch(expected)
+  })
+
   test('is inconclusive if no fault fired, or if no shard tested an expectation', () => {
     const [tested, untested] = [{ title: 'it' }, { title: 'it', gap: 'never true' }].map((one) =>
       part({ expectations: [one] }),

@@ -1,0 +1,18 @@
+/** The progress line of an operation that waits. The clock is fake. */
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { startTimedProgress } from './progress.ts'
+
+test('progress is shown while nothing happens, until the end', () => {
+  vi.useFakeTimers()
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  onTestFinished(() => {
+    write.mockRestore()
+    vi.useRealTimers()
+  })
+  const progress = startTimedProgress()
+  progress.update(() => 'waiting')
+  vi.advanceTimersByTime(2000)
+  expect(write.mock.calls).toEqual([[expect.stringContaining('waiting (2s)')]])
+  progress.end()
+  expect(vi.getTimerCount()).toBe(0)
+})
