@@ -1,7 +1,7 @@
 /** Tells the failures of a search apart by their cause, and ranks them by their harm. */
 import { createHash } from 'node:crypto'
 import type { Problem } from '../../../engine/library/explore/writes.ts'
-import type { FaultPoint, Harm } from '../../../engine/library/process-types.ts'
+import type { FaultPoint, Harm, ProcessFailure } from '../../../engine/library/process-types.ts'
 import { unique } from '../../../engine/std/lists.ts'
 import { findCrash } from './crash.ts'
 import type { RunRecord } from './run-state.ts'
@@ -43,3 +43,6 @@ export function causeOf(run: RunRecord): string {
 /** Shards before format 8 have only symptoms. */
 export const groupOf = ({ cause, symptom }: { readonly cause?: string; readonly symptom?: string }): string =>
   cause ?? symptom ?? ''
+
+/** Equal for failures that did the same to the same objects, whatever their kind of fault. */
+export const effectDigest = ({ cause, symptom }: ProcessFailure): string => cause?.split('/')[1] ?? symptom

@@ -4,7 +4,7 @@ import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { junitXml, type TestCase } from '../../check/report/junit.ts'
 import { printableLines, withoutWorkflowCommand } from '../../check/report/printable.ts'
-import { groupOf, worstFirst } from './causes.ts'
+import { effectDigest, groupOf, worstFirst } from './causes.ts'
 import { isUndecided } from './fault-free.ts'
 import { pointText } from './points.ts'
 import type { SearchPart } from './search.ts'
@@ -42,9 +42,14 @@ function repetitionText(failure: ProcessFailure, repetition: Repetition): string
   ].join('\n')
 }
 
-function failureLines(failure: ProcessFailure, { points }: Data, repetition: Repetition): readonly string[] {
+/** The confirmed failure under which the text lists an unconfirmed one, in one line. */
+const confirmedAlike = ({ failures }: Data, unconfirmed: ProcessFailure): ProcessFailure | undefined =>
+  failures.find((failure) => unconfirmed.hasFired && effectDigest(failure) === effectDigest(unconfirmed))
+
+function failureLines(failure: ProcessFailure, report: Data, repetition: Repetition): readonly string[] {
   const { step, problems, occurrences, attempts, timeline, log } = failure
-  const others = points
+  const alike = report.unconfirmed.filter((one) => confirmedAlike(report, one) === failure)
+  const others = report.points
     .filter((result) => result.outcome === 'failed' && groupOf(result) === groupOf(failure))
     .map(({ point }) => pointText(point))
     .filter((text) => !failure.point || text !== pointText(failure.point))
@@ -55,6 +60,7 @@ function failureLines(failure: ProcessFailure, { points }: Data, repetition: Rep
     ...section('Log of the process:', log),
     ...(failure.logFile ? [`The whole log: ${failure.logFile}`] : []),
     ...section('The same failure occurs with:', shortened(others)),
+    ...section('The same symptom also occurred, unconfirmed:', shortened(alike.map(causeText))),
     repetitionText(failure, repetition),
   ].flatMap((paragraph, index) => (index < 2 ? [paragraph] : ['', paragraph]))
 }
@@ -99,9 +105,10 @@ function reportText(report: Data, repetition: Repetition): string {
       section(`${title} ${index + 1}, ${causeText(one)}:`, failureLines(one, report, repetition)),
     )
   const unfired = withOutcome(report.points, 'never fired').map(({ point }) => pointText(point))
+  const unconfirmed = report.unconfirmed.filter((one) => !confirmedAlike(report, one))
   const text = [
     ...failures('Failure', report.failures),
-    ...failures('Unconfirmed failure', report.unconfirmed),
+    ...failures('Unconfirmed failure', unconfirmed),
     ...section('Notes:', report.notes),
     ...section('Not compared, because they differ between fault-free runs:', shortened(report.masks)),
     ...section('Fault points that never fired:', shortened(unfired)),

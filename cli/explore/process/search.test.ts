@@ -169,6 +169,15 @@ describe('the report', () => {
     expect(text).toContain('replay a\n  replay b')
   })
 
+  test('gives an unconfirmed failure one line if a confirmed one has the same effect', () => {
+    const failures = [{ ...failure('a'), cause: 'missed-events/1' }]
+    const unconfirmed = ['1', '2'].map((digest) => ({ ...failure(digest), cause: `stale-cache/${digest}` }))
+    const report = reportOf([part({ failures, unconfirmed })], repetition)
+    expect(report.text).toContain('unconfirmed:\n    with WatchDelay of pods in step "1"\n')
+    expect(report.text.match(/^Unconfirmed.*/gm)).toEqual([expect.stringContaining('step "2"')])
+    expect(report.unconfirmed).toEqual(unconfirmed)
+  })
+
   test('merges the shards, and prints the log as plain text', () => {
     const unfired = part({ points: [{ point: point('c'), outcome: 'never fired' }] })
     const report = reportOf([failed('a'), failed('b'), unfired], repetition)
