@@ -1,10 +1,10 @@
 /** Writes the whole output of each run to a file. The log in memory drops old lines and cuts long ones. */
-import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import type { ProcessFailure } from '../../../engine/library/process-types.ts'
 import { pointText } from './points.ts'
-import type { ActiveRun } from './run-state.ts'
+import { type ActiveRun, lastFiredPoint } from './run-state.ts'
 import type { LogFolder } from './session.ts'
 
 const MAX_NAME_LENGTH = 120
@@ -15,10 +15,30 @@ function createFolder(parent = tmpdir()): string {
   return mkdtempSync(join(parent, 'kubefold-logs-'))
 }
 
-function nextFile(folder: LogFolder, { point }: ActiveRun): string {
+function logFileName(number: number, run: ActiveRun): string {
+  const point = lastFiredPoint(run) ?? run.point
+  const prefix = run.earlierPoints.length > 0 ? 'shared run ending with' : ''
+  const title = `${String(number).padStart(3, '0')} ${prefix} ${point ? pointText(point) : 'fault-free'}`
+  return `${title.match(/\w+/g)!.join('-').slice(0, MAX_NAME_LENGTH)}.log`
+}
+
+function nextFile(folder: LogFolder, run: ActiveRun): string {
   folder.path ??= createFolder(folder.parent)
-  const title = `${String(++folder.files).padStart(3, '0')} ${point ? pointText(point) : 'fault-free'}`
-  return join(folder.path, `${title.match(/\w+/g)!.join('-').slice(0, MAX_NAME_LENGTH)}.log`)
+  return join(folder.path, logFileName(++folder.files, run))
+}
+
+/** Which faults a shared run has injected is known only at its end. */
+export function renameSharedLog(run: ActiveRun): void {
+  const { logFile } = run
+  if (!logFile) return
+  const number = Number.parseInt(basename(logFile), 10)
+  const renamed = join(dirname(logFile), logFileName(number, run))
+  try {
+    renameSync(logFile, renamed)
+    run.logFile = renamed
+  } catch {
+    // The report then gives the first name, and the search goes on.
+  }
 }
 
 /** A run without output has no file. */

@@ -17,7 +17,7 @@ import {
 } from './inject.ts'
 import { openSession } from './launch.ts'
 import { startProcess, superviseProcess } from './lifecycle.ts'
-import { writeLogFile } from './log-files.ts'
+import { renameSharedLog, writeLogFile } from './log-files.ts'
 import type { NamespaceTools } from './network-namespace.ts'
 import { missingStorageClasses } from './obstacles.ts'
 import { oldConfigurationNotes } from './old-configuration.ts'
@@ -259,6 +259,7 @@ export async function runOnce(prepared: Prepared, plan: RunPlan): Promise<Finish
     const expectations = watchExpectations(run)
     const differs = await untilStopped(run, plan, () => runSteps(run, plan, expectations))
     if (run.problems.length > 0) returnToFiredPoint(run)
+    if (plan.laterPoints?.length) renameSharedLog(run)
     const world = session.server.live.now()
     const seconds = (performance.now() - startedAt) / 1000
     const { point, steps, notes, watched, watchedAtStart, firedAt } = run

@@ -69,6 +69,15 @@ test('a shared run that fails before its next fault is judged as a run of the pr
   expect(run.timeline.map(({ text }) => text)).toContain('change (again, because it failed)')
 })
 
+test('the log of a shared run is named after its last fault', async () => {
+  const prepared = await prepare({ steps: [create, change] })
+  const reference = referenceOf(prepared.spec, [await runOnce(prepared, {})])
+  const delay = (step) => ({ fault: 'WatchDelay', step, resource: 'configmaps' })
+  const { logFile } = await runOnce(prepared, { point: delay('create'), laterPoints: [delay('change')], reference })
+  expect(logFile).toContain('002-shared-run-ending-with-WatchDelay-of-configmaps-in-step-change.log')
+  expect(readFileSync(logFile, 'utf8')).toContain('started')
+})
+
 test('a restart has fired even if no read was stale', async () => {
   const prepared = await prepare({})
   const reference = referenceOf(prepared.spec, [await runOnce(prepared, {})])
