@@ -47,9 +47,11 @@ test('after a round of --fetch, only what reads a download is rendered again', a
 })
 
 test('the loads of --fetch-images share a build only while its files are the same', async () => {
-  const { options } = await open('--fetch-images')
+  const { args, options } = await open('--fetch-images')
   const before = loadedData(options)
   expect(loadedData(options).built).toBe(before.built)
   writeFiles('.', { 'local/a.yaml': configMap('built', 'other') })
-  expect(loadedData(options).built).toEqual({ value: 'other' })
+  // A tree reads each file once, so only a new tree of the same series sees the edit.
+  const files = { ...(await optionsOf(args)).files, loadSeries: options.files.loadSeries }
+  expect(loadedData({ ...options, files }).built).toEqual({ value: 'other' })
 })
