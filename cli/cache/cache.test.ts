@@ -140,8 +140,13 @@ test.each([
   ['apps/Hunter2Hunter2/web.yaml', undefined],
   ['apps/jenkins/Hunter3/web.yaml', undefined],
   ['apps/jenkins/Chart.yaml', 'result'],
+  ['HEAD:apps/jenkins/web.yaml', 'result'],
+  ['https://github.com/acme/config/crd.yaml', 'result'],
 ])('a local path is stored only without a secret: %s', (path, expected) => {
-  const entries = ['Hunter2Hunter2', '/jenkins', 'jenkins/Hunter3'].map((text) => ({ key: 'password', text }))
+  const entries = ['Hunter2Hunter2', '/config', '/jenkins', 'jenkins/Hunter3'].map((text) => ({
+    key: 'password',
+    text,
+  }))
   const store = openStore(folderWith({}))
   const trace = startTrace({ files: memoryFiles({ 'apps/jenkins/web.yaml': '' }) })
   trace.input.files.stat('apps/jenkins')

@@ -2,6 +2,7 @@
  * Stores a value with the queries that it depends on (`trace.ts`). One entry lists the queries, and the value's key has all their answers.
  * No answer is stored, not even as a digest: that of a small file would let its secret be guessed without the rest of the input.
  */
+import { isShortWord } from '../../engine/check/load/secrets/copies.ts'
 import { segmentsOf } from '../../engine/check/model/paths.ts'
 import type { Secrets } from '../../engine/check/model/secrets.ts'
 import { sha256 } from '../fetch/cache.ts'
@@ -17,33 +18,30 @@ const URL_WITH_CREDENTIAL = /\w:\/+(?!git@)[^/"]*@|\w:\/[^"]*[?&](?!(?:ref|versi
 /** The pattern takes quadratic time, so a longer URL is not searched. */
 const MAX_URL_QUERY_LENGTH = 2000
 
-const hasSecret = (text: string, secrets: Secrets | undefined): boolean =>
-  secrets !== undefined && secrets.mask(text) !== text
+const mayHaveCredential = (query: string): boolean =>
+  query.includes(':/') && (query.length > MAX_URL_QUERY_LENGTH || URL_WITH_CREDENTIAL.test(query))
 
-function hasSecretInAddress(query: string, secrets: Secrets | undefined): boolean {
-  const hasUrl = query.includes(':/')
-  if (hasUrl && (query.length > MAX_URL_QUERY_LENGTH || URL_WITH_CREDENTIAL.test(query))) return true
-  // A remote source need not have a URL: `git@example.com:acme/web`.
-  return (hasUrl || isAboutRemoteSource(query)) && hasSecret(query, secrets)
+/** The remote sources, and the paths that do not exist. A variable of Flux or a value of a chart can become part of either. */
+function computedAddresses(answers: Answers, existing: ReadonlySet<string>): readonly string[] {
+  return [...answers.keys()].flatMap((query) => {
+    if (isAboutRemoteSource(query)) return query
+    const path = argumentOf(query)
+    return typeof path === 'string' && !existing.has(path) ? `/${path}` : []
+  })
 }
 
-/**
- * A variable of Flux or a value of a chart can become part of a path. The names of existing files do not count: a Secret with the prefix
- * `/jenkins` does not make `apps/jenkins` secret.
- */
-function hasSecretInPath(answers: Answers, secrets: Secrets): boolean {
+function hasSecretInAddress(answers: Answers, { mask }: Secrets): boolean {
   const existing = existingPathsIn(answers)
+  const addresses = [...new Set(computedAddresses(answers, existing))]
+  const all = addresses.join('\n')
+  if (mask(all) === all) return false
   const fileNames = new Set([...existing].flatMap(segmentsOf))
-  const queried = new Set([...answers.keys()].map(argumentOf))
-  const missing = [...queried].flatMap((path) =>
-    typeof path === 'string' && !existing.has(path) ? `/${segmentsOf(path).join('/')}` : [],
-  )
-  if (!hasSecret(missing.join('\n'), secrets)) return false
-  return missing.some((path) => {
-    const segments = segmentsOf(path)
-    const firstUnknown = segments.findIndex((name) => !fileNames.has(name))
-    // The whole path is masked, because a secret may begin with the name of an existing folder.
-    return firstUnknown >= 0 && !secrets.mask(path).endsWith(segments.slice(firstUnknown).join('/'))
+  // A Secret that holds `/config` or `/jenkins` does not make every path through such a folder secret.
+  const isHarmless = (name: string): boolean => fileNames.has(name) || isShortWord(name)
+  return addresses.some((address) => {
+    // The whole address is masked, because a secret may span several names.
+    const masked = mask(address)
+    return address.split(/[/"]/).some((name) => !isHarmless(name) && !masked.includes(name))
   })
 }
 
@@ -55,8 +53,8 @@ export function loadVerified(store: Store, key: string, { ask }: Pick<Trace, 'as
 
 export function saveVerified(store: Store, key: string, answers: Answers, value: unknown, secrets?: Secrets): void {
   const queries = [...answers.keys()]
-  if (queries.some((query) => hasSecretInAddress(query, secrets))) return
-  if (secrets && hasSecretInPath(answers, secrets)) return
+  if (queries.some(mayHaveCredential)) return
+  if (secrets && hasSecretInAddress(answers, secrets)) return
   store.set(valueKey(key, queries, [...answers.values()]), value)
   store.set(key, queries)
 }
