@@ -42,7 +42,7 @@ const PATIENCE: Millis = 120_000
  * Each worker holds its own copy of the loaded input, and a thread's peak is about four times that. From this size on, applications are
  * checked on several threads only with `--jobs`.
  */
-const LARGE_INPUT_BYTES = 100 * 2 ** 20
+const LARGE_INPUT_BYTES = 64 * 2 ** 20
 
 /** The young generation is left out, because most of it is garbage. */
 const retainedBytes = (): number =>
