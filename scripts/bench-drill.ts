@@ -1,7 +1,7 @@
 /** The benchmark goal of drills: generating one against opening a lesson's cluster with the same nodes and add-ons. */
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { buildSync } from 'esbuild'
+import { bundled } from './bench-engine.ts'
 import type { Goal } from './bench-goal.ts'
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url))
@@ -11,9 +11,6 @@ const CODES = ['16-xkcv', '14-vywc-0ttw', '15-pw71-ply3-15d9']
 
 type Times = Readonly<Record<'processMs' | 'firstMs' | 'warmMs', number>>
 
-const REQUIRE =
-  "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);"
-
 export const DRILL_GOAL: Goal = {
   name: 'drill',
   title: 'a drill against a lesson’s cluster',
@@ -22,9 +19,7 @@ export const DRILL_GOAL: Goal = {
   must: 2,
   stretch: 1.5,
   async measure({ rounds }, onProgress) {
-    const outfile = pathOf('../dist/bench/drill.mjs')
-    const entryPoints = [pathOf('../tests/bench/drill.ts')]
-    buildSync({ entryPoints, outfile, bundle: true, platform: 'node', format: 'esm', banner: { js: REQUIRE } })
+    const outfile = bundled(pathOf('../tests/bench/drill.ts'))
     const open = (side: string, code: string): Times => {
       onProgress(`${side} ${code}`)
       return JSON.parse(execFileSync(process.execPath, [outfile, side, code], { encoding: 'utf8' })) as Times

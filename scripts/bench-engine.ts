@@ -74,7 +74,7 @@ const REQUIRE =
   "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);"
 
 /** Bundles a benchmark, because the CLI, the library and the site also run bundled. */
-function bundled(entry: string): string {
+export function bundled(entry: string): string {
   const outfile = join(ROOT, 'dist/bench', `${basename(entry).replace(/\.\w+$/, '')}.mjs`)
   buildSync({
     entryPoints: [entry],
@@ -82,6 +82,8 @@ function bundled(entry: string): string {
     bundle: true,
     platform: 'node',
     format: 'esm',
+    // The UMD build of jsonc-parser requires its files in a way that cannot be bundled.
+    mainFields: ['module', 'main'],
     nodePaths: [join(ROOT, 'node_modules')],
     banner: { js: REQUIRE },
     logLevel: 'error',
