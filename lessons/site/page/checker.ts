@@ -2,7 +2,9 @@
  * The page's client for the web worker that validates and runs Checks. Stopping a run terminates the worker, and the
  * next request starts a new one.
  */
+
 import type { CheckerRequest, CheckerResponse, CheckerTask, ShownResult } from '../worker/checker.ts'
+import { createWorker } from '../worker/create-worker.ts'
 import type { FileProblem } from '../worker/problems.ts'
 
 type Listener = (response: CheckerResponse) => void
@@ -12,7 +14,7 @@ let nextId = 1
 const listeners = new Map<number, Listener>()
 
 function start(): Worker {
-  const started = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name: 'checker' })
+  const started = createWorker('checker')
   started.onmessage = ({ data }: MessageEvent<CheckerResponse>) => listeners.get(data.id)?.(data)
   return started
 }

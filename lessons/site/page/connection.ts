@@ -3,10 +3,12 @@
  * updates), holds the UI state and saves the user's actions. A stage is the page's cluster panel, and a picture is a
  * live diagram. A `ReplayRecording` is a replayable recording: a preset, a seed and the user's actions.
  */
+
 import type { ReplayRecording } from '../../../engine/cluster/history.ts'
 import { isScene } from '../../../exercises/scene-names.ts'
 import type { PictureName } from '../pictures/names.ts'
 import type { PictureOptions } from '../pictures/picture.ts'
+import { createWorker } from '../worker/create-worker.ts'
 import type { FetchAnswer } from '../worker/internet.ts'
 import type {
   Frame,
@@ -312,7 +314,7 @@ function handleWorkerMessage(message: WorkerMessage): void {
 }
 
 function startWorker(): Worker {
-  const started = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' })
+  const started = createWorker()
   started.addEventListener('message', ({ data }: MessageEvent<WorkerMessage>) => handleWorkerMessage(data))
   started.addEventListener('error', (event) =>
     setState({ crashed: event.message || 'The engine could not be loaded.', opening: false }),

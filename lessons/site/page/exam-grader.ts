@@ -2,7 +2,9 @@
  * Grades exam questions by replaying their saved sessions in a separate web worker, which displays nothing. A
  * `StageOrigin` names the initial cluster from which a session is replayed.
  */
+
 import { keepIfBest } from '../submission/best-session.ts'
+import { createWorker } from '../worker/create-worker.ts'
 import type { Graded } from '../worker/exercise.ts'
 import type { StageOrigin, WorkerCommand, WorkerMessage } from '../worker/messages.ts'
 
@@ -37,7 +39,7 @@ export function startGrader(): Grader {
       }
       clearTimeout(timer)
       timer = setTimeout(fail, TIMEOUT_MILLIS)
-      worker ??= new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' })
+      worker ??= createWorker()
       worker.onerror = fail
       worker.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
         if (isFailure(data)) fail()

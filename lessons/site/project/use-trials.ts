@@ -1,7 +1,9 @@
 /** Starts and stops a run of the trials, collects its results, and records a passed stage. */
+
 import { useRef, useState } from 'preact/hooks'
 import { type ShopFiles, type StageId, stagePageId } from '../../../exercises/project/stages.ts'
 import { saveProgress } from '../page/progress.ts'
+import { createWorker } from '../worker/create-worker.ts'
 import type { ReplayedResult } from './replay/replay.ts'
 import type { TrialsMessage, TrialsRequest } from './serve.ts'
 import { isForeignSession } from './shop-folder.ts'
@@ -45,7 +47,7 @@ export function useTrials(stage: StageId): Trials {
       setRun({ files, results, state: 'running' })
     }
     worker.current?.terminate()
-    worker.current = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name: 'project' })
+    worker.current = createWorker('project')
     worker.current.onmessage = ({ data }: MessageEvent<TrialsMessage>) => (data === 'finished' ? finish() : add(data))
     worker.current.onerror = ({ message }) => endWith({ files, results, state: 'crashed', error: message })
     worker.current.postMessage({ stage, files } satisfies TrialsRequest)

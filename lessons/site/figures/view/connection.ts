@@ -1,4 +1,5 @@
 /** Connects a figure to the worker that all figures of a page share. The first request starts the worker. */
+import { createWorker } from '../../worker/create-worker.ts'
 import type { Figure } from '../file/figure.ts'
 import type { CatchUp } from '../opening/protocol.ts'
 import type { PreloadRequest } from '../preload.ts'
@@ -14,7 +15,7 @@ let worker: Worker | undefined
 let workerError: string | undefined
 
 function startWorker(): Worker {
-  const started = new Worker(new URL('../../worker/worker.ts', import.meta.url), { type: 'module', name: 'figures' })
+  const started = createWorker('figures')
   started.addEventListener('message', ({ data }: MessageEvent<WorkerReply>) => listeners[data.id]!(data))
   started.addEventListener('error', ({ message }) => {
     workerError = message || 'The engine could not be loaded.'
