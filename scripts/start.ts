@@ -1,10 +1,10 @@
-/** `npm start`: builds the course if it is out of date, then runs `kubefold course`. */
+/** `npm start`: builds the course without link previews if it is out of date, then runs `kubefold course`. */
 import { build } from './build/main.ts'
 
 const args = process.argv.slice(2)
 
 try {
-  if (!args.includes('--help')) await build(['course'])
+  if (!args.includes('--help')) await build(['course'], { previews: false })
   process.argv.splice(2, 0, 'course')
   await import('../cli/main.ts')
 } catch (error) {

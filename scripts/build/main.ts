@@ -1,9 +1,8 @@
 /** `npm run build`, which `prepare` also runs: builds what the package ships, and skips what is up to date. */
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { PAGES_IN_ROOT } from '../../lessons/site/manual/files.ts'
 import { command, descriptions, library } from './bundle.js'
-import { runNode } from './run-node.ts'
+import { type CourseOptions, course } from './course.ts'
 import { fromRoot, type Target, update } from './targets.js'
 
 const HELP = `usage: npm run build [-- [TARGET...] [--verbose]]
@@ -17,27 +16,6 @@ Builds the targets that are out of date; all of them by default. Remove dist/ to
   licenses    dist/THIRD-PARTY-LICENSES.txt
   --verbose   Show the output of the site generator.
 `
-
-const course = (verbose: boolean): Target => ({
-  name: 'course',
-  sources: [
-    'engine',
-    'exercises',
-    'lessons',
-    'cli/ui',
-    'docs',
-    'README.md',
-    ...PAGES_IN_ROOT,
-    'scripts/build',
-    'astro.config.mjs',
-    'ec.config.mjs',
-    'package-lock.json',
-    descriptions.output,
-  ],
-  settings: `${process.env.SITE_URL ?? ''}${process.env.SITE_BASE ?? ''}`,
-  output: 'dist/site/index.html',
-  build: () => runNode(['node_modules/astro/bin/astro.mjs', 'build'], verbose),
-})
 
 const types: Target = {
   name: 'types',
@@ -76,8 +54,8 @@ const withProgress = (target: Target): Target => ({
 })
 
 /** Builds the named targets, or all of them. */
-export async function build(names: readonly string[], verbose = false): Promise<void> {
-  const all = [course(verbose), types, command, library, schemas, licenses]
+export async function build(names: readonly string[], options: CourseOptions = {}): Promise<void> {
+  const all = [course(options), types, command, library, schemas, licenses]
   const unknown = names.find((name) => !all.some((target) => target.name === name))
   if (unknown !== undefined) throw new Error(`unknown target "${unknown}"\n\n${HELP}`)
   const targets = all.filter(({ name }) => names.length === 0 || names.includes(name))
@@ -90,7 +68,7 @@ if (import.meta.main) {
     const options = { help: { type: 'boolean' }, verbose: { type: 'boolean' } } as const
     const { values, positionals } = parseArgs({ options, allowPositionals: true })
     if (values.help) console.log(HELP)
-    else await build(positionals, values.verbose)
+    else await build(positionals, { verbose: values.verbose })
   } catch (error) {
     console.error((error as Error).message)
     process.exitCode = 1

@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process'
 import { fromRoot } from './targets.js'
 
 /** The tool's output is shown only when it fails, unless `verbose` is set. */
-export function runNode(args: readonly string[], verbose = false): Promise<void> {
-  const env = { ...process.env, ASTRO_TELEMETRY_DISABLED: '1' }
+export function runNode(args: readonly string[], verbose = false, variables: NodeJS.ProcessEnv = {}): Promise<void> {
+  const env = { ...process.env, ...variables, ASTRO_TELEMETRY_DISABLED: '1' }
   const child = spawn(process.execPath, args, { cwd: fromRoot(), env })
   let output = ''
   for (const stream of [child.stdout, child.stderr])

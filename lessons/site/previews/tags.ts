@@ -6,6 +6,9 @@ export const PREVIEW_SIZE = { width: 1200, height: 630 } as const
 /** Below the site's root. */
 export const PREVIEW_FOLDER = 'previews/'
 
+/** `npm start` builds the site without preview images and their tags, because no chat or feed can reach a local site. */
+export const hasPreviews = (): boolean => process.env.SITE_PREVIEWS !== 'false'
+
 /** `id` has no language, and is empty for the home page. */
 export const previewName = (language: Language, id: string): string => `${language}/${id || 'index'}`
 

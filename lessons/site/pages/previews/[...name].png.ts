@@ -3,6 +3,7 @@ import type { APIRoute, GetStaticPaths } from 'astro'
 import { lazy } from '../../../../engine/std/cache.ts'
 import { renderPreview } from '../../previews/image.ts'
 import { allPreviews } from '../../previews/pages.ts'
+import { hasPreviews } from '../../previews/tags.ts'
 
 const previews = lazy(allPreviews)
 
@@ -12,7 +13,7 @@ const images = lazy(
 )
 
 export const getStaticPaths: GetStaticPaths = async () =>
-  [...(await previews()).keys()].map((name) => ({ params: { name } }))
+  hasPreviews() ? [...(await previews()).keys()].map((name) => ({ params: { name } })) : []
 
 export const GET: APIRoute = async ({ params }) =>
   new Response(await (await images()).get(params.name!), { headers: { 'content-type': 'image/png' } })

@@ -1,0 +1,39 @@
+/** The build target of the course, which Astro writes to dist/site. */
+import { PAGES_IN_ROOT } from '../../lessons/site/manual/files.ts'
+import { PREVIEW_FOLDER, previewName } from '../../lessons/site/previews/tags.ts'
+import { descriptions } from './bundle.js'
+import { runNode } from './run-node.ts'
+import type { Target } from './targets.js'
+
+export interface CourseOptions {
+  /** Shows the output of Astro. */
+  readonly verbose?: boolean | undefined
+  /** Whether the site needs its link previews. The default is true. */
+  readonly previews?: boolean
+}
+
+/**
+ * The sites with and without previews share one stamp, and differ in the file that must exist. A whole site is therefore
+ * up to date for both, and a site without previews is out of date for a build that needs them.
+ */
+export const course = ({ verbose = false, previews = true }: CourseOptions): Target => ({
+  name: 'course',
+  sources: [
+    'engine',
+    'exercises',
+    'lessons',
+    'cli/ui',
+    'docs',
+    'tests/checks',
+    'README.md',
+    ...PAGES_IN_ROOT,
+    'scripts/build',
+    'astro.config.mjs',
+    'ec.config.mjs',
+    'package-lock.json',
+    descriptions.output,
+  ],
+  settings: `${process.env.SITE_URL ?? ''}${process.env.SITE_BASE ?? ''}`,
+  output: previews ? `dist/site/${PREVIEW_FOLDER}${previewName('en', '')}.png` : 'dist/site/index.html',
+  build: () => runNode(['node_modules/astro/bin/astro.mjs', 'build'], verbose, { SITE_PREVIEWS: String(previews) }),
+})
