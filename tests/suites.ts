@@ -7,9 +7,12 @@ export const OTHER_SUITES = ['tests/browser/**', 'tests/package/**', 'tests/remo
 
 export const COURSE = [
   'tests/course/**',
-  'exercises/drills/grading.test.ts',
-  'exercises/versions.test.ts',
+  'exercises/drills/{drills,grading}.test.ts',
+  'exercises/{exercises,versions}.test.ts',
   'lessons/gallery/gallery.test.ts',
+  'lessons/site/figures/run/**',
+  'lessons/site/page/sitting.test.ts',
+  'lessons/site/pictures/unread-world.test.ts',
   'tests/compatibility/{drills,scenes,submission}.test.ts',
 ]
 
@@ -36,17 +39,30 @@ export const PROCESSES = [
 const SEARCHES = [
   'cli/explore/module.test.ts',
   'engine/properties/**',
-  'engine/check/rules/scenarios/run.test.ts',
-  'engine/check/findings/scenarios/*.test.ts',
+  'cli/check/{run-fixes,search-values}.test.ts',
+  'cli/check/fix/**',
+  'cli/check/report/limit.test.ts',
+  'cli/check/watch/reuse.test.ts',
+  'cli/exercise/mutate/**',
+  'engine/check/rules/scenarios/**',
+  'engine/check/findings/{changes,scenarios}/**',
+  'engine/check/front-ends/{remedies,values}/**',
+  'engine/check/front-ends/plain/optimizations.test.ts',
   'engine/check/front-ends/spec/run-check.test.ts',
+  'engine/check/front-ends/spec/{search,starter,traffic,verdicts}/**',
+  'engine/check/load/helm/reuse.test.ts',
+  'engine/check/patch/layouts.test.ts',
+  'engine/cluster/traffic/{graph/changes,routes/queries}.test.ts',
   'engine/check/deploy/calls/traffic.test.ts',
   'engine/etcd/raft/raft.test.ts',
-  'engine/library/explore/classic-bugs.test.ts',
+  'engine/library/explore/**',
   'lessons/gallery/exhaustive.test.ts',
   'tests/checks.test.ts',
   'tests/data/user-keys.test.ts',
   'tests/exhaustive/**',
+  'tests/faults/**',
   'tests/fuzz/**',
+  'tests/rules/check-node-pools.test.ts',
   'tests/shortcuts/**',
   'tests/world/{optimizations,parts,past,same-world,written-down}.test.ts',
 ]
@@ -61,12 +77,18 @@ const RUNAWAYS = [
 
 /** These go through every recording, every field of the API, every option of a tool, every example or every source file. */
 const SURVEYS = [
-  'tests/{differential,gitops,replay}/**',
+  'cli/check/rule-examples.test.ts',
+  'cli/explain.test.ts',
+  'cli/shell/notes.test.ts',
+  'engine/api/decode-recordings.test.ts',
+  'tests/compatibility/stored-data.test.ts',
+  'tests/{differential,gitops,programs,replay,text-tools}/**',
   'tests/settings/schema-fields.test.ts',
-  'tests/{library-docs,text-tools,tidy,tool-options}.test.ts',
+  'tests/{faults,library-docs,text-tools,tidy,tool-options,transcripts}.test.ts',
 ]
 
-export const LONG = [...PROCESSES, ...SEARCHES, ...RUNAWAYS, ...SURVEYS]
+/** These start a server and talk to it, or check against a stand-in for a cluster. */
+const CLIENTS = ['cli/cluster/{command,context}.test.ts', 'cli/serve/{connections,host-keys,serve,webhooks}.test.ts']
 
 /** These replace code of the engine, or need an engine whose lazy parts are not loaded yet. */
 export const OWN_ENGINE = [
@@ -101,3 +123,8 @@ export const TRANSFORMED = [
   'tests/compatibility/submission.test.ts',
   'tests/library-docs.test.ts',
 ]
+
+/** A file that cannot share its modules loads the engine again, which takes several seconds. */
+const UNSHARED = [...OWN_ENGINE, ...ISOLATED, ...TRANSFORMED]
+
+export const LONG = [...PROCESSES, ...SEARCHES, ...RUNAWAYS, ...SURVEYS, ...CLIENTS, ...UNSHARED]

@@ -1,6 +1,6 @@
 /**
  * Replays every transcript and checks that the output is unchanged and that only marked commands fail. Regenerate the
- * output with `npm test -- --update` and review the diff.
+ * output with `npx vitest run tests/transcripts --update` and review the diff.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
