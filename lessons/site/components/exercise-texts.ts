@@ -3,8 +3,9 @@
 import type { CourseIndex } from '../../../cli/ui/submission.ts'
 import type { ExamQuestion, Exercise } from '../../../engine/grading/exercise.ts'
 import { exerciseIdOf, sitePathOf, versionOf } from '../../../exercises/scene-names.ts'
+import { readSources } from '../../../exercises/versions/disk.ts'
 import frozen from '../../../exercises/versions/frozen.json' with { type: 'json' }
-import { sceneFileOf, sourcesFrom, yamlIn } from '../../../exercises/versions/sources.ts'
+import { sceneFileOf, yamlIn } from '../../../exercises/versions/sources.ts'
 import { currentPreset, unpack } from '../../../exercises/versions/versions.ts'
 import type { FormerIds } from '../page/progress.ts'
 import type { Language } from '../page/strings.ts'
@@ -12,19 +13,8 @@ import type { StageOrigin } from '../worker/messages.ts'
 import type { ExerciseProse } from './exercise-prose.ts'
 import { proseFromFiles } from './exercise-prose-files.ts'
 
-const FILES = import.meta.glob<string>(
-  [
-    '../../../exercises/*/*/*.{yaml,sh,mdx}',
-    '../../../exercises/*/*/scene/**',
-    '../../[0-9]*/*/{en.mdx,scene.yaml}',
-    '../../[0-9]*/*/scene/**',
-  ],
-  { query: '?raw', import: 'default', eager: true },
-)
-
-const fromRoot = (path: string): string => path.replace('../../../', '').replace('../../', 'lessons/')
-
-const SOURCES = sourcesFrom(Object.fromEntries(Object.entries(FILES).map(([path, text]) => [fromRoot(path), text])))
+/** The build runs in the project's root. With `import.meta.glob`, Vite would bundle each file as a module. */
+const SOURCES = readSources('.')
 
 const SCENES = new Map([...SOURCES].map(([name, files]) => [name, sceneFileOf(name, files)]))
 
