@@ -9,8 +9,11 @@ import { linkPlugin } from './lessons/site/markdown/links.ts'
 import { foldedObjectives } from './lessons/site/markdown/objectives.ts'
 import { responsiveTables } from './lessons/site/markdown/tables.ts'
 import { siteOrigin } from './lessons/site/previews/tags.ts'
+import { withCachedMdx } from './scripts/build/cached-mdx.ts'
+import { externalEngine } from './scripts/build/external-engine.ts'
 import { PAGE_CHUNKS, WORKER_CHUNKS } from './scripts/build/site-chunks.ts'
 import { siteFiles } from './scripts/build/site-files.ts'
+import { siteSimulations } from './scripts/build/site-simulations.ts'
 
 /** The components of Starlight that the site overrides. */
 const COMPONENTS = ['Header', 'PageTitle', 'ThemeProvider', 'TwoColumnContent']
@@ -40,6 +43,10 @@ const STYLES = [
   'narrow',
 ]
 
+const BASE = process.env.SITE_BASE ?? ''
+
+const markdownProcessor = satteri({ hastPlugins: [linkPlugin(BASE), responsiveTables, foldedObjectives] })
+
 export default defineConfig({
   srcDir: './lessons/site',
   publicDir: './lessons/site/public',
@@ -48,10 +55,8 @@ export default defineConfig({
   // An inlined style sheet would be repeated in hundreds of pages.
   build: { inlineStylesheets: 'never' },
   ...(process.env.SITE_URL && { site: siteOrigin(process.env.SITE_URL) }),
-  ...(process.env.SITE_BASE && { base: process.env.SITE_BASE }),
-  markdown: {
-    processor: satteri({ hastPlugins: [linkPlugin(process.env.SITE_BASE ?? ''), responsiveTables, foldedObjectives] }),
-  },
+  ...(BASE && { base: BASE }),
+  markdown: { processor: withCachedMdx(markdownProcessor, [BASE]) },
   integrations: [
     starlight({
       title: 'kubefold',
@@ -69,13 +74,15 @@ export default defineConfig({
       pagination: false,
       credits: false,
     }),
-    // Babel only has to compile JSX. By default it also parses and prints every file of the engine.
-    preact({ babel: { only: [/\.tsx$/] } }),
+    // Vite compiles JSX itself, much faster than Babel, which the integration has no option to turn off.
+    preact({ include: /\.tsx$/, babel: { ignore: [/./] } }),
     // Static markup is compiled to strings. Otherwise each highlighted token is a function call that Vite has to bundle.
     mdx({ optimize: true }),
+    siteSimulations(),
     siteFiles(),
   ],
   vite: {
+    plugins: [externalEngine()],
     resolve: {
       alias: [
         { find: /^@pagefind\/default-ui$/, replacement: resolve('lessons/site/page/lazy-search.ts') },

@@ -5,6 +5,9 @@ import { descriptions } from './bundle.js'
 import { runNode } from './run-node.ts'
 import type { Target } from './targets.js'
 
+/** A larger young generation saves time in the garbage collector. */
+const ASTRO_BUILD = ['--max-semi-space-size=64', 'node_modules/astro/bin/astro.mjs', 'build']
+
 export interface CourseOptions {
   /** Shows the output of Astro. */
   readonly verbose?: boolean | undefined
@@ -28,6 +31,7 @@ export const course = ({ verbose = false, previews = true }: CourseOptions): Tar
     'README.md',
     ...PAGES_IN_ROOT,
     'scripts/build',
+    'scripts/site-simulations',
     'astro.config.mjs',
     'ec.config.mjs',
     'package-lock.json',
@@ -35,5 +39,5 @@ export const course = ({ verbose = false, previews = true }: CourseOptions): Tar
   ],
   settings: `${process.env.SITE_URL ?? ''}${process.env.SITE_BASE ?? ''}`,
   output: previews ? `dist/site/${PREVIEW_FOLDER}${previewName('en', '')}.png` : 'dist/site/index.html',
-  build: () => runNode(['node_modules/astro/bin/astro.mjs', 'build'], verbose, { SITE_PREVIEWS: String(previews) }),
+  build: () => runNode(ASTRO_BUILD, verbose, { SITE_PREVIEWS: String(previews) }),
 })

@@ -3,15 +3,10 @@ import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import '../../engine/parts/index.ts'
-import {
-  figureFileNamed,
-  figureFiles,
-  figureNameOf,
-  lessonOf,
-  loadFigure,
-} from '../../lessons/site/figures/catalogue.ts'
+import { figureFileNamed, figureFiles, figureNameOf, lessonOf } from '../../lessons/site/figures/catalogue.ts'
 import { type Figure, textIn } from '../../lessons/site/figures/file/figure.ts'
 import { PICTURE_MEASURE_PREFIX } from '../../lessons/site/figures/file/measure-names.ts'
+import { loadFigure } from '../../lessons/site/figures/load.ts'
 import { proveFigure } from '../../lessons/site/figures/proof.ts'
 import { type Frame, TICK_MILLIS } from '../../lessons/site/figures/protocol.ts'
 import { loadPictureData } from '../../lessons/site/worker/picture.ts'

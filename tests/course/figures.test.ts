@@ -1,7 +1,8 @@
 /** Moves the controls of every figure, and checks what its lesson claims. */
 import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
-import { figureFiles, figureNameOf, lessonOf, loadFigure } from '../../lessons/site/figures/catalogue.ts'
+import { figureFiles, figureNameOf, lessonOf } from '../../lessons/site/figures/catalogue.ts'
+import { loadFigure } from '../../lessons/site/figures/load.ts'
 import { proveFigure } from '../../lessons/site/figures/proof.ts'
 import { loadPictureData } from '../../lessons/site/worker/picture.ts'
 

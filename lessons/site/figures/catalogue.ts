@@ -1,12 +1,12 @@
-/** Finds and reads the figures of the course, for the site's build, the tests and scripts. They run in the project's root. */
+/** Finds the figures of the course, for the site's build, the tests and scripts. They run in the project's root. */
 import { globSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { lazy } from '../../../engine/std/cache.ts'
 import type { Language } from '../page/strings.ts'
-import { type FigureWithClaims, readFigure } from './file/read.ts'
 
 export const HOME_FIGURE = 'self-healing'
 
-export const figureFiles = (): readonly string[] => globSync('lessons/*/*/figures/*.yaml').sort()
+export const figureFiles = lazy((): readonly string[] => globSync('lessons/*/*/figures/*.yaml').sort())
 
 export const figureNameOf = (file: string): string => basename(file, '.yaml')
 
@@ -14,12 +14,6 @@ export function figureFileNamed(name: string): string {
   const file = figureFiles().find((path) => figureNameOf(path) === name)
   if (!file) throw new Error(`There is no figure "${name}". Add figures/${name}.yaml to the lesson's folder.`)
   return file
-}
-
-export function loadFigure(file: string): FigureWithClaims {
-  const read = readFigure(readFileSync(file, 'utf8'))
-  if (typeof read === 'string') throw new Error(`${file}: ${read}`)
-  return read
 }
 
 /** The text of the lesson to which a figure belongs. */

@@ -1,12 +1,15 @@
 /** Preview images: their addresses, their drawings and their titles. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { stillFigure } from '../figures/still.ts'
+import { figureFileNamed } from '../figures/catalogue.ts'
+import { loadFigure } from '../figures/load.ts'
+import { firstFrame } from '../figures/still.ts'
 import { COLOURS, drawingOf } from './drawing.ts'
 import { renderPreview, wordsOf } from './image.ts'
 import { previewTags, siteOrigin } from './tags.ts'
 
-const { figure, still } = stillFigure('self-healing')
+const { figure } = loadFigure(figureFileNamed('self-healing'))
+const still = firstFrame(figure)
 const drawing = drawingOf(figure, still)!
 
 test('the image is below the address and the base path of the site', () => {

@@ -15,5 +15,5 @@ function run(text: string): CheckResult {
   return runCheck({ manifest: manifests[0]!, inputsOf: () => inputs, seed: 1, environment: bundledEnvironment() })
 }
 
-/** Memoized, because the pages of both languages show the same result. */
+/** Memoized, because several tests examine the same result. */
 export const runGalleryCheck: (text: string) => CheckResult = memoizeByString(run)

@@ -1,15 +1,17 @@
 /** A recorded opening shows what the engine would, and the engine takes over without repeating or losing a tick. */
 import '../../../../engine/parts/index.ts'
 import { expect, test } from 'vitest'
-import { figureFileNamed, loadFigure } from '../catalogue.ts'
+import { figureFileNamed } from '../catalogue.ts'
+import { loadFigure } from '../load.ts'
 import type { Frame, WorkerReply } from '../protocol.ts'
 import { applyCommand, startFigure } from '../run/commands.ts'
 import { frameOf } from '../run/frame.ts'
 import type { FigureRequest } from '../view/connection.ts'
 import { withChange } from './changes.ts'
+import { namesWithOpening } from './names.ts'
 import { playOpening } from './play.ts'
 import { OPENING_TICKS } from './protocol.ts'
-import { namesWithOpening, recordOpening } from './record.ts'
+import { recordOpening } from './record.ts'
 
 test('the opening of lesson 0 has the frames of the engine', () => {
   expect(namesWithOpening()).toContain('one-container')

@@ -4,8 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { lazyTable } from '../../../../engine/std/cache.ts'
-import { stillFigure } from '../still.ts'
-import { recordOpening } from './record.ts'
+import { recordedOpening, stillFigure } from '../../simulations/results.ts'
 
 export interface PublishedOpening {
   /** The file's name without `.opening.json`. */
@@ -14,8 +13,8 @@ export interface PublishedOpening {
 }
 
 export const publishedOpening = lazyTable((name: string): PublishedOpening => {
-  const { figure, still } = stillFigure(name)
-  const json = JSON.stringify(recordOpening(figure))
+  const { still } = stillFigure(name)
+  const json = recordedOpening(name)
   const hash = createHash('sha256').update(JSON.stringify(still)).update(json).digest('hex')
   return { stem: `${name}.${hash.slice(0, 8)}`, json }
 })

@@ -2,24 +2,12 @@
  * Records a figure's opening when the site is built: its frames for the first seconds without any input. The first
  * figure of a lesson plays them while the engine is not loaded.
  */
-import { lazy } from '../../../../engine/std/cache.ts'
-import { figureFiles, figureNameOf, HOME_FIGURE, lessonOf } from '../catalogue.ts'
 import type { Figure } from '../file/figure.ts'
 import type { Frame } from '../protocol.ts'
 import { applyCommand, startFigure } from '../run/commands.ts'
 import { frameOf } from '../run/frame.ts'
 import { type Change, changeBetween } from './changes.ts'
 import { OPENING_TICKS } from './protocol.ts'
-
-const firstFigureIn = (text: string): string | undefined => /<Figure name="([^"]+)"/.exec(text)?.[1]
-
-/** The reader has to scroll to any other figure, and that loads the engine. */
-export const namesWithOpening = lazy((): readonly string[] => [
-  HOME_FIGURE,
-  ...figureFiles()
-    .filter((file) => firstFigureIn(lessonOf(file, 'en')) === figureNameOf(file))
-    .map(figureNameOf),
-])
 
 /** Undefined if JSON cannot represent the frame, as with a Map in the data of a picture. */
 function asJson(frame: Frame): unknown {

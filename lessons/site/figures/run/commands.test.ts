@@ -1,7 +1,8 @@
 /** The rules that all figures share, tried on the home page's figure and the manual's example. */
 import { expect, test } from 'vitest'
 import '../../../../engine/parts/index.ts'
-import { figureFileNamed, loadFigure } from '../catalogue.ts'
+import { figureFileNamed } from '../catalogue.ts'
+import { loadFigure } from '../load.ts'
 import type { Command } from '../protocol.ts'
 import { applyCommand, startFigure } from './commands.ts'
 import { frameOf } from './frame.ts'

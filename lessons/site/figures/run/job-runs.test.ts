@@ -1,7 +1,8 @@
 /** What the timeline records of the course's Jobs, of a static Pod, and of the reader's inputs. */
 import { expect, test } from 'vitest'
 import '../../../../engine/parts/index.ts'
-import { figureFileNamed, loadFigure } from '../catalogue.ts'
+import { figureFileNamed } from '../catalogue.ts'
+import { loadFigure } from '../load.ts'
 import type { Command } from '../protocol.ts'
 import { applyCommand, startFigure } from './commands.ts'
 import { isFinished } from './state.ts'

@@ -1,7 +1,8 @@
 /** The data, disks and other objects that the course's figures draw. */
 import { expect, test } from 'vitest'
 import '../../../../engine/parts/index.ts'
-import { figureFileNamed, loadFigure } from '../catalogue.ts'
+import { figureFileNamed } from '../catalogue.ts'
+import { loadFigure } from '../load.ts'
 import type { Command } from '../protocol.ts'
 import { applyCommand, startFigure } from './commands.ts'
 import { frameOf } from './frame.ts'

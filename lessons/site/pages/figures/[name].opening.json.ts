@@ -1,6 +1,7 @@
 /** Publishes the recorded opening of each lesson's first figure. */
+
+import { namesWithOpening } from '../../figures/opening/names.ts'
 import { type PublishedOpening, publishedOpening } from '../../figures/opening/publish.ts'
-import { namesWithOpening } from '../../figures/opening/record.ts'
 
 export const getStaticPaths = (): readonly object[] =>
   namesWithOpening()

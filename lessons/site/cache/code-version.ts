@@ -1,0 +1,32 @@
+/** Identifies the code that builds the site, by a hash of its content. */
+import { createHash } from 'node:crypto'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+const CODE_FOLDERS = ['engine', 'cli/ui', 'lessons/site', 'scripts/build', 'scripts/site-simulations']
+
+const CODE_FILES = [
+  'astro.config.mjs',
+  'ec.config.mjs',
+  'tsconfig.json',
+  'lessons/glossary.yaml',
+  // npm's record of the installed packages, which include the fonts.
+  'node_modules/.package-lock.json',
+]
+
+const filesIn = (folder: string): readonly string[] =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile() && !entry.name.endsWith('.test.ts'))
+    .map((entry) => join(entry.parentPath, entry.name))
+
+/** The texts, figures and scenes of lessons and exercises do not count. They are the inputs of cached results. */
+export function codeVersion(root: string): string {
+  const files = [
+    ...CODE_FILES.map((file) => join(root, file)),
+    ...CODE_FOLDERS.flatMap((folder) => filesIn(join(root, folder))),
+    ...filesIn(join(root, 'exercises')).filter((file) => /\.(ts|json)$/.test(file)),
+  ]
+  const hash = createHash('sha256').update(process.version)
+  for (const file of files.sort()) hash.update(`\0${file}\0`).update(readFileSync(file))
+  return hash.digest('hex').slice(0, 32)
+}

@@ -1,0 +1,83 @@
+/** The cache of the site's build reuses a result only for the same code and the same inputs. */
+import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { openCache } from './store.ts'
+
+const CODE = [
+  'engine/cluster/reduce.ts',
+  'engine/api/schema.json',
+  'exercises/scene-names.ts',
+  'cli/ui/palette.css',
+  'lessons/site/figures/view/FigureView.tsx',
+  'lessons/site/previews/image.ts',
+  'lessons/glossary.yaml',
+  'scripts/build/cached-mdx.ts',
+  'scripts/site-simulations/main.ts',
+  'astro.config.mjs',
+  'ec.config.mjs',
+  'tsconfig.json',
+  // It changes with the version of a package, such as that of the font.
+  'node_modules/.package-lock.json',
+]
+
+const NOT_CODE = [
+  'lessons/01-pods/01-your-first-pod/en.mdx',
+  'lessons/01-pods/01-your-first-pod/figures/pod.yaml',
+  'exercises/01-pods/probes/exercise.yaml',
+  'engine/cluster/reduce.test.ts',
+]
+
+let root: string
+
+function write(file: string, text: string): void {
+  mkdirSync(dirname(join(root, file)), { recursive: true })
+  writeFileSync(join(root, file), text)
+}
+
+/** Each call is a new build. It returns `result` unless an earlier build has stored one. */
+const build = <Result>(result: Result, input = 'input'): Promise<Result> => openCache(root).get([input], () => result)
+
+beforeEach(async () => {
+  root = mkdtempSync(join(tmpdir(), 'kubefold-site-cache-'))
+  for (const file of [...CODE, ...NOT_CODE]) write(file, 'one')
+  await build('old')
+})
+
+afterEach(() => rmSync(root, { recursive: true }))
+
+test.each(CODE)('an edit of %s invalidates a result, even with the same size and time', async (file) => {
+  const { atime, mtime } = statSync(join(root, file))
+  write(file, 'two')
+  utimesSync(join(root, file), atime, mtime)
+  expect(await build('new')).toBe('new')
+  expect(readdirSync(join(root, 'dist/site-cache'))).toHaveLength(1)
+})
+
+test('renaming a file of the code invalidates a result', async () => {
+  renameSync(join(root, 'engine/cluster/reduce.ts'), join(root, 'engine/cluster/reduce2.ts'))
+  expect(await build('new')).toBe('new')
+})
+
+test.each(NOT_CODE)('an edit of %s keeps the results of other inputs', async (file) => {
+  write(file, 'two')
+  expect(await build('new')).toBe('old')
+})
+
+test('another input has its own result', async () => {
+  expect(openCache(root).read(['edited'])).toBeUndefined()
+  expect(await build('new', 'edited')).toBe('new')
+  expect(openCache(root).read(['input'])).toBe('old')
+})
+
+test('a result keeps the values that JSON lacks', async () => {
+  const frame = { pods: new Map([['web', Infinity]]), node: undefined }
+  await build(frame, 'frame')
+  expect(openCache(root).read(['frame'])).toStrictEqual(frame)
+})
+
+test('a failure is not stored', async () => {
+  await expect(openCache(root).get(['broken'], () => Promise.reject(new Error('no')))).rejects.toThrow('no')
+  expect(await build('new', 'broken')).toBe('new')
+})

@@ -1,0 +1,33 @@
+/** The simulations of the site's build. Each is a pure function of a file's text; the file's path only appears in errors. */
+import type { CheckResult } from '../../../engine/check/model/check-result.ts'
+import { runGalleryCheck } from '../components/gallery/counterexample.ts'
+import type { Cluster, Figure } from '../figures/file/figure.ts'
+import { loadFigure } from '../figures/load.ts'
+import { recordOpening } from '../figures/opening/record.ts'
+import { firstFrame } from '../figures/still.ts'
+import type { StillFigure } from '../figures/view/LiveFigure.tsx'
+
+const figures = new Map<string, Figure>()
+const clusters = new Map<string, Cluster>()
+
+/** The start of a figure and that of its cluster are memoized by identity. Sharing equal ones starts each only once. */
+function sharedFigure(file: string, text: string): Figure {
+  if (!figures.has(text)) {
+    const { figure } = loadFigure(file, text)
+    const clusterKey = JSON.stringify(figure.cluster)
+    if (!clusters.has(clusterKey)) clusters.set(clusterKey, figure.cluster)
+    figures.set(text, { ...figure, cluster: clusters.get(clusterKey)! })
+  }
+  return figures.get(text)!
+}
+
+export const SIMULATIONS = {
+  still(file: string, text: string): StillFigure {
+    const figure = sharedFigure(file, text)
+    return { figure, still: firstFrame(figure) }
+  },
+  opening: (file: string, text: string): string => JSON.stringify(recordOpening(sharedFigure(file, text))),
+  check: (_file: string, text: string): CheckResult => runGalleryCheck(text),
+}
+
+export type Simulations = typeof SIMULATIONS

@@ -1,0 +1,22 @@
+/** The results of simulations, which the pages read from the cache. `scripts/site-simulations/` stores them first. */
+import { readFileSync } from 'node:fs'
+import type { CheckResult } from '../../../engine/check/model/check-result.ts'
+import { lazyTable } from '../../../engine/std/cache.ts'
+import { siteCache } from '../cache/store.ts'
+import { figureFileNamed } from '../figures/catalogue.ts'
+import type { StillFigure } from '../figures/view/LiveFigure.tsx'
+import type { Simulations } from './engine.ts'
+
+function resultOf<Kind extends keyof Simulations>(kind: Kind, file: string): ReturnType<Simulations[Kind]> {
+  const result = siteCache().read<ReturnType<Simulations[Kind]>>([kind, readFileSync(file, 'utf8')])
+  if (result === undefined)
+    throw new Error(`${file} has not been simulated, because it or the code changed during the build. Build again.`)
+  return result
+}
+
+export const stillFigure = lazyTable((name: string): StillFigure => resultOf('still', figureFileNamed(name)))
+
+/** Returns the recording as JSON. */
+export const recordedOpening = (name: string): string => resultOf('opening', figureFileNamed(name))
+
+export const galleryResult = (name: string): CheckResult => resultOf('check', `lessons/gallery/${name}/check.yaml`)
