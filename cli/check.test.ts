@@ -49,13 +49,11 @@ test('test data is checked only if the folder holds nothing else', async () => {
 })
 
 describe('exit codes', () => {
-  test('0 for an application that becomes ready, with its assumptions and the result of a drain', async () => {
+  test('0 for an application that becomes ready, with its assumptions and the offer of scenarios', async () => {
     const { code, text } = await checkFolder({ 'web.yaml': deployment(), 'service.yaml': service() })
     expect(code).toBe(0)
     expect(text).toMatch(/Assumptions[\s\S]*stand-in/)
-    expect(text.split('\n').at(-1)).toMatch(
-      /failed requests for 0.9s in a simulated drain .* --scenarios drain --find-fixes$/,
-    )
+    expect(text).toContain('Add --scenarios all')
   })
 
   test('1 for an invalid manifest, with its place', async () => {

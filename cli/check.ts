@@ -27,14 +27,7 @@ import { type FileSystem, filesAfterFetch, type Input, openInput, valuesOf } fro
 import { controllersOf, requireNoControllers } from './check/controllers.ts'
 import { manifestFiles } from './check/each-files.ts'
 import { diskFiles, readStandardInput } from './check/files.ts'
-import {
-  findsWeakness,
-  fixConflictOf,
-  repeatablePathsOf,
-  requireFixable,
-  searchesForFixes,
-  skippedRemediesOf,
-} from './check/fix-flags.ts'
+import { fixConflictOf, requireFixable, searchesForFixes, skippedRemediesOf } from './check/fix-flags.ts'
 import {
   apiVersionsOf,
   CHECK_FLAGS,
@@ -350,7 +343,6 @@ function formatOf(report: Report, options: Options, args: ParsedArgs, verbose: b
     readSource: sourceReader(options.stdin, options.files, options.base),
     page: options.page,
     fixConflict: fixConflictOf(args),
-    repeatablePaths: report.weakness && repeatablePathsOf(args, readsPipe(args)),
   }
 }
 
@@ -456,7 +448,7 @@ async function run(args: ParsedArgs): Promise<number> {
   const writeBaseline = baselineWriter(args.text('write-baseline'))
   const opened = await withDownloads(args, await optionsToCheck(args))
   const checkWith = async (input: Options): Promise<FreshOutput> => {
-    const options = { ...input, buildsGraphs, findsWeakness: findsWeakness(args) }
+    const options = { ...input, buildsGraphs }
     const report = withPool(poolOptions(args, options), (pool) =>
       checkWithProgress(options.files, { ...options, executor: sharingReads(pool, options.files) }, pool.poll),
     )

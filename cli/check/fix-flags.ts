@@ -4,13 +4,12 @@ import type { Report } from '../../engine/check/model/report.ts'
 import { isCheapToFix } from '../../engine/check/report/results/fixable.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 import { unknownName } from '../suggest.ts'
-import { printable } from './report/printable.ts'
 
 export const FIX_FLAGS: Readonly<Record<string, Flag>> = {
   'find-fixes': {
     help: 'Search for changes with which the failed scenarios and Checks pass, and print them as a diff.',
   },
-  'no-find-fixes': { help: 'Do not search for fixes or try a drain, even for a small input.' },
+  'no-find-fixes': { help: 'Do not search for fixes, even for a small input.' },
   fix: { help: 'Search for such changes, write them to the files, and check those again.' },
   'skip-remedy': {
     value: 'NAMES',
@@ -73,21 +72,4 @@ export function fixConflictOf(args: ParsedArgs): string | undefined {
 export function searchesForFixes(args: ParsedArgs, report: Report): boolean {
   if (args.isSet('fix') || args.isSet('find-fixes')) return true
   return ![...Object.keys(CONFLICTS), 'json'].some((flag) => args.given.includes(flag)) && isCheapToFix(report)
-}
-
-/** With these flags, the user has chosen what to test, or a program reads the result. */
-const WITHOUT_WEAKNESS = ['scenarios', 'search-values', 'find-fixes', 'fix', 'json', 'report']
-
-/** The report names a weakness only if this command can be repeated with a scenario and `--find-fixes`. */
-export const findsWeakness = (args: ParsedArgs): boolean =>
-  ![...Object.keys(CONFLICTS), ...WITHOUT_WEAKNESS].some((flag) => args.given.includes(flag))
-
-/** These flags change no result. */
-const NEUTRAL_FLAGS = ['jobs', 'no-cache', 'verbose']
-
-/** The paths, if they are all that it takes to repeat this command. Other flags may hold secrets, and a pipe cannot be read again. */
-export function repeatablePathsOf(args: ParsedArgs, readsPipe: boolean): readonly string[] | undefined {
-  const isRepeatable = (path: string): boolean => !path.startsWith('-') && printable(path) === path
-  const hasOnlyPaths = args.given.every((flag) => NEUTRAL_FLAGS.includes(flag))
-  return hasOnlyPaths && !readsPipe && args.positionals.every(isRepeatable) ? args.positionals : undefined
 }

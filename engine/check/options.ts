@@ -79,8 +79,6 @@ export interface RunOptions
   readonly rendersAll?: boolean
   /** The executor computes only a part of the results. */
   readonly isShard?: boolean
-  /** A small repository that passes also goes through one scenario, for the `weakness` of the report. */
-  readonly findsWeakness?: boolean
   /** Each application gets its `graph`. */
   readonly buildsGraphs?: boolean
   /** The files and folders that a fix may edit, if they are not the checked `paths`. */

@@ -11,7 +11,6 @@ import { type CheckedRevision, checkRevisions } from './front-ends/change/check-
 import { changeFromSnapshot, changeWithSnapshot, loadChange, type Revisions } from './front-ends/change/load-base.ts'
 import { saveSummaries } from './front-ends/change/summaries/save.ts'
 import { assumptionError, checkApplications } from './front-ends/plain/applications.ts'
-import { findWeakness } from './front-ends/remedies/weakness.ts'
 import { runChecks } from './front-ends/spec/run-checks.ts'
 import { unusedByChecks } from './front-ends/spec/unused-by-checks.ts'
 import {
@@ -45,9 +44,7 @@ import {
   acceptOptionsOf,
   applicationOptionsOf,
   checkFlagsOf,
-  editablePathsOf,
   type RunOptions,
-  remedySettingsOf,
   revisionOptionsOf,
   scenariosToRun,
   valuesSearchOptionsOf,
@@ -321,26 +318,6 @@ export function checkSources(files: FileTree, requested: RunOptions): Report {
   return { ...emptyReport(options), ...(options.searchesValues && { searches: [] }), touchesNoInput: true }
 }
 
-function withWeakness(
-  report: Report,
-  { revision, secrets }: LoadedInput,
-  options: RunOptions,
-  acceptInput: AcceptInput,
-): Report {
-  if (!options.findsWeakness || options.snapshot) return report
-  const { files, applications } = revision
-  const weakness = findWeakness(report, {
-    applications,
-    options: applicationOptionsOf(revision, options, secrets),
-    settings: remedySettingsOf(options),
-    checkedPaths: editablePathsOf(files, options).map((path) => files.normalize(path)),
-    reported: (result) =>
-      acceptFindings({ ...emptyReport(options), applications: [maskResult(result, secrets)] }, acceptInput)
-        .applications[0]!.findings,
-  })
-  return weakness ? { ...report, weakness: maskResult(weakness, secrets) } : report
-}
-
 function loadAndCheck(files: FileTree, options: RunOptions): Report {
   const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
   const input = withImageFacts(loadInput(files, options), options.imageFacts)
@@ -365,7 +342,7 @@ function loadAndCheck(files: FileTree, options: RunOptions): Report {
     // A problem is old only by the standard of a base that the user has named.
     base: options.base && maskResult(checked.baseFindings, secrets),
   }
-  const accepted = withWeakness(acceptFindings(maskResult(searched, secrets), acceptInput), input, options, acceptInput)
+  const accepted = acceptFindings(maskResult(searched, secrets), acceptInput)
   const result = { ...withCircumstances(accepted, files, options.paths), secrets }
   if (!options.buildsGraphs) return result
   const live = (input.change?.after ?? revision).applications.flatMap(({ liveCluster }) => liveCluster?.existing ?? [])

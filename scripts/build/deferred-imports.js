@@ -34,7 +34,6 @@ export const DEFERRED_FILES = [
   'engine/check/front-ends/spec/search/search.ts',
   'engine/check/load/helm/adjust.ts',
   'engine/check/front-ends/values/search.ts',
-  'engine/check/front-ends/remedies/weakness.ts',
   'engine/check/load/template-analysis/uses.ts',
   'engine/helm/chart/chart.ts',
   'engine/helm/chart/render.ts',

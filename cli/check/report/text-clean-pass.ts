@@ -179,10 +179,8 @@ export function cleanPassSummary(
   const assumptions = plain([assumptionsText(report)])
   const settings = plain([settingsText(report)])
   const gaps = gapsOf(report)
-  // The verdict takes a line, and so does the weakness, which follows the summary.
-  const lastLines = report.weakness ? 2 : 1
-  const requiredLines =
-    [...scope, ...assumptions, ...gapLines(gaps, 1), ...settings, ...ending.required].length + lastLines
+  // The verdict takes one more line.
+  const requiredLines = [...scope, ...assumptions, ...gapLines(gaps, 1), ...settings, ...ending.required].length + 1
 
   const unconfirmed = optionalRules('Unconfirmed', unconfirmedLines(report))
   const notes = optionalRules('Notes', quotingLines(shownFindingsOf(report)))

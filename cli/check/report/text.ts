@@ -56,7 +56,6 @@ import {
 import { type FindingStyle, findingFormatter, type Paragraph } from './text-findings.ts'
 import { fixSearchBlocks } from './text-fixes.ts'
 import { planBlocks } from './text-plan.ts'
-import { weaknessLines } from './weakness-wording.ts'
 import {
   assumptionGroups,
   deployableSkippedLines,
@@ -91,8 +90,6 @@ export interface TextOptions extends AdviceOptions {
   readonly exit?: number
   /** What rules out the search for fixes in this run, such as `--watch`. */
   readonly fixConflict?: string | undefined
-  /** The paths with which a printed command repeats this run. */
-  readonly repeatablePaths?: readonly string[] | undefined
 }
 
 const LIST_WIDTH = 110
@@ -234,9 +231,8 @@ const KINDS_WITH_SCENARIOS: readonly string[] = ['Deployment', 'StatefulSet', 'D
 const SCENARIO_OFFER =
   'Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node.'
 
-const offersScenarios = ({ applications, isStatic, weakness }: Report): boolean =>
+const offersScenarios = ({ applications, isStatic }: Report): boolean =>
   !isStatic &&
-  !weakness &&
   applications.every(({ scenarios }) => scenarios.length === 0) &&
   applications.some(({ objects }) => objects.some(({ object }) => KINDS_WITH_SCENARIOS.includes(kindInTitle(object))))
 
@@ -426,9 +422,7 @@ export function reportText(report: Report, options: TextOptions = {}): string {
   const result = resultBlocks(readable, exit, style)
   const details = result.slice(0, -1)
   const offer = fixOfferLines(report, options.fixConflict).map((line) => style.paint('dim', line))
-  // With --strict, a warning may have failed a run that would otherwise pass.
-  const weakness = exit === 0 ? weaknessLines(report, options.repeatablePaths).map(printable) : []
   // Fixes follow the failures that they answer. Once they are written, the result is that of the changed files.
   const inOrder = report.fixSearch?.written?.length ? [...fixes, ...details] : [...details, ...fixes]
-  return joined([...planBlocks(report, style), ...inOrder, [...result.at(-1)!, ...offer, ...weakness]])
+  return joined([...planBlocks(report, style), ...inOrder, [...result.at(-1)!, ...offer]])
 }

@@ -67,26 +67,6 @@ export interface ApplicationResult {
   readonly graph?: ApplicationGraph
 }
 
-/** A scenario that the user did not ask for, and that a workload did not survive. It is no finding. */
-export interface Weakness {
-  readonly application: string
-  /** `Deployment default/web` */
-  readonly workload: string
-  readonly scenario: ScenarioName
-  /** If so, the workload kept the operation from finishing. */
-  readonly staysAvailable: boolean
-  readonly outage: Millis
-  /** If so, `outage` is a lower bound. */
-  readonly isOutageOngoing: boolean
-  readonly servesRequests: boolean
-  /** There is no outage if the image keeps serving after SIGTERM, which kubefold does not know. */
-  readonly assumesExitOnSigterm: boolean
-  /** The cause in a few words. */
-  readonly summary: string
-  /** The search for fixes has a remedy to try for that cause. */
-  readonly hasRemedy: boolean
-}
-
 export interface Report {
   /** How many files were read. */
   readonly files: number
@@ -111,8 +91,6 @@ export interface Report {
   readonly searches?: readonly ValuesSearch[]
   /** Present if verified fixes were searched for. */
   readonly fixSearch?: FixSearch
-  /** Only the text report shows it. */
-  readonly weakness?: Weakness
   /** Findings that belong to no application and no Check. */
   readonly findings: readonly Finding[]
   readonly accepted?: readonly AcceptedFinding[]

@@ -21,7 +21,7 @@ interface StageGuess {
   readonly namedBy?: string | undefined
 }
 
-export function guessStage(application: Application, workload: Workload, checkedPaths: readonly string[]): StageGuess {
+function guessStage(application: Application, workload: Workload, checkedPaths: readonly string[]): StageGuess {
   const environment = foldersOf(application.environment ?? '', checkedPaths).join('/')
   const folders = foldersOf(application.path, checkedPaths).filter((folder) => folder !== workload.name)
   const path = folders.join('/')

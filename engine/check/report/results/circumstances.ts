@@ -16,10 +16,10 @@ import { isExamplePath } from '../../model/stage.ts'
 const THIRD_PARTY_PATH =
   /(?:^|\/)(?:vendor(?:ed)?|upstream|third[-_]party)\/|\.tgz\b|-v?\d+\.\d+\.\d+(?:\.ya?ml$|\/)|gotk-components\.yaml$/
 
-export const isThirdPartyPath = (path: string): boolean => THIRD_PARTY_PATH.test(path)
+const isThirdPartyPath = (path: string): boolean => THIRD_PARTY_PATH.test(path)
 
 /** The part of a path below what the user asked to check. */
-export const pathBelow = (inputs: readonly string[], path: string): string =>
+const pathBelow = (inputs: readonly string[], path: string): string =>
   inputs.map((input) => relative(input, path)).find((inner) => !inner.startsWith('..')) ?? ''
 
 /** Rules about how a chart or a bundle is written. Broken references are not among them, because the user's settings cause those. */
