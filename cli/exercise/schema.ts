@@ -1,5 +1,5 @@
 /** The fields of exercise.yaml, for authors: a misspelled or misplaced field is an error, where the grader would ignore it. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { parseSelector } from '../../engine/api/selector-parser.ts'
 import { ADD_ON_NAMES } from '../../engine/cluster/presets/add-ons.ts'
 import { portRangeOf } from '../../engine/grading/connections/traffic.ts'

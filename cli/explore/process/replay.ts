@@ -1,5 +1,5 @@
 /** Validates a fault point that a user gives to repeat its run. */
-import { z } from 'zod'
+import * as z from 'zod'
 import type { FaultPoint } from '../../../engine/library/process-types.ts'
 import { CLIENT_FAULT_KINDS, CLIENT_FAULTS } from '../../../engine/search/faults/client-faults.ts'
 import { UsageError } from '../../command.ts'

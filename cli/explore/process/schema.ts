@@ -1,5 +1,5 @@
 /** The schema of an Exploration, from which the JSON Schema and the tables of docs/exploration-file.md are generated. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { imageRule } from '../../../engine/check/front-ends/config/images-schema.ts'
 import { nodePools } from '../../../engine/check/front-ends/config/nodes-schema.ts'
 import { filePath, unnamedSource } from '../../../engine/check/front-ends/config/sources-schema.ts'

@@ -1,5 +1,5 @@
 /** JSON Schemas of the files that users write, generated from their zod schemas. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { getOwn } from '../../std/own.ts'
 
 /** The keywords that messages and field tables read. */

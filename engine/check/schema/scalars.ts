@@ -1,5 +1,5 @@
 /** zod schemas for scalars that have a Kubernetes syntax: durations, quantities and names. */
-import { z } from 'zod'
+import * as z from 'zod'
 import type { Format } from '../../api/validate/check.ts'
 import { parseDuration } from '../../std/duration.ts'
 import { milliValueOfQuantity, parseQuantity, type Quantity, valueOfQuantity } from '../../std/quantity.ts'

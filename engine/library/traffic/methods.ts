@@ -1,5 +1,5 @@
 /** The methods of a cluster, and the steps of a plan, that send traffic and change it. The schemas of Checks validate them. */
-import { z } from 'zod'
+import * as z from 'zod'
 import {
   definedFields,
   requestCost,

@@ -1,5 +1,5 @@
 /** The schema of `ignore` and `severity` in `kubefold.yaml`. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { reject } from '../../schema/problems.ts'
 
 const pattern = z.string().min(1).optional()

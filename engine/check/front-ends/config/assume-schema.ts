@@ -1,5 +1,5 @@
 /** The schema of `cluster.assume` in `kubefold.yaml`. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { allServed } from '../../../api/schema-table.ts'
 import { similarName } from '../../../std/similar-name.ts'
 import type { ObjectName } from '../../model/cluster-listing.ts'

@@ -1,5 +1,5 @@
 /** The schema of `cluster.crds` in `kubefold.yaml`. A catalog is a path or URL with `{{…}}` variables, for one JSON Schema per kind. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { isCatalog } from '../../load/files/crds-location.ts'
 import { reject } from '../../schema/problems.ts'
 

@@ -1,5 +1,5 @@
 /** The schema of `gitops` in `kubefold.yaml`. Each field states a fact that is otherwise guessed. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { type GitOpsToolName, KNOWN_GITOPS_TOOLS, minorVersionIn } from '../../model/gitops-version.ts'
 import { reject } from '../../schema/problems.ts'
 import { looseString } from '../../schema/scalars.ts'

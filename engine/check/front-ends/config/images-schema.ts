@@ -1,5 +1,5 @@
 /** The schema of `images` in `kubefold.yaml`. */
-import { z } from 'zod'
+import * as z from 'zod'
 import type { CommandRule, ImageRule } from '../../../images/registry/image-settings.ts'
 import { reject } from '../../schema/problems.ts'
 import { bytes, duration, milliCpu } from '../../schema/scalars.ts'

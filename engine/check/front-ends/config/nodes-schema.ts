@@ -1,5 +1,5 @@
 /** The schema of `cluster.nodes` in `kubefold.yaml`. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { labelValue, qualifiedName } from '../../../api/validate/formats.ts'
 import { MAX_NODES } from '../../../cluster/max-nodes.ts'
 import { AUTOSCALE_DEFAULTS } from '../../../cluster/node-pools/state.ts'

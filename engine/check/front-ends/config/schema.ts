@@ -1,6 +1,6 @@
 /** The schema of `kubefold.yaml`. The JSON Schema and the tables of docs/config.md are generated from it. */
 
-import { z } from 'zod'
+import * as z from 'zod'
 import { KUBERNETES_SERIES } from '../../../std/kubernetes-version.ts'
 import { parseKubernetesVersion, VERSION_RANGE } from '../../model/kubernetes-version.ts'
 import { SELECTABLE_SCENARIOS, selectScenarios } from '../../model/scenario-result.ts'

@@ -1,5 +1,5 @@
 /** The schema of `sources` in `kubefold.yaml`. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import type { SourceConfig } from '../../model/config.ts'
 import { reject } from '../../schema/problems.ts'

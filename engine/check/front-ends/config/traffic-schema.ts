@@ -1,5 +1,5 @@
 /** The schemas of traffic: its sources, and the fields of an image rule that describe a server. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { isSelectorError, parseSelector } from '../../../api/selector-parser.ts'
 import { formatDuration } from '../../../std/duration.ts'
 import { minutes } from '../../../std/time.ts'

@@ -1,5 +1,5 @@
 /** The schema of a snapshot file. The file may come from the checked repository, so nothing in it is trusted. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { MAX_NODES } from '../../../cluster/max-nodes.ts'
 import { isMap, type JsonObject, jsonTextAt } from '../../../std/json-value.ts'
 import { parseQuantity } from '../../../std/quantity.ts'

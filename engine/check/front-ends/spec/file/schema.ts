@@ -1,5 +1,5 @@
 /** The schema of a Check, from which the JSON Schema and the tables of docs/check-file.md are generated. */
-import { z } from 'zod'
+import * as z from 'zod'
 import { ADD_ON_NAMES } from '../../../../cluster/presets/add-ons.ts'
 import { DEFAULT_PRESET, PRESETS } from '../../../../cluster/presets/presets.ts'
 import { FAULT_KINDS } from '../../../../search/faults/catalogue.ts'

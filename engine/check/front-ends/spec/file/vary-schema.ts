@@ -1,5 +1,5 @@
 /** The schema of `spec.vary`, the number that a Check leaves open. */
-import { z } from 'zod'
+import * as z from 'zod'
 import type { Variation, VariedSubject, VariedUnit } from '../../../model/limit.ts'
 import { reject } from '../../../schema/problems.ts'
 import { duration } from '../../../schema/scalars.ts'
