@@ -1,6 +1,6 @@
 /**
- * Node prints the source line at which an uncaught error was created. The code behind `listen` and `exploreProcess` is in the command's
- * bundle, which is minified, so the library rethrows its errors as copies.
+ * Node prints the source line at which an uncaught error was created. The code behind `listen` and `exploreProcess` belongs to the command,
+ * whose statements are all minified, so the library rethrows its errors as copies.
  */
 
 /** The copy keeps the class, the fields and the stack of the original. */

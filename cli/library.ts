@@ -17,6 +17,7 @@ import { loadInstalledDescriptions } from './descriptions.ts'
 import { cacheFolder } from './fetch/cache.ts'
 import { withCache } from './fetch/mount.ts'
 import { throwFromLibrary, withLibraryErrors } from './library-errors.ts'
+import { importFile } from './start/import-file.ts'
 
 /** The default cluster, saved by the build. Starting it would cost every test file a tenth of a second. */
 declare const USUAL_WORLD: string
@@ -24,22 +25,17 @@ declare const USUAL_WORLD: string
 /** The bundle reaches Node's modules through `getBuiltinModule`, which browsers lack. */
 const hasDisk = typeof globalThis.process?.getBuiltinModule === 'function'
 
-/** Relative to the built library. It is computed, so that a bundler for browsers does not follow it. */
-const SERVER_MODULE = ['.', 'cli', 'cluster-server.js'].join('/')
-
 const listen: Listen = async (state, options) => {
   if (!globalThis.process?.versions?.node) throw new Error('listen: serving a cluster needs Node.js.')
-  const server = await import(/* @vite-ignore */ /* webpackIgnore: true */ SERVER_MODULE)
+  const server = await importFile('./cluster-server.js')
   return (server as typeof import('./serve/cluster-server.ts'))
     .serveCluster(state, options)
     .then(withLibraryErrors, throwFromLibrary)
 }
 
-const EXPLORE_MODULE = ['.', 'cli', 'explore-process.js'].join('/')
-
 export const exploreProcess: ExploreProcess = async (exploration, options) => {
   if (!globalThis.process?.versions?.node) throw new Error('exploreProcess: starting a process needs Node.js.')
-  const module = await import(/* @vite-ignore */ /* webpackIgnore: true */ EXPLORE_MODULE)
+  const module = await importFile('./explore-process.js')
   return (module as typeof import('./explore/process/library.ts'))
     .exploreProcess(exploration, options)
     .catch(throwFromLibrary)

@@ -38,7 +38,7 @@ test('the built check, with its stored cluster and with or without its code cach
   const expected = report(MAIN)
   expect(JSON.parse(expected).outcome).toBe('passed')
   expect(report(at('./bin/kubefold.js'))).toBe(expected)
-  expect(readdirSync(TMPDIR, { recursive: true })).toContainEqual(expect.stringMatching(/bundle-.*-check$/))
+  expect(readdirSync(TMPDIR, { recursive: true })).toContainEqual(expect.stringMatching(/engine-.*-check$/))
   expect(report(at('./bin/kubefold.js'))).toBe(expected)
 })
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { compactPage } from '../scripts/build/compact-page.ts'
 import { withSharedParagraphs } from '../scripts/build/licenses.ts'
-import { minifyLibrary } from '../scripts/build/minify-library.js'
+import { minifyChunk } from '../scripts/build/minify.js'
 
 test('the script that defines islands becomes a file under the base path', () => {
   const code = 'customElements.define("astro-island",Island)'
@@ -23,20 +23,25 @@ test('the properties of an island keep their value', () => {
   expect(html).toBe(`<astro-island uid="1" props='["it&#39;s &amp;quot;"]'>`)
 })
 
-test('the minified library keeps the names of functions, and the hints for bundlers', async () => {
-  const load = 'export const load = async (path) => await import(/* webpackIgnore: true */ outer(path));'
-  const code = await minifyLibrary(
-    `function outer(longName) { const inner = () => '你好😀' + longName; return inner() }\n${load}\n`,
-  )
+const READABLE = { hasReadableErrors: true }
+
+test('a minified chunk keeps the names of functions, and the statements that create errors', async () => {
+  const fail = 'function fail(message) {\n  throw new Error(prefix + outer(message));\n}\n'
+  const outer = `function outer(longName) { const inner = () => '你好😀' + longName; return inner() }\n`
+  const code = await minifyChunk(`var prefix = '!';\n${outer}${fail}`, READABLE)
   expect(code).not.toContain('longName')
-  expect(code.split('\n')).toEqual([expect.stringMatching(/^function outer.*const inner=.*}$/), load, ''])
+  expect(code.split('\n')[1]).toMatch(/^function outer.*const inner=.*}$/)
+  expect(code).toContain(`\n${fail}`)
+  expect(new Function(`${code} fail('?')`)).toThrow('!你好😀?')
 })
 
 test('code in a template literal is not minified', async () => {
   const text = '\nvar  one = 1;\nvar  two = 2;\n'
-  const code = await minifyLibrary(`var text = \`${text}\`;\nvar  copy = text;\n`)
-  expect(new Function(`${code} return copy`)()).toBe(text)
-  expect(code).toContain('var copy=text')
+  const code = await minifyChunk(`var text = \`${text}\`;\nvar  copy = text;\nresults.push(copy);\n`, READABLE)
+  const results: string[] = []
+  new Function('results', code)(results)
+  expect(results).toEqual([text])
+  expect(code).toMatch(/^var \w=\w;/m)
 })
 
 test('frequent tags lose only the quotes that HTML does not need', () => {

@@ -14,7 +14,7 @@ const TWO_SERVERS = `
   const { url } = await cluster().listen()
   await cluster().listen({ port: Number(new URL(url).port) })`
 
-const FROM_BUNDLE = /^\s+const copy\d* = new Error\(error\d*\.message\);$/
+const FROM_BUNDLE = /^\s+(const|let) copy\d* = new Error\(error\d*\.message\);$/
 
 test.each([
   ['a wrong argument', "cluster({ nodes: 'three' })", /^\s+throw new Error\(message\d*\);$/],

@@ -16,7 +16,7 @@ function sourcesIdentity(root: string): string {
   return sha256(states.join('\n'))
 }
 
-/** The name of the built command's script contains a hash of all its code. */
+/** The name of each file of the bundle contains a hash of all code. */
 export const buildIdentity = lazy((): readonly string[] => {
   const script = fileURLToPath(import.meta.url)
   const code = script.endsWith('.ts') ? sourcesIdentity(join(script, '../../..')) : basename(script)

@@ -1,27 +1,17 @@
-/** The script in dist/cli that holds all of the command's code, as the entry points beside it see it. */
+/** The files in dist/cli that hold all code, as the entry points beside them see them in Node. */
 import { createRequire } from 'node:module'
-import { fileURLToPath } from 'node:url'
+import { type ChunkFile, chunkIn, evaluateEntryPoint, type Host, MODULES } from './chunks.ts'
 import { importFile } from './import-file.ts'
 
-/** Set by the build. The name contains a hash of the script. */
-declare const BUNDLE_FILE: string
+/** Set by the build, from the smallest file to the largest. Each name contains a hash of all files. */
+declare const BUNDLE_FILES: readonly string[]
 
-export interface Host {
-  /** Stands for `import.meta.url`. */
-  readonly url: string
-  readonly require: NodeJS.Require
-  readonly importFile: typeof importFile
-  /** The bundle sets the entry of each deferred module that it has evaluated to 1 (scripts/build/deferred-imports.js). */
-  readonly evaluated?: Uint8Array
-}
+export const BUNDLE_URLS = BUNDLE_FILES.map((name) => new URL(name, import.meta.url).href)
 
-export type Bundle = (host: Host) => typeof import('./modules.ts')
-
-const url = new URL(BUNDLE_FILE, import.meta.url).href
-
-export const BUNDLE_PATH = fileURLToPath(url)
-
-export const HOST: Host = { url, require: createRequire(url), importFile }
+export const HOST: Host = { url: BUNDLE_URLS[0]!, require: createRequire(import.meta.url), importFile }
 
 /** Loads the bundle without the code cache, because a library must not write files or set V8 flags. */
-export const requireBundle = (): ReturnType<Bundle> => (HOST.require(BUNDLE_PATH) as Bundle)(HOST)
+export async function importBundle(): Promise<typeof import('./modules.ts')> {
+  const modules = await Promise.all(BUNDLE_URLS.map(importFile))
+  return evaluateEntryPoint(MODULES, chunkIn(modules.map((module) => module.default as ChunkFile)), HOST)
+}

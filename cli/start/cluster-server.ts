@@ -1,4 +1,4 @@
 /** Becomes dist/cli/cluster-server.js, which the library loads for `listen`. */
-import { requireBundle } from './bundle.ts'
+import { importBundle } from './bundle.ts'
 
-export const { serveCluster } = await requireBundle().clusterServer()
+export const { serveCluster } = await (await importBundle()).clusterServer()

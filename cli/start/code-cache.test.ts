@@ -53,14 +53,19 @@ describe('the code cache', () => {
     expect(isHit()).toBe(false)
   })
 
+  test('reads a module with a default export as a strict script', () => {
+    fs.writeFileSync(join(root, 'script.js'), 'export default (() => (function () { return this ?? 42 })())')
+    expect([isHit(), isHit()]).toEqual([false, true])
+  })
+
   test('is harmless if it cannot be written', () => {
     fs.rmdirSync(folder)
     expect([isHit(), isHit()]).toEqual([false, false])
   })
 
-  test('keeps 24 files', () => {
-    for (let purpose = 0; purpose < 26; purpose++) isHit(1, String(purpose))
-    expect(fs.readdirSync(folder)).toHaveLength(24)
+  test('keeps 72 files', () => {
+    for (let purpose = 0; purpose < 74; purpose++) isHit(1, String(purpose))
+    expect(fs.readdirSync(folder)).toHaveLength(72)
   })
 
   test('is not used if others can write to it', () => {

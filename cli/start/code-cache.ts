@@ -2,7 +2,7 @@
  * Keeps the code that V8 compiled for the bundle between runs. It is saved at the end of a run, so it includes the functions
  * that were compiled on their first call. A cache that is missing, damaged or cannot be written only makes the start slower.
  *
- * A file has a CRC-32 of the rest, one byte for each deferred module that says whether its code is included, and V8's data.
+ * A file has a CRC-32 of the rest, one byte for each chunk that says whether its code is included, and V8's data.
  */
 import {
   closeSync,
@@ -22,8 +22,9 @@ import * as zlib from 'node:zlib'
 import { isPrivate } from './cache-folder.ts'
 
 const CHECKSUM_BYTES = 4
-const MAX_MODULES = 256
-const MAX_FILES = 24
+const MAX_MODULES = 2048
+/** A subcommand has up to three: one for each file of the bundle. */
+const MAX_FILES = 72
 
 interface Entry {
   readonly modules: Uint8Array
@@ -78,12 +79,22 @@ function writeEntry(path: string, { modules, code }: Entry): void {
 const fileNameOf = (path: string, purpose: string): string =>
   [basename(path), Math.floor(statSync(path).mtimeMs), process.version, cachedDataVersionTag(), purpose].join('-')
 
-/** Compiles the ASCII script at `path`. Scripts that are run for the same `purpose` share a file in `folder`. */
+const DEFAULT_EXPORT = 'export default'
+
+/** V8 caches the functions that have run only for a script, so a module that is one default export is read as a strict script with that value. */
+function readScript(path: string): string {
+  const bytes = readFileSync(path)
+  if (bytes.toString('latin1', 0, DEFAULT_EXPORT.length) === DEFAULT_EXPORT)
+    bytes.write("'use strict';".padEnd(DEFAULT_EXPORT.length))
+  return bytes.toString('latin1')
+}
+
+/** Compiles the ASCII file at `path`. Scripts that are run for the same `purpose` share a file in `folder`. */
 export function compileWithCache(path: string, folder: string | undefined, purpose: string): CompiledScript {
   // Node has `crc32` since 20.15 and 22.2.
   const file = folder !== undefined && 'crc32' in zlib ? join(folder, fileNameOf(path, purpose)) : undefined
   const entry = file === undefined ? undefined : readEntry(file)
-  const script = new Script(readFileSync(path, 'latin1'), { filename: path, cachedData: entry?.code })
+  const script = new Script(readScript(path), { filename: path, cachedData: entry?.code })
   const included = entry && !script.cachedDataRejected ? entry.modules : new Uint8Array(MAX_MODULES)
   const evaluated = Uint8Array.from(included)
   const save = (): void => {

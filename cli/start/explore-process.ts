@@ -1,4 +1,4 @@
 /** Becomes dist/cli/explore-process.js, which the library loads for `exploreProcess`. */
-import { requireBundle } from './bundle.ts'
+import { importBundle } from './bundle.ts'
 
-export const { exploreProcess } = await requireBundle().processSearch()
+export const { exploreProcess } = await (await importBundle()).processSearch()

@@ -1,15 +1,19 @@
-// Bundles the command and the library. Plain JavaScript, because the command loads it on any supported Node to rebuild itself in a clone.
+// Builds the bundle that the command and the library share. Plain JavaScript, because the command loads it on any supported Node to rebuild itself in a clone.
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire, isBuiltin } from 'node:module'
 import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { runInThisContext } from 'node:vm'
+import { deflateRawSync } from 'node:zlib'
+import { chunksOf, closureOf, functionOf } from './chunks.js'
 import { deferredImports } from './deferred-imports.js'
-import { minifyLibrary } from './minify-library.js'
 import { reportScript } from './report-script.js'
 import { reportStyles, SHARED_PICTURES } from './report-styles.js'
 import { ruleExamples } from './rule-examples.js'
 import { fromRoot, update } from './targets.js'
 
 /** @import { BuildOptions, Plugin } from 'esbuild' */
+/** @import { Chunks } from './chunks.js' */
 /** @import { Target } from './targets.js' */
 
 const DESCRIPTIONS = 'dist/descriptions.json'
@@ -24,10 +28,7 @@ const BUNDLE_SOURCES = [
   DESCRIPTIONS,
 ]
 
-/**
- * Lines are not joined, because Node prints the source line of an uncaught error, and the library also throws from the command's script.
- * @type {BuildOptions}
- */
+/** @type {BuildOptions} */
 const COMMON = {
   absWorkingDir: fromRoot(),
   bundle: true,
@@ -78,12 +79,23 @@ export const descriptions = {
   sources: ['engine/api', 'scripts/generate', 'package-lock.json'],
   output: DESCRIPTIONS,
   async build() {
-    const { installedDescriptions } = await evaluate(`
-      import './engine/parts/index.ts'
-      export { installedDescriptions } from './scripts/generate/descriptions.ts'`)
+    const { installedDescriptions } = await evaluate("export * from './scripts/generate/descriptions.ts'")
     writeAtomically(fromRoot(DESCRIPTIONS), `${JSON.stringify(installedDescriptions())}\n`)
   },
 }
+
+/**
+ * A module that exports a function which returns large, rarely used data. Compressed, the data takes a third of the space.
+ * @param {string} name
+ * @param {string} json
+ */
+const compressedData = (name, json) => ({
+  resolveDir: fromRoot(),
+  contents: `
+    import { inflateSync, strFromU8, strToU8 } from 'fflate'
+    const compressed = '${deflateRawSync(json, { level: 9 }).toString('base64')}'
+    export const ${name} = () => JSON.parse(strFromU8(inflateSync(strToU8(atob(compressed), true))))`,
+})
 
 /**
  * Replaces the code that reads the texts of `kubectl explain` from a devDependency with the texts themselves.
@@ -92,10 +104,9 @@ export const descriptions = {
 const embedDescriptions = {
   name: 'embed-descriptions',
   setup(build) {
-    build.onLoad({ filter: /scripts[\\/]generate[\\/]descriptions\.ts$/ }, () => {
-      const json = JSON.stringify(readFileSync(fromRoot(DESCRIPTIONS), 'utf8'))
-      return { contents: `export const installedDescriptions = () => JSON.parse(${json})` }
-    })
+    build.onLoad({ filter: /scripts[\\/]generate[\\/]descriptions\.ts$/ }, () =>
+      compressedData('installedDescriptions', readFileSync(fromRoot(DESCRIPTIONS), 'utf8')),
+    )
   },
 }
 
@@ -122,33 +133,27 @@ const embedReportAssets = {
 const embedRuleExamples = {
   name: 'embed-rule-examples',
   setup(build) {
-    build.onLoad({ filter: /scripts[\\/]build[\\/]rule-examples\.js$/ }, () => ({
-      contents: `export const ruleExamples = () => JSON.parse(${JSON.stringify(JSON.stringify(ruleExamples()))})`,
-    }))
+    build.onLoad({ filter: /scripts[\\/]build[\\/]rule-examples\.js$/ }, () =>
+      compressedData('ruleExamples', JSON.stringify(ruleExamples())),
+    )
   },
 }
 
 /**
- * Stores the cluster in which a check with the default seed begins.
+ * Leaves a placeholder for the cluster in which a check begins, which `withStoredWorlds` fills.
  * @type {Plugin}
  */
 const embedFirstWorld = {
   name: 'embed-first-world',
   setup(build) {
-    build.onLoad({ filter: /engine[\\/]check[\\/]deploy[\\/]apply[\\/]stored-world\.ts$/ }, async () => {
-      const { presetWorld, saveWorld } = await evaluate(`
-        export { presetWorld } from './engine/cluster/presets/presets.ts'
-        export { saveWorld } from './engine/cluster/save.ts'`)
-      const text = JSON.stringify(saveWorld(presetWorld('no-nodes', 1)))
-      return {
-        contents: `export const storedWorld = (preset, seed) => (preset === 'no-nodes' && seed === 1 ? ${text} : undefined)`,
-      }
-    })
+    build.onLoad({ filter: /engine[\\/]check[\\/]deploy[\\/]apply[\\/]stored-world\.ts$/ }, () => ({
+      contents: `export const storedWorld = (preset, seed) => (preset === 'no-nodes' && seed === 1 ? NO_NODES_WORLD : undefined)`,
+    }))
   },
 }
 
 /**
- * A script cannot call `import()`, so the bundle uses the function of the entry point that has loaded it.
+ * The command runs the bundle as a script, which cannot call `import()`. So the bundle uses the function of the entry point that has loaded it.
  * @type {Plugin}
  */
 const importThroughHost = {
@@ -160,35 +165,54 @@ const importThroughHost = {
   },
 }
 
-/** The files in cli/start that load the bundle: the command, and the library's `listen` and `exploreProcess`. */
-const ENTRY_POINTS = ['main', 'cluster-server', 'explore-process']
+/**
+ * Leaves Node's own modules to the host. chunks.js does so for an import, and this plugin for `require` in a CommonJS library.
+ * @type {Plugin}
+ */
+const nodeModulesThroughHost = {
+  name: 'node-modules-through-host',
+  setup(build) {
+    build.onResolve({ filter: /^(node:|[a-z_]+(\/promises)?$)/ }, ({ path, kind }) => {
+      if (!isBuiltin(path)) return undefined
+      return kind === 'require-call' ? { path, namespace: 'host' } : { path, external: true, sideEffects: false }
+    })
+    build.onLoad({ filter: /./, namespace: 'host' }, ({ path }) => ({
+      contents: `module.exports = $host.require(${JSON.stringify(path)})`,
+    }))
+  },
+}
+
+const MODULES = 'cli/start/modules.ts'
+const LIBRARY = 'cli/library.ts'
+const STORED_WORLDS = 'scripts/build/stored-worlds.ts'
+
+/** cli/start/chunks.ts knows the first two by their position. */
+const ENTRY_POINTS = [MODULES, LIBRARY, STORED_WORLDS]
+
+/** What `kubefold version` and `kubefold help` need. Every other subcommand needs it too. */
+const START = [MODULES, 'engine/parts/index.ts', 'cli/command-line.ts', 'cli/version.ts']
+
+/** The files in cli/start that load the bundle in Node: the command, and the library's `listen` and `exploreProcess`. */
+const NODE_LOADERS = ['main', 'cluster-server', 'explore-process']
 
 /**
- * An ASCII file is read without decoding. esbuild escapes strings and names, but not regular expressions.
+ * An ASCII file is read without decoding.
  * @param {string} code
  */
 const asAscii = (code) =>
   code.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
-/** The assignment serves `require`, and the value of the statement serves `vm.Script`. */
-const SCRIPT_START = `'use strict';
-(typeof module === 'object' ? module : {}).exports = (function ($host) {
-var { require, evaluated: $evaluated = [] } = $host, module = {};`
-const SCRIPT_END = 'return module.exports })'
-
-/** Returns the text of one script with all of the command's code. Its value is a `Bundle` (cli/start/bundle.ts). */
-async function commandScript() {
+async function splitIntoChunks() {
   const { build } = await import('esbuild')
-  const { outputFiles } = await build({
+  const result = await build({
     ...COMMON,
-    entryPoints: ['cli/start/modules.ts'],
-    platform: 'node',
-    format: 'cjs',
-    // Besides the size: without short names, esbuild wraps each module in an object with a key of its own, which slows the start.
-    minify: true,
-    lineLimit: 200,
-    banner: { js: SCRIPT_START },
-    footer: { js: SCRIPT_END },
+    entryPoints: [...ENTRY_POINTS],
+    splitting: true,
+    // Libraries are bundled in the form that also works in a browser.
+    platform: 'neutral',
+    mainFields: ['module', 'main'],
+    minifySyntax: true,
+    legalComments: 'none',
     define: { 'import.meta.url': '$host.url' },
     plugins: [
       embedDescriptions,
@@ -197,14 +221,94 @@ async function commandScript() {
       embedFirstWorld,
       importThroughHost,
       deferredImports,
+      nodeModulesThroughHost,
     ],
+    outdir: 'dist/cli',
+    metafile: true,
     write: false,
   })
-  return asAscii(outputFiles[0]?.text ?? '')
+  return chunksOf(result, ENTRY_POINTS)
 }
 
 /**
- * The script is named by its content and written before the entry points, so the command can start during a rebuild.
+ * Runs the new code to compute the stored worlds, and puts them in place of their placeholders.
+ * @param {readonly string[]} functions The text of each chunk.
+ */
+function withStoredWorlds(functions) {
+  const host = { require: createRequire(import.meta.url) }
+  /** @type {any[]} */
+  const evaluated = []
+  const load = (/** @type {number} */ id) =>
+    (evaluated[id] ??= runInThisContext(`'use strict'; (${functions[id]})`)(load, host))
+  /** @type {Readonly<Record<string, string>>} */
+  const worlds = load(ENTRY_POINTS.indexOf(STORED_WORLDS)).storedWorlds()
+  // The names are also the keys of the object that `storedWorlds` returns.
+  const placeholder = new RegExp(`(?<![{,])\\b(${Object.keys(worlds).join('|')})\\b`, 'g')
+  return functions.map((text) => text.replace(placeholder, (name) => stringLiteral(worlds[name] ?? '')))
+}
+
+/**
+ * Single quotes, because JSON has many double quotes.
+ * @param {string} text
+ */
+const stringLiteral = (text) => `'${text.replace(/['\\]/g, '\\$&').replaceAll('\n', '\\n')}'`
+
+/**
+ * Returns the text of three modules, whose default exports are `ChunkFile`s (cli/start/chunks.ts).
+ * The library needs `start` and `engine`, and a user's bundler never sees `command`.
+ * @param {Chunks} chunks
+ */
+async function bundleFiles(chunks) {
+  const start = closureOf(chunks, START, { withLazyImports: false })
+  const ofLibrary = closureOf(chunks, [LIBRARY], { withLazyImports: true })
+  const texts = { start: '', command: '', engine: '' }
+  const all = [...chunks.values()]
+  const minified = await Promise.all(
+    all.map((chunk) => functionOf(chunk, chunks, { hasReadableErrors: ofLibrary.has(chunk) })),
+  )
+  const functions = withStoredWorlds(minified)
+  for (const chunk of all) {
+    const file = start.has(chunk) ? 'start' : ofLibrary.has(chunk) ? 'engine' : 'command'
+    texts[file] += `${chunk.id}:${functions[chunk.id]},\n`
+  }
+  return Object.entries(texts).map(([name, text]) => ({ name, text: `export default ({\n${asAscii(text)}})\n` }))
+}
+
+/**
+ * Returns the modules that load the bundle, by file name.
+ * @param {readonly string[]} files The names of the bundle's files, in the order of `bundleFiles`.
+ * @param {readonly string[]} libraryExports
+ */
+async function loaders(files, libraryExports) {
+  const { build } = await import('esbuild')
+  const [start, _command, engine] = files
+  const forNode = await build({
+    ...COMMON,
+    platform: 'node',
+    entryPoints: NODE_LOADERS.map((name) => `cli/start/${name}.ts`),
+    define: { BUNDLE_FILES: JSON.stringify(files) },
+    outdir: 'dist/cli',
+    write: false,
+  })
+  const contents = `
+    import start from './${start}'
+    import engine from './${engine}'
+    import { evaluateLibrary } from './cli/start/library.ts'
+    export const { ${libraryExports} } = evaluateLibrary([start, engine])`
+  const forLibrary = await build({
+    ...COMMON,
+    stdin: { contents, resolveDir: fromRoot() },
+    external: files.map((name) => `./${name}`),
+    outfile: 'library.js',
+    write: false,
+  })
+  return [...forLibrary.outputFiles, ...forNode.outputFiles].map(
+    ({ path, text }) => /** @type {const} */ ([basename(path), text]),
+  )
+}
+
+/**
+ * The bundle's files are named by their content and written before their loaders, so the command can start during a rebuild.
  * @type {Target}
  */
 export const command = {
@@ -212,20 +316,17 @@ export const command = {
   sources: BUNDLE_SOURCES,
   output: 'dist/cli/main.js',
   async build() {
-    const { build } = await import('esbuild')
     const { createHash } = await import('node:crypto')
+    const chunks = await splitIntoChunks()
+    const bundle = await bundleFiles(chunks)
+    const hash = bundle
+      .reduce((sum, { text }) => sum.update(text), createHash('sha256'))
+      .digest('hex')
+      .slice(0, 16)
+    const files = new Map(bundle.map(({ name, text }) => [`${name}-${hash}.js`, text]))
+    const libraryExports = [...chunks.values()][ENTRY_POINTS.indexOf(LIBRARY)]?.output.exports ?? []
+    for (const [name, text] of await loaders([...files.keys()], libraryExports)) files.set(name, text)
     const outdir = fromRoot('dist/cli')
-    const script = await commandScript()
-    const name = `bundle-${createHash('sha256').update(script).digest('hex').slice(0, 16)}.cjs`
-    const { outputFiles = [] } = await build({
-      ...FOR_NODE,
-      entryPoints: ENTRY_POINTS.map((entry) => `cli/start/${entry}.ts`),
-      define: { BUNDLE_FILE: JSON.stringify(name) },
-      outdir,
-      write: false,
-    })
-    const entries = outputFiles.map(({ path, text }) => /** @type {const} */ ([basename(path), text]))
-    const files = new Map([[name, script], ...entries])
     mkdirSync(outdir, { recursive: true })
     for (const [file, text] of files) writeAtomically(join(outdir, file), text)
     for (const file of readdirSync(outdir)) if (!files.has(file)) rmSync(join(outdir, file), { force: true })
@@ -233,21 +334,7 @@ export const command = {
 }
 
 /**
- * Looks up Node's own modules at run time instead of importing them. In a browser they are empty.
- * @type {Plugin}
- */
-const optionalNodeModules = {
-  name: 'optional-node-modules',
-  setup(build) {
-    build.onResolve({ filter: /^node:/ }, ({ path }) => ({ path, namespace: 'optional' }))
-    build.onLoad({ filter: /^node:/, namespace: 'optional' }, ({ path }) => ({
-      contents: `module.exports = globalThis.process?.getBuiltinModule?.(${JSON.stringify(path)}) ?? {}`,
-    }))
-  },
-}
-
-/**
- * One file that imports nothing, so that it also works in a browser bundle.
+ * The library's code is in the command's folder, so this file never refers to an earlier build.
  * @type {Target}
  */
 export const library = {
@@ -255,18 +342,8 @@ export const library = {
   sources: BUNDLE_SOURCES,
   output: 'dist/kubefold.js',
   async build() {
-    const { build } = await import('esbuild')
-    const { cluster, saveWorld } = await evaluate("export { cluster, saveWorld } from './engine/index.ts'")
-    const { outputFiles } = await build({
-      ...COMMON,
-      entryPoints: ['cli/library.ts'],
-      platform: 'neutral',
-      mainFields: ['module', 'main'],
-      define: { USUAL_WORLD: JSON.stringify(saveWorld(cluster().world())) },
-      plugins: [embedDescriptions, optionalNodeModules],
-      write: false,
-    })
-    writeAtomically(fromRoot(library.output), await minifyLibrary(outputFiles[0]?.text ?? ''))
+    await update(command)
+    writeAtomically(fromRoot(library.output), "export * from './cli/library.js'\n")
   },
 }
 

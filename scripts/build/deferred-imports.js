@@ -1,6 +1,8 @@
-// An esbuild plugin that makes the command evaluate a few expensive modules when one of their exports is first used.
-// It serves synchronous code, which cannot wait for `import()`. esbuild itself evaluates a module late if it is loaded with `require`.
+// An esbuild plugin that makes the bundle evaluate a few expensive modules when one of their exports is first used.
+// It serves synchronous code, which cannot wait for `import()`. Each becomes an entry point, so that esbuild puts it into chunks
+// of its own. Its importers get a stand-in, whose `$now(FILE)` chunks.js turns into a synchronous call.
 import { readdirSync } from 'node:fs'
+import { isBuiltin } from 'node:module'
 import { basename, relative, resolve } from 'node:path'
 import { fromRoot } from './targets.js'
 
@@ -11,36 +13,48 @@ const PACKAGES = ['node:child_process', 'node:crypto', 'node:dns/promises', 'nod
 
 /**
  * Files that many checks do not use, and that import zod or many other files. They may not use `export *`.
- * `run.ts` and `stored-world.ts` also tell the code cache that a run went further than an earlier one that ended with an error.
+ * `check/run.ts` and `stored-world.ts` also tell the code cache that a run went further than an earlier one that ended with an error.
  */
 export const DEFERRED_FILES = [
+  'cli/base/open.ts',
   'engine/api/expressions/cel-environment.ts',
-  'engine/check/front-ends/change/check-change.ts',
   'engine/check/deploy/apply/stored-world.ts',
+  'engine/check/front-ends/change/changed-applications.ts',
+  'engine/check/front-ends/change/check-change.ts',
+  'engine/check/front-ends/plain/first-install.ts',
+  'engine/check/front-ends/spec/conditions/expression.ts',
+  'engine/check/front-ends/spec/file/read-check.ts',
+  'engine/check/front-ends/spec/file/schema.ts',
+  'engine/check/front-ends/spec/run-check.ts',
+  'engine/check/front-ends/spec/search/search.ts',
+  'engine/check/front-ends/values/evaluate/evaluator.ts',
+  'engine/check/front-ends/values/search.ts',
+  'engine/check/load/argocd/application-set.ts',
+  'engine/check/load/files/offline-client.ts',
+  'engine/check/load/flux/resource-set-templates.ts',
+  'engine/check/load/helm/adjust.ts',
+  'engine/check/load/helm/helm.ts',
+  'engine/check/load/kustomize/kustomize.ts',
+  'engine/check/load/pipeline/read-file.ts',
+  'engine/check/load/snapshot/schema.ts',
+  'engine/check/load/template-analysis/uses.ts',
+  'engine/check/rules/charts/chart-findings.ts',
   'engine/check/rules/embedded/parsers/json.ts',
   'engine/check/rules/embedded/parsers/promql.ts',
   'engine/check/rules/embedded/parsers/toml.ts',
   'engine/check/rules/embedded/parsers/xml.ts',
+  'engine/check/rules/scenarios/run.ts',
   'engine/check/run.ts',
   'engine/check/schema/json-schema.ts',
   'engine/check/schema/problems.ts',
-  'engine/check/load/helm/helm.ts',
-  'engine/check/load/kustomize/kustomize.ts',
-  'engine/check/load/files/offline-client.ts',
-  'engine/check/load/snapshot/schema.ts',
-  'engine/check/front-ends/spec/conditions/expression.ts',
-  'engine/check/front-ends/spec/run-check.ts',
-  'engine/check/front-ends/spec/file/schema.ts',
-  'engine/check/front-ends/spec/search/search.ts',
-  'engine/check/load/helm/adjust.ts',
-  'engine/check/front-ends/values/search.ts',
-  'engine/check/load/template-analysis/uses.ts',
+  'engine/cluster/presets/large-add-ons.ts',
   'engine/helm/chart/chart.ts',
   'engine/helm/chart/render.ts',
   'engine/helm/functions/collections.ts',
   'engine/helm/functions/formats.ts',
   'engine/helm/render-release.ts',
   'engine/kubectl/commands/apply.ts',
+  'engine/library/check-controllers.ts',
 ].map((path) => fromRoot(path))
 
 const PARTS_FOLDER = fromRoot('engine/parts')
@@ -81,19 +95,19 @@ const partStandIn = (file, load) => `
     return [lazyPart(name)()]
   })`
 
-/**
- * The bundle must declare the array `$evaluated`. Each deferred module has an entry, from 1 on, that is set to 1 when it is evaluated.
- * @type {Plugin}
- */
+/** @type {Plugin} */
 export const deferredImports = {
   name: 'deferred-imports',
   setup(build) {
     const parts = readdirSync(PARTS_FOLDER).map((name) => resolve(PARTS_FOLDER, name))
     const deferred = [...PACKAGES, ...DEFERRED_FILES, ...parts.sort()]
     const names = deferred.map((module) => basename(module))
+    const entryName = (/** @type {string} */ module) => `deferred-${deferred.indexOf(module)}`
+    const entryPoints = /** @type {(string | { in: string, out: string })[]} */ (build.initialOptions.entryPoints)
+    for (const module of deferred) if (!isBuiltin(module)) entryPoints.push({ in: module, out: entryName(module) })
 
     // The filter only saves calls: nearly all imports are of other files.
-    build.onResolve({ filter: new RegExp(`(${names.join('|')})$`) }, ({ path, importer, resolveDir, kind }) => {
+    build.onResolve({ filter: new RegExp(`(^|[/:])(${names.join('|')})$`) }, ({ path, importer, resolveDir, kind }) => {
       if (kind !== 'import-statement' || relative(fromRoot(), importer).includes('node_modules')) return undefined
       const module = path.startsWith('.') ? resolve(resolveDir, path) : path
       const isDeferred = parts.includes(module) ? importer === PARTS_INDEX : deferred.includes(module)
@@ -107,7 +121,7 @@ export const deferredImports = {
     })
 
     build.onLoad({ filter: /./, namespace: NAMESPACE }, async ({ pluginData: module }) => {
-      const load = `($evaluated[${deferred.indexOf(module) + 1}] = 1, require(${JSON.stringify(module)}))`
+      const load = `$now("${isBuiltin(module) ? module : `${entryName(module)}.js`}")`
       const contents = parts.includes(module) ? partStandIn(module, load) : await moduleStandIn(module, load)
       return { contents, resolveDir: fromRoot() }
     })

@@ -28,11 +28,8 @@ function lastModified(path) {
   return readdirSync(path).reduce((time, name) => Math.max(time, lastModified(path + sep + name)), stats.mtimeMs)
 }
 
-/**
- * Builds a target unless its sources are unchanged since its last build.
- * @param {Target} target
- */
-export async function update({ name, sources, output, settings, build }) {
+/** @param {Target} target */
+async function buildIfStale({ name, sources, output, settings, build }) {
   const file = fromRoot('dist/stamps', name)
   const stamp = JSON.stringify([settings, ...sources.map((source) => Math.floor(lastModified(fromRoot(source))))])
   if (existsSync(fromRoot(output)) && existsSync(file) && readFileSync(file, 'utf8') === stamp) return
@@ -40,4 +37,17 @@ export async function update({ name, sources, output, settings, build }) {
   rmSync(file, { force: true })
   await build()
   writeFileSync(file, stamp)
+}
+
+/** @type {Map<string, Promise<void>>} */
+const running = new Map()
+
+/**
+ * Builds a target unless its sources are unchanged since its last build. Callers that overlap share one build.
+ * @param {Target} target
+ */
+export function update(target) {
+  const build = running.get(target.name) ?? buildIfStale(target).finally(() => running.delete(target.name))
+  running.set(target.name, build)
+  return build
 }

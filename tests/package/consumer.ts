@@ -1,6 +1,6 @@
 /** A project outside the checkout that installs the package and runs it on the machine's own Node. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, realpathSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, realpathSync, type Stats, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 
@@ -59,11 +59,12 @@ export function installPackage(): void {
   succeed('npm', ['install', '--no-audit', '--no-fund', process.env.KUBEFOLD_PACKAGE ?? `./${pack()}`])
 }
 
-/** The size of every file in node_modules, by path. */
+/** The size of every file in node_modules, by path. A folder counts as empty, because its size depends on the file system. */
 export function installedFiles(): Map<string, number> {
   const folder = join(PROJECT, 'node_modules')
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-  return new Map(paths.map((path) => [path, statSync(join(folder, path)).size]))
+  const sizeOf = (stats: Stats): number => (stats.isFile() ? stats.size : 0)
+  return new Map(paths.map((path) => [path, sizeOf(statSync(join(folder, path)))]))
 }
 
 /** Resolves to the first match of `pattern` in the output of a process. */

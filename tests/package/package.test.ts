@@ -2,6 +2,8 @@ import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { get } from 'node:https'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
+import { runInNewContext } from 'node:vm'
+import { build } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { installedFiles, installPackage, kubefold, PROJECT, ROOT, succeed, withServer, write } from './consumer.ts'
@@ -73,7 +75,7 @@ test('the fixed operator passes', () => {
 })
 `
 
-/** The command and the library are separate bundles, so the invariant and the controller come from the other one. */
+/** The command and the library each evaluate the bundle, so the invariant and the controller come from another instance of the engine. */
 const OPERATOR_MODULE = `import { never } from 'kubefold'
 import buggy from './buggy.mjs'
 
@@ -92,11 +94,11 @@ beforeAll(() => {
 afterAll(() => rmSync(PROJECT, { recursive: true, force: true }))
 
 describe('the installed package', () => {
-  test('takes at most 64 MB and 25 packages', () => {
+  test('takes at most 49 MB and 25 packages', () => {
     const bytes = [...filesAfterInstall.values()].reduce((sum, size) => sum + size, 0)
     const packages = succeed('npm', ['ls', '--all', '--parseable']).trim().split('\n').length - 1
     console.log(`Installed: ${(bytes / 1e6).toFixed(1)} MB in ${packages} package(s)`)
-    expect(bytes).toBeLessThanOrEqual(64e6)
+    expect(bytes).toBeLessThanOrEqual(49e6)
     expect(packages).toBeLessThanOrEqual(25)
   })
 
@@ -210,7 +212,7 @@ function runTests(folder: string): { readonly numPassedTests: number } {
 
 const REPORT = ['--reporter=default', '--reporter=json', '--outputFile=report.json']
 
-/** The server is in the command's bundle, and the controller in the library's. */
+/** The server runs in one instance of the engine, and the controller comes from the library's. */
 const LIBRARY_LISTEN = `
 import { request } from 'node:https'
 import { cluster, defineController } from 'kubefold'
@@ -273,6 +275,20 @@ describe('the library', () => {
   test('serves a cluster, with its controllers, to a client in the same process', () => {
     write('listen.mjs', LIBRARY_LISTEN)
     expect(succeed('node', ['listen.mjs']).trim()).toBe('reconciled')
+  })
+
+  test('works in a bundle for browsers, without the globals of Node', async () => {
+    const { outputFiles, warnings } = await build({
+      absWorkingDir: PROJECT,
+      entryPoints: ['library/use.ts'],
+      bundle: true,
+      globalName: 'results',
+      write: false,
+    })
+    const globals = { atob, btoa, structuredClone, TextDecoder, TextEncoder, URL, URLSearchParams }
+    const { ready, explanation } = runInNewContext(`${outputFiles[0]!.text}; results`, globals)
+    expect([warnings, ready]).toEqual([[], '3'])
+    expect(explanation).toContain('NodeName indicates in which node')
   })
 
   test('runs the examples of the library guide and reference', () => {
