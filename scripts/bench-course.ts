@@ -1,5 +1,5 @@
 /**
- * The benchmark goals of every lesson and every figure. Each pair comes from one run of a script in tests/bench/.
+ * The benchmark goals of every lesson and every figure. Those of one kind come from one run of a script in tests/bench/.
  *
  * `--only lesson,figure` runs these goals, and `--pages rollouts,rbac` selects pages.
  */
@@ -86,6 +86,17 @@ export const COURSE_GOALS: readonly Goal[] = [
       better: 'lower',
     },
     { script: 'first-loads', samplesOf: ({ name, requests }) => [{ name, value: requests }] },
+  ),
+  goalOf<FirstLoad>(
+    {
+      name: 'lesson-prompt',
+      title: "the longest time from a lesson's first paint to its prompt, at 10 Mbit/s",
+      unit: ' ms',
+      must: 1500,
+      stretch: 1000,
+      better: 'lower',
+    },
+    { script: 'first-loads', samplesOf: ({ name, promptMillis }) => [{ name, value: promptMillis }] },
   ),
   goalOf<FigureSpeed>(
     {

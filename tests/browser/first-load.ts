@@ -1,8 +1,8 @@
-/** Measures what a first visit to a lesson downloads, before any input and until its first command is answered. */
+/** Measures what a first visit to a lesson downloads, before any input and until its first command is answered, and how long its prompt takes. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
-import type { Browser, Page } from 'playwright-core'
+import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { SITE } from './hosting.ts'
 import { runCommand, waitForOutput, waitForPrompt } from './site.ts'
 
@@ -25,8 +25,30 @@ const waitForFigures = (page: Page): Promise<unknown> =>
     ),
   )
 
+const newVisitor = (browser: Browser): Promise<BrowserContext> =>
+  browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
+
+/** From the first paint until the terminal has its prompt, without any input. */
+export async function millisToPrompt(browser: Browser, address: string, lesson: string): Promise<number> {
+  const context = await newVisitor(browser)
+  const page = await context.newPage()
+  await page.goto(address + lesson, { waitUntil: 'commit' })
+  const measured = await page.waitForFunction(
+    () => {
+      const { kubefoldTerminal } = globalThis as { kubefoldTerminal?: { text: () => string } }
+      const [paint] = performance.getEntriesByName('first-paint')
+      return paint && kubefoldTerminal?.text().trimEnd().endsWith('$') && performance.now() - paint.startTime
+    },
+    undefined,
+    { polling: 20 },
+  )
+  const millis = Number(await measured.jsonValue())
+  await context.close()
+  return Math.round(millis)
+}
+
 export async function visitLesson(browser: Browser, address: string, lesson: string): Promise<Visit> {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
+  const context = await newVisitor(browser)
   const urls: string[] = []
   context.on('request', (request) => urls.push(request.url()))
   const filesSoFar = (): readonly string[] =>
