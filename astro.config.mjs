@@ -14,6 +14,7 @@ import { externalEngine } from './scripts/build/external-engine.ts'
 import { PAGE_CHUNKS, WORKER_CHUNKS } from './scripts/build/site-chunks.ts'
 import { siteFiles } from './scripts/build/site-files.ts'
 import { siteSimulations } from './scripts/build/site-simulations.ts'
+import { uncommonPart } from './scripts/build/uncommon-part.ts'
 
 /** The components of Starlight that the site overrides. */
 const COMPONENTS = ['Header', 'PageTitle', 'ThemeProvider', 'TwoColumnContent']
@@ -89,7 +90,11 @@ export default defineConfig({
         { find: /^pagefind-ui$/, replacement: resolve('node_modules/@pagefind/default-ui/npm_dist/mjs/ui-core.mjs') },
       ],
     },
-    worker: { format: 'es', rolldownOptions: { output: { codeSplitting: { groups: WORKER_CHUNKS } } } },
+    worker: {
+      format: 'es',
+      plugins: () => [uncommonPart()],
+      rolldownOptions: { output: { codeSplitting: { groups: WORKER_CHUNKS } } },
+    },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: { groups: PAGE_CHUNKS } } } } } },
     build: { chunkSizeWarningLimit: 2000 },
   },

@@ -25,17 +25,16 @@ function group(name: string, priority: number, paths: readonly string[]): ChunkG
     priority,
     name(id, graph) {
       members ??= closureOf(entries, graph)
-      return members.has(id) && id !== WORKER ? name : null
+      return members.has(id) ? name : null
     },
   }
 }
 
-const WORKER = resolve('lessons/site/worker/worker.ts').split(sep).join('/')
-
 /** `engine` draws the first frame, and `terminal` answers the first command. Some scenes need the others. */
 export const WORKER_CHUNKS: readonly ChunkGroup[] = [
-  group('engine', 7, ['lessons/site/worker/worker.ts']),
-  group('terminal', 6, ['lessons/site/worker/lazy/queries.ts', 'engine/parts/terminal.ts']),
+  group('engine', 8, ['lessons/site/worker/serve.ts']),
+  group('terminal', 7, ['lessons/site/worker/lazy/queries.ts', 'engine/parts/terminal.ts']),
+  group('uncommon', 6, ['lessons/site/worker/lazy/uncommon.ts']),
   group('network', 5, ['engine/parts/network.ts']),
   group('programs', 4, ['engine/parts/programs.ts']),
   group('control-plane', 3, ['engine/parts/control-plane.ts']),

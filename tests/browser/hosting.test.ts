@@ -78,13 +78,11 @@ test('a Chinese page leads to the English manual, which is accessible and can be
   await page.close()
 })
 
-test('a lesson answers its first command after at most 30 requests and 700 kB', async () => {
+test('a lesson answers its first command after at most 30 requests and 600 kB', async () => {
   const { withCommand: files } = await visitLesson(browser, host.address, FIRST_LESSON)
-  expect(files.filter((file) => file.startsWith('exercises/'))).toEqual([
-    'exercises/lessons/pods/your-first-pod@2.json',
-  ])
+  expect(files.filter((file) => file.startsWith('exercises/'))).toEqual([])
   expect(files.length).toBeLessThanOrEqual(30)
-  expect(brotliSize(files)).toBeLessThanOrEqual(700_000)
+  expect(brotliSize(files)).toBeLessThanOrEqual(600_000)
 })
 
 test('the prose is readable while no script has loaded', async () => {

@@ -99,3 +99,28 @@ test('a cluster on standby keeps its time, and follows the work of another tab',
   const opened = await clock()
   await expect.poll(clock).not.toBe(opened)
 })
+
+test('a browser that saves data loads no cluster until the workspace is opened', async () => {
+  const { page, context } = await site.open('/glossary/', LAPTOP)
+  await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }))
+  await page.goto(`${site.address}workloads/rollouts/`, { waitUntil: 'networkidle' })
+  expect(page.workers()).toEqual([])
+  await waitForPrompt(page)
+})
+
+test("a lesson requests its cluster's parts without waiting for the engine", async () => {
+  const { page, context } = await site.open('/glossary/', LAPTOP)
+  const requested = new Set<string>()
+  await context.route(/\/_astro\/(engine|terminal|uncommon|network|programs|control-plane)-[\w-]{8}\.js$/, (route) => {
+    requested.add(
+      route
+        .request()
+        .url()
+        .replace(/.*\/|-.{8}\.js$/g, ''),
+    )
+  })
+  await page.goto(`${site.address}control-plane/electing-a-leader/`)
+  await expect
+    .poll(() => [...requested].sort(), { timeout: 60_000 })
+    .toEqual(['control-plane', 'engine', 'network', 'programs', 'terminal', 'uncommon'])
+})

@@ -12,6 +12,7 @@ import type { Language } from '../page/strings.ts'
 import type { StageOrigin } from '../worker/messages.ts'
 import type { ExerciseProse } from './exercise-prose.ts'
 import { proseFromFiles } from './exercise-prose-files.ts'
+import { partsOfScene } from './scene-parts.ts'
 
 /** The build runs in the project's root. With `import.meta.glob`, Vite would bundle each file as a module. */
 const SOURCES = readSources('.')
@@ -46,6 +47,7 @@ function originOf(name: string): StageOrigin | undefined {
     preset: currentPreset(name, frozen),
     seed: scene.seed,
     hasObjects: scene.scene.length > 0 || scene.command !== '',
+    parts: partsOfScene(scene),
   }
 }
 
@@ -56,7 +58,8 @@ export function clustersFor(
 ): { readonly origin: StageOrigin; readonly exercise?: StageOrigin | undefined } {
   const lesson = originOf(`lesson:${page}`)
   const exercise = originOf(`exercise:${stage.exercise}`)
-  if (lesson) return { origin: lesson, exercise }
+  // A lesson's scene is small, and fetching it would be one more round trip before the prompt.
+  if (lesson) return { origin: { ...lesson, exercise: SCENES.get(`lesson:${page}`)! }, exercise }
   return { origin: exercise ?? { preset: stage.preset ?? 'three-nodes', seed: 1 } }
 }
 

@@ -19,9 +19,6 @@ const BLOCKS = '.prose .sl-markdown-content > *'
 /** The layout changes once scrolling has stopped, because correcting the position would interrupt it. */
 const SETTLE_MILLIS = 120
 
-/** The text and the first figure get the network and the CPU first. */
-const BACKGROUND_START_MILLIS = 3000
-
 /** Other pages always show their stage. */
 const lessonPage = (): HTMLElement | null => document.querySelector('[data-workspace]')
 const toggleButton = (): HTMLElement => document.querySelector('.workspace-toggle')!
@@ -37,24 +34,34 @@ const clusterNeeded = new Promise<void>((resolve) => {
   loadCluster = resolve
 })
 
-let backgroundStart: ReturnType<typeof setTimeout> | undefined
+let hasStarted = false
+let onStarted: () => void
+const clusterStarted = new Promise<void>((resolve) => {
+  onStarted = resolve
+})
 
 function startCluster(): void {
-  clearTimeout(backgroundStart)
+  hasStarted = true
   setStandby(false)
   loadCluster()
+  onStarted()
 }
 
 /** The cluster loads while the reader reads, so that the first command need not wait for it. */
-function scheduleBackgroundStart(): void {
-  backgroundStart = setTimeout(() => {
-    setStandby(true)
-    loadCluster()
-  }, BACKGROUND_START_MILLIS)
+function startOnStandby(): void {
+  if (hasStarted) return
+  setStandby(true)
+  loadCluster()
 }
+
+/** A browser paints right after the callbacks of a frame, and before the next task. */
+const afterPaint = (callback: () => void): void => void requestAnimationFrame(() => setTimeout(callback))
 
 /** Resolves when the page's cluster and terminal have to be loaded. */
 export const whenWorkspaceNeeded = (): Promise<void> => (lessonPage() ? clusterNeeded : Promise.resolve())
+
+/** Resolves when the workspace opens or the reader comes near a task, which ends the standby. */
+export const whenWorkspaceStarted = (): Promise<void> => (lessonPage() ? clusterStarted : Promise.resolve())
 
 function extentOf(element: Element): Extent {
   const { top, bottom } = element.getBoundingClientRect()
@@ -121,7 +128,7 @@ export function followReader(): void {
   if (!lessonPage()) return
   toggleButton().addEventListener('click', toggle)
   onStageWanted(reveal)
-  if (!savesData()) scheduleBackgroundStart()
+  if (!savesData()) afterPaint(startOnStandby)
   // A share link is opened for its cluster.
   if (location.hash.startsWith('#s=')) store('sessionStorage', choiceName(), 'open')
   const hasWorkToResume = lastCluster(pageName()) === 'exercise' || hasSession(pageName())

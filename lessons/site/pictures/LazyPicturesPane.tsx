@@ -4,9 +4,11 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../page/strings.ts'
+import { whenWorkspaceStarted } from '../page/workspace.ts'
 import { PICTURE_STRINGS } from './strings.ts'
 
-const loadPane = () => import('./PicturesPane.tsx')
+/** A lesson's workspace may begin with this tab, but nobody sees it on standby. */
+const loadPane = () => whenWorkspaceStarted().then(() => import('./PicturesPane.tsx'))
 
 export function LazyPicturesPane({ language }: { readonly language: Language }) {
   const [module, setModule] = useState<typeof import('./PicturesPane.tsx') | 'failed'>()

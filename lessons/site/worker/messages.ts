@@ -29,7 +29,9 @@ export interface StageOrigin {
   readonly hasObjects?: boolean
   /** The terminals show notes about what kubefold does not model. */
   readonly hasNotes?: boolean
-  /** An exercise that is not part of the course. `preset` names it. */
+  /** The parts of the engine that are downloaded before the scene is built. Any other is loaded when it is needed. */
+  readonly parts?: readonly string[]
+  /** The scene that `preset` names. Without it, the worker fetches the scene. */
   readonly exercise?: LoadedExercise
   /** Files for the home directory, which are applied in order before the user starts. */
   readonly manifests?: readonly (readonly [name: string, text: string])[]
