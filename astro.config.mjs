@@ -10,6 +10,7 @@ import { foldedObjectives } from './lessons/site/markdown/objectives.ts'
 import { responsiveTables } from './lessons/site/markdown/tables.ts'
 import { siteOrigin } from './lessons/site/previews/tags.ts'
 import { withCachedMdx } from './scripts/build/cached-mdx.ts'
+import { cachedWorker } from './scripts/build/cached-worker.ts'
 import { externalEngine } from './scripts/build/external-engine.ts'
 import { PAGE_CHUNKS, WORKER_CHUNKS } from './scripts/build/site-chunks.ts'
 import { siteFiles } from './scripts/build/site-files.ts'
@@ -92,7 +93,7 @@ export default defineConfig({
     },
     worker: {
       format: 'es',
-      plugins: () => [uncommonPart()],
+      plugins: () => [cachedWorker(process.cwd(), [BASE]), uncommonPart()],
       rolldownOptions: { output: { codeSplitting: { groups: WORKER_CHUNKS } } },
     },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: { groups: PAGE_CHUNKS } } } } } },

@@ -3,6 +3,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import { lazy } from '../../engine/std/cache.ts'
+import { assertVersioned } from '../../lessons/site/cache/code-version.ts'
 import { siteCache } from '../../lessons/site/cache/store.ts'
 import { figureFileNamed, figureFiles } from '../../lessons/site/figures/catalogue.ts'
 import { namesWithOpening } from '../../lessons/site/figures/opening/names.ts'
@@ -12,7 +13,7 @@ const BUNDLE = 'dist/tools/site-simulations.js'
 
 /** Bundling the engine and loading the bundle is several times as fast as loading its sources. */
 const loadSimulations = lazy(async (): Promise<Simulations> => {
-  await build({
+  const { metafile } = await build({
     entryPoints: ['lessons/site/simulations/engine.ts'],
     outfile: BUNDLE,
     bundle: true,
@@ -20,7 +21,11 @@ const loadSimulations = lazy(async (): Promise<Simulations> => {
     platform: 'node',
     packages: 'external',
     logLevel: 'silent',
+    metafile: true,
   })
+  // An import with a template literal is listed as a pattern, besides the files that it matches.
+  const files = Object.keys(metafile.inputs).filter((file) => !file.includes('*'))
+  assertVersioned(process.cwd(), files)
   return (await import(pathToFileURL(BUNDLE).href)).SIMULATIONS
 })
 

@@ -1,7 +1,7 @@
 /** Identifies the code that builds the site, by a hash of its content. */
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 
 const CODE_FOLDERS = ['engine', 'cli/ui', 'lessons/site', 'scripts/build', 'scripts/site-simulations']
 
@@ -20,13 +20,26 @@ const filesIn = (folder: string): readonly string[] =>
     .map((entry) => join(entry.parentPath, entry.name))
 
 /** The texts, figures and scenes of lessons and exercises do not count. They are the inputs of cached results. */
+const codeFiles = (root: string): readonly string[] => [
+  ...CODE_FILES.map((file) => join(root, file)),
+  ...CODE_FOLDERS.flatMap((folder) => filesIn(join(root, folder))),
+  ...filesIn(join(root, 'exercises')).filter((file) => /\.(ts|json)$/.test(file)),
+]
+
 export function codeVersion(root: string): string {
-  const files = [
-    ...CODE_FILES.map((file) => join(root, file)),
-    ...CODE_FOLDERS.flatMap((folder) => filesIn(join(root, folder))),
-    ...filesIn(join(root, 'exercises')).filter((file) => /\.(ts|json)$/.test(file)),
-  ]
   const hash = createHash('sha256').update(process.version)
-  for (const file of files.sort()) hash.update(`\0${file}\0`).update(readFileSync(file))
+  for (const file of codeFiles(root).toSorted()) hash.update(`\0${file}\0`).update(readFileSync(file))
   return hash.digest('hex').slice(0, 32)
+}
+
+/** Throws if a bundle has a module whose edit would not change the version, because its cached result could become stale. */
+export function assertVersioned(root: string, modules: readonly string[]): void {
+  const versioned = new Set(codeFiles(root))
+  const isOwnFile = (id: string): boolean => !id.startsWith('\0') && !id.includes('node_modules/')
+  const files = modules.filter(isOwnFile).map((id) => resolve(root, id.replace(/\?.*/, '')))
+  const missing = files.find((file) => !versioned.has(file))
+  if (missing !== undefined)
+    throw new Error(
+      `The site's cache does not track ${relative(root, missing)}. Add it to lessons/site/cache/code-version.ts.`,
+    )
 }

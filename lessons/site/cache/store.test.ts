@@ -1,26 +1,9 @@
 /** The cache of the site's build reuses a result only for the same code and the same inputs. */
-import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { readdirSync, renameSync, statSync, utimesSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeEach, expect, test } from 'vitest'
+import { CODE, type Project, temporaryProject } from './fixtures.ts'
 import { openCache } from './store.ts'
-
-const CODE = [
-  'engine/cluster/reduce.ts',
-  'engine/api/schema.json',
-  'exercises/scene-names.ts',
-  'cli/ui/palette.css',
-  'lessons/site/figures/view/FigureView.tsx',
-  'lessons/site/previews/image.ts',
-  'lessons/glossary.yaml',
-  'scripts/build/cached-mdx.ts',
-  'scripts/site-simulations/main.ts',
-  'astro.config.mjs',
-  'ec.config.mjs',
-  'tsconfig.json',
-  // It changes with the version of a package, such as that of the font.
-  'node_modules/.package-lock.json',
-]
 
 const NOT_CODE = [
   'lessons/01-pods/01-your-first-pod/en.mdx',
@@ -30,26 +13,21 @@ const NOT_CODE = [
 ]
 
 let root: string
-
-function write(file: string, text: string): void {
-  mkdirSync(dirname(join(root, file)), { recursive: true })
-  writeFileSync(join(root, file), text)
-}
+let write: Project['write']
 
 /** Each call is a new build. It returns `result` unless an earlier build has stored one. */
 const build = <Result>(result: Result, input = 'input'): Promise<Result> => openCache(root).get([input], () => result)
 
 beforeEach(async () => {
-  root = mkdtempSync(join(tmpdir(), 'kubefold-site-cache-'))
-  for (const file of [...CODE, ...NOT_CODE]) write(file, 'one')
+  const project = temporaryProject()
+  root = project.root
+  write = project.write
   await build('old')
 })
 
-afterEach(() => rmSync(root, { recursive: true }))
-
 test.each(CODE)('an edit of %s invalidates a result, even with the same size and time', async (file) => {
   const { atime, mtime } = statSync(join(root, file))
-  write(file, 'two')
+  write(file, '[]')
   utimesSync(join(root, file), atime, mtime)
   expect(await build('new')).toBe('new')
   expect(readdirSync(join(root, 'dist/site-cache'))).toHaveLength(1)
@@ -61,7 +39,7 @@ test('renaming a file of the code invalidates a result', async () => {
 })
 
 test.each(NOT_CODE)('an edit of %s keeps the results of other inputs', async (file) => {
-  write(file, 'two')
+  write(file, '[]')
   expect(await build('new')).toBe('old')
 })
 
