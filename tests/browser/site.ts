@@ -89,7 +89,8 @@ export function launchChromium(): Promise<Browser> {
 
 /** For tests that open the built site. */
 export function launchBrowser(): Promise<Browser> {
-  if (!existsSync(SITE)) throw new Error('dist/site is missing: run npm run build')
+  if (!existsSync(`${SITE}/previews`))
+    throw new Error('dist/site is missing, or npm start built it without link previews: run npm run build -- course')
   return launchChromium()
 }
 
