@@ -1,14 +1,14 @@
 /** The simulations of the site's build. Each is a pure function of a file's text; the file's path only appears in errors. */
 import type { CheckResult } from '../../../engine/check/model/check-result.ts'
 import { runGalleryCheck } from '../components/gallery/counterexample.ts'
-import type { Cluster, Figure } from '../figures/file/figure.ts'
+import type { Figure } from '../figures/file/figure.ts'
 import { loadFigure } from '../figures/load.ts'
 import { recordOpening } from '../figures/opening/record.ts'
 import { firstFrame } from '../figures/still.ts'
 import type { StillFigure } from '../figures/view/LiveFigure.tsx'
 
 const figures = new Map<string, Figure>()
-const clusters = new Map<string, Cluster>()
+const clusters = new Map<string, Figure['cluster']>()
 
 /** The start of a figure and that of its cluster are memoized by identity. Sharing equal ones starts each only once. */
 function sharedFigure(file: string, text: string): Figure {
