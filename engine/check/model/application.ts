@@ -12,6 +12,7 @@ import type { Assumption } from './assumption.ts'
 import type { PipelineObject } from './cluster-listing.ts'
 import type { DeliveryTool } from './delivery.ts'
 import type { DeploymentEvidence } from './deployment-evidence.ts'
+import type { Doubt } from './doubt.ts'
 import type { Finding } from './finding.ts'
 import type { Guess } from './guess.ts'
 import type { RenderedRelease } from './helm-revision.ts'
@@ -55,6 +56,8 @@ export interface Application {
   readonly ciValues?: string | undefined
   /** Why it is taken to be deployed, or not to be. Without evidence, its faults count as if it were. */
   readonly evidence?: DeploymentEvidence | undefined
+  /** What was not understood on the way from a deploy command or a GitOps root to its objects. */
+  readonly doubts?: readonly Doubt[] | undefined
   /** The label of the entry point from which Flux or Argo CD reaches it. */
   readonly entryPoint?: string | undefined
   /** A program such as `envsubst` or `sed` edits its manifests before they are applied. */

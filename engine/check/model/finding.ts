@@ -1,4 +1,5 @@
 /** A finding is one thing that the checker reports: a rule, a place, a typed cause, and the text that the rule writes for that cause. */
+import type { Doubt } from './doubt.ts'
 import type { Trigger } from './values-result.ts'
 
 export type Severity = 'error' | 'warning' | 'note'
@@ -40,7 +41,11 @@ export interface Cause {
 }
 
 export interface Finding {
+  /** It follows from `impact` and `doubts`; see `grade.ts`. */
   readonly severity: Severity
+  /** The severity that it has if it is true. Absent if it has no doubts. */
+  readonly impact?: Severity
+  readonly doubts?: readonly Doubt[]
   /** The current name of its rule: `invalid-manifest`, `scenario-drain`, `latest-tag`. */
   readonly rule: string
   /** The rule is a lint. */

@@ -3,6 +3,7 @@
  * `envsubst`. `load/pipeline/` reads it without running anything. Paths are those of the `FileTree`.
  */
 
+import type { Doubt } from './doubt.ts'
 import type { Place } from './finding.ts'
 import type { SetFlag } from './set-flags.ts'
 
@@ -28,6 +29,8 @@ export interface SourceCommand {
   readonly isTest?: true
   /** Whether `envsubst`, `sed`, `yq` or another program edits the text before it is applied. */
   readonly isEdited: boolean
+  /** What was not understood in the command, or before it. */
+  readonly doubts?: readonly Doubt[]
   readonly namespace?: string
   readonly release?: string
   /** The values files that exist, in order. */

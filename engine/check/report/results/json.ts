@@ -66,6 +66,8 @@ function findingJson<One extends ReportedFinding>(reported: One) {
     foldPattern: _foldPattern,
     isAdvice: _isAdvice,
     isUnconfirmed: _isUnconfirmed,
+    impact: _impact,
+    doubts: _doubts,
     ...finding
   } = reported
   const because = finding.because?.length || !finding.fix ? finding.because : [finding.fix]

@@ -1,0 +1,30 @@
+/**
+ * A doubt is something that the checker does not know, and that could make a finding false. Rules and loaders only state their doubts.
+ * `grade.ts` decides what follows from them, and reports show each as a question.
+ */
+import type { Place } from './finding.ts'
+
+/** What the user can tell the checker, to remove a doubt. */
+export interface Question {
+  /** One sentence, such as `Which values does charts/shop get?` Doubts with the same text are one question. */
+  readonly text: string
+  /** The lines of `kubefold.yaml` that answer it. */
+  readonly config?: string
+  /** The command that answers it. */
+  readonly command?: string
+}
+
+export interface Doubt {
+  /**
+   * - `use`: whether the file is deployed at all.
+   * - `content`: what is done to the file on its way to the cluster, such as values, patches, substitutions and the namespace.
+   * - `surroundings`: what the cluster or an image has besides the input.
+   */
+  readonly about: 'use' | 'content' | 'surroundings'
+  /** What was not understood, as a clause: `the flag --post-renderer is not understood`. It never quotes a value, which may be secret. */
+  readonly reason: string
+  /** Where that stands. */
+  readonly place?: Place
+  /** A loader may leave it out. The doubt then gets the usual question about its application. */
+  readonly question?: Question
+}
