@@ -7,6 +7,7 @@ import { isAnsweredByAssume } from '../../../engine/check/findings/cluster/missi
 import type { Config, LintSelection } from '../../../engine/check/model/config.ts'
 import { type Finding, headline, placeText } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
+import { isUnconfirmed } from '../../../engine/check/model/grade.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
 import { LINTS, settingOf } from '../../../engine/check/rules/lints/lints.ts'
 import { canonicalRule, ruleNamed } from '../../../engine/check/rules/registry.ts'
@@ -36,8 +37,8 @@ function mayBeShortened(finding: Finding, requested: readonly string[]): boolean
 }
 
 /** A finding with a gap stays among the others, because the report counts what was not checked from them. */
-const dependsOnUnseen = ({ isUnconfirmed, guesses, gap }: Finding): boolean =>
-  !gap && Boolean(isUnconfirmed || guesses?.length)
+const dependsOnUnseen = (finding: Finding): boolean =>
+  !finding.gap && (isUnconfirmed(finding) || Boolean(finding.guesses?.length))
 
 /** Moves advice and unconfirmed warnings out of the findings, unless they fail the run. */
 export function withAdviceApart(report: Report, exit: number, options: AdviceOptions): ReadableReport {
@@ -47,20 +48,20 @@ export function withAdviceApart(report: Report, exit: number, options: AdviceOpt
   const isAdvice = (finding: Finding): boolean =>
     mayBeShortened(finding, fullAdvice) && (finding.isAdvice ?? ruleNamed(finding.rule)?.isAdvice === true)
   // With a base, every finding is one that the change adds, which is evidence of a mistake.
-  const isUnconfirmed = (finding: Finding): boolean =>
+  const isShortened = (finding: Finding): boolean =>
     (finding.notDeployed !== undefined || (!report.base && dependsOnUnseen(finding))) &&
     mayBeShortened(finding, fullAdvice) &&
     !isAdvice(finding)
   const withoutAdvice = <Part extends Pick<Report, 'findings'>>(part: Part): Part => ({
     ...part,
-    findings: part.findings.filter((finding) => !isAdvice(finding) && !isUnconfirmed(finding)),
+    findings: part.findings.filter((finding) => !isAdvice(finding) && !isShortened(finding)),
   })
   return {
     ...withoutAdvice(report),
     applications: report.applications.map(withoutAdvice),
     checks: report.checks.map(withoutAdvice),
     advice: rankedFindings(report).filter(isAdvice),
-    unconfirmed: rankedFindings(report).filter(isUnconfirmed),
+    unconfirmed: rankedFindings(report).filter(isShortened),
   }
 }
 

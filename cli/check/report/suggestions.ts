@@ -1,5 +1,6 @@
 /** Sets the suggestions of `--search-values` apart from the other findings, and gives each one line. Each format escapes the lines. */
 import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
+import { isSuggestion } from '../../../engine/check/model/grade.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
 import { allFindings } from '../../../engine/check/report/results/findings.ts'
 import { headline, onOneLine } from './wording.ts'
@@ -12,7 +13,7 @@ const MAX_PART_LENGTH = 160
 
 const withoutOwnSuggestions = <Part extends Pick<Report, 'findings'>>(part: Part): Part => ({
   ...part,
-  findings: part.findings.filter(({ isSuggestion }) => !isSuggestion),
+  findings: part.findings.filter((finding) => !isSuggestion(finding)),
 })
 
 export function withoutSuggestions(report: Report): Report {
@@ -31,7 +32,7 @@ function suggestionLine(finding: Finding, isComplete: boolean): string {
 
 /** Unless `isComplete`, only the first few are listed, and long messages are cut. Flags stay whole, so that they can be copied. */
 export function suggestionLines(report: Report, isComplete: boolean): readonly string[] {
-  const suggestions = allFindings(report).filter(({ isSuggestion }) => isSuggestion)
+  const suggestions = allFindings(report).filter(isSuggestion)
   const lines = suggestions.map((finding) => suggestionLine(finding, isComplete))
   const hidden = isComplete ? 0 : lines.length - MAX_SUGGESTIONS
   return hidden > 0 ? [...lines.slice(0, MAX_SUGGESTIONS), `… and ${hidden} more (--verbose shows all)`] : lines

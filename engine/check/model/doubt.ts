@@ -19,12 +19,15 @@ export interface Doubt {
    * - `use`: whether the file is deployed at all.
    * - `content`: what is done to the file on its way to the cluster, such as values, patches, substitutions and the namespace.
    * - `surroundings`: what the cluster or an image has besides the input.
+   * - `tried-values`: whether anybody would use the values that `--search-values` made up. Nothing answers this.
    */
-  readonly about: 'use' | 'content' | 'surroundings'
+  readonly about: 'use' | 'content' | 'surroundings' | 'tried-values'
   /** What was not understood, as a clause: `the flag --post-renderer is not understood`. It never quotes a value, which may be secret. */
   readonly reason: string
   /** Where that stands. */
   readonly place?: Place
-  /** A loader may leave it out. The doubt then gets the usual question about its application. */
+  /** Without one, a doubt about `use` or `content` gets the usual question about its application, and any other has no answer. */
   readonly question?: Question
+  /** The input has evidence for the mistake all the same, such as a near miss. Reports then show the finding in full. */
+  readonly hasEvidence?: boolean
 }

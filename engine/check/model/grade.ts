@@ -18,4 +18,12 @@ export function withDoubts(finding: Finding, added: readonly Doubt[]): Finding {
 }
 
 /** Whether the finding becomes an error if the answers to its questions confirm what the checker has assumed. */
-export const awaitsAnswer = (finding: Finding): boolean => impactOf(finding) === 'error' && finding.severity !== 'error'
+export const awaitsAnswer = (finding: Finding): boolean =>
+  impactOf(finding) === 'error' && finding.severity === 'warning'
+
+/** Whether the finding has a doubt, and no evidence against that doubt. Reports for people shorten such a warning. */
+export const isUnconfirmed = ({ isUnconfirmed, doubts = [] }: Finding): boolean =>
+  isUnconfirmed === true || doubts.some(({ hasEvidence }) => !hasEvidence)
+
+/** Whether the values that a search has tried may be to blame for the finding. */
+export const isSuggestion = ({ isSuggestion }: Finding): boolean => isSuggestion === true
