@@ -7,7 +7,7 @@ import { isAnsweredByAssume } from '../../../engine/check/findings/cluster/missi
 import type { Config, LintSelection } from '../../../engine/check/model/config.ts'
 import { type Finding, headline, placeText } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
-import { isUnconfirmed } from '../../../engine/check/model/grade.ts'
+import { isUnconfirmed, whyNotDeployed } from '../../../engine/check/model/grade.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
 import { LINTS, settingOf } from '../../../engine/check/rules/lints/lints.ts'
 import { canonicalRule, ruleNamed } from '../../../engine/check/rules/registry.ts'
@@ -37,8 +37,7 @@ function mayBeShortened(finding: Finding, requested: readonly string[]): boolean
 }
 
 /** A finding with a gap stays among the others, because the report counts what was not checked from them. */
-const dependsOnUnseen = (finding: Finding): boolean =>
-  !finding.gap && (isUnconfirmed(finding) || Boolean(finding.guesses?.length))
+const dependsOnUnseen = (finding: Finding): boolean => !finding.gap && isUnconfirmed(finding)
 
 /** Moves advice and unconfirmed warnings out of the findings, unless they fail the run. */
 export function withAdviceApart(report: Report, exit: number, options: AdviceOptions): ReadableReport {
@@ -49,7 +48,7 @@ export function withAdviceApart(report: Report, exit: number, options: AdviceOpt
     mayBeShortened(finding, fullAdvice) && (finding.isAdvice ?? ruleNamed(finding.rule)?.isAdvice === true)
   // With a base, every finding is one that the change adds, which is evidence of a mistake.
   const isShortened = (finding: Finding): boolean =>
-    (finding.notDeployed !== undefined || (!report.base && dependsOnUnseen(finding))) &&
+    (whyNotDeployed(finding) !== undefined || (!report.base && dependsOnUnseen(finding))) &&
     mayBeShortened(finding, fullAdvice) &&
     !isAdvice(finding)
   const withoutAdvice = <Part extends Pick<Report, 'findings'>>(part: Part): Part => ({
@@ -94,16 +93,17 @@ const MAX_HEADLINE = 300
 function quotingLine(rule: string, findings: readonly Finding[]): AdviceLine {
   const first = findings[0]!
   const others = findings.length > 1 ? `, and ${findings.length - 1} more` : ''
-  const excuse = first.notDeployed ? ` (not deployed: ${first.notDeployed})` : ''
+  const notDeployed = whyNotDeployed(first)
+  const excuse = notDeployed ? ` (not deployed: ${notDeployed})` : ''
   const whole = headline(first).split('\n')[0]!
   const statement = whole.length > MAX_HEADLINE ? `${whole.slice(0, MAX_HEADLINE)}…` : whole
-  const hint = isAnsweredByAssume(first) && !first.notDeployed ? '; add what exists to cluster.assume' : ''
+  const hint = isAnsweredByAssume(first) && !notDeployed ? '; add what exists to cluster.assume' : ''
   const text = `${placeText(first.place)}: ${levelOf(first)}: ${statement}${others}${excuse}${hint}`
   return { findings, text, command: `kubefold explain ${rule}` }
 }
 
 export const quotingLines = (findings: readonly Finding[]): readonly AdviceLine[] =>
-  [...groupBy(findings, ({ rule, notDeployed }) => `${rule} ${notDeployed !== undefined}`).values()].map((same) =>
+  [...groupBy(findings, (finding) => `${finding.rule} ${whyNotDeployed(finding) !== undefined}`).values()].map((same) =>
     quotingLine(same[0]!.rule, same),
   )
 

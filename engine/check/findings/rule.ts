@@ -31,7 +31,7 @@ export interface RuleDocumentation {
 }
 
 /** The part of a finding that follows from its cause. */
-export type FindingText = Pick<Finding, 'message'> &
+export type FindingText = Pick<Finding, 'message' | 'isWrongKey'> &
   Partial<
     Pick<
       Finding,

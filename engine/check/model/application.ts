@@ -58,6 +58,10 @@ export interface Application {
   readonly evidence?: DeploymentEvidence | undefined
   /** What was not understood on the way from a deploy command or a GitOps root to its objects. */
   readonly doubts?: readonly Doubt[] | undefined
+  /** The doubts about single files of plain manifests, by path. */
+  readonly fileDoubts?: ReadonlyMap<string, Doubt>
+  /** It is one of several at the root of a repository, and nothing says how it is deployed. */
+  readonly isDeploymentUnstated?: true
   /** The label of the entry point from which Flux or Argo CD reaches it. */
   readonly entryPoint?: string | undefined
   /** A program such as `envsubst` or `sed` edits its manifests before they are applied. */

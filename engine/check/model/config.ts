@@ -80,6 +80,8 @@ export interface Config {
   readonly sources?: readonly SourceConfig[]
   /** Patterns in .gitignore syntax, relative to `directory`. */
   readonly exclude: readonly string[]
+  /** The files and folders that are deployed as the checker reads them. */
+  readonly confirm?: readonly string[]
   /** The folder that holds the file. */
   readonly directory: string
   /** The values of placeholders such as `${HOST}`. */

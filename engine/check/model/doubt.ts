@@ -28,6 +28,8 @@ export interface Doubt {
   readonly place?: Place
   /** Without one, a doubt about `use` or `content` gets the usual question about its application, and any other has no answer. */
   readonly question?: Question
+  /** If it comes from a guess (`guess.ts`), the subject of that guess. */
+  readonly guessedSubject?: string
   /** The input has evidence for the mistake all the same, such as a near miss. Reports then show the finding in full. */
   readonly hasEvidence?: boolean
 }

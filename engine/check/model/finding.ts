@@ -67,6 +67,8 @@ export interface Finding {
   readonly cause: Cause
   /** Findings of one rule with the same pattern differ only in names, so a report may fold them. It is not reported. */
   readonly foldPattern?: string
+  /** It is about a key that the schema lacks. Unlike the cause, this is still there once the finding is masked. It is not reported. */
+  readonly isWrongKey?: true
   /** Set when a value in the message is masked: the `id` that a baseline has for the original message. */
   readonly baselineId?: string
   /** How earlier releases reported the same problem, so that their baselines accept it. It is not reported. */
@@ -75,10 +77,6 @@ export interface Finding {
   readonly because?: readonly string[]
   /** The lines of `because` that say how to replay a failed run. A link is long, so text has them after the fix. */
   readonly replayHelp?: readonly string[]
-  /** For an error that was lowered to a warning, the subjects of the assumptions on which it rests. */
-  readonly guesses?: readonly string[]
-  /** For an error that was lowered to a warning because the repository does not deploy its file, how that is known. */
-  readonly notDeployed?: string
   /** What the user can do about it, as a sentence. */
   readonly fix?: string
   /** For a finding of `--search-values`, the values with which it occurs. */

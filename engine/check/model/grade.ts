@@ -27,3 +27,11 @@ export const isUnconfirmed = ({ isUnconfirmed, doubts = [] }: Finding): boolean 
 
 /** Whether the values that a search has tried may be to blame for the finding. */
 export const isSuggestion = ({ isSuggestion }: Finding): boolean => isSuggestion === true
+
+/** The subjects of the guesses on which the finding rests. */
+export const guessesOf = ({ doubts = [] }: Finding): readonly string[] =>
+  doubts.flatMap(({ guessedSubject }) => guessedSubject ?? [])
+
+/** Why the file of the finding may not be deployed, if the user is asked about that. */
+export const whyNotDeployed = ({ doubts = [] }: Finding): string | undefined =>
+  doubts.find(({ about, question }) => about === 'use' && question)?.reason

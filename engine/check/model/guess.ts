@@ -1,7 +1,7 @@
 /**
  * A guess is one reading of a repository that can be read in several ways, such as "these two folders are deployed together". An
- * application records the guesses that it depends on. Each is listed as an assumption, and `rules/guesses/` lowers the errors that
- * rest on one to warnings.
+ * application records the guesses that it depends on. Each is listed as an assumption, and `rules/guesses/` gives a doubt to the
+ * errors that rest on one. Unlike with other doubts, it is known which findings a wrong guess could cause.
  */
 
 import type { Application } from './application.ts'
@@ -11,6 +11,8 @@ import type { Finding } from './finding.ts'
 export interface Guess {
   /** Its message also says what the user can specify to make the guess unnecessary. */
   readonly assumption: Assumption
+  /** The lines of `kubefold.yaml` that state what was guessed. */
+  readonly answer?: string
   /** Names the reading, if it was chosen among several by how well the repository builds. */
   readonly choice?: string
   /** With `--base`, it counts as certain if nothing in the base speaks against it. */

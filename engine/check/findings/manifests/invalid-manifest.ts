@@ -79,6 +79,7 @@ function describeInvalidManifest(cause: InvalidManifestCause): FindingText {
       return {
         message: cause.error.text,
         ...(cause.error.type === 'required' && !cause.suggestion && { foldPattern: REQUIRED_FIELD_PATTERN }),
+        ...(cause.error.type === 'unknown-field' && { isWrongKey: true }),
         ...optionalFix(fieldSuggestionText(cause.suggestion)),
         ...(because.length > 0 && { because }),
       }

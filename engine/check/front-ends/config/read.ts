@@ -108,6 +108,7 @@ function toConfig(fields: Fields, directory: string, placeOf: PlaceOf): Config {
   return {
     ...(sources && { sources: sources.map((source) => resolveSource(directory, source)) }),
     exclude: exclude ?? [],
+    ...(fields.confirm && { confirm: fields.confirm.map((path) => resolvePath(directory, path)) }),
     directory,
     variables: variables ?? {},
     ...(gitops && {
@@ -149,12 +150,14 @@ const folderOfTemplate = (path: string): string =>
 
 const configuredPaths = ({
   sources = [],
+  confirm = [],
   existing = [],
   assumedPaths = [],
   crds = [],
   gitops,
 }: Config): readonly ConfiguredPath[] => [
   ...sources.flatMap(pathsOfSource),
+  ...pathsInList(confirm, ['confirm']),
   ...pathsInList(gitops?.commonValues ?? [], ['gitops', 'commonValues']),
   ...pathsInList(existing, ['cluster', 'existing']),
   ...assumedPaths.map(({ path, index }) => ({ path, field: ['cluster', 'assume', String(index), 'path'] })),

@@ -101,6 +101,14 @@ export const configSchema = z
       .array(z.string().min(1))
       .nullish()
       .meta({ description: 'Files and folders to skip, in .gitignore syntax.', examples: [['**/testdata/**']] }),
+    confirm: z
+      .array(z.string().min(1))
+      .nullish()
+      .meta({
+        description:
+          'Files and folders that are deployed as kubefold reads them, so that their faults are errors and not questions. `.` confirms the whole repository, except what it evidently does not deploy.',
+        examples: [['deploy/prod', 'charts/web']],
+      }),
     variables: z
       .record(variableName, looseString)
       .nullish()

@@ -4,6 +4,7 @@ import { application, chart, REPOSITORY_URL } from '../../load/argocd/fixtures.t
 import { loadSources } from '../../load/discovery/discover.ts'
 import { configMap, deployment } from '../../load/discovery/fixtures.ts'
 import { memoryFiles } from '../../model/file-tree.ts'
+import { guessesOf } from '../../model/grade.ts'
 import { readConfig } from '../config/read.ts'
 import { checkApplications } from './applications.ts'
 import '../../../parts/index.ts'
@@ -23,7 +24,7 @@ function check(repository, { settings = {}, remotes = [], paths = ['.'] } = {}) 
   const assumptions = results.flatMap((result) => result.assumptions).filter(({ topic }) => topic === 'input')
   return {
     findings,
-    problems: [...new Set(findings.map(({ severity, rule, guesses = [] }) => [severity, rule, ...guesses].join(' ')))],
+    problems: [...new Set(findings.map((one) => [one.severity, one.rule, ...guessesOf(one)].join(' ')))],
     assumed: [...new Set(assumptions.map(({ subject }) => subject))],
     deployed: results.flatMap(({ environment, name }) =>
       environment ? `${environment} ${name.split(/[ /]/).at(-1)}` : [],
@@ -92,9 +93,9 @@ describe('a values file that may be common to all environments', () => {
     }
     const { problems, findings } = check(repository, { remotes })
     expect(problems).toEqual([`warning invalid-manifest ${BASE}`])
-    expect(findings[0].because.at(-1)).toMatch(
-      /^This rests on a guess about root\/values-base.yaml: .*gitops.commonValues/,
-    )
+    expect(findings[0].doubts).toMatchObject([
+      { reason: expect.stringContaining('gitops.commonValues'), question: { text: expect.stringContaining(BASE) } },
+    ])
   })
 
   test.each([
@@ -253,7 +254,7 @@ test.each([
   expect(check(repository, { remotes: [REPOSITORY_URL] }).findings).toMatchObject([
     { rule: 'path-not-found', severity },
   ])
-  expect(check(repository).findings[0].guesses).toContain('git.example.com/shop/deploy')
+  expect(guessesOf(check(repository).findings[0])).toContain('git.example.com/shop/deploy')
 })
 
 test('a path rests on the guess that an uncommitted Flux source is this repository', () =>

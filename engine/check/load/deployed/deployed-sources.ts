@@ -3,15 +3,14 @@ import { unique } from '../../../std/lists.ts'
 import type { Application } from '../../model/application.ts'
 import type { DeploymentEvidence } from '../../model/deployment-evidence.ts'
 import type { FileTree } from '../../model/file-tree.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Manifest } from '../../model/manifest.ts'
 import type { CreatedObject, Pipeline, RemoteInstall, SourceCommand } from '../../model/pipeline.ts'
 import { loadSources, type Sources } from '../discovery/discover.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
-import { commandFinder, isDeployment, manifestFilesOf } from '../files/pipeline-commands.ts'
+import { commandFinder, isDeployment, manifestFilesOf, onlyFile } from '../files/pipeline-commands.ts'
 import { readPipeline } from '../pipeline/read-pipeline.ts'
 import { withEvidence } from './evidence.ts'
 import { type Scope, scopeOf } from './scope.ts'
+import { withUnknownDeployments } from './unknown-deployment.ts'
 
 export interface DeployedSources extends Sources {
   /** The manifests that a program or a person fills in, by path. The other files of their application may be deployed as they are. */
@@ -53,13 +52,8 @@ function exampleFilesOf(
     files,
     commands.filter(({ isEdited }) => !isEdited),
   )
-  const isApplied = (application: Application, file: string): boolean => {
-    const inFile = ({ place }: Manifest | Finding): boolean => place.file === file
-    const { manifests, findings } = application
-    return (
-      commandsOf({ ...application, manifests: manifests.filter(inFile), findings: findings.filter(inFile) }).length > 0
-    )
-  }
+  const isApplied = (application: Application, file: string): boolean =>
+    commandsOf(onlyFile(application, file)).length > 0
   return applications
     .filter(({ type, deployedBy, environment }) => type === 'manifests' && !deployedBy && environment === undefined)
     .flatMap((application) =>
@@ -82,9 +76,17 @@ export function loadDeployedSources(files: FileTree, options: SourceOptions): De
   const hiddenSources = hiddenSourcesOf(scope, deployments)
   const hidden = hiddenSources.length > 0 && { hiddenSources }
   const sources = loadSources(files, { ...options, ...created, ...hidden }, deployments)
+  const { applications, listsDeployments } = withEvidence(files, sources, scope, commands)
+  const facts = {
+    scope,
+    deploymentsOf: commandFinder(files, commands.filter(isDeployment)),
+    listsDeployments,
+    findings: sources.findings,
+    hasValues: Boolean(options.values?.length || options.set?.length),
+  }
   return {
     ...sources,
-    applications: withEvidence(files, sources, scope, commands).map((one) => ({ ...one, ...created })),
+    applications: withUnknownDeployments(applications, facts).map((one) => ({ ...one, ...created })),
     ...(options.ignoresPipelineSettings && { hasIgnoredSettings: commands.filter(isDeployment).some(hasSettings) }),
     templates: new Map<string, DeploymentEvidence>([
       ...exampleFilesOf(files, sources, scope, commands).map((path) => [path, { type: 'example-file' }] as const),

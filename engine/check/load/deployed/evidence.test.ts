@@ -15,6 +15,11 @@ function gradeOf(files, options = {}) {
   return faults[0].notDeployed ?? faults[0].severity
 }
 
+const confirmed = (files, root = '.') => {
+  const path = root === '.' ? 'kubefold.yaml' : `${root}/kubefold.yaml`
+  return { ...files, [path]: `${files[path] ?? 'apiVersion: kubefold/v1\nkind: Config'}\nconfirm: [.]\n` }
+}
+
 const UNLISTED = 'no command or GitOps root names it'
 const APPLIES_K8S = { Makefile: makefile('kubectl apply -f k8s'), 'k8s/web.yaml': deployment('web') }
 
@@ -123,24 +128,8 @@ test.each([
     { ...APPLIES_K8S, 'manifests/prod/db.yaml': deployment('db'), 'manifests/test/db.yaml': broken('db') },
   ],
   [
-    'an Application outside a root that lists only a minority',
-    {
-      ...ROOT,
-      'db/argo.yaml': ['db', 'cache', 'queue'].map((name) => application(name, `apps/${name}`)).join('---\n'),
-      'apps/db/db.yaml': broken('db'),
-      'apps/cache/cache.yaml': deployment('cache'),
-      'apps/queue/queue.yaml': deployment('queue'),
-    },
-  ],
-  ['an example in the folder that a command applies', { ...APPLIES_K8S, 'k8s/db.example.yaml': broken('db') }],
-  ['the folder that a command applies', { ...APPLIES_K8S, 'k8s/db.yaml': broken('db') }],
-  [
     'a file beside the one that a command applies',
     { ...APPLIES_K8S, Makefile: makefile('kubectl apply -f k8s/web.yaml'), 'k8s/db.yaml': broken('db') },
-  ],
-  [
-    'a subfolder of one that is applied recursively',
-    { ...APPLIES_K8S, Makefile: makefile('kubectl apply -R -f k8s'), 'k8s/db/db.yaml': broken('db') },
   ],
   ['an environment that another repository may deploy', { ...APPLIES_K8S, ...overlay('overlays/prod', broken('db')) }],
   ['a folder that a person applies once', { ...ROOT, 'bootstrap/db.yaml': broken('db') }],
@@ -166,19 +155,41 @@ test.each([
     { ...APPLIES_K8S, 'deploy.sh': 'kubectl apply -f "$1"', 'other/db.yaml': broken('db') },
   ],
   [
-    'a base that a command applies, although an unused overlay includes it',
-    {
-      Makefile: makefile('kubectl apply -k base'),
-      ...overlay('base', broken('db')),
-      'big/kustomization.yaml': kustomization('- ../base'),
-    },
-  ],
-  [
     'an overlay that a comment tells the reader to apply',
     {
       Makefile: makefile('kubectl apply -k dev', '# For production, run kubectl apply -k prod'),
       ...overlay('dev', deployment('web')),
       ...overlay('prod', broken('web')),
+    },
+  ],
+])('a fault in %s is a question, and fails once the repository is confirmed', (_, files) => {
+  expect(run(files).exit).toBe(0)
+  expect(gradeOf(confirmed(files))).toBe('error')
+})
+
+test.each([
+  [
+    'an Application outside a root that lists only a minority',
+    {
+      ...ROOT,
+      'db/argo.yaml': ['db', 'cache', 'queue'].map((name) => application(name, `apps/${name}`)).join('---\n'),
+      'apps/db/db.yaml': broken('db'),
+      'apps/cache/cache.yaml': deployment('cache'),
+      'apps/queue/queue.yaml': deployment('queue'),
+    },
+  ],
+  ['an example in the folder that a command applies', { ...APPLIES_K8S, 'k8s/db.example.yaml': broken('db') }],
+  ['the folder that a command applies', { ...APPLIES_K8S, 'k8s/db.yaml': broken('db') }],
+  [
+    'a subfolder of one that is applied recursively',
+    { ...APPLIES_K8S, Makefile: makefile('kubectl apply -R -f k8s'), 'k8s/db/db.yaml': broken('db') },
+  ],
+  [
+    'a base that a command applies, although an unused overlay includes it',
+    {
+      Makefile: makefile('kubectl apply -k base'),
+      ...overlay('base', broken('db')),
+      'big/kustomization.yaml': kustomization('- ../base'),
     },
   ],
   [
@@ -274,7 +285,7 @@ test('a folder test above the repository does not hide the stage in it', () => {
     'manifests/test/db.yaml': broken('db'),
   }
   const files = Object.fromEntries(Object.entries(inside).map(([path, text]) => [`test/shop/${path}`, text]))
-  expect(failingRules(files, { paths: ['test/shop'] })).toHaveLength(1)
+  expect(failingRules(confirmed(files, 'test/shop'), { paths: ['test/shop'] })).toHaveLength(1)
 })
 
 test.each([
@@ -300,6 +311,6 @@ test.each(['work/shop', 'dev/shop'])(
       'infra/prod/db.yaml': broken('db'),
     }
     const files = Object.fromEntries(Object.entries(inside).map(([path, text]) => [`${root}/${path}`, text]))
-    expect(gradeOf(files, { paths: [root] })).toBe('error')
+    expect(gradeOf(confirmed(files, root), { paths: [root] })).toBe('error')
   },
 )

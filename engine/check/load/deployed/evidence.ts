@@ -1,6 +1,6 @@
 /**
  * Says of each application whether the repository deploys it. The evidence is the roots of Flux and Argo CD, the commands of the pipeline,
- * and the defaults of a chart. An application without evidence either way is checked as if it were deployed.
+ * and the defaults of a chart. `unknown-deployment.ts` deals with an application that has no evidence either way.
  */
 
 import { groupBy } from '../../../std/group-by.ts'
@@ -82,13 +82,16 @@ interface Clues {
   readonly listedStages: ReadonlySet<string | undefined>
 }
 
+/** Whether commands or roots name some of the workloads that the repository deploys. */
+const doesListDeployments = ({ scope, roots, standalone, commandsOf }: Clues): boolean =>
+  roots.some(({ readsRepository }) => readsRepository) ||
+  standalone.some((one) => !scope.isExample(one.path) && commandsOf(one).some(isDeployment) && mayRunWorkloads(one))
+
 /** Returns a function that judges an application which no command and no entry point names. */
 function unnamedJudge(clues: Clues): (application: Application) => DeploymentEvidence | undefined {
   const { scope, commands, commandsOf, roots } = clues
   const offered = clues.standalone.filter(({ path }) => !scope.isExample(path))
-  const listsDeployments =
-    roots.some(({ readsRepository }) => readsRepository) ||
-    offered.some((one) => commandsOf(one).some(isDeployment) && mayRunWorkloads(one))
+  const listsDeployments = doesListDeployments(clues)
   const offersChart = offered.some(({ type }) => type === 'helm')
   const isInListedStage = (path: string): boolean =>
     !scope.isBootstrap(path) && clues.listedStages.has(scope.stageFolderOf(path))
@@ -114,7 +117,7 @@ export function withEvidence(
   { applications, entryPoints, kustomizations }: Sources,
   scope: Scope,
   commands: readonly SourceCommand[],
-): readonly Application[] {
+): { readonly applications: readonly Application[]; readonly listsDeployments: boolean } {
   const commandsOf = commandFinder(files, entryPoints.length > 0 ? withoutSweeps(commands) : commands)
   const scripts = unique(commands.map(({ place }) => place.file))
   const deployerFiles = unique(applications.flatMap(({ deployedBy }) => deployedBy?.place.file ?? []))
@@ -128,7 +131,8 @@ export function withEvidence(
   const listedStages = new Set(
     applications.flatMap(({ deployedBy, path }) => (deployedBy && scope.stageFolderOf(path)) ?? []),
   )
-  const judgeUnnamed = unnamedJudge({ scope, commands, commandsOf, roots, standalone, listedStages })
+  const clues = { scope, commands, commandsOf, roots, standalone, listedStages }
+  const judgeUnnamed = unnamedJudge(clues)
 
   const standaloneEvidenceOf = (application: Application): DeploymentEvidence | undefined => {
     const named = application.evidence ?? commandEvidence(commandsOf(application)) ?? gitOpsEvidenceOf(application)
@@ -141,8 +145,9 @@ export function withEvidence(
     if (application.ciValues) return ciValuesEvidence(files, scope, application.path)
     return application.deployedBy ? gitOpsEvidenceOf(application) : standaloneEvidenceOf(application)
   }
-  return applications.map((application) => {
+  const judged = applications.map((application) => {
     const evidence = evidenceOf(application)
     return evidence ? { ...application, evidence } : application
   })
+  return { applications: judged, listsDeployments: doesListDeployments(clues) }
 }

@@ -199,6 +199,9 @@ test('a release with an encrypted values file is a gap, and the others are check
   })
 })
 
+/** Without this, a fault of a chart that nothing deploys is a question. */
+const CONFIRMED = { 'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [.]' }
+
 const UNSET_VALUES = [deployment('{{ .Values.app.name }}'), deployment('"{{ .Values.name }}"')]
 
 test.each([
@@ -206,7 +209,7 @@ test.each([
   ['a Helmfile is beside it', { 'helmfile.yaml': 'releases: []' }, 0],
   ['a command passes a file that is not known', { 'deploy.sh': 'helm install web charts/web -f "$VALUES"' }, 0],
   ['a command passes nothing', { 'deploy.sh': 'helm install web charts/web' }, 1],
-  ['nothing suggests other values', {}, 1],
+  ['nothing suggests other values', CONFIRMED, 1],
 ])('an unset value of a chart, if %s', (_, extra, exit) => {
   for (const template of UNSET_VALUES) {
     const all = { ...chart('charts/web', template), ...chart('charts/db', deployment('db')), ...extra }
@@ -219,14 +222,20 @@ test.each([
 })
 
 test('unknown values do not excuse an error that no value explains', () => {
-  expect(errorsOf(run({ ...chart('web', broken('web')), 'helmfile.yaml': 'releases: []' }))).toHaveLength(1)
+  expect(errorsOf(run({ ...chart('web', broken('web')), 'helmfile.yaml': 'releases: []', ...CONFIRMED }))).toHaveLength(
+    1,
+  )
 })
 
 test.each([
   ['title', 0],
   ['titel', 1],
 ])('an empty field is a gap only if its line reads a blank default: %s', (key, exit) => {
-  const files = { ...chart('web', deployment(`"{{ .Values.${key} }}"`), 'title: ""'), ...chart('db', deployment('db')) }
+  const files = {
+    ...chart('web', deployment(`"{{ .Values.${key} }}"`), 'title: ""'),
+    ...chart('db', deployment('db')),
+    ...CONFIRMED,
+  }
   expect(run(files).exit).toBe(exit)
 })
 
@@ -241,7 +250,7 @@ test('a Helmfile counts however the path to the repository is written', () => {
 })
 
 test('unknown values do not excuse a nil pointer outside .Values', () => {
-  const files = { ...chart('web', deployment('{{ .worker.name }}')), 'helmfile.yaml': 'releases: []' }
+  const files = { ...chart('web', deployment('{{ .worker.name }}')), 'helmfile.yaml': 'releases: []', ...CONFIRMED }
   expect(errorsOf(run(files))).toMatchObject([{ ruleName: 'helm-render' }])
 })
 

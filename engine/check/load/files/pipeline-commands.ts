@@ -4,6 +4,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import type { Application } from '../../model/application.ts'
 import type { DeploymentEvidence } from '../../model/deployment-evidence.ts'
 import type { FileTree } from '../../model/file-tree.ts'
+import type { Place } from '../../model/finding.ts'
 import { isWithin, parentOf } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
 import { referenceFinder } from './kustomize-references.ts'
@@ -19,6 +20,12 @@ export const isDeployment = ({ isDryRun, isTest }: SourceCommand): boolean => !i
 export function manifestFilesOf({ manifests, findings, copiedFromOthers = [] }: NamedSource): readonly string[] {
   const own = manifests.filter((manifest) => !copiedFromOthers.includes(manifest))
   return [...new Set([...own, ...findings].map(({ place }) => place.file))]
+}
+
+/** The part of an application of plain manifests that stands in one file. */
+export function onlyFile(source: NamedSource, file: string): NamedSource {
+  const isInFile = ({ place }: { readonly place: Place }): boolean => place.file === file
+  return { ...source, manifests: source.manifests.filter(isInFile), findings: source.findings.filter(isInFile) }
 }
 
 /** One file is enough: a pipeline often applies only the Deployment, and the other files of its folder were applied once by hand. */

@@ -79,5 +79,9 @@ export const standInGuesses = ({ manifests, assumptions }: Application): readonl
       return [{ assumption, mayCause: (finding) => quotesEncryptedValue(assumption, finding) }]
     const fields = assumption.standInFields
     if (!fields) return []
-    return [{ assumption, mayCause: (finding) => fields.some((field) => mayCause(manifests, field, finding)) }]
+    const variable = /^\$\{(\w+)\}$/.exec(assumption.subject)?.[1]
+    const answer = variable && { answer: `variables: {${variable}: VALUE}` }
+    return [
+      { assumption, ...answer, mayCause: (finding) => fields.some((field) => mayCause(manifests, field, finding)) },
+    ]
   })

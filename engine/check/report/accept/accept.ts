@@ -1,7 +1,7 @@
 /**
  * Marks findings as accepted, so that they no longer fail `kubefold check`. It applies, in order: ignore annotations,
  * `ignore`, `lints` and `severity` in the Config, the baseline (a file of known findings), and the findings that the
- * old revision (`--base`) has too. Of the errors that remain, those in what the repository does not deploy become warnings.
+ * old revision (`--base`) has too. The errors that remain then get the doubts about their deployment.
  */
 
 import { groupBy } from '../../../std/group-by.ts'
@@ -10,7 +10,7 @@ import type { Sources } from '../../load/discovery/discover.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
 import type { Application } from '../../model/application.ts'
 import type { CheckResult } from '../../model/check-result.ts'
-import type { Config, IgnoreEntry } from '../../model/config.ts'
+import type { Config, IgnoreEntry, SeveritySetting } from '../../model/config.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
 import { findingKey, levelOf } from '../../model/finding-level.ts'
@@ -26,6 +26,7 @@ import type { AcceptOptions } from './accept-options.ts'
 import { acceptedKeys, baselineEntriesOf, type LoadedBaseline, oldFormatNote, staleEntries } from './baseline.ts'
 import { baselineText } from './baseline-file.ts'
 import { settleBehindAccepted } from './behind-accepted.ts'
+import { withDeploymentDoubts } from './deployment-doubts.ts'
 import { type RunScope, runScopeOf } from './extent.ts'
 import {
   annotationFinder,
@@ -39,7 +40,6 @@ import {
   unusedEntry,
 } from './ignores.ts'
 import { type BaseFindings, findingsAlsoInBase, knownFindings } from './known-findings.ts'
-import { withUndeployedLowered } from './not-deployed.ts'
 
 export interface AcceptInput {
   readonly files: FileTree
@@ -80,11 +80,12 @@ function applyDecisionToReport(report: Report, decideIn: (application?: Applicat
   }
 }
 
+const severitySettingOf = (finding: Finding, { severity = [] }: Config): SeveritySetting | undefined =>
+  rulesCovering(finding).flatMap((name) => severity.filter(({ rule }) => canonicalRule(rule) === name))[0]
+
 /** Applies the Config's `severity`. An inconclusive finding or a failed build then takes that severity, but still counts as a gap in the coverage. */
-function withSeverity(finding: Finding, { severity = [] }: Config): Finding | AcceptedFinding {
-  const [setting] = rulesCovering(finding).flatMap((name) =>
-    severity.filter(({ rule }) => canonicalRule(rule) === name),
-  )
+function withSeverity(finding: Finding, config: Config): Finding | AcceptedFinding {
+  const setting = severitySettingOf(finding, config)
   if (!setting) return finding
   if (setting.severity === 'off') return { ...finding, acceptedBy: 'severity' }
   if (finding.isSuggestion) return finding
@@ -235,7 +236,14 @@ export function acceptFindings(report: Report, input: AcceptInput): Report {
   // A finding that both the baseline and the base have must not excuse a second instance.
   const known = input.base && knownFindings(afterIgnores, withBaseSeverities(input.base))
   const afterBase = known ? applyDecisionToReport(afterBaseline, () => acceptingKnown(known)) : afterBaseline
-  const result = withUndeployedLowered(withEvidence(afterBase, input.applications), input.templates)
+  const evidenced = withEvidence(afterBase, input.applications)
+  const result = withDeploymentDoubts(evidenced, {
+    files: input.files,
+    options: input.options,
+    templates: input.templates,
+    applicationOf: applicationFinder(evidenced, input.applications),
+    isEnforced: (finding) => severitySettingOf(finding, input.options.config)?.severity === 'error',
+  })
   const unused = unusedSettings(report, afterIgnores, input, runScope, used)
   return settleBehindAccepted({
     ...result,

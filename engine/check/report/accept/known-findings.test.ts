@@ -7,7 +7,11 @@ test.each([
   [[{}], [{}], ['it fails']],
   [[{}], [{ severity: 'warning' }], []],
   [[{ severity: 'warning' }], [{}], ['it fails']],
-  [[{}], [{ severity: 'warning', guesses: [] }], ['it fails']],
+  [
+    [{}],
+    [{ severity: 'warning', doubts: [{ about: 'content', reason: 'guessed', guessedSubject: 'k8s' }] }],
+    ['it fails'],
+  ],
   [[{ object: 'Pod a' }], [{ object: 'Pod b' }], []],
   [[{}], [{ place: { file: 'other.yaml' } }], []],
   [[{}], [{ place: { file: 'other.yaml', pathInChange: 'app.yaml' } }], ['it fails']],

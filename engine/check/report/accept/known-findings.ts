@@ -7,6 +7,7 @@ import { causeUnder } from '../../findings/rule.ts'
 import type { Config } from '../../model/config.ts'
 import type { Finding } from '../../model/finding.ts'
 import { bySeverity, findingKey, LEVELS, levelOf } from '../../model/finding-level.ts'
+import { guessesOf } from '../../model/grade.ts'
 import { baseName } from '../../model/paths.ts'
 import type { Report } from '../../model/report.ts'
 import { stableMessage, stableTitle } from '../../model/stable-text.ts'
@@ -55,7 +56,7 @@ function problemKey(finding: Finding, { ignoresFileName }: Matching): string {
 
 /** An error is not new because the change states the fact that was guessed in the base. */
 const isNoWorse = (finding: Finding, earlier: Finding): boolean =>
-  earlier.guesses !== undefined || LEVELS.indexOf(levelOf(finding)) >= LEVELS.indexOf(levelOf(earlier))
+  guessesOf(earlier).length > 0 || LEVELS.indexOf(levelOf(finding)) >= LEVELS.indexOf(levelOf(earlier))
 
 /** Groups duplicate findings, the most severe first. */
 const instancesOf = (findings: readonly Finding[]): readonly (readonly Finding[])[] => [

@@ -15,6 +15,7 @@ import type {
 } from '../../model/check-result.ts'
 import { evidenceText, isDeployed } from '../../model/deployment-evidence.ts'
 import type { PACKAGED_LINE, Place } from '../../model/finding.ts'
+import { guessesOf, whyNotDeployed } from '../../model/grade.ts'
 import { minorText, SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
 import type { ApplicationResult, Report } from '../../model/report.ts'
 import type { ReplicaSeries, WorkloadOutcome } from '../../model/scenario-result.ts'
@@ -64,12 +65,15 @@ function findingJson<One extends ReportedFinding>(reported: One) {
     formerIdentity: _formerIdentity,
     cause: _cause,
     foldPattern: _foldPattern,
+    isWrongKey: _isWrongKey,
     isAdvice: _isAdvice,
     isUnconfirmed: _isUnconfirmed,
     impact: _impact,
     doubts: _doubts,
     ...finding
   } = reported
+  const guesses = guessesOf(reported)
+  const notDeployed = whyNotDeployed(reported)
   const because = finding.because?.length || !finding.fix ? finding.because : [finding.fix]
   return {
     ...placeJson(place),
@@ -78,6 +82,8 @@ function findingJson<One extends ReportedFinding>(reported: One) {
     ...finding,
     ruleName: rule,
     ...(because && { because }),
+    ...(guesses.length > 0 && { guesses }),
+    ...(notDeployed !== undefined && { notDeployed }),
     ...(isInconclusive && { inconclusive: true }),
     ...(isSuggestion && { suggestion: true }),
   }

@@ -1,5 +1,5 @@
 /**
- * Lowers the errors that rest on a guess (see `model/guess.ts`) to warnings, which name that guess. An error that also occurs if the
+ * Gives a doubt to each error that rests on a guess (see `model/guess.ts`). An error that also occurs if the
  * guess is wrong does not rest on it.
  */
 import { jsonEquals } from '../../../std/json-value.ts'
@@ -7,7 +7,9 @@ import { objectNotInInput } from '../../findings/cluster/missing-object.ts'
 import { downgradeBlankValueError } from '../../load/helm/chart-defaults.ts'
 import { standInGuesses } from '../../load/prepare/stand-in-guesses.ts'
 import type { Application } from '../../model/application.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import { type Finding, type Gap, placeText } from '../../model/finding.ts'
+import { withDoubts } from '../../model/grade.ts'
 import { failsToBuild, type Guess } from '../../model/guess.ts'
 import { titleOf } from '../../model/identity.ts'
 
@@ -52,22 +54,24 @@ const NOT_BUILT: Gap = {
   remedy: 'state the facts in kubefold.yaml',
 }
 
+const doubtOf = ({ assumption: { subject, message, place }, answer }: Guess): Doubt => ({
+  about: 'content',
+  reason: message,
+  place,
+  question: { text: `Has kubefold read ${subject} correctly?`, ...(answer && { config: answer }) },
+  guessedSubject: subject,
+})
+
 export function downgradeIfGuessed(application: Application, finding: Finding, occursIn: OccursIn): Finding {
   if (finding.severity !== 'error') return finding
   const guesses = [...(application.guesses ?? []), ...standInGuesses(application)]
   // The error does not rest on a guess whose other reading has the error too, or does not build at all.
   const isCause = ({ mayCause, otherReading }: Guess): boolean =>
     mayCause(finding) && !otherReading?.(finding).some((other) => failsToBuild(other) || occursIn(other, finding))
-  const causes = guesses.filter(isCause).map(({ assumption }) => assumption)
-  if (causes.length === 0) return finding
-  const reasons = causes.map(({ subject, message }) => `This rests on a guess about ${subject}: ${message}.`)
-  return {
-    ...finding,
-    severity: 'warning',
-    because: [...(finding.because ?? []), ...new Set(reasons)],
-    guesses: [...new Set(causes.map(({ subject }) => subject))],
-    ...(failsToBuild(application) && { gap: NOT_BUILT }),
-  }
+  const bySubject = new Map(guesses.filter(isCause).map((guess) => [guess.assumption.subject, guess]))
+  const doubts = [...bySubject.values()].map(doubtOf)
+  if (doubts.length === 0) return finding
+  return withDoubts({ ...finding, ...(failsToBuild(application) && { gap: NOT_BUILT }) }, doubts)
 }
 
 /** Lowers an error by one guess alone, which has no other reading to compare with. */

@@ -1,0 +1,55 @@
+/** The Config's `confirm`, by which the user says that paths are deployed as kubefold reads them, and the questions that it answers. */
+
+import { pathArgument } from '../../../std/shell-word.ts'
+import type { Application } from '../../model/application.ts'
+import type { Doubt, Question } from '../../model/doubt.ts'
+import type { FileTree } from '../../model/file-tree.ts'
+import { isWithin, relative } from '../../model/paths.ts'
+import type { AcceptOptions } from './accept-options.ts'
+
+export interface Confirmations {
+  /** Whether an entry is this very path. */
+  readonly lists: (path: string) => boolean
+  /** Whether an entry is this path or a folder above it. */
+  readonly covers: (path: string) => boolean
+  /** The path by which the user can confirm the application. */
+  readonly pathOf: (application: Application) => string
+  /** The question for a doubt that has none of its own. `path` is that of the application, or one of its files. */
+  readonly questionFor: (doubt: Doubt, application: Application, path: string) => Question
+}
+
+const PLAIN_SCALAR = /^(?:\.|[A-Za-z_.][\w./-]*)$/
+const YAML_KEYWORD = /^(?:true|false|null|yes|no|on|off|y|n|\.inf|\.nan|\.\d.*)$/i
+
+const yamlString = (text: string): string =>
+  PLAIN_SCALAR.test(text) && !YAML_KEYWORD.test(text) ? text : JSON.stringify(text)
+
+export function confirmationsOf(files: FileTree, { config, paths }: AcceptOptions): Confirmations {
+  const real = (path: string): string => files.realPath(files.normalize(path))
+  const exists = (path: string): boolean => !files.refusal?.(path) && files.stat(path) !== undefined
+  const entries = (config.confirm ?? []).map(real)
+
+  // Without a Config, the user will write one into the checked folder.
+  const asInConfig = (path: string): string => {
+    const folders = config.file === undefined ? paths.filter((one) => one !== '-').map(real) : []
+    const folder = folders.find((one) => one !== real(path) && isWithin(one, real(path))) ?? real(config.directory)
+    return yamlString(relative(folder, real(path)) || '.')
+  }
+  return {
+    lists: (path) => entries.length > 0 && exists(path) && entries.includes(real(path)),
+    covers: (path) => entries.length > 0 && exists(path) && entries.some((entry) => isWithin(entry, real(path))),
+    pathOf: ({ path, deployedBy }) => (deployedBy && !exists(path) ? deployedBy.place.file : path),
+    questionFor({ about }, { type, deployedBy, evidence }, path) {
+      const answer = { config: `confirm: [${asInConfig(path)}]` }
+      const subject = path === '.' ? 'this folder' : path
+      if (about === 'use') return { text: `Is ${subject} deployed?`, ...answer }
+      if (type !== 'helm' || deployedBy || evidence?.type !== 'chart-defaults')
+        return { text: `Is ${subject} deployed as kubefold read it, with no other values or patches?`, ...answer }
+      return {
+        text: `Must ${subject} work with its default values, or does it get others?`,
+        ...answer,
+        command: `kubefold check ${pathArgument(path)} --values FILE`,
+      }
+    },
+  }
+}

@@ -1,0 +1,120 @@
+/** Gives the failures of each application the doubts about how and whether it is deployed, so that only what is known fails a check. */
+
+import { isAboutLack } from '../../findings/cluster/lack.ts'
+import { noEndpointsRule } from '../../findings/cluster/no-endpoints.ts'
+import type { Application } from '../../model/application.ts'
+import { type DeploymentEvidence, evidenceText, isDeployed } from '../../model/deployment-evidence.ts'
+import type { Doubt } from '../../model/doubt.ts'
+import type { FileTree } from '../../model/file-tree.ts'
+import { type Finding, placeText } from '../../model/finding.ts'
+import { levelOf } from '../../model/finding-level.ts'
+import { withDoubts } from '../../model/grade.ts'
+import type { ApplicationResult, Report } from '../../model/report.ts'
+import { coverageGapOf } from '../results/coverage.ts'
+import type { AcceptOptions } from './accept-options.ts'
+import { beyondRepairTest } from './beyond-repair.ts'
+import { type Confirmations, confirmationsOf } from './confirmations.ts'
+
+export interface DoubtInput {
+  readonly files: FileTree
+  readonly options: AcceptOptions
+  readonly applicationOf: (result: ApplicationResult) => Application | undefined
+  /** The files that a program or a person fills in. */
+  readonly templates: ReadonlyMap<string, DeploymentEvidence> | undefined
+  /** Whether the Config makes the rule of the finding an error. */
+  readonly isEnforced: (finding: Finding) => boolean
+}
+
+type DoubtFinder = (finding: Finding) => readonly Doubt[]
+
+const UNSTATED: Doubt = { about: 'content', reason: 'the repository does not say how it is deployed' }
+
+const isDanglingReference = (finding: Finding): boolean =>
+  isAboutLack(finding) || finding.rule === noEndpointsRule.name || finding.rule.startsWith('missing-')
+
+/** The doubt about what the repository evidently does not deploy. Only its own path confirms it, and no folder above. */
+function undeployedFinder(application: Application, { templates }: DoubtInput, confirmed: Confirmations): DoubtFinder {
+  const { evidence } = application
+  const doubtAbout = (path: string, why: DeploymentEvidence, { place }: Finding): readonly Doubt[] => {
+    if (confirmed.lists(path) || confirmed.lists(place.file)) return []
+    const doubt: Doubt = { about: 'use', reason: evidenceText(why) }
+    return [{ ...doubt, question: confirmed.questionFor(doubt, application, path) }]
+  }
+  return (finding) => {
+    const template = templates?.get(finding.place.file)
+    if (template) return doubtAbout(finding.place.file, template, finding)
+    if (!evidence || isDeployed(evidence)) return []
+    if (evidence.type === 'ci-values' && !isDanglingReference(finding)) return []
+    return doubtAbout(application.ciValues ?? confirmed.pathOf(application), evidence, finding)
+  }
+}
+
+/** The doubts about an application that may well be deployed. */
+function unknownsFinder(
+  application: Application,
+  result: ApplicationResult,
+  { files, isEnforced }: DoubtInput,
+  confirmed: Confirmations,
+): DoubtFinder {
+  // With `--base`, a finding remains only if the old revision does not have it when it is read in the same way.
+  const isUnstated = application.isDeploymentUnstated && result.change?.status !== 'changed'
+  const doubts = application.doubts ?? (isUnstated ? [UNSTATED] : [])
+  if (doubts.length === 0 && !application.fileDoubts?.size) return () => []
+  const path = confirmed.pathOf(application)
+  const isBeyondRepair = beyondRepairTest(files, application)
+  const asked = (doubt: Doubt, subject: string): Doubt => ({
+    ...doubt,
+    question: doubt.question ?? confirmed.questionFor(doubt, application, subject),
+  })
+  return (finding) => {
+    const { file } = finding.place
+    // A search of values has tried its values itself.
+    if (finding.trigger || isEnforced(finding) || confirmed.covers(path) || confirmed.covers(file)) return []
+    const ofFile = application.fileDoubts?.get(file)
+    if (ofFile) return [asked(ofFile, file)]
+    const relevant = isBeyondRepair(finding) ? doubts.filter(({ about }) => about === 'use') : doubts
+    return relevant.map((doubt) => asked(doubt, path))
+  }
+}
+
+/** What could not be built stays a gap in the coverage. */
+function doubted(finding: Finding, doubts: readonly Doubt[]): Finding {
+  const { isInconclusive: _, ...decided } = finding
+  const gap = coverageGapOf(finding)
+  return withDoubts({ ...decided, ...(gap && { gap }) }, doubts)
+}
+
+const ruleAndPlace = ({ rule, place }: Finding): string => `${rule} ${placeText(place)}`
+
+export function withDeploymentDoubts(report: Report, input: DoubtInput): Report {
+  const confirmed = confirmationsOf(input.files, input.options)
+  const doubtsIn = (result: ApplicationResult): readonly (readonly Doubt[])[] => {
+    const application = input.applicationOf(result)
+    if (!application) return result.findings.map(() => [])
+    const undeployed = undeployedFinder(application, input, confirmed)
+    const unknowns = unknownsFinder(application, result, input, confirmed)
+    return result.findings.map((finding) => {
+      if (finding.isInconclusive) return undeployed(finding)
+      if (finding.severity !== 'error') return []
+      const evident = undeployed(finding)
+      return evident.length > 0 ? evident : unknowns(finding)
+    })
+  }
+  const doubts = report.applications.map(doubtsIn)
+  const isFailure = (finding: Finding): boolean => ['error', 'inconclusive'].includes(levelOf(finding))
+  // A base that a known overlay includes too is deployed, and its fault is reported there.
+  const known = new Set(
+    report.applications.flatMap(({ findings }, at) =>
+      findings.filter((finding, index) => isFailure(finding) && doubts[at]![index]!.length === 0).map(ruleAndPlace),
+    ),
+  )
+  const graded = (finding: Finding, own: readonly Doubt[]): Finding =>
+    own.length === 0 || known.has(ruleAndPlace(finding)) ? finding : doubted(finding, own)
+  return {
+    ...report,
+    applications: report.applications.map((result, at) => ({
+      ...result,
+      findings: result.findings.map((finding, index) => graded(finding, doubts[at]![index]!)),
+    })),
+  }
+}
