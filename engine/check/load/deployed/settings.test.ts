@@ -267,3 +267,15 @@ test('the namespace of a chart that Helmfile installs is a guess', () => {
     ['warning'],
   ])
 })
+
+test('such a chart is rendered in the namespace that its workloads name', () => {
+  const pod = (name, namespace) =>
+    `{apiVersion: v1, kind: Pod, metadata: {name: ${name}, namespace: ${namespace}}, spec: {containers: [{name: a, image: 'acme/a:1'}]}}`
+  const configMapOf = (...pods) => {
+    const template = [...pods, '{apiVersion: v1, kind: ConfigMap, metadata: {name: agent}}'].join('\n---\n')
+    const { objects } = run({ ...chart('agent', template), 'helmfile.yaml': 'releases: []' })
+    return objects.map(({ object }) => object).find((title) => title.startsWith('ConfigMap'))
+  }
+  expect(configMapOf(pod('a', 'monitoring'))).toBe('ConfigMap monitoring/agent')
+  expect(configMapOf(pod('a', 'monitoring'), pod('b', 'logging'))).toBe('ConfigMap default/agent')
+})

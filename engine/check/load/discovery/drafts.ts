@@ -23,7 +23,7 @@ import type { RenderedApplication } from '../gitops/tool.ts'
 import { withPostProcessing } from '../helm/adjust.ts'
 import { withDefaultsOnly } from '../helm/chart-defaults.ts'
 import { type LoadedChart, loadChart } from '../helm/helm.ts'
-import { namespaceGuess } from '../helm/namespace-guess.ts'
+import { likelyNamespace, namespaceGuess } from '../helm/namespace-guess.ts'
 import { loadKustomization } from '../kustomize/kustomize.ts'
 import { buildRepeatably, type RepeatableBuild } from '../kustomize/kustomize-charts.ts'
 import { sourceStandIn } from '../outline/stand-ins.ts'
@@ -231,10 +231,15 @@ interface LoadedSources {
   readonly fileCount: number
 }
 
-const withNamespaceGuess = (draft: UnpreparedApplication): UnpreparedApplication =>
-  draft.blankValues === 'any' && draft.namespace === undefined
-    ? withGuesses(draft, [namespaceGuess(draft.path)])
-    : draft
+function withNamespaceGuess(
+  draft: UnpreparedApplication,
+  renderIn: (namespace: string) => UnpreparedApplication,
+): UnpreparedApplication {
+  if (draft.blankValues !== 'any' || draft.namespace !== undefined) return draft
+  const namespace = likelyNamespace(draft.manifests)
+  const placed = namespace === undefined ? draft : { ...renderIn(namespace), namespace }
+  return withGuesses(placed, [namespaceGuess(draft.path, namespace)])
+}
 
 /** Renders the charts, except those that another chart or a kustomization includes (`used`) and the user did not name. */
 export function loadCharts(
@@ -258,10 +263,16 @@ export function loadCharts(
     .filter((chart) => !isLibrary(chart))
     .map((chart) => ({ chart, ...render(chart, asInstalled(context, release, chart, own.length === 1)) }))
   const chartValues = { files: release.values, set: release.set }
+  const draftOf = (chart: string, source: LoadedSource): UnpreparedApplication => ({
+    ...unpreparedApplicationOf(context, 'helm', chart, source),
+    chartValues,
+  })
   return {
-    drafts: loaded
-      .map((one) => ({ ...unpreparedApplicationOf(context, 'helm', one.chart, one), chartValues }))
-      .map(withNamespaceGuess),
+    drafts: loaded.map(({ chart, ...source }) =>
+      withNamespaceGuess(draftOf(chart, source), (namespace) =>
+        draftOf(chart, render(chart, { ...release, namespace })),
+      ),
+    ),
     skipped: own.filter(isLibrary).map((chart) => ({ file: join(chart, 'Chart.yaml'), reason: 'a library chart' })),
     fileCount: loaded.reduce((sum, { fileCount }) => sum + fileCount, 0),
   }

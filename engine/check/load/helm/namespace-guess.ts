@@ -1,7 +1,11 @@
-/** A chart that something else installs, such as Helmfile, is rendered in the namespace `default`. That is a guess. */
+/** A chart that something else installs, such as Helmfile, is rendered in a namespace that is a guess. */
 import { type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { unique } from '../../../std/lists.ts'
 import type { Finding } from '../../model/finding.ts'
 import type { Guess } from '../../model/guess.ts'
+import { indexManifests } from '../../model/inventory.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { writtenMetadata } from '../../model/metadata.ts'
 import { join } from '../../model/paths.ts'
 import { startOf } from '../files/positions.ts'
 
@@ -9,11 +13,18 @@ import { startOf } from '../files/positions.ts'
 const isInOtherNamespace = ({ cause }: Finding): boolean =>
   jsonAtPath(cause as unknown as JsonValue, 'intended', 'type') === 'other-namespace'
 
-export const namespaceGuess = (chart: string): Guess => ({
+/** The namespace that the chart's workloads name, if that is one. Its other objects are most likely installed beside them. */
+export function likelyNamespace(manifests: readonly Manifest[]): string | undefined {
+  const named = indexManifests(manifests).workloads.map(({ manifest }) => writtenMetadata(manifest.object).namespace)
+  const [namespace, ...others] = unique(named)
+  return typeof namespace === 'string' && namespace !== 'default' && others.length === 0 ? namespace : undefined
+}
+
+export const namespaceGuess = (chart: string, namespace = 'default'): Guess => ({
   assumption: {
     topic: 'input',
     subject: `the namespace of ${chart}`,
-    message: 'assumed to be "default"; list the chart with its namespace under "sources" in kubefold.yaml',
+    message: `assumed to be "${namespace}"; list the chart with its namespace under "sources" in kubefold.yaml`,
     place: startOf(join(chart, 'Chart.yaml')),
   },
   mayCause: isInOtherNamespace,
