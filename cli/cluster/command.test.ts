@@ -130,6 +130,29 @@ describe.skipIf(process.platform === 'win32')('with a kubectl', () => {
     )
   })
 
+  test.each([
+    [
+      'before advice',
+      'getting credentials: exec: executable gke-gcloud-auth-plugin not found\n\nSee:\n   https://kubernetes.io/docs',
+      'getting credentials: exec: executable gke-gcloud-auth-plugin not found See: https://kubernetes.io/docs',
+    ],
+    [
+      'from a login plugin, between lines of the log',
+      'Token has expired.\nE0105 09:00:00.000000   812 memcache.go:265] no list\nToken has expired.\naws failed.',
+      'Token has expired. aws failed',
+    ],
+  ])("kubectl's error keeps a cause %s", async (_where, stderr, shown) => {
+    write(`${answerFile('/version')}.error`, stderr)
+    await expect(connect(findKubectl([repository]), 'prod')).rejects.toThrow(`context "prod": ${shown}. Make`)
+  })
+
+  test('the cause of a later request that fails is shown too', async () => {
+    await serve({ objects: [SHOP] })
+    write(`${answerFile('/api/v1/nodes?limit=500')}.error`, 'error: You must be logged in to the server (Unauthorized)')
+    const { errors } = await runCommand(snapshotCommand, repository, '--context=prod', '-o', join(home, 'cluster.json'))
+    expect(errors).toContain('failed: error: You must be logged in to the server (Unauthorized).')
+  })
+
   test('a request that hangs, or whose answer is too large or no JSON, fails', async () => {
     await serve({ objects: [] })
     write(answerFile('/large'), JSON.stringify({ text: 'x'.repeat(2000) }))

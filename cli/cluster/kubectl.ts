@@ -5,8 +5,10 @@
  * Parses text from: kubectl
  */
 import { spawn } from 'node:child_process'
+import { withoutUrlCredentials } from '../../engine/check/load/secrets/credentials.ts'
 import type { ReadFailure } from '../../engine/check/model/cluster-snapshot.ts'
 import { isMap, type JsonObject } from '../../engine/std/json-value.ts'
+import { unique } from '../../engine/std/lists.ts'
 import { printable } from '../check/report/printable.ts'
 import { UsageError } from '../command.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
@@ -18,6 +20,8 @@ export interface ClusterClient {
   readonly namespace: string
   readonly version: string
   readonly get: (path: string) => Promise<Answer>
+  /** What kubectl has said so far about the requests whose answer was `failed`, twice in a row. */
+  readonly failureCauses?: ReadonlySet<string>
 }
 
 /** @internal Tests lower these. */
@@ -41,6 +45,8 @@ interface Outcome {
   readonly stderr: string
   readonly endedBy?: 'timeout' | 'size' | undefined
 }
+
+const OUT_OF_TIME: Outcome = { isOk: false, stdout: '', stderr: '', endedBy: 'timeout' }
 
 interface RunOptions {
   readonly timeoutMs: number
@@ -120,9 +126,17 @@ function limiter(count: number): <Result>(task: () => Promise<Result>) => Promis
   }
 }
 
+/** `E0105 09:00:00.000000   812 memcache.go:265] …`. kubectl logs each attempt in this form, and then prints the error itself. */
+const LOG_LINE = /^[IWEF]\d{4} [\d:.]+ +\d+ \S+\] /
+
+/** No single line has the cause: a login plugin writes it before kubectl's error, and kubectl adds advice after its own. */
 function failureText({ stderr, endedBy }: Outcome): string {
-  if (endedBy === 'timeout') return 'kubectl did not finish in time'
-  return printable(stderr.trim().split('\n').at(-1) || 'the answer is not that of a Kubernetes API server')
+  const lines = unique(stderr.split('\n').map((line) => line.trim())).filter((line) => line !== '')
+  const messages = lines.filter((line) => !LOG_LINE.test(line))
+  const said = (messages.length > 0 ? messages : lines.slice(-1)).map(withoutUrlCredentials).join(' ')
+  const text = printable(said).replace(/\.$/, '')
+  if (endedBy !== 'timeout') return text || 'the answer is not that of a Kubernetes API server'
+  return text ? `kubectl did not finish in time: ${text}` : 'kubectl did not finish in time'
 }
 
 /** Logs in with the first request. Throws a `UsageError` if the context does not exist, or its cluster cannot be reached. */
@@ -149,11 +163,16 @@ export async function connect(
     )
   const endsAt = performance.now() + limits.totalMs
   const inTurn = limiter(limits.concurrentRequests)
-  const attempt = (path: string): Promise<Answer> =>
-    inTurn(async () => (performance.now() < endsAt ? answerOf(await request(path)) : 'failed'))
+  const attempt = (path: string): Promise<Outcome> =>
+    inTurn(async () => (performance.now() < endsAt ? request(path) : OUT_OF_TIME))
+  const failureCauses = new Set<string>()
   const get = async (path: string): Promise<Answer> => {
-    const answer = await attempt(path)
-    return answer === 'failed' ? attempt(path) : answer
+    const answer = answerOf(await attempt(path))
+    if (answer !== 'failed') return answer
+    const repeated = await attempt(path)
+    const lastAnswer = answerOf(repeated)
+    if (lastAnswer === 'failed') failureCauses.add(failureText(repeated))
+    return lastAnswer
   }
-  return { namespace: config.stdout.trim() || 'default', version, get }
+  return { namespace: config.stdout.trim() || 'default', version, get, failureCauses }
 }

@@ -6,12 +6,14 @@ import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { snapshotNeeds } from '../../engine/check/run.ts'
 import { counted } from '../../engine/std/plural.ts'
-import { printable } from '../check/report/printable.ts'
+import { errorText, printable } from '../check/report/printable.ts'
 import { UsageError } from '../command.ts'
 import { startTimedProgress } from '../progress.ts'
 import { findKubectl } from './find-kubectl.ts'
 import { connect } from './kubectl.ts'
 import { takeSnapshot } from './take-snapshot.ts'
+
+const MAX_SHOWN_CAUSES = 3
 
 /** `context` must come from the command line, and never from a file. */
 export async function readContext(context: string, files: FileTree, options: RunOptions): Promise<ClusterSnapshot> {
@@ -32,6 +34,8 @@ export async function readContext(context: string, files: FileTree, options: Run
     return await takeSnapshot({ context, client: { ...connected, get }, needsOf, onPods })
   } finally {
     progress.end()
+    for (const cause of [...(connected.failureCauses ?? [])].slice(0, MAX_SHOWN_CAUSES))
+      console.error(errorText(`A request to ${cluster} failed: ${cause}.`))
   }
 }
 
