@@ -405,6 +405,57 @@ describe('objects', () => {
   })
 })
 
+describe('fields that others have set on a live object', () => {
+  const FROM_POD = { name: 'MODE', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }
+  const BY_HAND = { name: 'MODE', value: 'fast' }
+  const web = (container) => deploymentOf('shop/web', { container })
+  const withMetadata = (object, metadata) => ({ ...object, metadata: { ...object.metadata, ...metadata } })
+  const appliedAs = (applied, live) => [
+    SHOP,
+    ...NODES,
+    withMetadata(live, {
+      annotations: { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(applied) },
+    }),
+  ]
+  const edited = appliedAs(web(), web({ env: [BY_HAND] }))
+
+  test('an apply keeps them, and the merged object must be valid', async () => {
+    const report = await check([web({ env: [FROM_POD] })], edited)
+    expect(errorsOf(report)).toEqual(['upgrade-rejected rejected'])
+    expect(allFindings(report)[0].message).toContain('may not be specified when `value` is not empty')
+    const limited = appliedAs(web(), web({ resources: { requests: { cpu: '100m' }, limits: { cpu: '150m' } } }))
+    expect(await errors([deploymentOf('shop/web', { cpu: '151m' })], limited)).toEqual(['upgrade-rejected rejected'])
+    expect(await errors([deploymentOf('shop/web', { cpu: '150m' })], limited)).toEqual([])
+  })
+
+  test.each([
+    ['the manifest clears it', { ...FROM_POD, value: null }, edited],
+    ['the manifest sets another variable', { ...FROM_POD, name: 'OTHER' }, edited],
+    ['the tool had applied it', FROM_POD, appliedAs(web({ env: [BY_HAND] }), web({ env: [BY_HAND] }))],
+    ['nothing records who set it', FROM_POD, [SHOP, ...NODES, web({ env: [BY_HAND] })]],
+  ])('a field is no obstacle if %s', async (_when, variable, live) =>
+    expect(await errors([web({ env: [variable] })], live)).toEqual([]),
+  )
+
+  test.each([
+    [2, ['upgrade-rejected field-conflict']],
+    [3, []],
+  ])("Helm's server-side apply of the value %i meets the manager that set it to 3", async (size, expected) => {
+    const files = {
+      'Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+      'templates/a.yaml': [objectOf('ConfigMap', 'shop/c', { data: { mode: 'new', size: String(size) } })],
+    }
+    const managing = (manager, operation, key) => ({ manager, operation, fieldsV1: { 'f:data': { [key]: {} } } })
+    const metadata = {
+      labels: { 'app.kubernetes.io/managed-by': 'Helm', 'helm.sh/chart': 'web-0.9.0' },
+      annotations: { 'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop' },
+      managedFields: [managing('helm', 'Apply', 'f:mode'), managing('kubectl-edit', 'Update', 'f:size')],
+    }
+    const live = [SHOP, objectOf('ConfigMap', 'shop/c', { data: { mode: 'old', size: '3' } }, metadata)]
+    expect(await errors(files, live, { namespace: 'shop' })).toEqual(expected)
+  })
+})
+
 describe('how the input is loaded', () => {
   const chart = (template) => ({
     'Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',

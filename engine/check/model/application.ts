@@ -74,6 +74,8 @@ export interface Application {
   readonly copiedFromOthers?: readonly Manifest[]
   /** For the old revision from a dump, the titles of the objects that were copied from the new revision. */
   readonly copiedFromNewRevision?: ReadonlySet<string>
+  /** For the same revision, the whole live objects by their ids, as far as it is known which of their fields the tool has applied. */
+  readonly liveObjects?: Readonly<Record<string, Manifest['object']>>
   readonly createdByPipeline?: readonly PipelineObject[] | undefined
   readonly builtImages?: readonly BuiltImage[]
   /** With `--context` or a snapshot, the real cluster that it is deployed to. */

@@ -4,6 +4,7 @@ import type { HttpResponse } from '../../../apiserver/http/message.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import {
   asInvalidUpdate,
+  asKeptFieldRejection,
   type UpgradeRejectedCause,
   upgradeRejectedRule,
 } from '../../findings/changes/upgrade-rejected.ts'
@@ -45,6 +46,21 @@ function conflictFailure(manifest: Manifest, status: Status): DeliveryFailure {
 
 const isAboutRollingUpdate = (finding: Finding): boolean =>
   rejectedFieldOf(finding)?.startsWith('spec.strategy.rollingUpdate') === true
+
+/** For a write that the API server refuses only because of fields that others have set on the real object. */
+export function keptFieldFailures(
+  { tool }: DeliveryRun,
+  { manifest, served }: ObjectWrite,
+  response: HttpResponse,
+): readonly DeliveryFailure[] {
+  const status = responseStatusOf(response)
+  if (status.reason === 'Conflict') return [conflictFailure(manifest, status)]
+  return rejectionFindings(manifest, served, status).map((finding) => ({
+    cause: 'invalid',
+    manifest,
+    finding: asKeptFieldRejection(finding, tool),
+  }))
+}
 
 /** @param live The object as the cluster has it, if it exists. */
 export function rejectedWriteFailures(

@@ -15,7 +15,15 @@ import {
   withAppliedConfiguration,
   withoutNulls,
 } from '../../../kubectl/commands/apply.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
+import {
+  isList,
+  isMap,
+  type JsonObject,
+  type JsonValue,
+  jsonAtPath,
+  jsonEquals,
+  withJsonAtPath,
+} from '../../../std/json-value.ts'
 import { ARGOCD_MANAGER } from '../../load/steps/tools.ts'
 import { collectionPath } from '../../model/api-access.ts'
 import type { ReleaseOwner, WriteMethod } from '../../model/delivery.ts'
@@ -32,6 +40,9 @@ export interface ObjectWrite extends ManifestWithKind {
   /** The manifest of the same object in the old revision. */
   readonly previous?: Manifest | undefined
 }
+
+export const isUnchangedWrite = ({ manifest, previous }: ObjectWrite): boolean =>
+  previous !== undefined && jsonEquals(previous.object, manifest.object)
 
 interface WriteRequest extends ObjectWrite {
   readonly object: JsonObject

@@ -29,6 +29,8 @@ export interface StepOptions extends ApplyOptions {
   readonly setup?: Pick<ClusterSetup, 'placeholders' | 'usingPlaceholders'> | undefined
   /** True if kubefold chose the size of the nodes. A Pod that does not fit is then not an error. */
   readonly hasInferredNodes?: boolean | undefined
+  /** By their ids, the objects as a real cluster has them before these steps. */
+  readonly liveObjects?: Readonly<Record<string, JsonObject>> | undefined
 }
 
 export interface DeliveryRun {

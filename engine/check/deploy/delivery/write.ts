@@ -19,9 +19,10 @@ import { type FieldPath, isBuiltIn, locationIn, nameOf, namespaceOf, titleOf } f
 import { writtenMetadata } from '../../model/metadata.ts'
 import { isRejection, send, warningsIn } from '../apply/apply.ts'
 import { isSmallerQuantity } from './immutable-fields.ts'
+import { refusalByLiveObject } from './live-object.ts'
 import { isImmutableError } from './parse-update-error.ts'
-import { failureAt, rejectedWriteFailures } from './rejections.ts'
-import { type ObjectWrite, sendWrite } from './requests.ts'
+import { failureAt, keptFieldFailures, rejectedWriteFailures } from './rejections.ts'
+import { isUnchangedWrite, type ObjectWrite, sendWrite } from './requests.ts'
 import {
   type DeliveryRun,
   deleteAndWait,
@@ -54,9 +55,6 @@ const changesSubstituted = ({ manifest: { object }, previous }: ObjectWrite, sub
   differingPaths(object, substitute).some(
     (path) => !jsonEquals(jsonAtPath(previous.object, ...path), jsonAtPath(object, ...path)),
   )
-
-const isUnchangedWrite = ({ manifest, previous }: ObjectWrite): boolean =>
-  previous !== undefined && jsonEquals(previous.object, manifest.object)
 
 interface WriteResponses {
   readonly response: HttpResponse
@@ -171,13 +169,19 @@ function afterFailedRecreation(run: DeliveryRun, { manifest, served, method }: O
   notifyWriteObserver(run)
 }
 
+/** A CRD is large and slow to validate, so an unchanged one is not sent again. */
+function answerForUnchangedCrd(write: ObjectWrite, live: JsonObject | undefined): HttpResponse | undefined {
+  const isKept = live && isBuiltIn(write.manifest, 'CustomResourceDefinition') && isUnchangedWrite(write)
+  return isKept ? { code: 200, headers: {}, body: live } : undefined
+}
+
 /** Returns the failures of the write: none if the API server accepted the object. */
 export function writeObject(
   run: DeliveryRun,
   write: ObjectWrite,
   { isDryRun = false } = {},
 ): readonly DeliveryFailure[] {
-  const { manifest, method } = write
+  const { method } = write
   const unnamed = checkName(run, write, isDryRun)
   if (unnamed.length > 0) return unnamed
   const live = getLive(run, write)
@@ -193,15 +197,14 @@ export function writeObject(
   // In a real cluster the expired Job is already gone, so its deletion is not reported as the tool's.
   if (live && hasExpired(run, write, live)) return recreate({ isReported: false })
   if (live && method.recreates === 'always') return recreate({ isReported: true })
-  // A CRD is large and slow to validate, so an unchanged one is not sent again.
-  const isCrd = isBuiltIn(manifest, 'CustomResourceDefinition')
-  const kept = live && isCrd && isUnchangedWrite(write) && { code: 200, headers: {}, body: live }
-  const result = kept ? { response: kept, validated: kept } : sendValidatedWrite(run, write, live, isDryRun)
+  const refusal = refusalByLiveObject(run, write, live)
+  const known = refusal ?? answerForUnchangedCrd(write, live)
+  const result = known ? { response: known, validated: known } : sendValidatedWrite(run, write, live, isDryRun)
   if (!isRejection(result.response)) {
     if (!isDryRun) recordWrite(run, write, live, result)
     return []
   }
   // kubectl and Flux take every invalid update for the change of an immutable field.
   if (live && method.recreates && result.response.code === 422) return recreate({ isReported: true })
-  return rejectedWriteFailures(run, write, live, result.response)
+  return refusal ? keptFieldFailures(run, write, refusal) : rejectedWriteFailures(run, write, live, result.response)
 }

@@ -110,6 +110,7 @@ function simulateUpgradeOnce(
     setup,
     timeout: to.options.timeout,
     hasInferredNodes: to.installation?.deployed?.hasInferredNodes,
+    liveObjects: isRollback ? undefined : from.application.liveObjects,
   }
   const watched = watchDelivery(prepared.history, watching, (observer) =>
     runSteps(prepared.history, withoutAdopting(operation.steps, replacedPlaceholders), { ...options, observer }),

@@ -170,6 +170,16 @@ export const asRenderRejection = (finding: Finding): Finding => ({
   because: [...(finding.because ?? []), 'The chart of the base can be rendered, so the change introduces this error.'],
 })
 
+/** For an `invalid-manifest` finding about a manifest that is invalid only together with a field that others have set. */
+export const asKeptFieldRejection = (finding: Finding, tool: ToolName): Finding => ({
+  ...finding,
+  because: [
+    `The live object has a field that ${tool} did not set, for example from kubectl edit. The apply keeps it, and the merged object is invalid.`,
+    ...(finding.because ?? []),
+  ],
+  fix: 'Remove that field from the live object before you deploy, or make the manifest agree with it.',
+})
+
 const SWITCH_TO_RECREATE = `first run "kubectl patch" on the Deployment with '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'`
 
 /**

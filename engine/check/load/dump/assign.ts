@@ -17,7 +17,7 @@ import { writtenNamespace } from '../files/links.ts'
 import { withObject, withPlaces } from '../files/positions.ts'
 import { prepare } from '../prepare/prepare.ts'
 import { dumpDelivery } from './delivery.ts'
-import { deployedForm, lastApplied, probablyApplied } from './fields.ts'
+import { appliedOnServer, deployedForm, lastApplied, probablyApplied } from './fields.ts'
 import { keptByApply } from './namespaces.ts'
 import { objectsRelevantTo } from './others.ts'
 import { isManagedBy } from './ownership.ts'
@@ -83,6 +83,8 @@ interface RunningObject {
   readonly manifest: Manifest
   /** Absent if the dump does not show it. */
   readonly live?: Manifest
+  /** `live` with the values that were not read. Absent if it is not known which of its fields the tool has applied. */
+  readonly whole?: Manifest['object']
   readonly assumption?: Assumption
 }
 
@@ -120,9 +122,12 @@ function runningObjectOf(
   // A custom resource that is written without a namespace may match a live one in any, so it takes the metadata of the new manifest.
   const isUnscoped = next && !builtInKindOf(next) && writtenNamespace(next.object) === ''
   const object = isUnscoped ? { ...form, metadata: next.object.metadata! } : form
+  // Helm does not use the annotation of kubectl, which may be older than the release.
+  const isRecorded = application.delivery?.release ? (stored ?? appliedOnServer(live)) : applied
   return {
     live,
     manifest: withObject(live, object),
+    ...(next && isRecorded !== undefined && { whole: liveObject }),
     ...(next && !applied && { assumption: assumptionAbout(next, cluster.whenFieldsUnknown) }),
   }
 }
@@ -169,6 +174,9 @@ function oldRevision(application: Application, deployed: readonly RunningObject[
   return {
     ...application,
     copiedFromNewRevision: new Set(guessed.map(({ manifest }) => titleOf(manifest))),
+    liveObjects: Object.fromEntries(
+      deployed.flatMap(({ manifest, whole }) => (whole ? [[objectIdOf(manifest), whole]] : [])),
+    ),
     ...withPlaces({ manifests, findings: [], assumptions: [] }, (place) => ({ ...place, pathInChange })),
     delivery: dumpDelivery(application, new Set(marked.map(({ manifest }) => objectIdOf(manifest)))),
   }

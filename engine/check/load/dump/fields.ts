@@ -70,13 +70,20 @@ function maskOfFields(fields: JsonValue | undefined, live: JsonValue | undefined
 /** The field managers of Helm, Flux, Argo CD and `kubectl apply --server-side`. */
 const TOOL_MANAGERS = /^(helm|helm-controller|kustomize-controller|argocd-controller|kubectl)$/
 
-/** What the tool sent last, or at least its fields. Undefined if the dump does not show that. */
-export function lastApplied(live: Manifest): JsonValue | undefined {
+/** The fields that a tool has applied on the server side, if one has. */
+export function appliedOnServer(live: Manifest): JsonValue | undefined {
   const managers = writtenMetadata(live.object).managedFields
   const applied = (isList(managers) ? managers.filter(isMap) : []).find(
-    ({ manager, operation }) => operation === 'Apply' && TOOL_MANAGERS.test(String(manager)),
+    ({ manager, operation, subresource }) =>
+      operation === 'Apply' && !subresource && TOOL_MANAGERS.test(String(manager)),
   )
-  if (applied) return maskOfFields(applied.fieldsV1, live.object)
+  return applied && maskOfFields(applied.fieldsV1, live.object)
+}
+
+/** What the tool sent last, or at least its fields. Undefined if the dump does not show that. */
+export function lastApplied(live: Manifest): JsonValue | undefined {
+  const applied = appliedOnServer(live)
+  if (applied !== undefined) return applied
   const annotated = parsePlainJson(annotationText(live.object, LAST_APPLIED_ANNOTATION) ?? 'null')
   return isMap(annotated) ? annotated : undefined
 }

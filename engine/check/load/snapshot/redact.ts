@@ -64,6 +64,20 @@ function withoutCredentials(object: JsonObject, isCustom: boolean): JsonObject {
   return withMaskedTexts(mapCredentials(object, isCustom, () => MASK)) as JsonObject
 }
 
+/** Only a server-side apply depends on who manages a field. The entries hold the names of fields, and no values. */
+function fieldManagersOf(live: JsonObject): readonly JsonObject[] {
+  const entries = jsonListAt(live, 'metadata', 'managedFields')
+    .filter(isMap)
+    .filter(({ subresource }) => subresource !== 'status')
+  if (!entries.some(({ operation }) => operation === 'Apply')) return []
+  return entries.map(({ manager = null, operation = null, subresource, fieldsV1 = null }) => ({
+    manager,
+    operation,
+    ...(subresource && { subresource }),
+    fieldsV1,
+  }))
+}
+
 /** Of the status, only the usage of a quota is kept. What a tool applied is reduced to the names of its fields. */
 export function redacted(live: JsonObject, isCustom: boolean): JsonObject {
   const { status, metadata: _, ...body } = live
@@ -74,10 +88,7 @@ export function redacted(live: JsonObject, isCustom: boolean): JsonObject {
     ...jsonMapAt(safe, 'metadata', 'annotations'),
     ...(isMap(applied) && { [LAST_APPLIED_ANNOTATION]: JSON.stringify(shapeOf(applied)) }),
   }
-  const managedFields = jsonListAt(live, 'metadata', 'managedFields')
-    .filter(isMap)
-    .filter(({ operation, subresource }) => operation === 'Apply' && !subresource)
-    .map(({ manager = null, fieldsV1 = null }) => ({ manager, operation: 'Apply', fieldsV1 }))
+  const managedFields = fieldManagersOf(live)
   const metadata = {
     name: name!,
     ...(namespace && { namespace }),
