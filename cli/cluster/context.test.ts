@@ -405,6 +405,69 @@ describe('objects', () => {
   })
 })
 
+describe('what others hold', () => {
+  const IN_USE = ['invalid-manifest address-in-use']
+  const service = (id, nodePort, spec = {}) =>
+    objectOf('Service', id, { spec: { type: 'NodePort', ports: [{ port: 80, nodePort }], ...spec } })
+  const withHolder = (id) => [SHOP, ...NODES, service(id, 30080, { clusterIP: '172.20.0.9' })]
+
+  test.each(['shop/taken', 'other/taken'])('the node port and the cluster IP of %s are in use', async (id) => {
+    const report = await check([service('shop/web', 30080)], withHolder(id))
+    expect(errorsOf(report)).toEqual(IN_USE)
+    expect(allFindings(report)[0].message).toContain(`30080 is already allocated to Service ${id}`)
+    expect(await errors([service('shop/web', 30081, { clusterIP: '172.20.0.9' })], withHolder(id))).toEqual(IN_USE)
+    expect(await errors([service('shop/web', 30081, { clusterIP: '172.20.0.8' })], withHolder(id))).toEqual([])
+  })
+
+  test('a Service keeps its own addresses, and passes a port on only if it gives it up', async () => {
+    const live = withHolder('shop/old')
+    expect(await errors([service('shop/old', 30080, { clusterIP: '172.20.0.9' })], live)).toEqual([])
+    expect(await errors([service('shop/old', 30081), service('shop/web', 30080)], live)).toEqual([])
+    expect(await errors([service('shop/old'), service('shop/web', 30080)], live)).toEqual(IN_USE)
+  })
+
+  test('the Services of all namespaces are read only for a manifest that names an address', async () => {
+    const snapshot = await snapshotFor({ 'a.yaml': [service('shop/web')] }, { objects: withHolder('other/taken') })
+    expect(JSON.stringify(snapshot)).not.toContain('taken')
+    expect(gapsOf(checkWith({ 'a.yaml': [service('shop/web', 30080)] }, snapshot))).toEqual(['the Service list'])
+  })
+
+  const onHost = (hostPort, protocol) => ({ container: { ports: [{ containerPort: hostPort, hostPort, protocol }] } })
+  const withProxy = (nodes) => [SHOP, ...NODES, ...runningOn(nodes, 'other/proxy', onHost(8080))]
+  const NO_PORT = ['not-ready host-port']
+
+  test.each([
+    ['the same port', onHost(8080), ['a', 'b'], NO_PORT],
+    ['the same port, with one node free', onHost(8080), ['a'], []],
+    ['the same port twice, with one node free', { ...onHost(8080), replicas: 2 }, ['a'], NO_PORT],
+    ['another port', onHost(8081), ['a', 'b'], []],
+    ['another protocol', onHost(8080, 'UDP'), ['a', 'b'], []],
+    [
+      'the network of the node',
+      { pod: { hostNetwork: true }, container: { ports: [{ containerPort: 8080 }] } },
+      ['a', 'b'],
+      NO_PORT,
+    ],
+  ])('a host port of another namespace, and a Pod with %s', async (_what, fields, nodes, expected) =>
+    expect(await errors([deploymentOf('shop/web', fields)], withProxy(nodes))).toEqual(expected),
+  )
+
+  test('the host ports of the Pods that are replaced are free', async () => {
+    const fields = { ...onHost(8080), replicas: 2, spec: { strategy: { type: 'Recreate' } } }
+    const live = [SHOP, ...NODES, ...runningOn(['a', 'b'], 'shop/web', fields)]
+    expect(await errors([deploymentOf('shop/web', { ...fields, tag: '2' })], live)).toEqual([])
+  })
+
+  test('nothing is deployed to a terminating namespace, even if the manifests define it', async () => {
+    const inPhase = (name, phase) => objectOf('Namespace', name, { status: { phase } })
+    const manifests = [SHOP, deploymentOf('shop/web')]
+    expect(await errors(manifests, [...NODES, inPhase('shop', 'Terminating')])).toEqual([
+      'invalid-manifest terminating-namespace',
+    ])
+    expect(await errors(manifests, [...NODES, inPhase('shop', 'Active'), inPhase('old', 'Terminating')])).toEqual([])
+  })
+})
+
 describe('fields that others have set on a live object', () => {
   const FROM_POD = { name: 'MODE', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }
   const BY_HAND = { name: 'MODE', value: 'fast' }

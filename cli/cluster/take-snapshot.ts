@@ -16,6 +16,7 @@ import type { ClusterClient } from './kubectl.ts'
 import { type ObjectReader, objectNameIn, objectReader } from './reader.ts'
 import { crdForValidation, webhookRulesOf } from './reduce.ts'
 import { type Discovery, discover, isNamespaceName, pathOf, type Resource } from './resources.ts'
+import { readServiceAddresses } from './service-addresses.ts'
 import { readUsage } from './usage.ts'
 
 /** Listed in the whole cluster, and kept. */
@@ -193,9 +194,10 @@ export async function takeSnapshot({ context, client, needsOf, onPods }: Snapsho
   const ofKind = (pattern: RegExp): readonly JsonObject[] =>
     sorted(reading.kept.values(), objectNameIn).filter(({ kind }) => pattern.test(String(kind)))
   const quotas = ofKind(/^ResourceQuota$/) as readonly unknown[] as readonly ResourceQuota[]
-  const [{ unread, ...usage }, nodeAutoscaler] = await Promise.all([
+  const [{ unread, ...usage }, nodeAutoscaler, addresses] = await Promise.all([
     readUsage({ client, discovery, namespaces, quotas, onPods }),
     findNodeAutoscaler(client, discovery),
+    needs.requestsServiceAddress ? readServiceAddresses(client, discovery) : undefined,
     ...ofKind(/AdmissionPolicyBinding$/).map((binding) => readParameters(reading, binding, namespaces)),
   ])
   const others = [...reader.objects.values()].filter((object) => !reading.kept.has(object))
@@ -204,10 +206,14 @@ export async function takeSnapshot({ context, client, needsOf, onPods }: Snapsho
     ...facts,
     ...(nodeAutoscaler && { nodeAutoscaler }),
     ...usage,
+    ...(addresses?.serviceAddresses && { serviceAddresses: addresses.serviceAddresses }),
     objects: sorted(reading.kept.values(), objectNameIn),
     completeLists: sorted(reader.completeLists, itself),
     present: sorted(others.map(objectNameIn), itself),
     absent: sorted(reader.absent, itself),
-    unread: sorted(withoutRepeats([...discovery.unread, ...reader.unread, ...unread]), itself),
+    unread: sorted(
+      withoutRepeats([...discovery.unread, ...reader.unread, ...unread, ...(addresses?.unread ?? [])]),
+      itself,
+    ),
   }
 }

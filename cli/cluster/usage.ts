@@ -1,5 +1,5 @@
 /**
- * Reads the nodes of a real cluster, and adds up the requests of its Pods, one page at a time. Nothing else of a Pod is kept, so the
+ * Reads the nodes of a real cluster, and adds up the requests and host ports of its Pods, one page at a time. Nothing else of a Pod is kept, so the
  * memory grows with the nodes and with the workloads of the checked namespaces, and not with the Pods.
  */
 import type { KubeObject } from '../../engine/api/object.ts'
@@ -8,12 +8,14 @@ import type { Node, Pod, ResourceQuota } from '../../engine/api/types.generated.
 import type { ObjectName } from '../../engine/check/model/cluster-listing.ts'
 import type {
   ClusterSnapshot,
+  HeldHostPort,
   RequestedAmounts,
   SnapshotNode,
   UnreadItem,
   WorkloadUsage,
 } from '../../engine/check/model/cluster-snapshot.ts'
 import { matchesQuotaScopes, usageOf } from '../../engine/kinds/core/resourcequota/usage.ts'
+import { hostPorts } from '../../engine/scheduler/cache/pod-usage.ts'
 import { podRequests } from '../../engine/scheduler/pod-requests.ts'
 import { parseResourceList } from '../../engine/scheduler/resources.ts'
 import { compareText } from '../../engine/std/json-value.ts'
@@ -33,7 +35,11 @@ interface WorkloadTotals extends Required<ObjectName> {
 interface PodTotals {
   readonly onNodes: Map<string, RequestTotals>
   readonly workloads: Map<string, WorkloadTotals>
+  /** By node, and then by the port with its address and protocol. */
+  readonly hostPorts: Map<string, Map<string, HeldHostPort>>
 }
+
+const noPods = (): PodTotals => ({ onNodes: new Map(), workloads: new Map(), hostPorts: new Map() })
 
 function entryOf<Key, Value>(map: Map<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
   if (!map.has(key)) map.set(key, create())
@@ -59,6 +65,17 @@ function workloadOf({ metadata }: Pod): Required<ObjectName> {
   return isOfDeployment
     ? { kind: 'Deployment', namespace, name: owner.name.slice(0, -suffix.length) }
     : { kind: owner.kind, namespace, name: owner.name }
+}
+
+/** A Pod that is terminating, or that runs a Job, gives its ports back by itself. */
+function addHostPorts(totals: PodTotals, pod: Pod): void {
+  const { nodeName, priority = 0 } = pod.spec
+  const workload = workloadOf(pod)
+  if (!nodeName || pod.metadata.deletionTimestamp || workload.kind === 'Job') return
+  for (const held of hostPorts(pod)) {
+    const onNode = entryOf(totals.hostPorts, nodeName, () => new Map())
+    onNode.set(`${held.port} ${held.protocol} ${held.ip}`, { ...held, priority, workload })
+  }
 }
 
 function addToWorkload({ workloads }: PodTotals, pod: Pod, quotas: readonly ResourceQuota[]): void {
@@ -124,6 +141,7 @@ async function readPods(request: UsageRequest): Promise<PodTotals & Pick<Usage, 
     const onPage = (items: readonly unknown[]): boolean => {
       for (const pod of items as readonly Pod[]) {
         addRequests(totals.onNodes, pod)
+        addHostPorts(totals, pod)
         if (namespaces.includes(pod.metadata.namespace ?? '')) addToWorkload(totals, pod, quotas)
       }
       onPods(items.length)
@@ -139,9 +157,9 @@ async function readPods(request: UsageRequest): Promise<PodTotals & Pick<Usage, 
       })
     return !failure
   }
-  const all: PodTotals = { onNodes: new Map(), workloads: new Map() }
+  const all = noPods()
   if (await count(all)) return { ...all, countedNamespaces: namespaces, unread }
-  const some: PodTotals = { onNodes: new Map(), workloads: new Map() }
+  const some = noPods()
   const isCounted = await Promise.all(namespaces.map((namespace) => count(some, namespace)))
   return { ...some, countedNamespaces: namespaces.filter((_namespace, index) => isCounted[index]), unread }
 }
@@ -159,8 +177,13 @@ export async function readUsage(request: UsageRequest): Promise<Usage> {
   const ofNodes: readonly UnreadItem[] = failure
     ? [{ kind: 'Node', failure: failure === 'not-found' ? 'failed' : failure }]
     : []
+  const withPods = (node: Omit<SnapshotNode, 'requested'>): SnapshotNode => ({
+    ...node,
+    requested: requestedOf(pods.onNodes.get(node.name)),
+    hostPorts: sortedEntries(pods.hostPorts.get(node.name) ?? new Map<string, HeldHostPort>()).map(([, held]) => held),
+  })
   return {
-    nodes: failure ? [] : nodes.map((node) => ({ ...node, requested: requestedOf(pods.onNodes.get(node.name)) })),
+    nodes: failure ? [] : nodes.map(withPods),
     workloads: sortedEntries(pods.workloads).map(([, totals]) => usageOfWorkload(totals)),
     countedNamespaces: pods.countedNamespaces,
     unread: [...ofNodes, ...pods.unread],

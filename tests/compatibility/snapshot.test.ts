@@ -27,7 +27,7 @@ test('a snapshot of format 1', () => {
 })
 
 test.each([
-  ['"format": 1', '"format": 2', 'a newer kubefold wrote it'],
+  ['"format": 1', '"format": 3', 'a newer kubefold wrote it'],
   ['"kubefold/v1"', '"kubefold/v2"', 'a newer kubefold wrote it'],
   ['"kind": "Snapshot"', '"kind": "List"', 'it is not a JSON document of the kind Snapshot'],
   ['"acceptsPods":true', '"acceptsPods":1', 'the field "nodes[0].acceptsPods" is not valid'],

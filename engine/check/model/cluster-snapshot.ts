@@ -2,6 +2,7 @@
  * What was read from a real cluster. `--context` holds it in memory, and `kubefold snapshot` writes it to a file. It is plain data, and
  * never holds the value of a Secret. Amounts are numbers: millicores for CPU, and whole units otherwise.
  */
+import type { HostPort } from '../../scheduler/cache/pod-usage.ts'
 import type { JsonObject } from '../../std/json-value.ts'
 import type { ClusterListing, ObjectName } from './cluster-listing.ts'
 import type { NodeTaint } from './config.ts'
@@ -14,6 +15,20 @@ export interface RequestedAmounts {
   readonly requests: Amounts
 }
 
+/** A port of a node that a Pod of this workload has. */
+export interface HeldHostPort extends HostPort {
+  readonly priority: number
+  readonly workload: Required<ObjectName>
+}
+
+/** What the API server has allocated to a Service, and gives to no other. */
+export interface ServiceAddresses {
+  readonly namespace: string
+  readonly name: string
+  readonly nodePorts: readonly number[]
+  readonly clusterIPs: readonly string[]
+}
+
 export interface SnapshotNode {
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
@@ -22,6 +37,8 @@ export interface SnapshotNode {
   /** It is ready, and not cordoned. */
   readonly acceptsPods: boolean
   readonly requested: readonly RequestedAmounts[]
+  /** Absent in a snapshot of format 1. */
+  readonly hostPorts?: readonly HeldHostPort[]
 }
 
 /** What the Pods of one workload take up. It is free again for an application that defines the workload. */
@@ -66,6 +83,8 @@ export interface ClusterSnapshot extends Omit<ClusterListing, 'source'> {
   /** The namespaces whose Pods were counted. `workloads` has those of them that have Pods. */
   readonly countedNamespaces: readonly string[]
   readonly workloads: readonly WorkloadUsage[]
+  /** Those of all Services of the cluster. They are read only if a manifest asks for a particular node port or cluster IP. */
+  readonly serviceAddresses?: readonly ServiceAddresses[]
   readonly releases: readonly InstalledRelease[]
   /** The objects whose contents matter. Each value of a Secret, and each credential, is replaced by a mask. */
   readonly objects: readonly JsonObject[]

@@ -1,4 +1,5 @@
 /** A real cluster as one application finds it: a snapshot without the application's own objects and Pods. */
+import type { HostPort } from '../../scheduler/cache/pod-usage.ts'
 import type { ClusterListing } from './cluster-listing.ts'
 import type { Amounts, SnapshotNode } from './cluster-snapshot.ts'
 import type { Manifest } from './manifest.ts'
@@ -6,6 +7,16 @@ import type { Manifest } from './manifest.ts'
 export interface FreeNode extends Pick<SnapshotNode, 'name' | 'labels' | 'taints'> {
   /** What is allocatable, less what the Pods of others request. */
   readonly free: Amounts
+  /** The ports that Pods of others have, as far as the application asks for the same numbers. */
+  readonly heldPorts: readonly HostPort[]
+}
+
+/** A node port or a cluster IP that the application asks for, and that a live Service has. */
+export interface HeldAddress {
+  readonly type: 'node-port' | 'cluster-ip'
+  readonly address: string
+  /** A title. */
+  readonly holder: string
 }
 
 export interface LiveCluster {
@@ -20,6 +31,9 @@ export interface LiveCluster {
   readonly quotaUsage: Readonly<Record<string, Readonly<Record<string, string>>>>
   /** By the title of a workload whose manifest leaves its replicas to others, such as an autoscaler, how many it has today. */
   readonly replicas: Readonly<Record<string, number>>
+  readonly heldAddresses: readonly HeldAddress[]
+  /** The namespaces that are being deleted. */
+  readonly terminatingNamespaces: readonly string[]
   /** The types, such as `cert-manager.io/v1/Certificate`, that neither the cluster nor the input defines. */
   readonly unservedTypes: readonly string[]
 }

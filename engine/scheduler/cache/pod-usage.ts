@@ -33,7 +33,7 @@ function portsOfContainer(container: Container): readonly HostPort[] {
 const NONE: readonly Container[] = []
 
 /** Host ports of regular and sidecar containers, which hold them for the lifetime of the Pod. */
-function hostPorts({ spec }: Pod): readonly HostPort[] {
+export function hostPorts({ spec }: Pod): readonly HostPort[] {
   const sidecars = (spec.initContainers ?? NONE).filter((container) => container.restartPolicy === 'Always')
   const longRunning = sidecars.length > 0 ? [...sidecars, ...spec.containers] : spec.containers
   return longRunning.some((container) => container.ports) ? longRunning.flatMap(portsOfContainer) : NO_PORTS

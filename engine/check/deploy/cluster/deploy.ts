@@ -151,7 +151,7 @@ function nodePoolCluster(inventory: ManifestIndex, options: DeployOptions): Empt
     described ?? inferNodePools(inventory, { hasSpareCapacity: dependsOnNodes, peers: options.peers?.inventory })
   const addOns = [...(options.addOns ?? []), ...(needsMetrics(inventory, options) ? ['metrics-server'] : [])]
   const empty = environment.liveCluster?.nodes.length
-    ? startOnLiveNodes(seed, machinesOf(pools))
+    ? startOnLiveNodes(seed, machinesOf(pools), environment.liveCluster.nodes)
     : startCluster(NO_NODES, seed, machinesOf(pools), options.startControllers)
   const started = withFilesAndAddOns(empty, { ...options, addOns })
   // An eviction by a scale-down would be blamed on the scenario or change under test. A Check enables them when a run begins.

@@ -1,16 +1,31 @@
 /** Makes the facts of a real cluster (`LiveCluster`) take effect in the simulated one. The results are added to the `ClusterSetup`. */
-import type { ResourceQuota } from '../../../api/types.generated.ts'
+import type { ResourceQuota, Service } from '../../../api/types.generated.ts'
 import { USED_ELSEWHERE } from '../../../controllers/resourcequota/controller.ts'
 import { MEBIBYTE } from '../../../node/kubelet/eviction/state.ts'
-import { type JsonObject, withJsonAtPath } from '../../../std/json-value.ts'
+import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
+import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.ts'
 import { unknownKindRule } from '../../findings/manifests/unknown-kind.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { typeKeyOf } from '../../load/crds/crd-index.ts'
+import { crdsDefining } from '../../load/snapshot/admission.ts'
+import { requestedAddressesOf } from '../../load/snapshot/held-addresses.ts'
 import { usageWithout } from '../../load/snapshot/quotas.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { groupOf, isBuiltIn, kindOf, locationIn, objectIdOf, titleOf } from '../../model/identity.ts'
+import type { Finding } from '../../model/finding.ts'
+import {
+  builtInKindOf,
+  groupOf,
+  isBuiltIn,
+  kindOf,
+  locationIn,
+  namespaceOf,
+  objectIdOf,
+  pathText,
+  titleOf,
+} from '../../model/identity.ts'
 import type { FreeNode, LiveCluster } from '../../model/live-cluster.ts'
+import type { Manifest } from '../../model/manifest.ts'
 import { referencesOf } from '../../model/references.ts'
 import type { InferredPool } from './infer-nodes.ts'
 import { overrideStoredObject } from './planning.ts'
@@ -23,7 +38,7 @@ const ALLOCATABLE_SHARE_OF_DISK = 0.9
 const DNS_PODS = 2
 
 /** Only the scheduler sees the size. What the Pods of others really use is not known, so the node never runs out of memory. */
-export function poolOfFreeNode({ name, labels, taints, free }: FreeNode, index: number): InferredPool {
+export function poolOfFreeNode({ name, labels, taints, free, heldPorts }: FreeNode, index: number): InferredPool {
   const { cpu = 0, memory = 0, pods = 0, 'ephemeral-storage': disk, ...others } = free
   return {
     count: 1,
@@ -31,7 +46,8 @@ export function poolOfFreeNode({ name, labels, taints, free }: FreeNode, index: 
     milliCpu: cpu,
     memoryBytes: memory + RESERVED_MEMORY,
     ...(disk !== undefined && { ephemeralBytes: Math.ceil(disk / ALLOCATABLE_SHARE_OF_DISK) }),
-    pods: index === 0 ? pods + DNS_PODS : pods,
+    // One Pod stands for all that hold host ports.
+    pods: pods + (index === 0 ? DNS_PODS : 0) + (heldPorts.length > 0 ? 1 : 0),
     zones: [],
     labels,
     taints,
@@ -62,6 +78,10 @@ function planReplicas(setup: ClusterSetup, { replicas }: LiveCluster): void {
   }
 }
 
+function reject({ substitutes }: ClusterSetup, manifest: Manifest, rejections: readonly Finding[]): void {
+  substitutes.set(manifest, { object: manifest.object, rejections })
+}
+
 function rejectUnservedTypes(setup: ClusterSetup, { unservedTypes, listing }: LiveCluster): void {
   for (const manifest of setup.input.manifests.filter((one) => unservedTypes.includes(typeKeyOf(one)))) {
     const finding = createFinding(unknownKindRule, locationIn(manifest, ['kind']), {
@@ -70,7 +90,40 @@ function rejectUnservedTypes(setup: ClusterSetup, { unservedTypes, listing }: Li
       group: groupOf(manifest),
       cluster: listing.source,
     })
-    setup.substitutes.set(manifest, { object: manifest.object, rejections: [finding] })
+    reject(setup, manifest, [finding])
+  }
+}
+
+/** The real cluster's addresses may lie outside the simulated ranges, so the simulated API server cannot allocate them to their holders. */
+function rejectHeldAddresses(setup: ClusterSetup, { heldAddresses }: LiveCluster): void {
+  for (const { manifest, object } of setup.input.all<Service>('Service')) {
+    const findings = requestedAddressesOf(object).flatMap(({ address, path }) => {
+      const held = heldAddresses.find((one) => one.address === address && one.holder !== titleOf(manifest))
+      if (!held) return []
+      const cause = { type: 'address-in-use', field: pathText(path), held } as const
+      return [createFinding(invalidManifestRule, locationIn(manifest, path), cause)]
+    })
+    if (findings.length > 0) reject(setup, manifest, findings)
+  }
+}
+
+/** The simulated namespace controller would finish the deletion at once, and the namespace would then be created again. */
+function rejectInTerminatingNamespaces(
+  setup: ClusterSetup,
+  { terminatingNamespaces, admissionObjects }: LiveCluster,
+): void {
+  const { manifests } = setup.input
+  const isNamespaced = (manifest: Manifest): boolean =>
+    builtInKindOf(manifest)?.namespaced ??
+    crdsDefining([...manifests, ...admissionObjects], [manifest]).some(
+      ({ object }) => jsonAtPath(object, 'spec', 'scope') === 'Namespaced',
+    )
+  const path = ['metadata', 'namespace']
+  for (const manifest of manifests) {
+    const namespace = namespaceOf(manifest)
+    if (!terminatingNamespaces.includes(namespace) || !isNamespaced(manifest)) continue
+    const cause = { type: 'terminating-namespace', field: pathText(path), namespace } as const
+    reject(setup, manifest, [createFinding(invalidManifestRule, locationIn(manifest, path), cause)])
   }
 }
 
@@ -88,6 +141,8 @@ export function planLiveCluster(setup: ClusterSetup, cluster: LiveCluster): void
   planQuotaUsage(setup, cluster)
   planReplicas(setup, cluster)
   rejectUnservedTypes(setup, cluster)
+  rejectHeldAddresses(setup, cluster)
+  rejectInTerminatingNamespaces(setup, cluster)
   markReadersOfSecrets(setup, cluster)
   const planned = new Set([...setup.knownObjects.manifests, ...setup.placeholders].map(objectIdOf))
   setup.placeholders.push(...cluster.admissionObjects.filter((one) => !planned.has(objectIdOf(one))))

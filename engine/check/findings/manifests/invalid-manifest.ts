@@ -4,6 +4,7 @@ import type { FieldType } from '../../../api/schema.ts'
 import { getOwn } from '../../../std/own.ts'
 import type { ApiError } from '../../model/api-error.ts'
 import type { Finding } from '../../model/finding.ts'
+import type { HeldAddress } from '../../model/live-cluster.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type FieldSuggestion, fieldSuggestionText, optionalFix, validatedAgainst } from './schema-wording.ts'
 
@@ -34,6 +35,9 @@ export type InvalidManifestCause =
     }
   /** `apiVersion`, `kind` or `metadata.name` */
   | { readonly type: 'missing-field'; readonly field: string }
+  /** In a real cluster, another Service has the address that `field` asks for. */
+  | { readonly type: 'address-in-use'; readonly field: string; readonly held: HeldAddress }
+  | { readonly type: 'terminating-namespace'; readonly field: string; readonly namespace: string }
   | UnsimulatedMistake
 
 /** A mistake in a kind or a field that only the target version has, so that the simulated API server cannot find it. */
@@ -45,6 +49,8 @@ export type UnsimulatedMistake = { readonly field: string } & (
 
 /** The `foldPattern` of a required field that is empty. Unlike the cause, it is still there once the finding is masked. */
 export const REQUIRED_FIELD_PATTERN = 'required field'
+
+const ADDRESS_NAMES = { 'node-port': 'node port', 'cluster-ip': 'cluster IP' } as const
 
 const QUOTE_FIX = 'Put the value in quotes.'
 
@@ -97,6 +103,16 @@ function describeInvalidManifest(cause: InvalidManifestCause): FindingText {
       }
     case 'missing-field':
       return { message: `missing required field "${cause.field}"` }
+    case 'address-in-use':
+      return {
+        message: `${cause.field}: ${ADDRESS_NAMES[cause.held.type]} ${cause.held.address} is already allocated to ${cause.held.holder}`,
+        fix: 'Choose another value, or remove the field to have one allocated.',
+      }
+    case 'terminating-namespace':
+      return {
+        message: `namespace ${cause.namespace} is being terminated, so nothing can be created in it, and what it holds is deleted`,
+        fix: 'Wait until the namespace is gone and create it again, or deploy to another one.',
+      }
     case 'unsupported-value':
       return {
         message: `${cause.field}: the value ${JSON.stringify(cause.value)} is not supported`,

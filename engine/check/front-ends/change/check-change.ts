@@ -74,7 +74,8 @@ function whenBaseWasAdmitted(environment: Environment): Environment {
   const { liveCluster, existing } = environment
   if (!liveCluster) return environment
   const admissionObjects = withoutRestrictions(liveCluster.admissionObjects)
-  return { ...environment, existing: withoutRestrictions(existing), liveCluster: { ...liveCluster, admissionObjects } }
+  const admitting = { ...liveCluster, admissionObjects, heldAddresses: [], terminatingNamespaces: [] }
+  return { ...environment, existing: withoutRestrictions(existing), liveCluster: admitting }
 }
 
 /** The objects of the environment's other applications. `peers` indexes those of all its applications. */

@@ -1,5 +1,4 @@
 /** Lists what a snapshot leaves open about one application, and the guesses that lower its errors. */
-import { containersOf } from '../../../api/pod-template.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { notReadyRule } from '../../findings/cluster/not-ready.ts'
 import { causeUnder } from '../../findings/rule.ts'
@@ -40,16 +39,15 @@ export function nodeGuesses({ nodeAutoscaler }: ClusterSnapshot, chosen: ChosenN
 
 const dependsOnOtherPods = (workload: Workload): boolean =>
   Boolean(
-    workload.spec.hostNetwork ||
-      workload.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ||
-      workload.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ||
-      containersOf(workload).some(({ container }) => container.ports?.some((port) => port?.hostPort)),
+    workload.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ||
+      workload.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution,
   )
 
 const SAMPLED = 'Of the nodes that are alike for the scheduler, only those with the most room were simulated.'
 const UNAVAILABLE = 'These nodes are cordoned or not ready, and were left out.'
 const PREEMPTED = 'Pods of others with a lower priority were assumed to be preempted, and to take no room.'
-const ONLY_REQUESTS = 'Only the requests of other Pods in the cluster were counted, and not their labels or host ports.'
+const ONLY_REQUESTS =
+  'Only the requests and host ports of other Pods in the cluster were counted, and not their labels.'
 
 export function nodeAssumptionsOf(
   snapshot: ClusterSnapshot,

@@ -7,7 +7,11 @@ import { ask, type Query } from '../../queries/store.ts'
 import { fileText } from '../files/text.ts'
 import { snapshotSchema } from './schema.ts'
 
-const SNAPSHOT_FORMAT = 1
+/**
+ * Format 2 adds the host ports of nodes, the addresses of Services, the phase of a terminating Namespace and the managers of updated fields.
+ * A file of format 1 is read as one in which these were not asked for.
+ */
+const SNAPSHOT_FORMAT = 2
 
 const HEADER = { apiVersion: 'kubefold/v1', kind: 'Snapshot', format: SNAPSHOT_FORMAT }
 
@@ -40,8 +44,8 @@ function readSnapshot(text: string): ClusterSnapshot | string {
     return `it is not a JSON document of the kind Snapshot. ${WRITE_AGAIN}, or give the output of \`kubectl get\` to --base`
   const { apiVersion, format } = value
   if (apiVersion !== HEADER.apiVersion || (typeof format === 'number' && format > SNAPSHOT_FORMAT))
-    return `a newer kubefold wrote it, and this one reads format ${SNAPSHOT_FORMAT} of ${HEADER.apiVersion}. Upgrade kubefold, or take the snapshot again with this version`
-  if (format !== SNAPSHOT_FORMAT) return `the field "format" is not valid. ${WRITE_AGAIN}`
+    return `a newer kubefold wrote it, and this one reads up to format ${SNAPSHOT_FORMAT} of ${HEADER.apiVersion}. Upgrade kubefold, or take the snapshot again with this version`
+  if (format !== 1 && format !== SNAPSHOT_FORMAT) return `the field "format" is not valid. ${WRITE_AGAIN}`
   const result = snapshotSchema.safeParse(value)
   if (result.success) return result.data
   const path = result.error.issues[0]!.path.map((step) => (typeof step === 'number' ? step : String(step)))

@@ -5,10 +5,12 @@ import { createFinding } from '../../findings/rule.ts'
 import type { ClusterSnapshot, UnreadItem } from '../../model/cluster-snapshot.ts'
 import type { Finding, Place } from '../../model/finding.ts'
 import { builtInKindOf, nameOf, titleOf } from '../../model/identity.ts'
+import { indexManifests } from '../../model/inventory.ts'
 import { type KubernetesVersion, minorText } from '../../model/kubernetes-version.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { crdsDefining, livePoliciesFor } from './admission.ts'
-import { knowledgeIn, liveObjectsOf, objectNameOf } from './live-objects.ts'
+import { requestedHostPortsOf, requestsServiceAddress } from './held-addresses.ts'
+import { knowledgeIn, liveObjectsOf, nameKey, objectNameOf } from './live-objects.ts'
 import { namespacesOf, referencedObjectsOf } from './needs.ts'
 import { versionOfSnapshot } from './settings.ts'
 
@@ -22,6 +24,19 @@ export function subjectOf({ kind, namespace, name }: Item): string {
 /** The kinds that are looked up whenever a manifest refers to one. */
 const LOOKED_UP_KIND = /^(ConfigMap|Secret|ServiceAccount|PersistentVolumeClaim)$/
 
+/** The lists of the whole cluster that show who has the addresses that the manifests ask for, and whether the snapshot has those. */
+function addressListsFor(
+  { serviceAddresses, nodes }: ClusterSnapshot,
+  manifests: readonly Manifest[],
+): readonly { readonly kind: string; readonly isKept: boolean }[] {
+  const input = indexManifests(manifests)
+  const requestsHostPort = input.workloads.some((workload) => requestedHostPortsOf(workload).length > 0)
+  return [
+    ...(requestsServiceAddress(input) ? [{ kind: 'Service', isKept: serviceAddresses !== undefined }] : []),
+    ...(requestsHostPort ? [{ kind: 'Pod', isKept: nodes.every(({ hostPorts }) => hostPorts) }] : []),
+  ]
+}
+
 /** What the manifests have come to need since the snapshot was taken. */
 function notAskedFor(snapshot: ClusterSnapshot, manifests: readonly Manifest[]): readonly Item[] {
   const isStored = (one: Manifest): boolean =>
@@ -33,7 +48,11 @@ function notAskedFor(snapshot: ClusterSnapshot, manifests: readonly Manifest[]):
     ...manifests.filter((one) => nameOf(one) !== undefined && isStored(one)).map(objectNameOf),
     ...referencedObjectsOf(manifests).filter(({ kind }) => LOOKED_UP_KIND.test(kind)),
   ]
-  return distinctBy(needed, subjectOf).filter((item) => knowledgeIn(snapshot)(item) === 'not-asked')
+  const unread = new Set(snapshot.unread.map(nameKey))
+  return [
+    ...distinctBy(needed, subjectOf).filter((item) => knowledgeIn(snapshot)(item) === 'not-asked'),
+    ...addressListsFor(snapshot, manifests).filter((list) => !list.isKept && !unread.has(nameKey(list))),
+  ]
 }
 
 function versionGaps(snapshot: ClusterSnapshot, used: KubernetesVersion | undefined, place: Place): readonly Finding[] {

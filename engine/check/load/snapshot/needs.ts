@@ -2,11 +2,13 @@
 import { distinctBy, uniqueSorted } from '../../../std/lists.ts'
 import type { Application } from '../../model/application.ts'
 import { builtInKindOf, groupOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
+import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { isManagedBy } from '../dump/ownership.ts'
 import { requiredObjectsOf } from '../files/links.ts'
 import type { ObjectReference } from '../references/edge.ts'
 import { edgesOf, isReferenceByName } from '../references/edges.ts'
+import { requestsServiceAddress } from './held-addresses.ts'
 
 /** `namespace` is ignored if the kind has none. */
 export interface NamedObject extends ObjectReference {
@@ -20,6 +22,8 @@ export interface SnapshotNeeds {
   readonly objects: readonly NamedObject[]
   /** Words in the manifests that may be the namespace in the host name of a Service. */
   readonly calledNamespaces: readonly string[]
+  /** A manifest asks for a node port or a cluster IP, which a Service of any namespace may have. */
+  readonly requestsServiceAddress: boolean
   /** Whether Helm, Flux or Argo CD has deployed a live object for one of the applications, and may now delete it. */
   readonly isManaged: (live: Manifest) => boolean
 }
@@ -49,6 +53,7 @@ export function snapshotNeedsOf(applications: readonly Application[]): SnapshotN
     namespaces: namespacesOf(manifests),
     objects: distinctBy(named, ({ group = '', kind, namespace, name }) => `${group} ${kind} ${namespace}/${name}`),
     calledNamespaces: uniqueSorted([...hints].flatMap((key) => /^Service ([^/]+)\//.exec(key)?.[1] ?? [])),
+    requestsServiceAddress: requestsServiceAddress(indexManifests(manifests)),
     isManaged: (live) => applications.some((application) => isManagedBy(application, live)),
   }
 }

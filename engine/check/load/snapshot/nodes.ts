@@ -10,7 +10,13 @@ import { groupBy } from '../../../std/group-by.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { interleave, sum } from '../../../std/lists.ts'
 import { getOwn } from '../../../std/own.ts'
-import type { Amounts, ClusterSnapshot, RequestedAmounts, WorkloadUsage } from '../../model/cluster-snapshot.ts'
+import type {
+  Amounts,
+  ClusterSnapshot,
+  HeldHostPort,
+  RequestedAmounts,
+  WorkloadUsage,
+} from '../../model/cluster-snapshot.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { FreeNode } from '../../model/live-cluster.ts'
 import type { Workload } from '../../model/workload.ts'
@@ -83,35 +89,39 @@ function interchangeable(nodes: readonly FreeNode[], known: ManifestIndex): read
   const words = new Set(stringifyJson(selecting).split('"'))
   const isVisible = ([key, value]: readonly [string, string]): boolean =>
     key === HOSTNAME ? words.has(value) : key === ZONE || key === 'kubernetes.io/os' || words.has(key)
-  const keyOf = ({ name, labels, taints }: FreeNode): string =>
-    JSON.stringify([words.has(name) && name, Object.entries(labels).filter(isVisible).sort(), taints])
+  const keyOf = ({ name, labels, taints, heldPorts }: FreeNode): string =>
+    JSON.stringify([words.has(name) && name, Object.entries(labels).filter(isVisible).sort(), taints, heldPorts])
   return [...groupBy(nodes, keyOf).values()]
 }
 
 /**
  * @param known The objects of the application, and those that it finds in the cluster.
  * @param replaced The live workloads that the application defines. The simulation runs their Pods itself.
+ * @param isInTheWay Whether a host port of a live Pod matters to the application.
  */
 export function chooseNodes(
   snapshot: ClusterSnapshot,
   known: ManifestIndex,
   replaced: readonly WorkloadUsage[],
+  isInTheWay: (held: HeldHostPort) => boolean,
 ): ChosenNodes {
   const { workloads } = known
   const priority = Math.max(...workloads.map((workload) => priorityOf(workload, known)))
-  const staysOnNode = (group: RequestedAmounts): boolean => group.priority >= priority
+  const staysOnNode = (group: { readonly priority: number }): boolean => group.priority >= priority
   const ownByNode = groupBy(
     replaced.flatMap(({ onNodes }) => onNodes),
     ({ node }) => node,
   )
   const available = snapshot.nodes.filter(({ acceptsPods }) => acceptsPods)
-  const all = available.map(({ name, labels, taints, allocatable, requested }): FreeNode => {
+  const all = available.map(({ name, labels, taints, allocatable, requested, hostPorts = [] }): FreeNode => {
     const own = (ownByNode.get(name) ?? []).filter(staysOnNode)
     const free = Object.entries(allocatable).map(([resource, amount]) => {
       const byOthers = totalOf(requested.filter(staysOnNode), resource) - totalOf(own, resource)
       return [resource, Math.max(0, amount - Math.max(0, byOthers))]
     })
-    return { name, labels, taints, free: Object.fromEntries(free) }
+    const held = hostPorts.filter((one) => staysOnNode(one) && isInTheWay(one))
+    const heldPorts = held.map(({ ip, protocol, port }) => ({ ip, protocol, port }))
+    return { name, labels, taints, free: Object.fromEntries(free), heldPorts }
   })
   const running = replaced.filter(({ kind }) => kind !== 'DaemonSet').flatMap(({ onNodes }) => onNodes)
   const pods = Math.max(sum(workloads.map(({ maxReplicas }) => maxReplicas)), totalOf(running, 'pods'))

@@ -78,9 +78,15 @@ function fieldManagersOf(live: JsonObject): readonly JsonObject[] {
   }))
 }
 
-/** Of the status, only the usage of a quota is kept. What a tool applied is reduced to the names of its fields. */
+function statusForAdmission({ kind, status }: JsonObject): JsonObject {
+  if (kind === 'ResourceQuota') return { status: { used: jsonMapAt(status, 'used') } }
+  const isTerminating = kind === 'Namespace' && jsonAtPath(status, 'phase') === 'Terminating'
+  return isTerminating ? { status: { phase: 'Terminating' } } : {}
+}
+
+/** Of the status, only what admission reads is kept. What a tool applied is reduced to the names of its fields. */
 export function redacted(live: JsonObject, isCustom: boolean): JsonObject {
-  const { status, metadata: _, ...body } = live
+  const { status: _status, metadata: _metadata, ...body } = live
   const { name, namespace, labels, ownerReferences } = jsonMapAt(live, 'metadata')
   const safe = withoutCredentials({ ...body, metadata: { annotations: safeAnnotations(live) } }, isCustom)
   const applied = parsePlainJson(annotationText(live, LAST_APPLIED_ANNOTATION) ?? 'null')
@@ -97,8 +103,7 @@ export function redacted(live: JsonObject, isCustom: boolean): JsonObject {
     ...(ownerReferences && { ownerReferences }),
     ...(managedFields.length > 0 && { managedFields }),
   }
-  const isQuota = !isCustom && live.kind === 'ResourceQuota'
-  return { ...safe, metadata, ...(isQuota && { status: { used: jsonMapAt(status, 'used') } }) }
+  return { ...safe, metadata, ...(!isCustom && statusForAdmission(live)) }
 }
 
 /** It is valid as the value of a label too. */

@@ -27,6 +27,23 @@ const nestsAtMost = (value: unknown, levels: number): boolean =>
 
 const isLiveObject = (value: unknown): boolean => hasIdentity(value) && nestsAtMost(value, MAX_NESTING)
 
+const port = z.number().min(1).max(65_535).refine(Number.isInteger)
+
+const hostPort = z.object({
+  ip: z.string(),
+  protocol: z.string(),
+  port,
+  priority: z.number(),
+  workload: z.object({ kind: z.string(), namespace: z.string(), name: z.string() }),
+})
+
+const serviceAddresses = z.object({
+  namespace: z.string(),
+  name: z.string(),
+  nodePorts: z.array(port),
+  clusterIPs: texts,
+})
+
 const node = z.object({
   name: z.string().min(1),
   labels: z.record(z.string(), z.string()),
@@ -34,6 +51,7 @@ const node = z.object({
   allocatable: amounts,
   acceptsPods: z.boolean(),
   requested: z.array(z.object(requested)),
+  hostPorts: z.array(hostPort).exactOptional(),
 })
 
 const workload = z.object({
@@ -53,6 +71,7 @@ export const snapshotSchema = z.object({
   nodes: z.array(node).max(2 * MAX_NODES),
   countedNamespaces: texts,
   workloads: z.array(workload),
+  serviceAddresses: z.array(serviceAddresses).exactOptional(),
   releases: z.array(z.object({ name: z.string(), namespace: z.string(), charts: texts })),
   objects: z.array(z.custom<JsonObject>(isLiveObject)),
   completeLists: z.array(z.object(list)),

@@ -8,12 +8,12 @@ import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
 import { type Application, leavesInputUnread } from '../../model/application.ts'
-import type { ClusterListing } from '../../model/cluster-listing.ts'
+import type { ClusterListing, ObjectName } from '../../model/cluster-listing.ts'
 import { type ClusterSnapshot, clusterNameOf } from '../../model/cluster-snapshot.ts'
 import { isDeployed } from '../../model/deployment-evidence.ts'
 import { withGuesses } from '../../model/guess.ts'
 import { isBuiltIn, kindOf, nameOf, objectIdOf, titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
 import { isCrd } from '../../model/kinds.ts'
 import type { LiveCluster } from '../../model/live-cluster.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -34,6 +34,7 @@ import {
   overriddenNodesAssumption,
   webhookAssumption,
 } from './assumptions.ts'
+import { heldServiceAddresses, hostPortTest } from './held-addresses.ts'
 import { knowledgeIn, liveObjectsOf, nameKey, objectNameOf } from './live-objects.ts'
 import { namespacesOf } from './needs.ts'
 import { chooseNodes } from './nodes.ts'
@@ -48,6 +49,8 @@ interface SharedFacts {
   readonly snapshot: ClusterSnapshot
   /** The manifests of all applications, by the id of their object. */
   readonly definitions: ReadonlyMap<string, readonly Manifest[]>
+  /** The same manifests, decoded. */
+  readonly deployed: ManifestIndex
   readonly crds: readonly Manifest[]
   /** The Namespaces that an application creates. */
   readonly newNamespaces: readonly Manifest[]
@@ -137,6 +140,9 @@ function keptReplicas(live: Manifest, next: Manifest | undefined): readonly (rea
   return isWritten ? [] : [[titleOf(next), Math.min(count, MAX_KEPT_REPLICAS)]]
 }
 
+const isTerminatingNamespace = (live: Manifest): boolean =>
+  isBuiltIn(live, 'Namespace') && jsonAtPath(live.object, 'status', 'phase') === 'Terminating'
+
 function withLiveCluster(application: Application, shared: SharedFacts): Application {
   const { snapshot, hasDescribedNodes } = shared
   const { manifests } = application
@@ -150,7 +156,12 @@ function withLiveCluster(application: Application, shared: SharedFacts): Applica
   const ownNames = new Set([...manifests, ...own].map(objectNameOf).map(nameKey))
   const replaced = snapshot.workloads.filter((workload) => ownNames.has(nameKey(workload)))
   const known = indexManifests([...manifests, ...existing])
-  const chosen = hasDescribedNodes || known.workloads.length === 0 ? undefined : chooseNodes(snapshot, known, replaced)
+  const usesLiveNodes = !hasDescribedNodes && known.workloads.length > 0
+  const isInTheWay = hostPortTest(known, ownNames, shared.deployed)
+  const chosen = usesLiveNodes ? chooseNodes(snapshot, known, replaced, isInTheWay) : undefined
+  // The other tools delete what the change removes only after they have applied the rest.
+  const isPrunedFirst = (service: ObjectName): boolean =>
+    application.delivery?.tool === 'Argo CD' && ownNames.has(nameKey(service))
   // An object that was not read may exist, and be part of the usage.
   const unread = manifests.filter((one) => knowledgeIn(snapshot)(objectNameOf(one)) !== 'read')
   const simulated = [...live.filter(isInSimulation), ...unread]
@@ -167,6 +178,8 @@ function withLiveCluster(application: Application, shared: SharedFacts): Applica
     admissionObjects: withCreationExempt(admissionObjectsOf(application, isInSimulation, shared), [...own]),
     quotaUsage: quotaUsageOfOthers(snapshot, namespacesOf(manifests), simulated, replaced),
     replicas: Object.fromEntries([...own].flatMap((one) => keptReplicas(one, findNext(one)))),
+    heldAddresses: heldServiceAddresses(snapshot, indexManifests(manifests), shared.deployed, isPrunedFirst),
+    terminatingNamespaces: live.filter(isTerminatingNamespace).flatMap((one) => nameOf(one) ?? []),
     unservedTypes: shared.hasUnreadInput ? [] : unservedTypesOf(snapshot, manifests, [...manifests, ...shared.crds]),
   }
   const { place } = manifests[0]!
@@ -193,6 +206,7 @@ export function withLiveClusters(
   const shared: SharedFacts = {
     snapshot,
     definitions: groupBy(manifests, objectIdOf),
+    deployed: indexManifests(manifests),
     crds: manifests.filter(isCrd),
     newNamespaces: distinctBy(
       manifests.filter((one) => isBuiltIn(one, 'Namespace') && !findLive(one)),
