@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { snapshotText } from '../../engine/check/load/snapshot/file.ts'
 import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
 import { coverageOf } from '../../engine/check/report/results/coverage.ts'
+import { outcomeOf } from '../../engine/check/report/results/exit-code.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import '../../engine/parts/index.ts'
 import { checkWith, deploymentOf, nodeOf, objectOf, runningOn, snapshotFor } from './fixtures.ts'
@@ -402,6 +403,35 @@ describe('objects', () => {
     expect(planOf(report)).toEqual([])
     expect(assumed(report)).toEqual(expect.arrayContaining(['Secret shop/db', 'Deployment shop/web']))
     expect(planOf(await check(withData({ password: 'other', user: 'a' }), running))).toEqual(['update Secret shop/db'])
+  })
+})
+
+describe('denied requests', () => {
+  const WEB = deploymentOf('shop/web')
+  const pinned = objectOf('Service', 'shop/web', { spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 30080 }] } })
+  const onHost = deploymentOf('shop/web', { container: { ports: [{ containerPort: 80, hostPort: 80 }] } })
+
+  test.each([
+    [/./, 'inconclusive', [WEB]],
+    [/deployments/, 'inconclusive', [WEB]],
+    [/resourcequotas/, 'inconclusive', [WEB]],
+    [/namespaces(\/shop)?$/, 'inconclusive', [WEB]],
+    [/v1\/services$/, 'inconclusive', [WEB, pinned]],
+    [/v1\/pods$/, 'inconclusive', [onHost]],
+    [/(deployments|namespaces)$/, 'passed', [WEB]],
+    [/v1\/(pods|services|nodes)$/, 'passed', [WEB]],
+    [/secrets|cronjobs/, 'passed', [WEB, objectOf('Secret', 'shop/db')]],
+  ])('without %s, the result is %s', async (denied, outcome, manifests) =>
+    expect(outcomeOf(await check(manifests, [SHOP, ...NODES], { denied }))).toBe(outcome),
+  )
+
+  test('an object that was not read is not said to be new', async () => {
+    const manifests = [WEB, objectOf('Secret', 'shop/db')]
+    const blind = await check(manifests, [SHOP, ...NODES], { denied: /./ })
+    expect(blind.applications[0].change).toEqual({ status: 'changed', tool: 'kubectl', isIncomplete: true })
+    expect(planOf(await check(manifests, [SHOP, ...NODES], { denied: /secrets/ }))).toEqual([
+      'create Deployment shop/web',
+    ])
   })
 })
 

@@ -19,6 +19,12 @@ const quotaIn = (namespace) =>
   objectOf('ResourceQuota', `${namespace}/q`, { spec: { hard: { 'requests.cpu': '500m' } } })
 const widget = (name, size) => objectOf('Widget', `custom/${name}`, { apiVersion: 'example.com/v1', size })
 
+const service = (id, nodePort, clusterIP) =>
+  objectOf('Service', id, { spec: { type: 'NodePort', clusterIP, ports: [{ port: 80, nodePort }] } })
+const onHost = (id, hostPort) => deployment(id, { container: { ports: [{ containerPort: 80, hostPort }] } })
+const withVariableFromPod = (id, name) =>
+  deployment(id, { tag: '2', container: { env: [{ name, valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }] } })
+
 /** By application: its manifests, and whether they fail. */
 const CHANGES = {
   'pod-security': [[deployment('restricted/web', { tag: '2' })], true],
@@ -33,11 +39,19 @@ const CHANGES = {
   'too-large': [[deployment('plain/large', { cpu: '501m' }, 'a')], true],
   'exact-fit': [[deployment('plain/exact', { cpu: '500m' }, 'b')], false],
   immutable: [[deployment('plain/web', { labels: { app: 'web', tier: 'front' } })], true],
+  'node-port-in-use': [[service('plain/port', 30080)], true],
+  'cluster-ip-in-use': [[service('plain/ip', 30081, '10.96.0.80')], true],
+  'free-addresses': [[service('plain/free', 30082, '10.96.0.82')], false],
+  'host-port-in-use': [[onHost('plain/same-port', 8080)], true],
+  'free-host-port': [[onHost('plain/other-port', 8081)], false],
+  'terminating-namespace': [[deployment('leaving/web')], true],
+  'variable-set-by-hand': [[withVariableFromPod('plain/edited', 'MODE')], true],
+  'other-variable': [[withVariableFromPod('plain/also-edited', 'OTHER')], false],
   secret: [[objectOf('Secret', 'plain/db', { stringData: { password: PASSWORD } })], false],
 }
 
 const LIVE = [
-  ...['restricted', 'full', 'roomy', 'limited', 'policed', 'custom', 'plain'].map((name) =>
+  ...['restricted', 'full', 'roomy', 'limited', 'policed', 'custom', 'plain', 'others', 'leaving'].map((name) =>
     objectOf('Namespace', name),
   ),
   ...['a', 'b'].map((pool) => nodeOf(pool, '2', { pool })),
@@ -92,6 +106,10 @@ const LIVE = [
   ),
   ...['a', 'b'].map((pool) => deployment(`plain/other-${pool}`, { cpu: '1500m' }, pool)),
   ...['full', 'roomy'].map((namespace) => deployment(`${namespace}/other`, { cpu: '300m' })),
+  service('others/holder', 30080, '10.96.0.80'),
+  onHost('others/holder', 8080),
+  deployment('plain/edited'),
+  deployment('plain/also-edited'),
   deployment('restricted/web'),
   deployment('plain/web', { container: { env: [{ name: 'DB_PASSWORD', value: PASSWORD }] } }),
 ]
@@ -143,6 +161,9 @@ beforeAll(async () => {
   await cluster.kubectl('apply', '--filename=role.yaml,live.json')
   await decidedRollouts(LIVE, { mayFail: false })
   await cluster.kubectl('label', 'namespace', 'restricted', 'pod-security.kubernetes.io/enforce=restricted')
+  await cluster.kubectl('set', 'env', '--namespace=plain', 'deployment/edited', 'deployment/also-edited', 'MODE=fast')
+  // No namespace controller runs, so it stays Terminating.
+  await cluster.kubectl('delete', 'namespace', 'leaving', '--wait=false')
 })
 
 afterAll(async () => {
@@ -159,7 +180,7 @@ async function checkAs(...flags) {
   return { failing: [...new Set(failing)].sort(), gaps: report.coverage.leftOut }
 }
 
-test('a user without permissions gets gaps, and no error about an object', async () => {
+test('a user without permissions gets an inconclusive result, and no error about an object', async () => {
   const { code, text } = await runCommand(
     check,
     join(repository, 'over-quota/app.json'),
@@ -168,7 +189,7 @@ test('a user without permissions gets gaps, and no error about an object', async
     '--verbose',
   )
   expect(text).toContain('the cluster denied the request')
-  expect(code).toBe(0)
+  expect(code).toBe(4)
 })
 
 test('with the ClusterRole of the manual, the verdicts are those of the control plane', async () => {

@@ -116,7 +116,7 @@ export function planCounts({ plan, isIncomplete }: ChangeResult): string {
     const count = byAction[action as ObjectChange['action']]
     return count > 0 ? [`${count} ${words}`] : []
   })
-  const unknown = isIncomplete ? ['unknown for the objects that could not be rendered'] : []
+  const unknown = isIncomplete ? ['unknown for the objects that could not be rendered or read'] : []
   return [...counts, ...unknown].join(', ') || 'no object changes'
 }
 

@@ -80,6 +80,8 @@ export interface Application {
   readonly builtImages?: readonly BuiltImage[]
   /** With `--context` or a snapshot, the real cluster that it is deployed to. */
   readonly liveCluster?: LiveCluster
+  /** If that cluster is the base too, the titles of the objects that it may or may not have, because they were not read. */
+  readonly unreadObjects?: readonly string[]
   /** Set if its unit was only outlined, so that it may lack its objects and findings. */
   readonly outline?: Outline | undefined
   /** Set if it comes from a summary. Its manifests then have only names. */

@@ -106,7 +106,7 @@ export interface ChangeResult {
   readonly status: 'added' | 'changed' | 'removed' | 'unchanged'
   readonly tool: ToolName
   readonly plan?: ChangePlan
-  /** Objects could not be rendered in one of the revisions. What happens to them is unknown, and the plan leaves them out. */
+  /** Objects could not be rendered in one of the revisions, or read from the cluster. What happens to them is unknown, and the plan leaves them out. */
   readonly isIncomplete?: true
   /** Simulated time from the first write until the cluster was steady again. Absent if that never happened, or nothing was simulated. */
   readonly duration?: Millis

@@ -6,8 +6,9 @@ import type { FindingText, Rule } from '../rule.ts'
 
 /** The object of the finding is what is not known, such as `Secret shop/db` or `the Pod list`. */
 export type ClusterNotReadCause =
-  | { readonly type: ReadFailure | 'not-asked' }
-  | { readonly type: 'policy-reads-user' | 'policy-lacks-parameters' }
+  /** `isEssential`: without it, the change cannot be compared with what is there. */
+  | { readonly type: ReadFailure; readonly isEssential: boolean }
+  | { readonly type: 'not-asked' | 'policy-reads-user' | 'policy-lacks-parameters' }
   /** `used` is the version that the manifests were checked against instead. */
   | { readonly type: 'unknown-version'; readonly version: string; readonly used: string }
 
@@ -31,6 +32,14 @@ function describeClusterNotRead(cause: ClusterNotReadCause): FindingText {
     }
   }
   const gap = GAPS[cause.type]
+  if ('isEssential' in cause && cause.isEssential)
+    return {
+      severity: 'warning',
+      isInconclusive: true,
+      message: `it was not read, because ${gap.reason}, so it is not known whether the cluster accepts the change`,
+      fix: `To check it, ${gap.remedy}.`,
+      gap,
+    }
   const outcome = cause.type.startsWith('policy-') ? 'it was not evaluated' : 'it was not read'
   return { message: `${outcome}, because ${gap.reason}`, gap }
 }
@@ -39,7 +48,7 @@ export const clusterNotReadRule: Rule<ClusterNotReadCause> = {
   name: 'cluster-not-read',
   severity: 'note',
   description: 'With --context or a snapshot, a fact of the cluster could not be read or used.',
-  why: 'What was not read is never taken to be absent, so the real cluster may reject what passes here.',
+  why: 'What was not read is never taken to be absent, so the real cluster may reject what passes here. Without the objects that the manifests define, or the limits of their namespaces, the result is inconclusive.',
   fix: 'Grant the permission to read it, or take the snapshot again.',
   describe: describeClusterNotRead,
 }

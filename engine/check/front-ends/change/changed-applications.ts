@@ -28,6 +28,7 @@ import { removalGuessOf } from './select/removed-children.ts'
 import { withUnbuiltSourcesPaired } from './select/unbuilt-sources.ts'
 import { type ApplicationVersion, isUnaffected } from './select/unchanged.ts'
 import { resultWithoutSimulation, withStatus } from './select/unchanged-result.ts'
+import { withoutUnreadObjects } from './select/unread-objects.ts'
 import { areComparable, knownPartOf, notCheckedFindings } from './select/unrendered.ts'
 
 /** A revision, with the options that all of its applications share. */
@@ -177,7 +178,7 @@ function checkPair(
   // If an unbuilt part of the base may have the application, it is not reported as added, and it gets no plan.
   const change: ChangeResult = versions.mayBeInBase
     ? { status: 'changed', tool: result.change!.tool, isIncomplete: true }
-    : knownPartOf(result.change!, before, after)
+    : withoutUnreadObjects(knownPartOf(result.change!, before, after), after)
   return {
     result: { ...result, findings, change, ...(environment !== undefined && { environment }) },
     // Objects that a dump lacks may be copied into the base from the new revision. Their findings must still count as new.

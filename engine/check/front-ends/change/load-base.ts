@@ -9,10 +9,12 @@ import { withoutRestrictions } from '../../load/dump/namespaces.ts'
 import { loadRevision, type Revision, type RevisionOptions } from '../../load/revision.ts'
 import { liveSourceOf } from '../../load/snapshot/base.ts'
 import { ofOneCluster, withSnapshot } from '../../load/snapshot/revision.ts'
+import type { Application } from '../../model/application.ts'
 import type { Base, DumpBase, SourceBase } from '../../model/base.ts'
 import type { ClusterSnapshot } from '../../model/cluster-snapshot.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import { choicesOf, withoutConfirmedGuesses } from '../../model/guess.ts'
+import { titleOf } from '../../model/identity.ts'
 import type { KubernetesVersion } from '../../model/kubernetes-version.ts'
 import type { Outlining } from '../../model/outline.ts'
 import { isSameData } from '../../queries/same-data.ts'
@@ -81,11 +83,16 @@ export function changeFromSnapshot(
 ): LoadedChange {
   const revision = withSnapshot(loaded, snapshot, ofOneCluster(loaded, name, '--context or a snapshot'))
   const deployed = revision.applications.filter(({ liveCluster, manifests }) => liveCluster || manifests.length === 0)
-  const { before, after } = runningRevisions(liveSourceOf(snapshot), deployed)
+  const source = liveSourceOf(snapshot)
+  const { before, after } = runningRevisions(source, deployed)
+  const withUnreadObjects = (application: Application): Application => ({
+    ...application,
+    unreadObjects: application.manifests.filter((one) => !source.wouldShow(one)).map(titleOf),
+  })
   const sources = { ...revision.sources, checkFiles: [] }
   return {
     before: { ...revision, sources, applications: before, findings: [] },
-    after: { ...revision, applications: after },
+    after: { ...revision, applications: after.map(withUnreadObjects) },
     revision,
   }
 }

@@ -1,10 +1,10 @@
 /** Reports what the applications need to know about a cluster, and its snapshot does not say. */
 import { distinctBy } from '../../../std/lists.ts'
-import { clusterNotReadRule } from '../../findings/cluster/cluster-not-read.ts'
+import { type ClusterNotReadCause, clusterNotReadRule } from '../../findings/cluster/cluster-not-read.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { ClusterSnapshot, UnreadItem } from '../../model/cluster-snapshot.ts'
 import type { Finding, Place } from '../../model/finding.ts'
-import { builtInKindOf, nameOf, titleOf } from '../../model/identity.ts'
+import { builtInKindOf, isBuiltIn, nameOf, titleOf } from '../../model/identity.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import { type KubernetesVersion, minorText } from '../../model/kubernetes-version.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -37,14 +37,15 @@ function addressListsFor(
   ]
 }
 
+const limitsOf = (namespace: string): readonly Item[] =>
+  ['ResourceQuota', 'LimitRange'].map((kind) => ({ kind, namespace }))
+
 /** What the manifests have come to need since the snapshot was taken. */
 function notAskedFor(snapshot: ClusterSnapshot, manifests: readonly Manifest[]): readonly Item[] {
   const isStored = (one: Manifest): boolean =>
     builtInKindOf(one)?.verbs.includes('get') ?? crdsDefining(liveObjectsOf(snapshot), [one]).length > 0
   const needed: readonly Item[] = [
-    ...namespacesOf(manifests).flatMap((namespace) =>
-      ['ResourceQuota', 'LimitRange'].map((kind) => ({ kind, namespace })),
-    ),
+    ...namespacesOf(manifests).flatMap(limitsOf),
     ...manifests.filter((one) => nameOf(one) !== undefined && isStored(one)).map(objectNameOf),
     ...referencedObjectsOf(manifests).filter(({ kind }) => LOOKED_UP_KIND.test(kind)),
   ]
@@ -53,6 +54,26 @@ function notAskedFor(snapshot: ClusterSnapshot, manifests: readonly Manifest[]):
     ...distinctBy(needed, subjectOf).filter((item) => knowledgeIn(snapshot)(item) === 'not-asked'),
     ...addressListsFor(snapshot, manifests).filter((list) => !list.isKept && !unread.has(nameKey(list))),
   ]
+}
+
+/**
+ * The keys of the reads without which nothing can pass: the objects that are changed, what their namespaces admit, and who has the addresses
+ * that they ask for. The values of a Secret are never compared, so reading one is optional.
+ */
+function essentialReads(snapshot: ClusterSnapshot, manifests: readonly Manifest[]): ReadonlySet<string> {
+  const needed: readonly Item[] = [
+    ...manifests.filter((one) => nameOf(one) !== undefined && !isBuiltIn(one, 'Secret')).map(objectNameOf),
+    ...namespacesOf(manifests).flatMap((name) => [{ kind: 'Namespace', name }, ...limitsOf(name)]),
+  ]
+  const lacking = needed.filter((item) => knowledgeIn(snapshot)(item) === 'unread')
+  // The snapshot names only the list, if that could not be read either. A custom resource without a namespace may be in `default`.
+  const requests = lacking.flatMap((item) =>
+    [item.namespace ?? '', item.namespace ?? 'default'].flatMap((namespace) => [
+      { ...item, namespace },
+      { kind: item.kind, namespace },
+    ]),
+  )
+  return new Set([...requests, ...addressListsFor(snapshot, manifests)].map(nameKey))
 }
 
 function versionGaps(snapshot: ClusterSnapshot, used: KubernetesVersion | undefined, place: Place): readonly Finding[] {
@@ -69,12 +90,13 @@ export function snapshotGaps(
 ): readonly Finding[] {
   const place = manifests[0]?.place
   if (!place) return []
-  const gapOf = (item: Item, type: UnreadItem['failure'] | 'not-asked'): Finding =>
-    createFinding(clusterNotReadRule, { place, object: subjectOf(item) }, { type })
+  const gapOf = (item: Item, cause: ClusterNotReadCause): Finding =>
+    createFinding(clusterNotReadRule, { place, object: subjectOf(item) }, cause)
+  const essential = essentialReads(snapshot, manifests)
   return [
     ...versionGaps(snapshot, version, place),
-    ...snapshot.unread.map((item) => gapOf(item, item.failure)),
-    ...notAskedFor(snapshot, manifests).map((item) => gapOf(item, 'not-asked')),
+    ...snapshot.unread.map((item) => gapOf(item, { type: item.failure, isEssential: essential.has(nameKey(item)) })),
+    ...notAskedFor(snapshot, manifests).map((item) => gapOf(item, { type: 'not-asked' })),
     ...livePoliciesFor(snapshot, manifests).flatMap(({ binding, obstacle }) =>
       obstacle ? createFinding(clusterNotReadRule, { place, object: titleOf(binding) }, { type: obstacle }) : [],
     ),

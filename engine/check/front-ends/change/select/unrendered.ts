@@ -50,6 +50,15 @@ export function areComparable(before: Application, after: Application): boolean 
   return hasObjects && (lackTheSame || isRepair(old, next))
 }
 
+/** The plan for these objects, without the requests, connections and permissions, which are worked out from all objects. */
+export const withOnlyChangesOfObjects = (plan: ChangePlan, objects: ChangePlan['objects']): ChangePlan => ({
+  objects,
+  restarts: plan.restarts,
+  requests: { before: plan.requests.after, after: plan.requests.after },
+  connections: [],
+  permissions: [],
+})
+
 /**
  * The change without what is not known. An object that the base lacks only because it does not build may well be in the cluster, since
  * an earlier revision keeps running. So it is not said to be created, nor to add requests, connections or permissions.
@@ -62,14 +71,8 @@ export function knownPartOf(
   if (!lacksObjects(before) && !lacksObjects(after)) return change
   const { plan } = change
   if (!plan || !after || lacksObjects(after)) return { ...change, isIncomplete: true }
-  const knownPlan: ChangePlan = {
-    objects: plan.objects.filter(({ action }) => action !== 'create'),
-    restarts: plan.restarts,
-    requests: { before: plan.requests.after, after: plan.requests.after },
-    connections: [],
-    permissions: [],
-  }
-  return { ...change, plan: knownPlan, isIncomplete: true }
+  const objects = plan.objects.filter(({ action }) => action !== 'create')
+  return { ...change, plan: withOnlyChangesOfObjects(plan, objects), isIncomplete: true }
 }
 
 /** Which revision lacks objects, given the causes of missing objects in each. */
