@@ -6,6 +6,7 @@ import type { Assumption } from './assumption.ts'
 import type { BaseInfo, ChangeResult } from './change-result.ts'
 import type { CheckResult } from './check-result.ts'
 import type { DeploymentEvidence } from './deployment-evidence.ts'
+import type { Doubt } from './doubt.ts'
 import type { Finding, Place } from './finding.ts'
 import type { FixSearch } from './fix-result.ts'
 import type { ApplicationGraph } from './graph-result.ts'
@@ -43,6 +44,8 @@ export interface ApplicationResult {
   readonly deployedBy?: string | undefined
   /** Why it is taken to be deployed, or not to be. */
   readonly evidence?: DeploymentEvidence
+  /** What was not understood about its deployment. With any, what is deployed may differ from what was checked. */
+  readonly doubts?: readonly Doubt[]
   readonly nodes: number
   /** Simulated time until every object was ready; undefined if that never happened or nothing was simulated. */
   readonly readyAfter: Millis | undefined
