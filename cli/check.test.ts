@@ -52,7 +52,7 @@ describe('exit codes', () => {
   test('0 for an application that becomes ready, with its assumptions and the offer of scenarios', async () => {
     const { code, text } = await checkFolder({ 'web.yaml': deployment(), 'service.yaml': service() })
     expect(code).toBe(0)
-    expect(text).toMatch(/Assumptions[\s\S]*stand-in/)
+    expect(text).toMatch(/Assumed[\s\S]*stand-in/)
     expect(text).toContain('Add --scenarios all')
   })
 

@@ -40,8 +40,8 @@ test('a missing object takes one line, unless it is a near miss or a change adds
     const finding = createFinding(missingObjectRule, { place: { file: 'a.yaml', line: 1, column: 1 } }, cause)
     return reportText({ ...start, findings: [finding] }, { color: false, readSource: () => undefined })
   }
-  expect(textWith(withoutBase)).toMatch(/Unconfirmed.*\n.*warning: envFrom: Secret db is not in the input.*\n\n/)
-  expect(textWith(withoutBase)).toContain('1 unconfirmed warning')
+  expect(textWith(withoutBase)).toMatch(/warning: envFrom: Secret db is not in the input.*\n\n/)
+  expect(textWith(withoutBase)).not.toContain('Fix:')
   expect(textWith(withoutBase, { type: 'similar-name', name: 'dbs' })).toContain('Fix: Did you mean')
   expect(textWith(report)).toContain('Fix: Add the Secret')
 })

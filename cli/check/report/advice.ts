@@ -1,14 +1,15 @@
 /**
  * Sets advice apart in the reports that people read. Advice is a warning about general good practice, or about something that is usually
  * deliberate. It takes one line for each rule, so that it does not bury the findings that predict a failure. So do unconfirmed warnings,
- * which depend on something that the checker cannot see.
+ * which depend on something that the checker cannot see. A finding that awaits an answer is neither: see `awaiting.ts`.
  */
 import { isAnsweredByAssume } from '../../../engine/check/findings/cluster/missing-object.ts'
 import type { Config, LintSelection } from '../../../engine/check/model/config.ts'
 import { type Finding, headline, placeText } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
-import { isUnconfirmed, whyNotDeployed } from '../../../engine/check/model/grade.ts'
+import { awaitsAnswer, isUnconfirmed, whyNotDeployed } from '../../../engine/check/model/grade.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
+import { questionsOf } from '../../../engine/check/report/results/questions.ts'
 import { LINTS, settingOf } from '../../../engine/check/rules/lints/lints.ts'
 import { canonicalRule, ruleNamed } from '../../../engine/check/rules/registry.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
@@ -32,18 +33,19 @@ export function requestedRules(flag: LintSelection, { lints, severity = [] }: Co
 /** An optional lint and a search of values run only on request, so their findings are never shortened. */
 function mayBeShortened(finding: Finding, requested: readonly string[]): boolean {
   const rule = ruleNamed(finding.rule)
-  if (!rule || levelOf(finding) !== 'warning') return false
+  if (!rule || levelOf(finding) !== 'warning' || awaitsAnswer(finding)) return false
   return !(rule.isOptional || finding.trigger || requested.includes(rule.name))
 }
 
 /** A finding with a gap stays among the others, because the report counts what was not checked from them. */
 const dependsOnUnseen = (finding: Finding): boolean => !finding.gap && isUnconfirmed(finding)
 
-/** Moves advice and unconfirmed warnings out of the findings, unless they fail the run. */
+/** Moves advice and unconfirmed warnings out of the findings, unless they fail the run, and adds the questions. */
 export function withAdviceApart(report: Report, exit: number, options: AdviceOptions): ReadableReport {
   const { fullAdvice = [], verbose } = options
-  if (verbose) return { ...report, countedAs: withAdviceApart(report, exit, { fullAdvice }) }
-  if (fullAdvice === 'all' || failsOnWarnings(report, exit)) return report
+  const questions = questionsOf(report)
+  if (verbose) return { ...report, questions, countedAs: withAdviceApart(report, exit, { fullAdvice }) }
+  if (fullAdvice === 'all' || failsOnWarnings(report, exit)) return { ...report, questions }
   const isAdvice = (finding: Finding): boolean =>
     mayBeShortened(finding, fullAdvice) && (finding.isAdvice ?? ruleNamed(finding.rule)?.isAdvice === true)
   // With a base, every finding is one that the change adds, which is evidence of a mistake.
@@ -59,6 +61,7 @@ export function withAdviceApart(report: Report, exit: number, options: AdviceOpt
     ...withoutAdvice(report),
     applications: report.applications.map(withoutAdvice),
     checks: report.checks.map(withoutAdvice),
+    questions,
     advice: rankedFindings(report).filter(isAdvice),
     unconfirmed: rankedFindings(report).filter(isShortened),
   }
@@ -84,7 +87,7 @@ function adviceLine(rule: string, findings: readonly Finding[]): AdviceLine {
 export const adviceLines = ({ advice = [] }: ReadableReport): readonly AdviceLine[] =>
   [...groupBy(advice, ({ rule }) => rule)].map(([rule, findings]) => adviceLine(rule, findings))
 
-export const UNCONFIRMED_TITLE = 'Unconfirmed: depends on what kubefold cannot see'
+export const UNCONFIRMED_TITLE = 'Warnings that depend on what kubefold cannot see'
 
 /** A tool's error may contain whole objects. */
 const MAX_HEADLINE = 300
@@ -94,7 +97,7 @@ function quotingLine(rule: string, findings: readonly Finding[]): AdviceLine {
   const first = findings[0]!
   const others = findings.length > 1 ? `, and ${findings.length - 1} more` : ''
   const notDeployed = whyNotDeployed(first)
-  const excuse = notDeployed ? ` (not deployed: ${notDeployed})` : ''
+  const excuse = notDeployed ? ` (perhaps not in use: ${notDeployed})` : ''
   const whole = headline(first).split('\n')[0]!
   const statement = whole.length > MAX_HEADLINE ? `${whole.slice(0, MAX_HEADLINE)}…` : whole
   const hint = isAnsweredByAssume(first) && !notDeployed ? '; add what exists to cluster.assume' : ''

@@ -91,7 +91,7 @@ test('shared findings, several errors of one object and unchanged applications c
   expect(run.results.map(({ level }) => level).sort()).toEqual(['error', 'error', 'error', 'warning'])
   expect(junit(report, 1)).toMatch(/<testsuites [^>]* failures="3"/)
   for (const text of readable(report)) {
-    expect(text).toContain('Failed: 3 errors, 1 warning, 1 assumption')
+    expect(text).toContain('Failed: 3 errors, 1 warning')
     expect(text).toContain('Checked 2 objects from 2 files in 2 applications')
     expect(text).toContain('fourth')
   }
@@ -139,8 +139,8 @@ test('what was not checked is named without --verbose', () => {
     skipped: [{ file: 'notes.yaml', reason: 'not a Kubernetes manifest' }],
   }
   for (const text of readable(report)) {
-    expect(text).toContain('Not checked: HelmRelease shop/db.')
-    expect(text).toContain('Not checked: Pool shop/main.')
+    expect(text).toContain('Question: What does HelmRelease shop/db deploy? Not checked: a remote source')
+    expect(text).toContain('Question: Does Pool shop/main work? Not checked: there is no schema')
     expect(text).toContain('notes.yaml')
   }
   expect(reportJson(report, 0).coverage.leftOut.flatMap(({ names }) => names)).toEqual([

@@ -42,9 +42,9 @@ describe('a clean pass', () => {
     expect(textOf(report)).toMatchInlineSnapshot(`
       "Checked 2 objects (1 validated) from 2 files, and simulated 1 workload on 3 nodes: ready after 2s (seed 1).
       Advice: A container image has the tag "latest" or no tag: 1 finding, at k8s/web.yaml:9:40 (kubefold explain latest-tag)
-      Assumptions: stand-in images (registry.example.com/web), objects outside the input (Secret default/db), operators that did not run (Widget (example.com/v1)).
-      Left out 1 object: there is no schema for the kind (add its CRD to cluster.crds in kubefold.yaml). Not checked: Widget a.
-      Passed: 1 piece of advice, 3 assumptions. Add --verbose for the details.
+      Assumed: stand-in images (registry.example.com/web), objects outside the input (Secret default/db), operators that did not run (Widget (example.com/v1)).
+      Question: Does Widget a work? Not checked: there is no schema for the kind. Answer: add its CRD to cluster.crds in kubefold.yaml
+      Passed: 1 piece of advice. Add --verbose for the details.
       Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node."
     `)
     expect(textOf(report, true)).toMatch(/^ +- Secret default\/db$/m)
@@ -66,8 +66,8 @@ describe('a clean pass', () => {
     expect(lines.length).toBeLessThanOrEqual(8)
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(160)
     for (const limit of [
-      /^Assumptions: .*stand-in/m,
-      /^Left out 12 objects/m,
+      /^Assumed: .*stand-in/m,
+      /^Question: Do Widget0 a.* and \d+ more work\? Not checked: /m,
       /12 files/,
       /Accepted 12 findings/,
       /v?1\.34/,

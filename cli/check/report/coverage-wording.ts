@@ -6,12 +6,14 @@
 import type { CheckResult } from '../../../engine/check/model/check-result.ts'
 import { minorText, SIMULATED_MINOR } from '../../../engine/check/model/kubernetes-version.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
-import { coverageOf, isOpenExpectation, type LeftOut } from '../../../engine/check/report/results/coverage.ts'
+import { isOpenExpectation, type LeftOut } from '../../../engine/check/report/results/coverage.ts'
 import { coverageProblem } from '../../../engine/check/report/results/coverage-problem.ts'
 import { type ApplicationOutcome, applicationOutcome } from '../../../engine/check/report/results/environments.ts'
 import { allAccepted } from '../../../engine/check/report/results/findings.ts'
+import { gapsToMention, leftOutQuestion } from '../../../engine/check/report/results/questions.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
+import { questionLine } from './question-wording.ts'
 import { shortList } from './wording.ts'
 
 /** Empty if no version was given. */
@@ -24,7 +26,8 @@ export function versionText({ kubernetesVersion }: Report): string {
 const NAMES_WIDTH = 120
 
 /**
- * `Left out 2 sources: a remote source has not been fetched (add --fetch). Not checked: HelmRelease shop/web and 1 more.`
+ * For what raises no question, because the user has accepted it or it is only a skipped file:
+ * `Left out 1 file: not a Kubernetes manifest. Not checked: ci.yaml.`
  * Without `namesWidth`, only the first sentence.
  */
 export function leftOutText({ count, unit, reason, remedy, accepted, names }: LeftOut, namesWidth?: number): string {
@@ -32,6 +35,10 @@ export function leftOutText({ count, unit, reason, remedy, accepted, names }: Le
   const sentence = `Left out ${subject}: ${reason}${remedy && ` (${remedy})`}.`
   return namesWidth === undefined ? sentence : `${sentence} Not checked: ${shortList(names, namesWidth)}.`
 }
+
+/** `Question: What does HelmRelease shop/web deploy? Not checked: a remote source has not been fetched. Answer: add --fetch` */
+export const leftOutLine = (gap: LeftOut, namesWidth: number): string =>
+  gap.accepted ? leftOutText(gap, namesWidth) : questionLine(leftOutQuestion(gap, namesWidth))
 
 const isPartlyDecided = ({ expectations }: CheckResult): boolean =>
   expectations.some(isOpenExpectation) && !expectations.every(isOpenExpectation)
@@ -48,7 +55,7 @@ export function leftOutLines(report: Report, namesAll = false): readonly string[
   const namesWidth = namesAll ? Number.POSITIVE_INFINITY : NAMES_WIDTH
   const partlyDecided = report.checks.filter(isPartlyDecided)
   const checks = report.checks.map((check) => (isPartlyDecided(check) ? { ...check, expectations: [] } : check))
-  const lines = coverageOf({ ...report, checks }).leftOut.map((gap) => leftOutText(gap, namesWidth))
+  const lines = gapsToMention({ ...report, checks }).map((gap) => leftOutLine(gap, namesWidth))
   return partlyDecided.length > 0 ? [...lines, partlyDecidedText(partlyDecided, namesWidth)] : lines
 }
 

@@ -25,6 +25,7 @@ import {
   unconfirmedLines,
   withAdviceApart,
 } from './advice.ts'
+import { isWorthALine, listingOf, minorQuestions, withAwaitingRemoved } from './awaiting.ts'
 import { type CauseGroup, causesOf, reachText, ruleCounts, sectionOf } from './causes.ts'
 import { acceptedText, leftOutLines, outcomeCounts, problemText, versionText, withOutcome } from './coverage-wording.ts'
 import { deployedLines } from './deployed-wording.ts'
@@ -32,6 +33,7 @@ import { fixSections } from './markdown-fixes.ts'
 import { details, fenced, inline, preformatted, section, table } from './markdown-syntax.ts'
 import { limitsAt, PLAN_LIMITS, type PlanLimits, type PlanLine, planLines } from './plan-lines.ts'
 import { baseText, planCounts, plannedApplications, planTitle, withoutUnchanged } from './plan-wording.ts'
+import { answerLines, questionLine, reasonText } from './question-wording.ts'
 import { searchLines } from './search-wording.ts'
 import { SUGGESTIONS_LEGEND, suggestionLines, withoutSuggestions } from './suggestions.ts'
 import {
@@ -107,7 +109,7 @@ function applicationSection(report: Report): readonly string[] {
 }
 
 function findingSections(report: Report, maxCauses: number): readonly string[] {
-  const causes = causesOf(report)
+  const causes = causesOf(withAwaitingRemoved(report))
   const hidden = causes.slice(maxCauses).flatMap(({ findings }) => findings)
   const hasEnvironments = report.applications.some(({ environment }) => environment !== undefined)
   const sections = groupBy(causes.slice(0, maxCauses), (one) =>
@@ -122,6 +124,33 @@ function findingSections(report: Report, maxCauses: number): readonly string[] {
     ),
     ...(hidden.length > 0 ? [inline(`Not shown: ${counted(hidden.length, 'finding')} of ${ruleCounts(hidden)}.`)] : []),
   ]
+}
+
+/** The questions about what was left out are below the verdict. */
+function questionSection(report: ReadableReport, maxCauses: number): readonly string[] {
+  const { questions, explained, rest } = listingOf(report)
+  const maxListed = MAX_REPEATS * maxCauses
+  const shown = new Set(questions.flatMap(({ listed }) => listed).slice(0, maxListed))
+  const hidden = questions.flatMap(({ listed }) => listed).slice(maxListed)
+  const awaitingItem = (finding: Finding): readonly string[] => [
+    `- **${levelOf(finding)}** ${findingLine(finding)}`,
+    ...preformatted(explained.has(finding) ? shownDetails(finding) : []),
+  ]
+  const blocks = questions
+    .filter(({ listed }, index) => index < maxCauses || listed.some((finding) => shown.has(finding)))
+    .flatMap(({ question, listed }) => [
+      [`**${inline(question.text)}** ${inline(reasonText(question))}`],
+      answerLines(question).length > 0 ? fenced('text', answerLines(question)) : [],
+      listed.filter((finding) => shown.has(finding)).flatMap(awaitingItem),
+    ])
+  const notShown = [hidden.length > 0 && `${counted(hidden.length, 'finding')} of ${ruleCounts(hidden)}`, rest]
+  const minor = minorQuestions(report).filter(isWorthALine).slice(0, maxCauses)
+  return section(
+    'Questions',
+    ...blocks,
+    notShown.flatMap((text) => (text ? [inline(`Not shown: ${text}.`)] : [])),
+    minor.map((question) => `- ${inline(questionLine(question))}`),
+  )
 }
 
 function suggestionSection(report: Report): readonly string[] {
@@ -183,7 +212,7 @@ const assumptionItems = (report: Report): readonly string[] =>
 
 function assumptionBlocks(report: Report): readonly string[] {
   const items = assumptionItems(report)
-  return items.length > 0 ? [details(counted(countsOf(report).assumptions, 'assumption'), items)] : []
+  return items.length > 0 ? [details(`What kubefold assumed (${countsOf(report).assumptions})`, items)] : []
 }
 
 /** The first column colours a line of a diff block. It has no colour for `~`, so that sign goes after the indentation. */
@@ -222,6 +251,7 @@ function blocksOf(whole: ReadableReport, exit: number, limits: PlanLimits, maxCa
     ...coverageBlocks(whole),
     ...applicationSection(report),
     ...findingSections(report, maxCauses),
+    ...questionSection(whole, maxCauses),
     ...fixSections(whole),
     ...suggestionSection(whole),
     ...planSection(report, limits),

@@ -312,7 +312,7 @@ describe('a whole repository', () => {
     const output = text(PASSING)
     expect(output.split('\n').length).toBeLessThanOrEqual(60)
     expect(output).toMatch(/^✓ production: 100 applications passed.*\n✓ staging: 100 applications passed/m)
-    expect(output).toContain('Left out 100 sources: a remote source has not been fetched (add --fetch).')
+    expect(output).toContain('deploy? Not checked: a remote source has not been fetched. Answer: add --fetch')
     for (const short of [output, markdown(PASSING, 0), sarif(PASSING, 0), annotations(PASSING).join()])
       expect(short).not.toContain(GAP.message)
     expect(text(PASSING, { verbose: true }).match(/it needs a chart/g)).toHaveLength(100)
@@ -478,7 +478,9 @@ describe('user text stays text', () => {
   test('in GitHub annotations', () => {
     const [line, ...others] = annotations(result)
     expect(others).toEqual([
-      expect.stringMatching(/^::notice title=kubefold coverage::Left out 1 Check: [\w ().]+ Not checked: [ -~]+$/),
+      expect.stringMatching(
+        /^::notice title=kubefold coverage::Question: Does the Check [ -~]+ hold\? Not checked: [\w :.]+$/,
+      ),
     ])
     expect(others[0]).not.toContain('##[')
     expect(line).toMatch(

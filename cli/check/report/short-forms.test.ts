@@ -16,11 +16,11 @@ const checked = (files = {}) =>
 test('the verdict counts alike with and without --verbose', async () => {
   const report = await checked()
   for (const verbose of [false, true])
-    expect(reportText(report, { verbose, color: false })).toContain('Passed: 1 unconfirmed warning, 1 piece of advice')
+    expect(reportText(report, { verbose, color: false })).toContain('Passed: 1 warning, 1 piece of advice')
 })
 
 test('the line about a missing object mentions cluster.assume', async () => {
-  expect(reportText(await checked(), { color: false })).toMatch(/^Unconfirmed: .*cluster\.assume/m)
+  expect(reportText(await checked(), { color: false })).toMatch(/^Possibly: .*cluster\.assume/m)
 })
 
 test('a long message is cut in its line', () => {

@@ -1,25 +1,28 @@
 /**
- * Builds the summary of a clean pass, which is a run that passes and has no finding to explain. It has one line for each topic, and
+ * Builds the summary of a clean pass, which is a run that passes and has no finding to explain, apart from those below its questions. It has one line for each topic, and
  * `--verbose` shows the details. The lines that limit what the pass claims are always there; the others take the room that is left.
  */
 import type { AssumptionTopic } from '../../../engine/check/model/assumption.ts'
 import type { Finding } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
-import { coverageOf, type LeftOut } from '../../../engine/check/report/results/coverage.ts'
+import type { LeftOut } from '../../../engine/check/report/results/coverage.ts'
 import { outcomeAt } from '../../../engine/check/report/results/exit-code.ts'
 import { allAccepted, allAssumptions } from '../../../engine/check/report/results/findings.ts'
 import { byImportance } from '../../../engine/check/report/results/importance.ts'
+import { gapsToMention } from '../../../engine/check/report/results/questions.ts'
 import { ASSUMPTION_LABELS, subjectsByTopic } from '../../../engine/check/report/results/rests-on.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { sum, unique } from '../../../engine/std/lists.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { type AdviceLine, adviceLines, quotingLines, unconfirmedLines } from './advice.ts'
+import { isWorthALine, minorQuestions, withoutAwaiting } from './awaiting.ts'
 import { rankedFindings, ruleCounts } from './causes.ts'
-import { acceptedText, leftOutText, outcomeCounts, versionText, withOutcome } from './coverage-wording.ts'
+import { acceptedText, leftOutLine, leftOutText, outcomeCounts, versionText, withOutcome } from './coverage-wording.ts'
 import { deployedLines } from './deployed-wording.ts'
 import { baseText, withoutUnchanged } from './plan-wording.ts'
 import { printable } from './printable.ts'
+import { questionLine } from './question-wording.ts'
 import type { Colorize } from './style.ts'
 import { withoutSuggestions } from './suggestions.ts'
 import type { Paragraph } from './text-findings.ts'
@@ -32,7 +35,7 @@ const MAX_WIDTH = 160
 const MAX_QUOTE = 220
 
 const shownFindingsOf = (report: Report): readonly Finding[] =>
-  rankedFindings(withoutSuggestions(withoutUnchanged(report)))
+  withoutAwaiting(rankedFindings(withoutSuggestions(withoutUnchanged(report))))
 
 export const isCleanPass = (report: ReadableReport, exit: number): boolean =>
   outcomeAt(report, exit) === 'passed' && shownFindingsOf(report).every((finding) => levelOf(finding) === 'note')
@@ -58,7 +61,7 @@ function settingsText(report: Report): string {
 /** The user can best judge these assumptions, so they are the first to get names. */
 const NAMED_FIRST: readonly AssumptionTopic[] = ['input', 'objects', 'behavior', 'images']
 
-/** `Assumptions: stand-in images (acme/web:1), objects outside the input (Secret shop/db and 2 more), assumed add-ons (1).` */
+/** `Assumed: stand-in images (acme/web:1), objects outside the input (Secret shop/db and 2 more), simulated add-ons (1).` */
 function assumptionsText(report: Report): string {
   const topics = subjectsByTopic(allAssumptions(report))
   if (topics.length === 0) return ''
@@ -68,7 +71,7 @@ function assumptionsText(report: Report): string {
       const width = widths.get(topic)
       return `${ASSUMPTION_LABELS[topic]} (${width === undefined ? subjects.length : shortList(subjects, width)})`
     })
-    return `Assumptions: ${parts.join(', ')}.`
+    return `Assumed: ${parts.join(', ')}.`
   }
   let widths: ReadonlyMap<AssumptionTopic, number> = new Map()
   for (const width of [0, 40, 80])
@@ -77,16 +80,18 @@ function assumptionsText(report: Report): string {
       if (textWith(wider).length <= MAX_WIDTH) widths = wider
     }
   const counts = topics.map(({ topic, subjects }) => `${topic} (${subjects.length})`)
-  return firstThatFits([textWith(widths), `Assumptions: ${counts.join(', ')}.`])
+  return firstThatFits([textWith(widths), `Assumed: ${counts.join(', ')}.`])
 }
 
-/** A skipped file is left out too, although the coverage does not count it. */
-function gapsOf(report: Report): readonly LeftOut[] {
-  const skipped = [...groupBy(skippedWithoutGaps(report), ({ reason }) => reason)].map(([reason, same]): LeftOut => {
+/** A skipped file is left out too, although the coverage does not count it, and it raises no question. */
+type Omission = LeftOut & { readonly isSkipped?: true }
+
+function gapsOf(report: Report): readonly Omission[] {
+  const skipped = [...groupBy(skippedWithoutGaps(report), ({ reason }) => reason)].map(([reason, same]): Omission => {
     const names = unique(same.map(({ file }) => file))
-    return { reason, remedy: same[0]!.remedy ?? '', unit: 'file', count: names.length, names }
+    return { reason, remedy: same[0]!.remedy ?? '', unit: 'file', count: names.length, names, isSkipped: true }
   })
-  return [...coverageOf(report).leftOut, ...skipped.sort((one, other) => other.count - one.count)]
+  return [...gapsToMention(report), ...skipped.sort((one, other) => other.count - one.count)]
 }
 
 /** `12 objects, 3 files` */
@@ -95,18 +100,20 @@ const gapCounts = (gaps: readonly LeftOut[]): string =>
     .map(([unit, same]) => counted(sum(same.map(({ count }) => count)), unit))
     .join(', ')
 
-/** Gives the reasons of as many gaps as fit, and counts the others. */
-function gapsText(gaps: readonly LeftOut[]): string {
-  const explaining = (count: number): string => {
-    const others = gaps.length > count ? [`Also left out: ${gapCounts(gaps.slice(count))}.`] : []
-    return [...gaps.slice(0, count).map((gap) => leftOutText(gap)), ...others].join(' ')
-  }
-  const withNames = gaps.length === 1 ? [80, 40, 0].map((width) => leftOutText(gaps[0]!, width)) : []
-  return firstThatFits([...withNames, explaining(2), explaining(1), `Left out ${gapCounts(gaps)}.`])
+/** Explains the first gap if that fits, and counts the others. */
+function gapsText(gaps: readonly Omission[]): string {
+  const [first, ...others] = gaps as readonly [Omission, ...Omission[]]
+  const forms = first.isSkipped
+    ? [80, 40, 0, undefined].map((width) => leftOutText(first, width))
+    : [80, 40, 0].map((width) => leftOutLine(first, width))
+  // A question is of no use without its answer, which may be a long command.
+  if (others.length === 0) return firstThatFits(forms)
+  const withOthers = forms.map((form) => `${form} (Also not checked: ${gapCounts(others)}.)`)
+  return firstThatFits([...withOthers, `Not checked: ${gapCounts(gaps)}.`])
 }
 
 /** One line for each gap if there is `room`. Otherwise the remaining gaps share the last line. */
-function gapLines(gaps: readonly LeftOut[], room: number): Paragraph {
+function gapLines(gaps: readonly Omission[], room: number): Paragraph {
   const groups = [...gaps.slice(0, room - 1).map((gap) => [gap]), gaps.slice(room - 1)]
   return groups.filter(({ length }) => length > 0).map(gapsText)
 }
@@ -182,13 +189,17 @@ export function cleanPassSummary(
   // The verdict takes one more line.
   const requiredLines = [...scope, ...assumptions, ...gapLines(gaps, 1), ...settings, ...ending.required].length + 1
 
-  const unconfirmed = optionalRules('Unconfirmed', unconfirmedLines(report))
+  const unconfirmed = optionalRules('Possibly', unconfirmedLines(report))
   const notes = optionalRules('Notes', quotingLines(shownFindingsOf(report)))
   const advice = optionalRules('Advice', adviceLines(report), 1)
   const moreGaps: OptionalTopic = { wanted: gaps.length - 1, lines: (room) => gapLines(gaps, room + 1) }
+  const question = optionalLine(minorQuestions(report).filter(isWorthALine).map(questionLine)[0] ?? '')
   const applications = optionalLine(applicationsText(report))
   const offer = optionalLine(ending.offer)
-  const shares = shareRoom([unconfirmed, advice, notes, offer, moreGaps, applications], MAX_LINES - requiredLines)
+  const shares = shareRoom(
+    [unconfirmed, question, advice, notes, moreGaps, offer, applications],
+    MAX_LINES - requiredLines,
+  )
   const linesOf = (topic: OptionalTopic): Paragraph => (shares.has(topic) ? plain(topic.lines(shares.get(topic)!)) : [])
 
   const shortened = [unconfirmed, notes, advice].filter(({ wanted }) => wanted > 0)
@@ -199,6 +210,7 @@ export function cleanPassSummary(
     ...[applications, unconfirmed, notes, advice].flatMap(linesOf),
     ...assumptions,
     ...plain(moreGaps.lines(shares.get(moreGaps) ?? 0)),
+    ...linesOf(question),
     ...settings,
     ...ending.required,
     paint('passed', `${verdictText(report, exit)}.`) + hint,

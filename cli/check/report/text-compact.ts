@@ -3,6 +3,7 @@
  * causes (groups of reported problems with one explanation), and one line per environment.
  */
 
+import type { Finding } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
 import { countFindings } from '../../../engine/check/report/results/counts.ts'
@@ -80,12 +81,17 @@ function explainedCause(cause: CauseGroup, detail: Detail, style: FindingStyle, 
   ]
 }
 
+/** The place, the level and the start of the message. */
+export function oneLine(finding: Finding, paint: Colorize): string {
+  const { message: whole, trigger } = finding
+  const message = whole.length > MAX_HEADLINE ? `${whole.slice(0, MAX_HEADLINE)}…` : whole
+  const title = headlineLines({ ...finding, message }, paint)[0]!
+  return trigger ? `${title} with ${printable(trigger.flags)}` : title
+}
+
 function listedCause({ findings }: CauseGroup, paint: Colorize): string {
-  const first = findings[0]!
-  const message = first.message.length > MAX_HEADLINE ? `${first.message.slice(0, MAX_HEADLINE)}…` : first.message
-  const [title] = headlineLines({ ...first, message }, paint)
-  const headline = first.trigger ? `${title} with ${printable(first.trigger.flags)}` : title
-  return findings.length > 1 ? `${headline}${paint('dim', ` (and ${findings.length - 1} more)`)}` : headline!
+  const headline = oneLine(findings[0]!, paint)
+  return findings.length > 1 ? `${headline}${paint('dim', ` (and ${findings.length - 1} more)`)}` : headline
 }
 
 /** Each rule gets its turn before any gets a second one, so that a frequent problem does not hide a rare one. */
@@ -219,8 +225,8 @@ export function scenarioSummary({ applications }: Report, paint: Colorize): Para
 export function assumptionSummary(report: Report, assumptions: Detail['assumptions'], paint: Colorize): Paragraph {
   const groups = assumptionGroups(report)
   if (allAssumptions(report).length === 0) return []
-  const hint = paint('dim', ' (--verbose lists them; to replace them with facts, run `kubefold init`)')
-  const title = paint('bold', 'Assumptions') + hint
+  const hint = paint('dim', ' (--verbose lists all; to state the facts, run `kubefold init`)')
+  const title = paint('bold', 'Assumed') + hint
   if (assumptions !== 'counted' && groups.length <= MAX_ASSUMPTION_LINES)
     return [
       title,

@@ -1,6 +1,6 @@
 /**
  * Formats the report of `kubefold check` for the terminal, and tries ever shorter forms until one fits. It shows
- * findings, scenarios, Checks and assumptions.
+ * findings, scenarios, Checks, assumptions and questions.
  */
 
 import {
@@ -15,11 +15,12 @@ import { scenarioCoverageLines } from '../../../engine/check/findings/scenarios/
 import { type Skipped, skipReasonText } from '../../../engine/check/model/application.ts'
 import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../../engine/check/model/check-result.ts'
 import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
+import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
 import { kindInTitle } from '../../../engine/check/model/identity.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import type { WorkloadOutcome } from '../../../engine/check/model/scenario-result.ts'
 import { exitCodeOf, outcomeAt } from '../../../engine/check/report/results/exit-code.ts'
-import { allAccepted } from '../../../engine/check/report/results/findings.ts'
+import { allAccepted, allFindings } from '../../../engine/check/report/results/findings.ts'
 import { fixOfferLines, unconfirmedReplicaLines } from '../../../engine/check/report/results/fix-wording.ts'
 import { type AssumedSubjects, checkRestsOn, scenariosRestOn } from '../../../engine/check/report/results/rests-on.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
@@ -33,6 +34,7 @@ import {
   unconfirmedLines,
   withAdviceApart,
 } from './advice.ts'
+import { withAwaitingRemoved, withoutAwaiting } from './awaiting.ts'
 import { causesOf } from './causes.ts'
 import { acceptedText, leftOutLines, problemText, versionText, withOutcome } from './coverage-wording.ts'
 import { deployedLines } from './deployed-wording.ts'
@@ -56,12 +58,14 @@ import {
 import { type FindingStyle, findingFormatter, type Paragraph } from './text-findings.ts'
 import { fixSearchBlocks } from './text-fixes.ts'
 import { planBlocks } from './text-plan.ts'
+import { awaitedQuestionBlocks, minorQuestionBlocks } from './text-questions.ts'
 import {
   assumptionGroups,
   deployableSkippedLines,
   expectationLevel,
   expectationTitle,
   expectationVerdict,
+  failsOnWarnings,
   headline,
   isDisrupted,
   nameInEnvironment,
@@ -231,10 +235,16 @@ const KINDS_WITH_SCENARIOS: readonly string[] = ['Deployment', 'StatefulSet', 'D
 const SCENARIO_OFFER =
   'Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node.'
 
-const offersScenarios = ({ applications, isStatic }: Report): boolean =>
-  !isStatic &&
-  applications.every(({ scenarios }) => scenarios.length === 0) &&
-  applications.some(({ objects }) => objects.some(({ object }) => KINDS_WITH_SCENARIOS.includes(kindInTitle(object))))
+/** If so, the verdict is the last line, because it counts them. */
+const hasAwaiting = (report: Report): boolean => allFindings(report).some(awaitsAnswer)
+
+const offersScenarios = (report: Report): boolean =>
+  !report.isStatic &&
+  !hasAwaiting(report) &&
+  report.applications.every(({ scenarios }) => scenarios.length === 0) &&
+  report.applications.some(({ objects }) =>
+    objects.some(({ object }) => KINDS_WITH_SCENARIOS.includes(kindInTitle(object))),
+  )
 
 /** In a long report, the errors have scrolled out of view. */
 function failedApplications({ applications }: Report, style: FindingStyle): Paragraph {
@@ -317,7 +327,8 @@ const scenarioBlocks = ({ applications }: Report, style: FindingStyle): readonly
 function detailedBlocks(whole: ReadableReport, exit: number, style: FindingStyle): readonly Paragraph[] {
   const { paint } = style
   const report = withoutSuggestions(withoutUnchanged(whole))
-  const format = findingFormatter(style)
+  const formatAll = findingFormatter(style)
+  const format: typeof formatAll = (findings) => formatAll(withoutAwaiting(findings))
   return [
     ...format(report.findings),
     ...applicationBlocks(report, format, paint),
@@ -332,6 +343,7 @@ function detailedBlocks(whole: ReadableReport, exit: number, style: FindingStyle
     shortenedBlock('Advice', adviceLines(whole), paint),
     style.verbose ? assumptionBlock(report, style) : assumptionSummary(report, 'brief', paint),
     acceptedBlock(report, style),
+    ...minorQuestionBlocks(whole, style),
     failedApplications(report, style),
     [...skippedBlock(report, style), ...summaryBlock(whole, exit, style)],
   ]
@@ -362,7 +374,7 @@ function checkBlocks({ checks }: Report, { hasTables, lines }: Detail, paint: Co
 function* compactBlocks(whole: ReadableReport, exit: number, style: FindingStyle): Generator<readonly Paragraph[]> {
   const { paint } = style
   const report = withoutSuggestions(withoutUnchanged(whole))
-  const causes = causesOf(report)
+  const causes = causesOf(withAwaitingRemoved(report))
   for (const detail of DETAILS)
     yield [
       ...causeBlocks(report, causes, detail, style),
@@ -372,6 +384,7 @@ function* compactBlocks(whole: ReadableReport, exit: number, style: FindingStyle
       shortenedBlock(UNCONFIRMED_TITLE, unconfirmedLines(whole), paint),
       shortenedBlock('Advice', adviceLines(whole), paint),
       assumptionSummary(report, detail.assumptions, paint),
+      ...minorQuestionBlocks(whole, style),
       overviewBlock(report, detail, paint),
       [...skippedBlock(report, style), ...summaryBlock(whole, exit, style, detail.lines)],
     ]
@@ -420,9 +433,13 @@ export function reportText(report: Report, options: TextOptions = {}): string {
   const readable = withAdviceApart(report, exit, options)
   const fixes = fixSearchBlocks(report, style.paint)
   const result = resultBlocks(readable, exit, style)
+  // Any finding that awaits an answer may be an error, so the limit on the length of a report does not apply to them.
+  const questions = awaitedQuestionBlocks(readable, style.verbose || failsOnWarnings(report, exit), style)
   const details = result.slice(0, -1)
+  const summary = result.at(-1)!
   const offer = fixOfferLines(report, options.fixConflict).map((line) => style.paint('dim', line))
   // Fixes follow the failures that they answer. Once they are written, the result is that of the changed files.
   const inOrder = report.fixSearch?.written?.length ? [...fixes, ...details] : [...details, ...fixes]
-  return joined([...planBlocks(report, style), ...inOrder, [...result.at(-1)!, ...offer]])
+  const ending = hasAwaiting(report) ? [offer, summary] : [[...summary, ...offer]]
+  return joined([...planBlocks(report, style), ...inOrder, ...questions, ...ending])
 }

@@ -47,5 +47,5 @@ test('the explorer and the chart stay with the Check if its finding is not shown
 
 test('declared nodes with an autoscaler are not called inferred', () => {
   const held = runTrafficCheck({ nodes: '[{count: 1, autoscale: {min: 1, max: 2}}]', expect: alwaysYaml('true') })
-  expect(restsOnLines(checkRestsOn(held))[0]).toContain('assumptions about nodes (pool-1, Cluster Autoscaler')
+  expect(restsOnLines(checkRestsOn(held))[0]).toContain('simulated nodes (pool-1, Cluster Autoscaler')
 })

@@ -8,10 +8,11 @@ import type { Assumption, AssumptionTopic } from '../../../engine/check/model/as
 import type { ExpectationResult } from '../../../engine/check/model/check-result.ts'
 import type { Finding } from '../../../engine/check/model/finding.ts'
 import { type Level, levelOf } from '../../../engine/check/model/finding-level.ts'
+import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import type { ScenarioResult, WorkloadOutcome } from '../../../engine/check/model/scenario-result.ts'
 import { isScenarioRule } from '../../../engine/check/model/scenario-rule.ts'
-import { countFindings, countsOf, type FindingCounts } from '../../../engine/check/report/results/counts.ts'
+import { countFindings, type FindingCounts } from '../../../engine/check/report/results/counts.ts'
 import {
   checkedObjectsOf,
   coverageOf,
@@ -20,13 +21,15 @@ import {
 } from '../../../engine/check/report/results/coverage.ts'
 import { applicationOutcome } from '../../../engine/check/report/results/environments.ts'
 import { outcomeAt } from '../../../engine/check/report/results/exit-code.ts'
-import { allAssumptions } from '../../../engine/check/report/results/findings.ts'
+import { allAssumptions, allFindings } from '../../../engine/check/report/results/findings.ts'
 import { onOneLine, restsOnLines, shortList } from '../../../engine/check/report/results/phrases.ts'
+import { type OpenQuestion, questionsAwaitedBy } from '../../../engine/check/report/results/questions.ts'
 import { formatDuration } from '../../../engine/std/duration.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 import { printableLines } from './printable.ts'
+import { awaitingText, questionLines } from './question-wording.ts'
 
 export { onOneLine, restsOnLines, shortList }
 
@@ -34,8 +37,10 @@ export { onOneLine, restsOnLines, shortList }
 export interface ReadableReport extends Report {
   /** The warnings that take one line for each rule. They are not among the other findings. */
   readonly advice?: readonly Finding[]
-  /** The warnings that depend on something that the checker cannot see. They are set apart like advice. */
+  /** The warnings that depend on something that the checker cannot see, and would be no errors anyway. They are set apart like advice. */
   readonly unconfirmed?: readonly Finding[]
+  /** The questions of the whole report, also of the findings that are set apart. */
+  readonly questions?: readonly OpenQuestion[]
   /** For a verbose report, which sets nothing apart, the report whose counts the verdict gives. */
   readonly countedAs?: ReadableReport
 }
@@ -70,9 +75,13 @@ export function outsideFilesText(files: readonly string[]): string {
   return `It read files outside the paths given: ${(files.length > MAX_OUTSIDE_FILES ? folded : files).join(', ')}`
 }
 
-/** The headline, the details and the fix, for formats that give the place separately. */
+/** The headline, the details, the fix and the questions that it awaits, for formats that give the place separately. */
 export const messageOf = (finding: Finding): string =>
-  [`${finding.isInconclusive ? 'Inconclusive: ' : ''}${headline(finding)}`, ...detailsOf(finding)]
+  [
+    `${finding.isInconclusive ? 'Inconclusive: ' : ''}${headline(finding)}`,
+    ...detailsOf(finding),
+    ...questionsAwaitedBy(finding).flatMap(questionLines),
+  ]
     .flatMap(printableLines)
     .join('\n')
 
@@ -109,22 +118,22 @@ function undecidedChecksText({ checks }: Report): string | undefined {
 
 const OUTCOME_WORDS = { passed: 'Passed', failed: 'Failed', inconclusive: 'Inconclusive' } as const
 
-/** `Failed: 2 errors, 1 warning, 3 assumptions` */
+/** `Failed: 2 errors, 1 warning; 3 findings await an answer`. Those that await one, and advice, are not counted as warnings too. */
 export function verdictText(report: ReadableReport, exit: number): string {
   if (report.countedAs) return verdictText(report.countedAs, exit)
-  const { assumptions, ...findings } = countsOf(report)
   const { advice = [], unconfirmed = [] } = report
+  const awaiting = allFindings(report).filter(awaitsAnswer)
+  const settled = allFindings(report).filter((finding) => finding.isInconclusive || !awaitsAnswer(finding))
   const counts = present([
-    ...findingCounts(findings),
+    ...findingCounts(countFindings([...settled, ...unconfirmed])),
     uncheckedText(report.applications),
     uncheckedFilesText(report),
     undecidedChecksText(report),
-    unconfirmed.length > 0 && counted(unconfirmed.length, 'unconfirmed warning'),
     advice.length > 0 && `${counted(advice.length, 'piece')} of advice`,
-    assumptions > 0 && counted(assumptions, 'assumption'),
   ])
   const word = `${OUTCOME_WORDS[outcomeAt(report, exit)]}${failsOnWarnings(report, exit) ? ' with --strict' : ''}`
-  return counts.length > 0 ? `${word}: ${counts.join(', ')}` : word
+  const parts = present([counts.join(', '), awaiting.length > 0 && awaitingText(awaiting)])
+  return parts.length > 0 ? `${word}: ${parts.join('; ')}` : word
 }
 
 const isDeployError = (finding: Finding): boolean => levelOf(finding) === 'error' && !isScenarioRule(finding.rule)
@@ -266,7 +275,7 @@ const TOPICS: Readonly<Record<AssumptionTopic, string>> = {
   traffic: 'Traffic',
 }
 
-export const assumptionText = ({ subject, message }: Assumption): string => `Assumption: ${subject}: ${message}`
+export const assumptionText = ({ subject, message }: Assumption): string => `Assumed: ${subject}: ${message}`
 
 export interface AssumptionGroup {
   readonly topic: string

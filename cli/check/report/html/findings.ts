@@ -9,11 +9,13 @@ import { EXPLORER_HINT } from '../../../../engine/check/front-ends/spec/link.ts'
 import type { CheckResult } from '../../../../engine/check/model/check-result.ts'
 import type { Finding } from '../../../../engine/check/model/finding.ts'
 import { bySeverity, findingKey, levelOf } from '../../../../engine/check/model/finding-level.ts'
+import { questionsAwaitedBy } from '../../../../engine/check/report/results/questions.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import type { AdviceLine } from '../advice.ts'
 import { type CauseGroup, reachText } from '../causes.ts'
 import { type Excerpt, excerptOf } from '../code-frame.ts'
+import { questionLine } from '../question-wording.ts'
 import type { SourceLines } from '../source-lines.ts'
 import { badge, el, folded, LEVEL_TONES, link, list, panel, placeOf, prose, type Section } from './elements.ts'
 import { counterexampleExplorer } from './explorer/explorer.ts'
@@ -96,7 +98,8 @@ function explanation(finding: Finding, context: FindingContext): ComponentChildr
   const excerpt = excerptOf(finding, context.sourceLines)
   const [first, ...rest] = splitLines(fix ?? '')
   const source = excerpt && sourceBlock(excerpt)
-  const details = [...splitLines(message).slice(1), ...because].filter((line) => line !== EXPLORER_HINT)
+  const questions = questionsAwaitedBy(finding).map(questionLine)
+  const details = [...splitLines(message).slice(1), ...because, ...questions].filter((line) => line !== EXPLORER_HINT)
   const fixBlock =
     first && el('div.fix', el('p', el('b', 'Fix: '), prose(first)), ...rest.map((line) => el('p.detail', line)))
   const check = context.chartedChecks.get(findingKey(finding))

@@ -31,6 +31,7 @@ import { adviceSection, chartedChecksOf, findingLinks, findingsSection } from '.
 import { fixesSection } from './fixes.ts'
 import { arrowDefinition } from './graph.ts'
 import { planSection } from './plan.ts'
+import { questionsSection } from './questions.ts'
 import { scenariosSection } from './scenarios.ts'
 import { searchesSection, suggestionsSection } from './searches.ts'
 
@@ -44,13 +45,14 @@ function sectionsOf(report: Report, { readSource, page }: ReportContext): readon
   const context = { sourceLines: lineReader(readSource, quotedFindingsOf(report)), replayLinks, chartedChecks }
   return [
     findingsSection(causes, report.applications.length > 1, context),
+    questionsSection(report),
     fixesSection(report),
     planSection(report),
     checksSection(report, links, new Set(chartedChecks.values())),
     suggestionsSection(report),
     searchesSection(report),
     scenariosSection(report),
-    adviceSection('Unconfirmed', unconfirmedLines(report), context),
+    adviceSection('Possible', unconfirmedLines(report), context),
     adviceSection('Advice', adviceLines(report), context),
     applicationsSection(withoutUnchanged(report), links),
     assumptionsSection(report),

@@ -41,8 +41,8 @@ at web.yaml:5:3</system-out></testcase>
     <testcase name="Deployment default/web-11" classname="overlays/prod"><system-out>Deployment default/web-11: container &quot;web&quot; uses the mutable tag &quot;latest&quot; [latest-tag]
 Fix: Pin a version.
 at web.yaml:5:3</system-out></testcase>
-    <system-out>Assumption: acme/web:1: runs as a stand-in
-Assumption: acme/db:2: runs as a stand-in</system-out>
+    <system-out>Assumed: acme/web:1: runs as a stand-in
+Assumed: acme/db:2: runs as a stand-in</system-out>
   </testsuite>
   <testsuite name="charts/shop" tests="4" failures="0" errors="0" skipped="2">
     <testcase name="Deployment default/web" classname="charts/shop"></testcase>
@@ -50,8 +50,8 @@ Assumption: acme/db:2: runs as a stand-in</system-out>
     <testcase name="rollout: Deployment default/web" classname="charts/shop"></testcase>
     <testcase name="zone-loss" classname="charts/shop"><skipped message="there is one zone">there is one zone</skipped></testcase>
     <system-out>Tried: drain and rollout. Each started from the steady state, under 1 seed.
-Assumption: acme/web:1: runs as a stand-in
-Assumption: Secret shop/db: exists</system-out>
+Assumed: acme/web:1: runs as a stand-in
+Assumed: Secret shop/db: exists</system-out>
   </testsuite>
   <testsuite name="survives" tests="1" failures="0" errors="0" skipped="1">
     <testcase name="always ready" classname="survives"><skipped message="Inconclusive: nothing matched">Inconclusive: nothing matched</skipped></testcase>

@@ -68,7 +68,7 @@ test.each([
   [{}, []],
   [{ environment: 'prod' }, ['passed']],
   [{ environment: 'prod', findings: [aFinding()] }, ['failed']],
-  [{ environment: 'prod', objects: [{ isValidated: false }] }, ['not checked']],
+  [{ environment: 'prod', objects: [{ object: 'Widget a', isValidated: false }] }, ['not checked']],
 ])('a named environment has the outcome of its applications (case %#)', (fields, expected) => {
   expect(jsonOf(fields).environments.map(({ outcome }) => outcome)).toEqual(expected)
 })

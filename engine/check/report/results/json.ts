@@ -15,7 +15,7 @@ import type {
 } from '../../model/check-result.ts'
 import { evidenceText, isDeployed } from '../../model/deployment-evidence.ts'
 import type { PACKAGED_LINE, Place } from '../../model/finding.ts'
-import { guessesOf, whyNotDeployed } from '../../model/grade.ts'
+import { awaitsAnswer, guessesOf, whyNotDeployed } from '../../model/grade.ts'
 import { minorText, SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
 import type { ApplicationResult, Report } from '../../model/report.ts'
 import type { ReplicaSeries, WorkloadOutcome } from '../../model/scenario-result.ts'
@@ -29,6 +29,7 @@ import { faultCoverageJson } from './fault-coverage-json.ts'
 import { allAccepted, allFindings, type ReportedFinding, uniqueNames } from './findings.ts'
 import { fixSearchJson } from './fixes-json.ts'
 import { limitJson } from './limit-json.ts'
+import { type OpenQuestion, questionsOf } from './questions.ts'
 import { type AssumedSubjects, checkRestsOn, scenariosRestOn } from './rests-on.ts'
 import { runSeriesJson, trafficResultJson } from './run-metrics-json.ts'
 
@@ -87,6 +88,26 @@ function findingJson<One extends ReportedFinding>(reported: One) {
     ...(isInconclusive && { inconclusive: true }),
     ...(isSuggestion && { suggestion: true }),
   }
+}
+
+/** @param indexes The position of each finding in the list `findings`. */
+function questionJson(question: OpenQuestion, indexes: ReadonlyMap<ReportedFinding, number>) {
+  const { text, reasons, config, command, remedy, findings, leftOut } = question
+  return {
+    text,
+    reasons: reasons.map(({ reason, place }) => ({ reason, ...(place && placeJson(place)) })),
+    ...(config !== undefined && { config }),
+    ...(command !== undefined && { command }),
+    ...(remedy !== undefined && { remedy }),
+    findings: findings.map((finding) => indexes.get(finding)!),
+    awaiting: findings.filter(awaitsAnswer).map((finding) => indexes.get(finding)!),
+    ...(leftOut && { notChecked: leftOut.names }),
+  }
+}
+
+function questionsJson(report: Report) {
+  const indexes = new Map(allFindings(report).map((finding, index) => [finding, index]))
+  return questionsOf(report).map((question) => questionJson(question, indexes))
 }
 
 const seriesJson = ({ workload, points, outages }: ReplicaSeries) => ({
@@ -243,6 +264,7 @@ export function reportJson(report: Report, exit: number) {
     ...(report.searches && { searches: report.searches }),
     ...(report.fixSearch && { fixSearch: fixSearchJson(report.fixSearch) }),
     findings: allFindings(report).map(findingJson),
+    questions: questionsJson(report),
     accepted: allAccepted(report).map(findingJson),
     assumptions: [
       ...applications.flatMap(({ name, assumptions }) => assumptionsJson(assumptions, { application: name })),

@@ -11,7 +11,7 @@ export function shortList(items: readonly string[], width: number): string {
 
 export const onOneLine = (text: string): string => text.replace(/\s*\n\s*/g, ' ')
 
-/** One line, or none: `What passed rests on: stand-in images (acme/web:1), assumptions about nodes (3 nodes).` */
+/** One line, or none: `What passed rests on: stand-in images (acme/web:1), simulated nodes (3 nodes).` */
 export function restsOnLines(assumed: readonly AssumedSubjects[]): readonly string[] {
   const parts = assumed.map(({ topic, subjects }) => `${ASSUMPTION_LABELS[topic]} (${shortList(subjects, 40)})`)
   return parts.length > 0 ? [`What passed rests on: ${parts.join(', ')}.`] : []

@@ -7,7 +7,7 @@ const assumptions = [
   { topic: 'images', subject: 'web:1' },
   { topic: 'images', subject: 'web:1' },
 ]
-const LINE = 'What passed rests on: stand-in images (web:1), assumptions about nodes (3 nodes).'
+const LINE = 'What passed rests on: stand-in images (web:1), simulated nodes (3 nodes).'
 
 test.each([
   [['broken', 'held'], [LINE]],

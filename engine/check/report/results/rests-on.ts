@@ -10,15 +10,15 @@ export const ASSUMPTION_LABELS: Readonly<Record<AssumptionTopic, string>> = {
   // The real program may start slowly, fail its probes, crash, or drop requests when it stops.
   images: 'stand-in images',
   // The real cluster may have fewer nodes, zones or resources, or add and replace nodes differently.
-  nodes: 'assumptions about nodes',
+  nodes: 'simulated nodes',
   // The real object may be missing, or have other content.
   objects: 'objects outside the input',
   // An operator may create, change or delete objects.
   'custom-resources': 'operators that did not run',
   // A webhook may deny or change an object, a volume may not be provisioned, and an autoscaler may scale.
-  'add-ons': 'assumed add-ons',
+  'add-ons': 'simulated add-ons',
   // What is deployed may differ from what was checked.
-  input: 'guesses about the input',
+  input: 'one reading of the input',
   // The setting takes effect in a real cluster.
   behavior: 'unmodelled behavior',
   // A real server may need more CPU, have fewer workers, or wait longer for its calls.

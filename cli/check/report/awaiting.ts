@@ -1,0 +1,98 @@
+/**
+ * Decides where a report for people shows the findings that await an answer: each below one of its questions, and not among the other
+ * findings. Any of them may be a real error, so only those in files that may not be in use are ever left out.
+ */
+import type { Finding } from '../../../engine/check/model/finding.ts'
+import { findingKey } from '../../../engine/check/model/finding-level.ts'
+import { awaitsAnswer, isUnconfirmed } from '../../../engine/check/model/grade.ts'
+import type { Report } from '../../../engine/check/model/report.ts'
+import { mayBeUnused, type OpenQuestion } from '../../../engine/check/report/results/questions.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
+import { counted } from '../../../engine/std/plural.ts'
+import { groupedByCause, ruleCounts } from './causes.ts'
+import { isAwaited } from './question-wording.ts'
+import type { ReadableReport } from './wording.ts'
+
+/** If more findings than this are in files that may not be in use, only a few of each rule are listed. */
+const MAX_UNUSED = 40
+const MAX_UNUSED_OF_RULE = 5
+/** So many findings get their source lines and their fix. */
+const MAX_EXPLAINED = 5
+
+export interface Listing {
+  /** The most useful first, each with the findings that stand below it. One whose findings all stand below earlier ones has none. */
+  readonly questions: readonly { readonly question: OpenQuestion; readonly listed: readonly Finding[] }[]
+  /** The findings that are shown in full. The others get one line. */
+  readonly explained: ReadonlySet<Finding>
+  /** A sentence about the findings that are only counted, or nothing. */
+  readonly rest: string
+}
+
+export const withoutAwaiting = (findings: readonly Finding[]): readonly Finding[] =>
+  findings.filter((finding) => !awaitsAnswer(finding))
+
+export function withAwaitingRemoved(report: Report): Report {
+  const without = <Part extends Pick<Report, 'findings'>>(part: Part): Part => ({
+    ...part,
+    findings: withoutAwaiting(part.findings),
+  })
+  return { ...without(report), applications: report.applications.map(without), checks: report.checks.map(without) }
+}
+
+/** What kubefold has misread tends to show in many places, and a real mistake in one. */
+const rareFirst = (findings: readonly Finding[]): readonly Finding[] =>
+  groupedByCause(findings)
+    .toSorted((one, other) => one.length - other.length)
+    .flat()
+
+function foldedFindings(unused: readonly Finding[]): readonly Finding[] {
+  if (unused.length <= MAX_UNUSED) return []
+  return [...groupBy(rareFirst(unused), ({ rule }) => rule).values()].flatMap((same) => same.slice(MAX_UNUSED_OF_RULE))
+}
+
+/**
+ * A missing object that something else may create needs no more than its line. With a base, it does: the change has added the finding,
+ * which is evidence of a mistake.
+ */
+const deservesDetail = (finding: Finding, { base }: Report): boolean =>
+  !mayBeUnused(finding) &&
+  (base !== undefined || !isUnconfirmed(finding) || finding.doubts!.every(({ about }) => about === 'content'))
+
+/** The first question to ask about a file that may not be in use is whether it is. */
+const belongsBelow = (finding: Finding, { text }: OpenQuestion): boolean => {
+  const aboutUse = finding.doubts!.flatMap(({ about, question }) => (about === 'use' && question ? question.text : []))
+  return aboutUse.length === 0 || aboutUse.includes(text)
+}
+
+/** @param isComplete Every finding is listed and explained. */
+export function listingOf(report: ReadableReport, isComplete = false): Listing {
+  const awaited = (report.questions ?? []).filter(isAwaited)
+  const placed = new Set<string>()
+  const withOwn = awaited.map((question) => {
+    const own = question.findings.filter(
+      (finding) => awaitsAnswer(finding) && belongsBelow(finding, question) && !placed.has(findingKey(finding)),
+    )
+    for (const finding of own) placed.add(findingKey(finding))
+    const inUse = own.filter((finding) => !mayBeUnused(finding))
+    return { question, own: [...rareFirst(inUse), ...rareFirst(own.filter(mayBeUnused))] }
+  })
+  const all = withOwn.flatMap(({ own }) => own)
+  const folded = new Set(isComplete ? [] : foldedFindings(all.filter(mayBeUnused)))
+  const isShown = (finding: Finding): boolean => !folded.has(finding)
+  const shownKeys = new Set(all.filter(isShown).map(findingKey))
+  const questions = withOwn
+    .filter(({ question }) => question.findings.some((finding) => shownKeys.has(findingKey(finding))))
+    .map(({ question, own }) => ({ question, listed: own.filter(isShown) }))
+  const firstOfEachCause = groupedByCause(all.filter((one) => deservesDetail(one, report))).map(([first]) => first!)
+  const explained = new Set(isComplete ? all : firstOfEachCause.slice(0, MAX_EXPLAINED))
+  const rest = `${counted(folded.size, 'more finding')} in files that may not be in use: ${ruleCounts([...folded])}`
+  return { questions, explained, rest: folded.size > 0 ? rest : '' }
+}
+
+/** The questions of doubts whose answers can turn no finding into an error. */
+export const minorQuestions = ({ questions = [] }: ReadableReport): readonly OpenQuestion[] =>
+  questions.filter((question) => !question.leftOut && !isAwaited(question))
+
+/** Whether a file with advice or a warning is in use is not worth a line of a short report. */
+export const isWorthALine = ({ findings }: OpenQuestion): boolean =>
+  findings.length === 0 || !findings.every(mayBeUnused)

@@ -1,0 +1,51 @@
+/** Words the questions of a report. Each format escapes the text itself. */
+import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
+import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
+import { shortList } from '../../../engine/check/report/results/phrases.ts'
+import type { OpenQuestion } from '../../../engine/check/report/results/questions.ts'
+import { counted } from '../../../engine/std/plural.ts'
+
+const REASONS_WIDTH = 240
+
+/** `Reason: the flag --post-renderer is not understood (deploy.sh:3:1).` */
+export function reasonText({ reasons, leftOut }: OpenQuestion, isComplete = false): string {
+  const clauses = reasons.map(({ reason, place }) => (place ? `${reason} (${placeText(place)})` : reason))
+  const list = shortList(clauses, isComplete ? Number.POSITIVE_INFINITY : REASONS_WIDTH)
+  return `${leftOut ? 'Not checked' : 'Reason'}: ${list}.`
+}
+
+/** The ways to answer. No punctuation follows a command or a line of YAML, so that it can be copied. */
+export function answerLines({ config, command, remedy }: OpenQuestion): readonly string[] {
+  const configLines = config?.trimEnd().split('\n') ?? []
+  const inConfig =
+    configLines.length > 1
+      ? ['Answer in kubefold.yaml:', ...configLines.map((line) => `  ${line}`)]
+      : configLines.map((line) => `Answer in kubefold.yaml: ${line}`)
+  return [
+    ...inConfig,
+    ...(command ? [config ? `Or run: ${command}` : `Answer: run ${command}`] : []),
+    ...(remedy ? [`Answer: ${remedy}`] : []),
+  ]
+}
+
+/** The question, its reason and one way to answer it. YAML of several lines does not fit on a line, and needs `--verbose`. */
+export function questionLine(question: OpenQuestion): string {
+  const { config, ...withoutConfig } = question
+  const fitsOnLine = !config?.trimEnd().includes('\n')
+  const [answer = config ? 'Answer in kubefold.yaml: --verbose shows the lines.' : ''] = answerLines(
+    fitsOnLine ? question : withoutConfig,
+  )
+  return `Question: ${question.text} ${reasonText(question)} ${answer}`.trimEnd()
+}
+
+export const questionLines = (question: OpenQuestion): readonly string[] => [
+  `Question: ${question.text}`,
+  reasonText(question),
+  ...answerLines(question),
+]
+
+/** `2 findings await an answer` */
+export const awaitingText = (findings: readonly Finding[], answer = 'an answer'): string =>
+  `${counted(findings.length, 'finding')} ${findings.length === 1 ? 'awaits' : 'await'} ${answer}`
+
+export const isAwaited = ({ findings }: OpenQuestion): boolean => findings.some(awaitsAnswer)

@@ -1,0 +1,185 @@
+/** A doubt becomes a question, and no finding that awaits an answer is hidden. */
+import { expect, test } from 'vitest'
+import type { Doubt } from '../../../engine/check/model/doubt.ts'
+import type { Finding } from '../../../engine/check/model/finding.ts'
+import { withDoubts } from '../../../engine/check/model/grade.ts'
+import type { Report } from '../../../engine/check/model/report.ts'
+import { reportJson } from '../../../engine/check/report/results/json.ts'
+import { checkFiles } from '../../../tests/check-files.ts'
+import { deployment } from '../../../tests/check-fixtures.ts'
+import { deployedLines } from './deployed-wording.ts'
+import { annotations } from './github.ts'
+import { html } from './html/page.ts'
+import { junit } from './junit.ts'
+import { markdown } from './markdown.ts'
+import { sarif } from './sarif.ts'
+import { reportText } from './text.ts'
+
+const at = (file: string, line = 1) => ({ file, line, column: 1 })
+
+const doubt = (path: string, about: Doubt['about'] = 'content'): Doubt => ({
+  about,
+  reason: 'a flag is not understood',
+  place: at('deploy.sh', 3),
+  question: { text: `How is ${path} deployed?`, config: `confirm: [${path}]`, command: `kubefold check ${path}` },
+})
+
+const finding = (file: string, doubts: readonly Doubt[], more = {}): Finding =>
+  withDoubts(
+    {
+      severity: 'error',
+      rule: 'invalid-manifest',
+      place: at(file),
+      message: 'it is wrong',
+      cause: { type: 'a' },
+      ...more,
+    },
+    doubts,
+  )
+
+const many = (count: number, make: (index: number) => Finding) =>
+  Array.from({ length: count }, (_, index) => make(index))
+
+const application = (name: string, findings: readonly Finding[], more = {}) => ({
+  name,
+  type: 'kustomize',
+  path: name,
+  nodes: 3,
+  objects: [{ object: 'Deployment default/web', place: at('web.yaml'), verdict: 'ready' }],
+  findings,
+  assumptions: [],
+  scenarios: [],
+  ...more,
+})
+
+const reportOf = (...applications): Report => ({
+  files: 1,
+  seed: 1,
+  applications,
+  checks: [],
+  findings: [],
+  skipped: [],
+})
+const withFindings = (...findings: readonly Finding[]) => reportOf(application('web', findings))
+const textOf = (report: Report, options = {}) =>
+  reportText(report, { color: false, readSource: () => undefined, ...options })
+
+test('a question has its reason, its answers and its findings, and the last line counts them', () => {
+  const doubts = [doubt('web')]
+  expect(textOf(withFindings(finding('a.yaml', doubts), finding('b.yaml', doubts)))).toMatchInlineSnapshot(`
+    "Question: How is web deployed?
+        Reason: a flag is not understood (deploy.sh:3:1).
+        Answer in kubefold.yaml: confirm: [web]
+        Or run: kubefold check web
+        2 findings await the answer, and may be errors:
+    a.yaml:1:1: warning: it is wrong [invalid-manifest]
+    b.yaml:1:1: warning: it is wrong [invalid-manifest]
+
+    Checked 1 object from 1 file, and simulated 1 workload on 3 nodes (seed 1).
+    Passed: 2 findings await an answer."
+  `)
+})
+
+test.each([
+  ['a pass', [], {}, 'Passed: 1 finding awaits an answer.'],
+  ['--verbose', [], { verbose: true }, 'Passed: 1 finding awaits an answer.'],
+  ['--strict', [], { exit: 1 }, 'Failed with --strict: 1 finding awaits an answer.'],
+  ['a warning', [finding('b.yaml', [], { severity: 'warning' })], {}, 'Passed: 1 warning; 1 finding awaits an answer.'],
+  ['an error', [finding('b.yaml', [])], {}, 'Failed: 1 error; 1 finding awaits an answer.'],
+])('with %s, the finding and its question appear once', (_name, others, options, verdict) => {
+  const text = textOf(withFindings(finding('a.yaml', [doubt('web')]), ...others), options)
+  expect(text.match(/^a\.yaml:1:1: warning: it is wrong/gm)).toHaveLength(1)
+  expect(text.match(/How is web deployed/g)).toHaveLength(1)
+  expect(text.split('\n').at(-1)).toBe(verdict)
+})
+
+test('a warning that no answer makes an error awaits none', () => {
+  const text = textOf(withFindings(finding('a.yaml', [doubt('web')], { severity: 'warning' })))
+  expect(text).toMatch(/^Passed: 1 warning\./m)
+  expect(text).toMatch(/^Question: How is web deployed\? Reason: .* confirm: \[web\]$/m)
+})
+
+test('every finding has a line in a long report, and the rare one comes first', () => {
+  const noise = many(150, (index) => finding(`noise-${index}.yaml`, [doubt(`app-${index % 10}`)]))
+  const planted = finding('planted.yaml', [doubt('app-0')], { message: 'another mistake' })
+  const errors = many(80, (index) =>
+    finding(`error-${index}.yaml`, [], { message: `field "${index}" of kind K${index}` }),
+  )
+  const text = textOf(reportOf(application('a', [...noise, planted]), application('b', errors)))
+  const listed = text.match(/^\S+(?=:1:1: warning: (it is wrong|another mistake))/gm)
+  expect(listed).toHaveLength(151)
+  expect(listed[0]).toBe('planted.yaml')
+  expect(text.match(/^Question: /gm)).toHaveLength(10)
+})
+
+test('files that may not be in use come last, and only their frequent rules are folded', () => {
+  const unused = many(60, (index) => finding(`old-${index}.yaml`, [doubt('old'), doubt(`old-${index}`, 'use')]))
+  const rare = finding('rare.yaml', [doubt('rare', 'use')], { rule: 'missing-key' })
+  const report = withFindings(...unused, rare, finding('used.yaml', [doubt('web')]))
+  const listed = textOf(report).match(/^\S+(?=:1:1: warning)/gm)
+  expect(listed).toEqual(['used.yaml', ...[0, 1, 2, 3, 4].map((index) => `old-${index}.yaml`), 'rare.yaml'])
+  expect(textOf(report)).toContain('55 more findings in files that may not be in use: invalid-manifest (55)')
+  expect(textOf(report)).toContain('62 findings await an answer')
+  expect(textOf(report, { verbose: true }).match(/: warning: /g)).toHaveLength(62)
+})
+
+test('a finding whose doubt has no question is still listed', () => {
+  const text = textOf(withFindings(finding('a.yaml', [{ about: 'surroundings', reason: 'the cluster may have it' }])))
+  expect(text).toMatch(/^Question: .*\n +Reason: the cluster may have it\.\n.*ignore[\s\S]*^a\.yaml:1:1: warning/m)
+})
+
+test('JSON lists the questions, the most useful first', () => {
+  const gap = { reason: 'it is remote', remedy: 'add --fetch' }
+  const report = withFindings(
+    finding('a.yaml', [doubt('minor')], { severity: 'warning' }),
+    finding('b.yaml', [], { severity: 'note', gap }),
+    finding('c.yaml', [doubt('one')]),
+    finding('d.yaml', [doubt('two')]),
+    finding('e.yaml', [doubt('two')]),
+  )
+  expect(reportJson(report, 0).questions).toMatchObject([
+    {
+      text: 'How is two deployed?',
+      reasons: [{ reason: 'a flag is not understood', file: 'deploy.sh', line: 3 }],
+      config: 'confirm: [two]',
+      command: 'kubefold check two',
+      awaiting: [3, 4],
+    },
+    { text: 'How is one deployed?', awaiting: [2] },
+    { text: 'What does b.yaml deploy?', remedy: 'add --fetch', notChecked: ['b.yaml'] },
+    { text: 'How is minor deployed?', findings: [0], awaiting: [] },
+  ])
+})
+
+test('every format shows the question of a finding, and its answer', () => {
+  const report = withFindings(finding('a.yaml', [doubt('web')]))
+  const page = html(report, 0, { readSource: () => undefined, page: '' })
+  for (const output of [markdown(report, 0), page, annotations(report).join(), sarif(report, 0), junit(report, 0)])
+    for (const part of ['it is wrong', 'How is web deployed?', 'confirm: [web]']) expect(output).toContain(part)
+})
+
+test.each([
+  ['no finding', deployment()],
+  ['a finding', deployment().replace('replicas: 2', 'replicas: -1')],
+])('Helmfile is answered once by piping its output, beside %s', async (_name, web) => {
+  const files = { 'helmfile.yaml': 'releases: []', 'k8s/web.yaml': web }
+  const report = await checkFiles(files, '.', '--static')
+  const command = /helmfile --file helmfile\.yaml template \| kubefold check -/g
+  expect(textOf(report).match(command)).toHaveLength(1)
+  expect(JSON.stringify(reportJson(report, 0).questions).match(command)).toHaveLength(1)
+})
+
+test('only an application without doubts is said to be deployed', () => {
+  const evidence = { type: 'command', name: 'helm upgrade', place: at('deploy.sh') }
+  const report = reportOf(
+    application('known', [], { evidence }),
+    application('edited', [], { evidence, doubts: [doubt('edited')] }),
+    application('chart', [], { evidence: { type: 'chart-defaults' } }),
+  )
+  expect(deployedLines(report, true)).toEqual([
+    'Deployed: known (helm upgrade at deploy.sh:1:1).',
+    'Perhaps deployed otherwise than checked: edited (helm upgrade at deploy.sh:1:1).',
+    'Checked with default values: chart.',
+  ])
+  expect(textOf(report)).toContain('Question: How is edited deployed?')
+})

@@ -1,0 +1,130 @@
+/**
+ * Collects what a run of `kubefold check` asks the user: the questions of its doubts, and one for each part of the input that it left out.
+ * Every format takes its questions from here.
+ */
+import { groupBy } from '../../../std/group-by.ts'
+import { distinctBy, unique } from '../../../std/lists.ts'
+import type { Doubt, Question } from '../../model/doubt.ts'
+import type { Finding } from '../../model/finding.ts'
+import { awaitsAnswer } from '../../model/grade.ts'
+import type { Report } from '../../model/report.ts'
+import { coverageOf, type LeftOut } from './coverage.ts'
+import { allFindings, type ReportedFinding } from './findings.ts'
+import { shortList } from './phrases.ts'
+
+export interface OpenQuestion extends Question {
+  /** Why it is asked. */
+  readonly reasons: readonly Pick<Doubt, 'reason' | 'place'>[]
+  /** How to answer it, in words, if neither a line of the Config nor a command does. */
+  readonly remedy?: string
+  /** The findings that depend on the answer. `awaitsAnswer` tells which of them may become errors. */
+  readonly findings: readonly ReportedFinding[]
+  /** What was not checked for lack of the answer. */
+  readonly leftOut?: LeftOut
+}
+
+type Asked = Question & Pick<OpenQuestion, 'remedy'>
+
+/** For a finding that would be an error, and none of whose doubts has a question. */
+const GENERAL_QUESTION: Asked = {
+  text: 'Does something outside these files prevent the failure?',
+  remedy: 'if so, accept the finding with "ignore" in kubefold.yaml; otherwise correct it',
+}
+
+interface Asking {
+  readonly question: Asked
+  readonly doubt: Doubt
+  readonly finding?: ReportedFinding
+}
+
+function askingsOf(finding: Finding): readonly Asking[] {
+  const { doubts = [] } = finding
+  const askings = doubts.flatMap((doubt) => (doubt.question ? [{ question: doubt.question, doubt, finding }] : []))
+  if (askings.length > 0 || !awaitsAnswer(finding)) return askings
+  return doubts.map((doubt) => ({ question: GENERAL_QUESTION, doubt, finding }))
+}
+
+const merged = (askings: readonly Asking[]): readonly OpenQuestion[] =>
+  [...groupBy(askings, ({ question }) => question.text).values()].map((same) => ({
+    ...same[0]!.question,
+    reasons: distinctBy(same, ({ doubt }) => doubt.reason).map(({ doubt: { reason, place } }) => ({
+      reason,
+      ...(place && { place }),
+    })),
+    findings: unique(same.flatMap(({ finding }) => finding ?? [])),
+  }))
+
+/** The questions whose answers decide whether the finding is an error. */
+export const questionsAwaitedBy = (finding: Finding): readonly OpenQuestion[] =>
+  awaitsAnswer(finding) ? merged(askingsOf(finding)) : []
+
+export const mayBeUnused = ({ doubts = [] }: Finding): boolean => doubts.some(({ about }) => about === 'use')
+
+/** The question about one thing of each unit, and about several. `%` stands for their names. */
+const LEFT_OUT_QUESTIONS: Readonly<Record<LeftOut['unit'], readonly [one: string, several: string]>> = {
+  source: ['What does % deploy?', 'What do % deploy?'],
+  file: ['Is % in use?', 'Are % in use?'],
+  object: ['Does % work?', 'Do % work?'],
+  workload: ['Does % start?', 'Do % start?'],
+  scenario: ['What happens in the scenario %?', 'What happens in the scenarios %?'],
+  Check: ['Does the Check % hold?', 'Do the Checks % hold?'],
+  chart: ['Does % work with other values?', 'Do % work with other values?'],
+  'cluster fact': ['What does the cluster say about %?', 'What does the cluster say about %?'],
+}
+
+const NAMES_WIDTH = 120
+
+/** @param namesWidth A longer list of names is cut. */
+export function leftOutQuestion(leftOut: LeftOut, namesWidth = NAMES_WIDTH): OpenQuestion {
+  const { unit, names, reason, remedy } = leftOut
+  const [one, several] = LEFT_OUT_QUESTIONS[unit]
+  const subjects = shortList(
+    names.map((name) => (name === '.' ? 'this folder' : name)),
+    namesWidth,
+  )
+  const text = (names.length > 1 ? several : one).replace('%', () => subjects)
+  return { text, reasons: [{ reason }], remedy, findings: [], leftOut }
+}
+
+/** The numbers by which questions are ordered, from the most to the least significant. */
+function usefulness({ findings, leftOut }: OpenQuestion): readonly number[] {
+  const awaiting = findings.filter(awaitsAnswer)
+  const inUse = awaiting.filter((finding) => !mayBeUnused(finding))
+  return [inUse.length, awaiting.length, leftOut?.count ?? 0, findings.length]
+}
+
+function byUsefulness(questions: readonly OpenQuestion[]): readonly OpenQuestion[] {
+  const compare = (one: readonly number[], other: readonly number[]): number =>
+    other.map((number, index) => number - one[index]!).find((difference) => difference !== 0) ?? 0
+  return questions
+    .map((question) => ({ question, numbers: usefulness(question) }))
+    .sort((one, other) => compare(one.numbers, other.numbers))
+    .map(({ question }) => question)
+}
+
+/** Other values or patches could add a mistake, so such a question is worth asking even if nothing was found. */
+const askingsAboutContent = ({ applications }: Report): readonly Asking[] =>
+  applications
+    .filter(({ change, doubts = [] }) => change?.status !== 'unchanged' && doubts.every(({ about }) => about !== 'use'))
+    .flatMap(({ doubts = [] }) => doubts)
+    .flatMap((doubt) => (doubt.about === 'content' && doubt.question ? [{ question: doubt.question, doubt }] : []))
+
+/** One command may both answer a doubt and check what was left out, as that of Helmfile does. It is then asked for once. */
+const remedyWith = ({ command }: Question): string | undefined => command && `run ${command}`
+
+/** What was left out, unless a question that findings await asks for it already. */
+export function gapsToMention(report: Report): readonly LeftOut[] {
+  const askings = allFindings(report).filter(awaitsAnswer).flatMap(askingsOf)
+  const remedies = new Set(askings.map(({ question }) => remedyWith(question)))
+  return coverageOf(report).leftOut.filter(({ remedy }) => !remedies.has(remedy))
+}
+
+/** Each question once, the most useful first. What the user has accepted is not asked again. */
+export function questionsOf(report: Report): readonly OpenQuestion[] {
+  const gaps = gapsToMention(report)
+  const ofDoubts = merged([...allFindings(report).flatMap(askingsOf), ...askingsAboutContent(report)]).filter(
+    (question) => !gaps.some(({ remedy }) => remedy === remedyWith(question)),
+  )
+  const ofGaps = gaps.filter(({ accepted }) => !accepted).map((gap) => leftOutQuestion(gap))
+  return byUsefulness([...ofDoubts, ...ofGaps])
+}
