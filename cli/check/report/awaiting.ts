@@ -4,9 +4,9 @@
  */
 import type { Finding } from '../../../engine/check/model/finding.ts'
 import { findingKey } from '../../../engine/check/model/finding-level.ts'
-import { awaitsAnswer, isUnconfirmed } from '../../../engine/check/model/grade.ts'
+import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
-import { mayBeUnused, type OpenQuestion } from '../../../engine/check/report/results/questions.ts'
+import { isLikely, mayBeUnused, type OpenQuestion } from '../../../engine/check/report/results/questions.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { groupedByCause, ruleCounts } from './causes.ts'
@@ -55,8 +55,7 @@ function foldedFindings(unused: readonly Finding[]): readonly Finding[] {
  * which is evidence of a mistake.
  */
 const deservesDetail = (finding: Finding, { base }: Report): boolean =>
-  !mayBeUnused(finding) &&
-  (base !== undefined || !isUnconfirmed(finding) || finding.doubts!.every(({ about }) => about === 'content'))
+  isLikely(finding) || (base !== undefined && !mayBeUnused(finding))
 
 /** The first question to ask about a file that may not be in use is whether it is. */
 const belongsBelow = (finding: Finding, { text }: OpenQuestion): boolean => {

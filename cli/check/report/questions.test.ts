@@ -183,3 +183,16 @@ test('only an application without doubts is said to be deployed', () => {
   ])
   expect(textOf(report)).toContain('Question: How is edited deployed?')
 })
+
+test('a finding that awaits an answer is an error once its path is confirmed', async () => {
+  const files = {
+    'helmfile.yaml': 'releases: []',
+    'a/web.yaml': deployment(),
+    'b/api.yaml': deployment({ name: 'api' }),
+  }
+  files['b/api.yaml'] = files['b/api.yaml'].replace('replicas: 2', 'replicas: -1')
+  const check = async (more = {}) => textOf(await checkFiles({ ...files, ...more }, '.', '--static'))
+  expect(await check()).toMatch(/^b\/api\.yaml:\d+:\d+: warning: [\s\S]*1 finding awaits an answer/m)
+  const config = 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [b]'
+  expect(await check({ 'kubefold.yaml': config })).toMatch(/^Failed: 1 error\.$/m)
+})

@@ -113,12 +113,12 @@ function applicationFinder(
   }
 }
 
-/** A result may come from the cache, so it gets the evidence and the doubts of its application only now. */
+/** A result may come from the cache, so it gets the evidence of its application only now. */
 function withEvidence(report: Report, applications: readonly Application[]): Report {
   const applicationOf = applicationFinder(report, applications)
   const results = report.applications.map((result) => {
-    const { evidence, doubts } = applicationOf(result) ?? {}
-    return { ...result, ...(evidence && { evidence }), ...(doubts && { doubts }) }
+    const evidence = applicationOf(result)?.evidence
+    return evidence ? { ...result, evidence } : result
   })
   return { ...report, applications: results }
 }

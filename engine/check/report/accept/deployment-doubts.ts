@@ -84,6 +84,18 @@ function doubted(finding: Finding, doubts: readonly Doubt[]): Finding {
   return withDoubts({ ...decided, ...(gap && { gap }) }, doubts)
 }
 
+/** The doubts about an application itself that the user has not answered, so that a summary does not claim to know how it is deployed. */
+function openDoubts(application: Application | undefined, confirmed: Confirmations): Pick<ApplicationResult, 'doubts'> {
+  if (!application?.doubts?.length) return {}
+  const path = confirmed.pathOf(application)
+  if (confirmed.covers(path)) return {}
+  const asked = (doubt: Doubt): Doubt => ({
+    ...doubt,
+    question: doubt.question ?? confirmed.questionFor(doubt, application, path),
+  })
+  return { doubts: application.doubts.map(asked) }
+}
+
 const ruleAndPlace = ({ rule, place }: Finding): string => `${rule} ${placeText(place)}`
 
 export function withDeploymentDoubts(report: Report, input: DoubtInput): Report {
@@ -114,6 +126,7 @@ export function withDeploymentDoubts(report: Report, input: DoubtInput): Report 
     ...report,
     applications: report.applications.map((result, at) => ({
       ...result,
+      ...openDoubts(input.applicationOf(result), confirmed),
       findings: result.findings.map((finding, index) => graded(finding, doubts[at]![index]!)),
     })),
   }

@@ -6,8 +6,8 @@ import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
 import type { Doubt, Question } from '../../model/doubt.ts'
 import type { Finding } from '../../model/finding.ts'
-import { awaitsAnswer } from '../../model/grade.ts'
-import type { Report } from '../../model/report.ts'
+import { awaitsAnswer, isUnconfirmed } from '../../model/grade.ts'
+import type { ApplicationResult, Report } from '../../model/report.ts'
 import { coverageOf, type LeftOut } from './coverage.ts'
 import { allFindings, type ReportedFinding } from './findings.ts'
 import { shortList } from './phrases.ts'
@@ -60,6 +60,13 @@ export const questionsAwaitedBy = (finding: Finding): readonly OpenQuestion[] =>
 
 export const mayBeUnused = ({ doubts = [] }: Finding): boolean => doubts.some(({ about }) => about === 'use')
 
+/**
+ * Whether the finding is true unless something changes its file, which is in use. The others need more: a Secret that is not in the input
+ * is usually created by something else, unless there is evidence such as a near miss.
+ */
+export const isLikely = (finding: Finding): boolean =>
+  !mayBeUnused(finding) && (!isUnconfirmed(finding) || finding.doubts!.every(({ about }) => about === 'content'))
+
 /** The question about one thing of each unit, and about several. `%` stands for their names. */
 const LEFT_OUT_QUESTIONS: Readonly<Record<LeftOut['unit'], readonly [one: string, several: string]>> = {
   source: ['What does % deploy?', 'What do % deploy?'],
@@ -90,7 +97,7 @@ export function leftOutQuestion(leftOut: LeftOut, namesWidth = NAMES_WIDTH): Ope
 function usefulness({ findings, leftOut }: OpenQuestion): readonly number[] {
   const awaiting = findings.filter(awaitsAnswer)
   const inUse = awaiting.filter((finding) => !mayBeUnused(finding))
-  return [inUse.length, awaiting.length, leftOut?.count ?? 0, findings.length]
+  return [inUse.filter(isLikely).length, inUse.length, awaiting.length, leftOut?.count ?? 0, findings.length]
 }
 
 function byUsefulness(questions: readonly OpenQuestion[]): readonly OpenQuestion[] {
@@ -112,11 +119,19 @@ const askingsAboutContent = ({ applications }: Report): readonly Asking[] =>
 /** One command may both answer a doubt and check what was left out, as that of Helmfile does. It is then asked for once. */
 const remedyWith = ({ command }: Question): string | undefined => command && `run ${command}`
 
+/** A finding that awaits an answer may stop other objects. Its own question is the one to answer then. */
+function withoutStoppedObjects(application: ApplicationResult): ApplicationResult {
+  const { unchecked, findings, accepted = [] } = application
+  const hasAcceptedError = accepted.some(({ severity }) => severity === 'error')
+  return unchecked && findings.some(awaitsAnswer) && !hasAcceptedError ? { ...application, unchecked: [] } : application
+}
+
 /** What was left out, unless a question that findings await asks for it already. */
 export function gapsToMention(report: Report): readonly LeftOut[] {
   const askings = allFindings(report).filter(awaitsAnswer).flatMap(askingsOf)
   const remedies = new Set(askings.map(({ question }) => remedyWith(question)))
-  return coverageOf(report).leftOut.filter(({ remedy }) => !remedies.has(remedy))
+  const applications = report.applications.map(withoutStoppedObjects)
+  return coverageOf({ ...report, applications }).leftOut.filter(({ remedy }) => !remedies.has(remedy))
 }
 
 /** Each question once, the most useful first. What the user has accepted is not asked again. */
