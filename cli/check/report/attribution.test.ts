@@ -9,7 +9,9 @@ import { excerptOf } from './code-frame.ts'
 import { lineReader } from './source-lines.ts'
 import { reportText } from './text.ts'
 
-const textOf = async (files) => reportText(await checkFiles(files, '.', '--static'), { color: false })
+const CONFIRMED = { 'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [.]' }
+const textOf = async (files) =>
+  reportText(await checkFiles({ ...files, ...CONFIRMED }, '.', '--static'), { color: false })
 const findingOf = async (rule, files, ...flags) =>
   allFindings(await checkFiles(files, '.', ...flags)).find((finding) => finding.rule === rule)
 const settings = (value) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata: {a: ${value}}\n`

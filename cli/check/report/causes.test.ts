@@ -17,7 +17,9 @@ test('sources that could not be fetched are one cause, and missing ones are an e
   expect([causeSizes('unavailable'), causeSizes('not-found')]).toEqual([[2], [1, 1]])
 })
 
-const textOf = async (files) => reportText(await checkFiles(files, '.', '--static'), { color: false })
+const CONFIRMED = { 'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [.]' }
+const textOf = async (files) =>
+  reportText(await checkFiles({ ...files, ...CONFIRMED }, '.', '--static'), { color: false })
 
 test('the missing dependencies of one chart are one block, and each keeps its line', async () => {
   const dependencies = ['queue', 'board', 'mail'].map(
