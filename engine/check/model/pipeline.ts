@@ -25,16 +25,18 @@ export interface SourceCommand {
   readonly isRecursive: boolean
   /** Whether it only prints or validates, as `helm template`, `helm lint` and a dry run do, and its output reaches no `kubectl apply`. */
   readonly isDryRun: boolean
-  /** Its file is named like a script for tests. `load/deployed/` sets this. */
-  readonly isTest?: true
   /** Whether `envsubst`, `sed`, `yq` or another program edits the text before it is applied. */
   readonly isEdited: boolean
   /** What was not understood in the command, or before it. */
   readonly doubts?: readonly Doubt[]
   readonly namespace?: string
+  /** The namespace is written in a flag of kubectl, which refuses an object that names another. */
+  readonly requiresNamespace?: true
   readonly release?: string
   /** The values files that exist, in order. */
   readonly values: readonly string[]
+  /** The values files that it names in the repository, and that neither exist nor are ignored by git. */
+  readonly missingValues?: readonly string[]
   /** The flags whose keys and values are both known. */
   readonly set: readonly SetFlag[]
   /** The keys, such as `image.tag`, that get a value which is not known, or is a credential. */

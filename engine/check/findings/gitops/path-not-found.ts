@@ -28,6 +28,8 @@ interface NotInArgoSource {
 export type PathNotFoundCause =
   | NotInFluxSource
   | NotInArgoSource
+  /** `command` is the tool and its subcommand, such as `helm upgrade`. */
+  | { readonly type: 'no-values-file'; readonly command: string; readonly path: string }
   /** `spec.path` of a Flux Kustomization. */
   | { readonly type: 'path-is-file'; readonly path: string }
   /** The chart folder of a HelmRelease or a HelmChart. */
@@ -60,6 +62,12 @@ function describePathNotFound(cause: PathNotFoundCause): FindingText {
             ? 'Create it, or correct the path.'
             : `Did you mean "${cause.intendedPath}"?`,
       }
+    case 'no-values-file':
+      return {
+        severity: 'warning',
+        message: `${cause.command}: the values file "${cause.path}" does not exist, so the chart was checked without it`,
+        fix: 'Correct the path. If the file is kept out of the repository on purpose, list it in .gitignore.',
+      }
     case 'path-is-file':
       return {
         message: `spec.path: "${cause.path}" is a file`,
@@ -88,8 +96,8 @@ function describePathNotFound(cause: PathNotFoundCause): FindingText {
 export const pathNotFoundRule: Rule<PathNotFoundCause> = {
   name: 'path-not-found',
   severity: 'error',
-  description: 'A Flux or Argo CD object names a folder or a file that its source does not have.',
-  why: "The tool cannot build the source, and deploys nothing from it. A generator's pattern that matches nothing is a warning.",
+  description: 'A Flux or Argo CD object, or a helm command, names a folder or a file that its source does not have.',
+  why: "The tool cannot build the source, and deploys nothing from it. A generator's pattern that matches nothing is a warning, and so is a command's values file, which a person may create.",
   fix: 'Correct the path, or create the folder or the file.',
   describe: describePathNotFound,
 }

@@ -38,6 +38,14 @@ export type InvalidManifestCause =
   /** In a real cluster, another Service has the address that `field` asks for. */
   | { readonly type: 'address-in-use'; readonly field: string; readonly held: HeldAddress }
   | { readonly type: 'terminating-namespace'; readonly field: string; readonly namespace: string }
+  /** kubectl refuses the object before it sends it. `command` is the place of the command, as text. */
+  | {
+      readonly type: 'other-namespace'
+      readonly field: string
+      readonly written: string
+      readonly required: string
+      readonly command: string
+    }
   | UnsimulatedMistake
 
 /** A mistake in a kind or a field that only the target version has, so that the simulated API server cannot find it. */
@@ -112,6 +120,11 @@ function describeInvalidManifest(cause: InvalidManifestCause): FindingText {
       return {
         message: `namespace ${cause.namespace} is being terminated, so nothing can be created in it, and what it holds is deleted`,
         fix: 'Wait until the namespace is gone and create it again, or deploy to another one.',
+      }
+    case 'other-namespace':
+      return {
+        message: `${cause.field}: kubectl refuses "${cause.written}", because the command at ${cause.command} passes the namespace "${cause.required}"`,
+        fix: 'Remove the field, or use the same namespace in both places.',
       }
     case 'unsupported-value':
       return {

@@ -68,9 +68,7 @@ export function loadDeployedSources(files: FileTree, options: SourceOptions): De
   if (!scope) return loadSources(files, options)
   const pipeline = scope.isWholeRepository ? readPipeline(files, scope.roots, options) : NO_PIPELINE
   const createdObjects = [...pipeline.createdObjects, ...pipeline.remoteInstalls.flatMap(objectsOfRemoteChart)]
-  const commands = pipeline.commands.map(
-    (command): SourceCommand => (scope.isTestScript(command.place.file) ? { ...command, isTest: true } : command),
-  )
+  const { commands } = pipeline
   const deployments = options.ignoresPipelineSettings ? [] : commands.filter(isDeployment)
   const created = createdObjects.length > 0 && { createdByPipeline: createdObjects }
   const hiddenSources = hiddenSourcesOf(scope, deployments)

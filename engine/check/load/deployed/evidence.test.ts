@@ -119,6 +119,11 @@ test.each([
     },
     "the values of a vendored chart's test",
   ],
+  [
+    'a repository in which only a test applies anything',
+    { 'hack/e2e.sh': 'kubectl apply -f mock', 'mock/web.yaml': deployment('web'), 'k8s/db.yaml': broken('db') },
+    UNLISTED,
+  ],
 ])('a fault in %s does not fail', (_, files, reason) => expect(gradeOf(files)).toBe(reason))
 
 test.each([
@@ -145,10 +150,6 @@ test.each([
   [
     'a repository whose script applies no workload',
     { Makefile: makefile('kubectl apply -f setup'), 'setup/a.yaml': configMap('a'), 'k8s/db.yaml': broken('db') },
-  ],
-  [
-    'a repository in which only a test applies anything',
-    { 'hack/e2e.sh': 'kubectl apply -f mock', 'mock/web.yaml': deployment('web'), 'k8s/db.yaml': broken('db') },
   ],
   [
     'a repository whose command has an unknown path',

@@ -1,6 +1,6 @@
 /** What the user asked to check, and what the names of folders say about their use. */
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import { baseName, clean, isWithin, join, relative } from '../../model/paths.ts'
+import { clean, isWithin, join, relative } from '../../model/paths.ts'
 import { isExamplePath, isStageName, stageFolderOf, stageIn } from '../../model/stage.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 
@@ -14,7 +14,6 @@ export interface Scope {
   readonly isExample: (path: string) => boolean
   /** Whether it lies in a folder whose name begins with a dot. */
   readonly isHidden: (path: string) => boolean
-  readonly isTestScript: (file: string) => boolean
   /** Whether it is named like what a person applies once, such as `bootstrap` or `clusters/edge`. */
   readonly isBootstrap: (path: string) => boolean
   /** That, or like an environment. Another repository often deploys `overlays/prod`, while this one has only a local setup. */
@@ -22,10 +21,6 @@ export interface Scope {
   /** Its outermost folder below the checked path that is named after a stage. */
   readonly stageFolderOf: (path: string) => string | undefined
 }
-
-/** `test-and-deploy.yml` is none. */
-const TEST_SCRIPT =
-  /(?:^|[/._-])(?:e2e|tests?|testing|conformance|kind|lint|examples?|samples?)(?![-_](?:and[-_])deploy)(?:[/._-]|$)/i
 
 const APPLIED_BY_HAND = /(?:^|\/)(?:bootstrap|clusters?|flux-system)(?:[/.]|$)/
 
@@ -57,7 +52,6 @@ export function scopeOf(files: FileTree, { paths, config }: SourceOptions): Scop
     isNamed: (path) => roots.some((root) => isWithin(files.realPath(path), files.realPath(root))),
     isExample,
     isHidden: (path) => /(?:^|\/)\.\w/.test(belowRoot(path)),
-    isTestScript: (file) => TEST_SCRIPT.test(belowRoot(file) || baseName(file)),
     isBootstrap,
     isAppliedElsewhere: (path) => isBootstrap(path) || (!isExample(path) && stageIn(belowRoot(path)) !== 'unknown'),
     stageFolderOf: (path) => {

@@ -8,6 +8,9 @@ const run = (files, { paths, ...options } = {}) => check({ files, paths }, { sta
 const objectsOf = (files, options = {}) => run(files, options).objects.map(({ object }) => object)
 const errorsOf = (report) => report.findings.filter(({ severity }) => severity === 'error')
 
+/** Without this, a fault of a chart that nothing deploys, or of an edited file, is a question. */
+const CONFIRMED = { 'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [.]' }
+
 const TEMPLATE = deployment('{{ .Release.Name }}-web', 'acme/web:{{ required "a tag" .Values.tag }}')
   .replace('replicas: 1', 'replicas: {{ .Values.count }}')
   .replaceAll('{app: {{ .Release.Name }}-web}', '{app: web}')
@@ -77,7 +80,7 @@ test('envsubst gets the variables of the script', () => {
 test.each([
   ['sample-app', 'deploy.sh', 'shop'],
   ['app', '.github/workflows/test-and-deploy.yml', 'shop'],
-  ['app', 'e2e.sh', 'default'],
+  ['app', 'e2e.sh', 'shop'],
 ])('in the repository %s, %s gives the namespace %s', (root, script, namespace) => {
   const files = {
     [`${root}/.git/HEAD`]: '',
@@ -111,12 +114,12 @@ test.each([
 ])('in place of %s, %s is an error unless the pipeline edits the file', (field, token) => {
   const files = { 'k8s/web.yaml': deployment('web').replace(field, token) }
   expect(errorsOf(run({ ...files, 'deploy.sh': PLAIN }))).not.toEqual([])
-  expect(errorsOf(run({ ...files, 'deploy.sh': EDITED }))).toEqual([])
+  expect(errorsOf(run({ ...files, 'deploy.sh': EDITED, ...CONFIRMED }))).toEqual([])
 })
 
-test('an edited file keeps its errors, and its values in capitals', () => {
+test('a confirmed file that is edited keeps its errors, and its values in capitals', () => {
   const manifest = deployment('web', 'nginx:1.27', 'ports: [{containerPort: 53, protocol: UPD}]')
-  expect(errorsOf(run({ 'k8s/web.yaml': manifest, 'deploy.sh': EDITED }))).toMatchObject([
+  expect(errorsOf(run({ 'k8s/web.yaml': manifest, 'deploy.sh': EDITED, ...CONFIRMED }))).toMatchObject([
     { message: expect.stringContaining('"UPD"') },
   ])
 })
@@ -173,7 +176,7 @@ test.each([
 
 test('the data of an edited Secret is not quoted as a placeholder', () => {
   const secret = '{apiVersion: v1, kind: Secret, metadata: {name: db}, data: {key: hunter_2-ABC}}'
-  const report = run({ 'k8s/web.yaml': secret, 'deploy.sh': EDITED })
+  const report = run({ 'k8s/web.yaml': secret, 'deploy.sh': EDITED, ...CONFIRMED })
   expect(errorsOf(report)).toHaveLength(1)
   expect(JSON.stringify(report)).not.toContain('hunter')
 })
@@ -198,9 +201,6 @@ test('a release with an encrypted values file is a gap, and the others are check
     coverage: { leftOut: [{ reason: 'a values file is encrypted' }] },
   })
 })
-
-/** Without this, a fault of a chart that nothing deploys is a question. */
-const CONFIRMED = { 'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [.]' }
 
 const UNSET_VALUES = [deployment('{{ .Values.app.name }}'), deployment('"{{ .Values.name }}"')]
 

@@ -1,12 +1,16 @@
 /** Renders a chart as the `helm` commands of the repository install it: with their release names, namespaces and values. */
+
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
+import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
-import { distinctBy } from '../../../std/lists.ts'
 import { counted } from '../../../std/plural.ts'
+import { pathNotFoundRule } from '../../findings/gitops/path-not-found.ts'
+import { createFinding } from '../../findings/rule.ts'
 import { withoutBlameOnOtherValues } from '../../findings/values/ineffective-value.ts'
 import type { Assumption } from '../../model/assumption.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import type { FileTree } from '../../model/file-tree.ts'
-import { placeText } from '../../model/finding.ts'
+import { type Finding, placeText } from '../../model/finding.ts'
 import type { Release } from '../../model/helm-release.ts'
 import { baseName, join } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
@@ -84,6 +88,28 @@ function render(files: FileTree, chart: string, installation: Installation): Omi
   return withDefaultsOnly(files, chart, { ...partial, findings }, hasUnknownValues)
 }
 
+/** The doubts of the command, and those that arise when its settings are applied. */
+function releaseDoubts(files: FileTree, chart: string, installation: Installation): readonly Doubt[] {
+  const { command, release, hasUnknownValues } = installation
+  const { place, unknownKeys, doubts = [] } = command
+  const isNameUnused = (name: 'name' | 'namespace', written: string | undefined): boolean =>
+    written !== undefined && release[name] === undefined
+  const isPartlyUsed =
+    hasUnknownValues || isNameUnused('name', command.release) || isNameUnused('namespace', command.namespace)
+  const reasons = [
+    ...(isPartlyUsed && doubts.length === 0 ? ['some settings of the command cannot be used'] : []),
+    ...(placeholderFlags(files, chart, installation).length < unknownKeys.length
+      ? ['a value that only the pipeline knows replaces one of the files']
+      : []),
+  ]
+  return [...doubts, ...reasons.map((reason): Doubt => ({ about: 'content', reason, place }))]
+}
+
+const missingValuesFindings = ({ name, place, missingValues = [] }: SourceCommand): readonly Finding[] =>
+  missingValues.map((path) =>
+    createFinding(pathNotFoundRule, { place }, { type: 'no-values-file', command: name, path }),
+  )
+
 function unknownValueAssumptions({ command, hasUnknownValues }: Installation): readonly Assumption[] {
   const { name, place, unknownKeys } = command
   const subjects = [...unknownKeys, ...(hasUnknownValues ? [`some values of ${name} at ${placeText(place)}`] : [])]
@@ -114,7 +140,9 @@ export function releaseDraftsOf(
   const given = releaseOf(context)
   if (given.values.length + given.set.length > 0) return []
   const all = commands.map((command) => installationOf(context, command))
-  const distinct = distinctBy(all, identityOf)
+  const distinct = [...groupBy(all, identityOf).values()].map(
+    (same) => same.find(({ command }) => !command.doubts) ?? same[0]!,
+  )
   const installations = distinct.slice(0, MAX_RELEASES_OF_CHART)
   const omitted = omissionAssumptions(chart, distinct.slice(MAX_RELEASES_OF_CHART))
   return installations.map((installation) => {
@@ -122,8 +150,11 @@ export function releaseDraftsOf(
     const loaded = render(context.files, chart, { ...installation, release })
     const name = installations.length > 1 ? `${chart} (${labelOf(installation)})` : chart
     const draft = unpreparedApplicationOf(context, 'helm', chart, loaded, name)
+    const doubts = releaseDoubts(context.files, chart, installation)
     return {
       ...draft,
+      ...(doubts.length > 0 && { doubts }),
+      findings: [...draft.findings, ...missingValuesFindings(installation.command)],
       namespace: release.namespace,
       assumptions: [...draft.assumptions, ...unknownValueAssumptions(installation), ...omitted],
       chartValues: { files: release.values, set: release.set },

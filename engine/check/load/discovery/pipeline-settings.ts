@@ -1,12 +1,18 @@
-/** Gives plain manifests and kustomizations the namespace and the variables with which the commands of the repository apply them. */
+/** Gives plain manifests and kustomizations the namespace, the variables and the doubts with which the commands of the repository apply them. */
+
 import { kindOfObject } from '../../../api/schema-table.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import { unique } from '../../../std/lists.ts'
+import { distinctBy, unique } from '../../../std/lists.ts'
+import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.ts'
+import { createFinding } from '../../findings/rule.ts'
+import type { Doubt } from '../../model/doubt.ts'
+import { type Finding, placeText } from '../../model/finding.ts'
+import { locationIn } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
 import { writtenNamespace } from '../files/links.ts'
-import type { CommandFinder } from '../files/pipeline-commands.ts'
+import { type CommandFinder, manifestFilesOf, onlyFile } from '../files/pipeline-commands.ts'
 import type { VariableValues } from '../prepare/variables.ts'
 import type { UnpreparedApplication } from './drafts.ts'
 
@@ -29,26 +35,85 @@ function agreedVariables(commands: readonly SourceCommand[]): VariableValues {
   )
 }
 
-/** Whether a file that needs a namespace is applied, but never with one that is known. */
-function hasFileWithoutNamespace(draft: UnpreparedApplication, commandsOf: CommandFinder): boolean {
-  const needsNamespace = ({ object }: Manifest): boolean =>
-    !writtenNamespace(object) && kindOfObject(String(object.apiVersion), String(object.kind))?.namespaced === true
-  return draft.manifests.filter(needsNamespace).some((manifest) => {
-    const commands = commandsOf({ type: 'manifests', path: draft.path, manifests: [manifest], findings: [] })
-    return commands.length > 0 && commands.every((command) => namespaceOf(command) === undefined)
-  })
+const isNamespaced = ({ object }: Manifest): boolean =>
+  kindOfObject(String(object.apiVersion), String(object.kind))?.namespaced === true
+
+const needsNamespace = (manifest: Manifest): boolean => isNamespaced(manifest) && !writtenNamespace(manifest.object)
+
+/** Manifests that the same commands apply: those of one file, or all of a kustomization. */
+interface AppliedPart {
+  readonly manifests: readonly Manifest[]
+  readonly commands: readonly SourceCommand[]
+}
+
+function appliedPartsOf(draft: UnpreparedApplication, commandsOf: CommandFinder): readonly AppliedPart[] {
+  const sources = draft.type === 'manifests' ? manifestFilesOf(draft).map((file) => onlyFile(draft, file)) : [draft]
+  return sources
+    .map((source) => ({ manifests: source.manifests, commands: commandsOf(source) }))
+    .filter(({ commands }) => commands.length > 0)
 }
 
 /** `kubectl apply -n monitoring -f k8s/alerts.yaml` says nothing about a file beside it that another command applies. */
-function agreedNamespace(draft: UnpreparedApplication, commandsOf: CommandFinder): string | undefined {
-  const namespace = agreedValue(commandsOf(draft).flatMap((command) => namespaceOf(command) ?? []))
-  return namespace && draft.type === 'manifests' && hasFileWithoutNamespace(draft, commandsOf) ? undefined : namespace
+function agreedNamespace(parts: readonly AppliedPart[]): string | undefined {
+  const namespacesOf = ({ commands }: AppliedPart): readonly string[] =>
+    commands.flatMap((command) => namespaceOf(command) ?? [])
+  const lacksNamespace = (part: AppliedPart): boolean =>
+    namespacesOf(part).length === 0 && part.manifests.some(needsNamespace)
+  return parts.some(lacksNamespace) ? undefined : agreedValue(parts.flatMap(namespacesOf))
+}
+
+/** A part is known if one command is understood, and applies it to the namespace in which it is checked. */
+function doubtsOfPart(
+  { manifests, commands }: AppliedPart,
+  isCheckedAs: (command: SourceCommand) => boolean,
+): readonly Doubt[] {
+  const alike = manifests.some(needsNamespace) ? commands.filter(isCheckedAs) : commands
+  if (alike.some(({ doubts }) => !doubts)) return []
+  const { place, doubts = [] } = alike[0] ?? commands[0]!
+  const reason = 'the objects were not checked in the namespace of the command'
+  return alike.length > 0 ? doubts : [...doubts, { about: 'content', reason, place }]
+}
+
+/** Upstream: `RequireNamespace` in cli-runtime's resource builder. */
+function namespaceConflicts(type: SourceCommand['type'], { manifests, commands }: AppliedPart): readonly Finding[] {
+  const understood = commands.filter(({ doubts }) => !doubts)
+  // If none is understood, the application has their doubts.
+  const strict = (understood.length > 0 ? understood : commands).filter(
+    (command) => command.requiresNamespace && command.type === type && !command.isEdited,
+  )
+  return manifests.filter(isNamespaced).flatMap((manifest) => {
+    const written = writtenNamespace(manifest.object)
+    if (!written || dnsLabel(written).length > 0) return []
+    const command = strict.find((one) => (namespaceOf(one) ?? written) !== written)
+    if (!command) return []
+    return createFinding(invalidManifestRule, locationIn(manifest, ['metadata', 'namespace']), {
+      type: 'other-namespace',
+      field: 'metadata.namespace',
+      written,
+      required: command.namespace!,
+      command: placeText(command.place),
+    })
+  })
 }
 
 /** A setting on which the commands disagree, as those for staging and for production do, stays unknown. */
 export function withPipelineSettings(draft: UnpreparedApplication, commandsOf: CommandFinder): UnpreparedApplication {
-  const commands = commandsOf(draft)
-  const namespace = draft.namespace ?? agreedNamespace(draft, commandsOf)
-  const isEdited = commands.some((command) => command.isEdited)
-  return { ...draft, namespace, variables: agreedVariables(commands), ...(isEdited && { isEditedByPipeline: true }) }
+  const parts = appliedPartsOf(draft, commandsOf)
+  const commands = unique(parts.flatMap((part) => part.commands))
+  // A namespace that the user gives takes the place of those of the commands.
+  const isGiven = draft.namespace !== undefined
+  const namespace = draft.namespace ?? agreedNamespace(parts)
+  const doubts = distinctBy(
+    parts.flatMap((part) => doubtsOfPart(part, (command) => isGiven || command.namespace === namespace)),
+    (doubt) => JSON.stringify(doubt),
+  )
+  const conflicts = isGiven ? [] : parts.flatMap((part) => namespaceConflicts(draft.type, part))
+  return {
+    ...draft,
+    namespace,
+    variables: agreedVariables(commands),
+    findings: [...draft.findings, ...conflicts],
+    ...(doubts.length > 0 && { doubts: [...(draft.doubts ?? []), ...doubts] }),
+    ...(commands.some((command) => command.isEdited) && { isEditedByPipeline: true }),
+  }
 }

@@ -88,6 +88,7 @@ test.each([
 test('a pipeline that fills in the template deploys it', async () =>
   expect(
     await outcomeOf({
+      'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [.]',
       'k8s/web.tmpl': BROKEN,
       'deploy.sh': 'kubectl apply -f other/a.yaml\nsed "s/__TAG__/$1/g" k8s/web.tmpl | kubectl apply -f -\n',
     }),

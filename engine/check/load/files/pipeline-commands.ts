@@ -13,8 +13,8 @@ export type NamedSource = Pick<Application, 'type' | 'path' | 'manifests' | 'fin
 
 export type CommandFinder = (source: NamedSource) => readonly SourceCommand[]
 
-/** Whether the command shows how something is really deployed. One in a script for tests shows only that its source is in use. */
-export const isDeployment = ({ isDryRun, isTest }: SourceCommand): boolean => !isDryRun && !isTest
+/** Whether the command shows how something is really deployed. A dry run shows only that its source is in use. */
+export const isDeployment = ({ isDryRun }: SourceCommand): boolean => !isDryRun
 
 /** The files of an application of plain manifests, including those that could not be parsed. */
 export function manifestFilesOf({ manifests, findings, copiedFromOthers = [] }: NamedSource): readonly string[] {

@@ -1,4 +1,5 @@
 /** Records that a command sends the output of other commands, or the contents of files, to the cluster. */
+import type { Doubt } from '../../model/doubt.ts'
 import { objectsInText, recordObjects } from './created-objects.ts'
 import { sourceAt, withSubstitutedOutputs } from './outputs.ts'
 import { type Call, type Output, placeOf, textOutput } from './reading.ts'
@@ -9,18 +10,23 @@ interface Applying {
   /** The tool and its subcommand. */
   readonly name: string
   readonly namespace?: string | undefined
+  readonly requiresNamespace?: boolean
+  readonly doubts?: readonly Doubt[]
   readonly isRecursive?: boolean
   readonly isDryRun?: boolean
 }
 
-function applyOutput(call: Call, output: Output, { name, namespace, isRecursive, isDryRun }: Applying): void {
-  const { reading } = call
+function applyOutput(call: Call, output: Output, applying: Applying): void {
+  const { name, namespace, requiresNamespace, isRecursive, isDryRun } = applying
   const place = placeOf(call)
   if ('source' in output) {
     const own = output.type === 'file' ? { place, name, isRecursive } : {}
-    recordSource(reading, { ...output.source, ...own, isDryRun, namespace: output.source.namespace ?? namespace })
+    const { source } = output
+    const doubts = [...(source.doubts ?? []), ...(applying.doubts ?? [])]
+    const inNamespace = source.namespace === undefined && { namespace, requiresNamespace }
+    recordSource(call, { ...source, ...own, ...inNamespace, isDryRun, doubts })
   } else if (output.type === 'text' && !/\bkind"?:/.test(output.text)) {
-    if (hasUnknown(output.text)) recordSource(reading, { ...sourceAt(call, unknown('input')), name, isDryRun })
+    if (hasUnknown(output.text)) recordSource(call, { ...sourceAt(call, unknown('input')), name, isDryRun })
   } else if (!isDryRun)
     recordObjects(call, output.type === 'text' ? objectsInText(call, output.text, namespace) : [output], namespace)
 }

@@ -13,9 +13,19 @@ import { actionCommands } from './ci-actions.ts'
 import { atNode, entriesOf, isScalar, itemsOf, nodeAt, readDocuments, scalarAt, scalarsAt } from './ci-nodes.ts'
 import { defineVariables, fieldValue, matrixShells, withExpressions } from './ci-variables.ts'
 import { mayAffectDeployment } from './commands.ts'
-import { type Call, copyOf, type Reading, type Shell, unlessActive } from './reading.ts'
+import { inNewJob, mayHaveChangedAll, noteUnknownStep } from './jobs.ts'
+import {
+  type Call,
+  copyOf,
+  doubting,
+  MAY_BE_MEANT_TO_FAIL,
+  ON_UNKNOWN_BRANCH,
+  type Reading,
+  unlessActive,
+} from './reading.ts'
 import { CHECKOUT, exists, textAt } from './repository.ts'
 import { folderNamed } from './shell-builtins.ts'
+import { isHarmlessAction } from './understood.ts'
 import { unknown } from './unknowns.ts'
 
 /** The values of the variables of these names. */
@@ -34,6 +44,7 @@ interface Walk {
   readonly lines: readonly string[]
   /** The variables that the steps of a GitHub job have passed on to later ones. */
   readonly exported: Map<string, string>
+  readonly isInJob: boolean
 }
 
 /** The code of a block scalar starts on the line after its `|`. */
@@ -41,6 +52,7 @@ function readCode(call: Call, { lines }: Walk, node: YamlNode): void {
   // A step of GitHub has a shell of its own, so it leaves nothing else behind for later ones.
   if (
     call.file.includes('/.github/') &&
+    mayHaveChangedAll(call) &&
     !mayAffectDeployment(node.text) &&
     !/GITHUB_(?:ENV|OUTPUT)|^[ \t]*["']?\$/m.test(node.text)
   )
@@ -77,15 +89,19 @@ function readLocalAction(call: Call, path: string, inputs: YamlNode | undefined)
   const file = ['.', 'action.yml', 'action.yaml']
     .map((name) => join(join(CHECKOUT, path), name))
     .findLast((candidate) => exists(reading.repository, candidate))
-  if (file === undefined) return
+  if (file === undefined) return noteUnknownStep(call)
   const shell = copyOf(call.shell)
   for (const name of shell.variables.keys()) if (name.startsWith('inputs.')) shell.variables.delete(name)
   for (const [name, value] of entriesOf(inputs)) shell.variables.set(`inputs.${name}`, fieldValue(call, value.text))
-  unlessActive(reading, file, () => readCiFile({ ...call, shell, file }, textAt(reading.repository, file)))
+  // The steps of an action belong to the job that uses it, while a workflow has jobs of its own.
+  const isInJob = /\/action\.ya?ml$/.test(file)
+  const text = textAt(reading.repository, file)
+  if (isInJob && !/\busing: *["']?composite/.test(text)) noteUnknownStep(call)
+  unlessActive(reading, file, () => readCiFile({ ...call, shell, file }, text, { isInJob }))
 }
 
 function readAction(call: Call, action: string, step: YamlNode, inputs: YamlNode | undefined): void {
-  if (action.startsWith('./')) return readLocalAction(call, action, inputs)
+  if (action.startsWith('./')) return readLocalAction(atNode(call, step), action, inputs)
   const values = entriesOf(inputs).map(([name, value]) => {
     const text = value.kind === 'mapping' ? unknown(name) : scalarsAt(value).join('\n')
     const isCode = /^(?:command|exec|run|args)$/.test(name)
@@ -94,7 +110,7 @@ function readAction(call: Call, action: string, step: YamlNode, inputs: YamlNode
       (isCode ? withExpressions : fieldValue)(call, text).trim(),
     ] as const
   })
-  const at = atNode(call, step)
+  const at = doubting(atNode(call, step), 'the step is known only by the names of its inputs')
   for (const command of actionCommands(action, new Map(values)))
     if (typeof command === 'string') call.reading.readers.script(at, command)
     else call.reading.readers.command({ ...at, words: command })
@@ -129,41 +145,95 @@ function withExtended(call: Call, walk: Walk, job: YamlNode): readonly YamlNode[
   return [...parents, job]
 }
 
-function readFields(outer: Call, walk: Walk, node: YamlNode, shell: Shell): void {
-  const call = { ...outer, shell }
+/** The outermost mapping with one of these fields is a job. */
+const JOB_FIELDS = ['steps', 'script', 'cmds', 'uses', 'extends', 'hosts']
+
+/** The lists whose items run one after the other. */
+const STEPS_FIELD = /^(?:steps|(?:pre_)?tasks|roles|deps|pre-steps)$/
+
+/** Whether a step is code, which is read, or an action that is read or known to be harmless. */
+function isUnderstoodStep(step: YamlNode, isInCode: boolean): boolean {
+  if (isInCode && step.kind !== 'mapping') return true
+  const action = isScalar(step) ? step.text : scalarAt(step, 'uses')
+  if (action !== undefined)
+    return action.startsWith('./') || (isHarmlessAction(action) && !nodeAt(step, 'with', 'repository'))
+  return entriesOf(step).some(([key]) => SCRIPT_FIELD.test(key) || key === 'args' || key === 'checkout')
+}
+
+/** A condition on the event says when a job runs. One on a variable may exclude the values with which its commands are read. */
+const DEPENDS_ON_VARIABLE = /\b(?:matrix|env|vars|inputs|parameters|variables|steps|needs)[.[]/
+
+const TOLERANCE_FIELDS = ['continue-on-error', 'continueOnError', 'allow_failure', 'ignore_error', 'ignore_errors']
+
+function withConditions(call: Call, node: YamlNode): Call {
+  const isOnBranch = DEPENDS_ON_VARIABLE.test(scalarAt(node, 'if') ?? scalarAt(node, 'condition') ?? '')
+  const mayFail = TOLERANCE_FIELDS.some((field) => (scalarAt(node, field) ?? 'false') !== 'false')
+  const onBranch = isOnBranch ? doubting(call, ON_UNKNOWN_BRANCH) : call
+  return mayFail ? doubting(onBranch, MAY_BE_MEANT_TO_FAIL) : onBranch
+}
+
+/** These fields run before the code beside them, wherever they stand. */
+const runsFirst = ([key]: readonly [string, YamlNode]): number => Number(key === 'before_script' || key === 'deps')
+
+function readMapping(call: Call, walk: Walk, node: YamlNode): void {
+  const isJob = !walk.isInJob && JOB_FIELDS.some((field) => nodeAt(node, field))
+  const conditional = withConditions(call, node)
+  if (isJob) readFields(inNewJob(conditional), { ...walk, isInJob: true }, node)
+  else readFields(conditional, walk, node)
+}
+
+/** Reads an action, a task, a plugin or a container that the mapping names. */
+function readStep(call: Call, node: YamlNode): void {
+  const action = scalarAt(node, 'uses') ?? scalarAt(node, 'task') ?? scalarAt(node, 'pipe') ?? scalarAt(node, 'image')
+  const inputs = ['with', 'inputs', 'settings', 'variables'].map((name) => nodeAt(node, name)).find(Boolean)
+  if (action !== undefined && (inputs || action.startsWith('./'))) readAction(call, action, node, inputs)
+  if (scalarAt(node, 'name') !== undefined && nodeAt(node, 'args')) readContainerStep(call, node)
+}
+
+function readFields(call: Call, walk: Walk, node: YamlNode): void {
+  const { shell } = call
   const layers = withExtended(call, walk, node)
+  // A job that is defined in another file may have a `before_script`.
+  if (scalarsAt(node, 'extends').some((name) => !nodeAt(walk.root, name))) noteUnknownStep(atNode(call, node))
   for (const [name, value] of walk.exported) shell.variables.set(name, value)
   for (const layer of layers) defineVariables(call, layer)
   enterFolder(call, node)
-  const action = scalarAt(node, 'uses') ?? scalarAt(node, 'task') ?? scalarAt(node, 'pipe') ?? scalarAt(node, 'image')
-  const inputs = ['with', 'inputs', 'settings', 'variables'].map((name) => nodeAt(node, name)).find(Boolean)
-  if (action !== undefined && inputs) readAction(call, action, node, inputs)
-  if (scalarAt(node, 'name') !== undefined && nodeAt(node, 'args')) readContainerStep(call, node)
-  for (const [key, value] of new Map(layers.flatMap(entriesOf))) {
+  readStep(call, node)
+  for (const [key, value] of [...new Map(layers.flatMap(entriesOf))].toSorted((a, b) => runsFirst(b) - runsFirst(a))) {
     const isCode = SCRIPT_FIELD.test(key)
+    const hasSteps = isCode || STEPS_FIELD.test(key)
     if (ACTION_FIELD.test(key)) readAction(call, key, value, value)
     if (!/^(?:env|environment|variables|vars|on|strategy)$/.test(key))
-      readNode(call, key === 'steps' ? { ...walk, exported: new Map() } : walk, value, { isCode })
+      readNode(call, key === 'steps' ? { ...walk, exported: new Map() } : walk, value, { isCode, hasSteps })
   }
   collectExports(call, walk, node)
 }
 
+function readItems(call: Call, walk: Walk, list: YamlNode, { isCode = false, hasSteps = false }): void {
+  for (const item of itemsOf(list)) {
+    if (hasSteps && !isUnderstoodStep(item, isCode)) noteUnknownStep(atNode(call, item))
+    readNode(call, walk, item, { isCode })
+  }
+}
+
 /** The commands of one list, and the lists of one job, share a shell. */
-function readNode(call: Call, walk: Walk, node: YamlNode, { isCode = false } = {}): void {
+function readNode(call: Call, walk: Walk, node: YamlNode, { isCode = false, hasSteps = false } = {}): void {
   const { budget } = call.reading.repository
   spend(budget, 0.25)
-  if (node.kind === 'sequence') for (const item of itemsOf(node)) readNode(call, walk, item, { isCode })
+  if (node.kind === 'sequence') readItems(call, walk, node, { isCode, hasSteps })
   else if (isScalar(node)) {
     if (isCode) readCode(call, walk, node)
   } else {
     const shells = matrixShells(call, node)
     spend(budget, (call.shell.variables.size + node.children.length) / 8)
     for (const shell of shells.length > 0 ? shells : [copyOf(call.shell)])
-      nested(call.reading.stack, () => readFields(call, walk, node, shell))
+      nested(call.reading.stack, () => readMapping({ ...call, shell }, walk, node))
   }
 }
 
-export function readCiFile(call: Call, text: string): void {
+export function readCiFile(call: Call, text: string, { isInJob = false } = {}): void {
   const lines = text.split('\n')
-  readDocuments(call, text, (inDocument, root) => readNode(inDocument, { root, lines, exported: new Map() }, root))
+  readDocuments(call, text, (inDocument, root) =>
+    readNode(inDocument, { root, lines, exported: new Map(), isInJob }, root),
+  )
 }

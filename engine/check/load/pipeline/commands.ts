@@ -1,27 +1,34 @@
 /** Decides what a command is: a tool for Kubernetes, a wrapper around another command, a script of the repository, or another program. */
+
 import { nested } from '../../../shell/limits.ts'
 import { spend } from '../../../std/budget.ts'
 import { baseName } from '../../model/paths.ts'
 import { apply } from './apply.ts'
 import { flagValue, flagValues, parseArguments } from './arguments.ts'
 import { readHelm } from './helm.ts'
+import { noteUnknownStep } from './jobs.ts'
 import { readKubectl } from './kubectl.ts'
 import { readKustomize } from './kustomize.ts'
 import { contentsOf } from './outputs.ts'
 import { PROGRAMS, type Program, readUnknownProgram } from './programs.ts'
-import { type Call, copyOf, type Output, type Reading, textOutput, unlessActive } from './reading.ts'
+import { type Call, copyOf, doubting, type Output, type Reading, textOutput, unlessActive } from './reading.ts'
 import { textAt } from './repository.ts'
 import { fileNamed } from './shell-builtins.ts'
+import { isHarmlessCommand } from './understood.ts'
 import { ELEMENT_SEPARATOR, unknown, unknownNamesIn, withDefaults } from './unknowns.ts'
 
-function readKapp(call: Call): readonly Output[] {
+const BY_OTHER_TOOL = 'the tool may change the objects that it applies'
+
+function readKapp(outer: Call): readonly Output[] {
+  const call = doubting(outer, BY_OTHER_TOOL)
   const parsed = parseArguments(call.words.slice(1), ['f', 'file', 'a', 'app', 'n', 'namespace'])
   const inputs = flagValues(parsed, 'f', 'file').flatMap((path) => contentsOf(call, path))
   if (parsed.operands[0] === 'deploy') apply(call, inputs, { name: 'kapp deploy', isRecursive: true })
   return []
 }
 
-function readGkeDeploy(call: Call): readonly Output[] {
+function readGkeDeploy(outer: Call): readonly Output[] {
+  const call = doubting(outer, BY_OTHER_TOOL)
   const parsed = parseArguments(call.words.slice(1), ['f', 'filename', 'n', 'namespace'])
   const inputs = flagValues(parsed, 'f', 'filename').flatMap((path) => contentsOf(call, path))
   const namespace = flagValue(parsed, 'n', 'namespace')
@@ -128,8 +135,11 @@ function readShellProgram(call: Call): readonly Output[] {
   const at = call.words.findIndex((word) => /^-[a-z]*c$/.test(word))
   if (at > 0) return readInNewShell(call, call.words[at + 1] ?? '')
   const start = call.words.findIndex((word, index) => index > 0 && !word.startsWith('-'))
-  if (start > 0) return readCalledScript(call, call.words.slice(start)) ?? []
-  return readInputAsScript(call)
+  const outputs = start > 0 ? readCalledScript(call, call.words.slice(start)) : undefined
+  if (outputs) return outputs
+  // Without a script or input, it is the `shell: bash` of a CI step.
+  if (start > 0 || call.input.length > 0) noteUnknownStep(call)
+  return start > 0 ? [] : readInputAsScript(call)
 }
 
 const readInputAsScript = (call: Call): readonly Output[] =>
@@ -140,14 +150,18 @@ const readInputAsScript = (call: Call): readonly Output[] =>
   )
 
 /** `ssh`, `docker run`, `minikube kubectl --` and their like have a command among their arguments. */
-function readEmbeddedCommand(call: Call, program: string): readonly Output[] | undefined {
-  const { words } = call
-  if (PRINTS_ARGUMENTS.test(program)) return undefined
+function readEmbeddedCommand(outer: Call, program: string): readonly Output[] | undefined {
+  const { words } = outer
+  if (PRINTS_ARGUMENTS.test(program) || isHarmlessCommand(words)) return undefined
+  const call = /^(?:minikube|microk8s|k3s|k0s)$/.test(program)
+    ? outer
+    : doubting(outer, 'another program runs the command')
   // The image of a tool may be followed by its name.
   const start = words.findIndex((word, at) => at > 0 && toolOf(word) && toolOf(word) !== toolOf(words[at + 1] ?? word))
   if (start > 0) return run(call, words.slice(start))
   if (!/^(?:ssh|sshpass|su|gcloud|az|vagrant|multipass|docker|nix-shell)$/.test(program)) return undefined
   const code = words.find((word) => /\s/.test(word) && mentionsTool(word))
+  noteUnknownStep(call)
   return code === undefined ? readInputAsScript(call) : readInNewShell(call, code.replace(/^--command=/, ''))
 }
 

@@ -1,7 +1,7 @@
 /** A command is read once for each way that leads to it. This keeps only the readings that say something of their own. */
 import { groupBy } from '../../../std/group-by.ts'
-import { distinctBy } from '../../../std/lists.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
+import type { Reading } from './reading.ts'
 
 /** What a reading knows of the settings of a command. */
 const factsOf = ({ namespace, release, values, set, variables, ...command }: SourceCommand): readonly string[] =>
@@ -29,8 +29,26 @@ function mostInformed(readings: readonly SourceCommand[]): readonly SourceComman
   return readings.filter((_, at) => !isCovered(facts[at]!, at))
 }
 
-export function distinctCommands(commands: readonly SourceCommand[]): readonly SourceCommand[] {
-  const distinct = distinctBy(commands, (command) => JSON.stringify(command))
+interface ReadCommand {
+  readonly command: SourceCommand
+  /** Another file has led to it. */
+  readonly isCalled: boolean
+}
+
+/** Of the readings with the same settings, one that is understood is enough. But on its own, a script does not show what its callers do first. */
+function bestUnderstood(same: readonly ReadCommand[]): SourceCommand {
+  const called = same.filter(({ isCalled }) => isCalled)
+  const commands = (called.length > 0 ? called : same).map(({ command }) => command)
+  return commands.find(({ doubts }) => !doubts) ?? commands[0]!
+}
+
+export function distinctCommands(readings: readonly Reading[]): readonly SourceCommand[] {
+  const all = readings.flatMap(({ file, commands }) =>
+    commands.map((command): ReadCommand => ({ command, isCalled: command.place.file !== file })),
+  )
+  const settingsOf = ({ command: { doubts, missingValues, ...settings } }: ReadCommand): string =>
+    JSON.stringify(settings)
+  const distinct = [...groupBy(all, settingsOf).values()].map(bestUnderstood)
   const groups = groupBy(distinct, ({ place, type, paths }) => JSON.stringify([place, type, paths]))
   return [...groups.values()].flatMap(mostInformed)
 }

@@ -6,11 +6,13 @@ import { baseName } from '../../model/paths.ts'
 import { setFlagsOf } from '../../model/set-flags.ts'
 import { type Arguments, flagValue, flagValues, hasFlag, namesWithValue, parseArguments } from './arguments.ts'
 import { objectOutput, recordObjects } from './created-objects.ts'
+import { noteUnknownStep } from './jobs.ts'
 import { namespaceOf } from './kubectl.ts'
 import { contentsOf, isUrl, sourceAt, writeFile } from './outputs.ts'
-import { type Call, type NamedSource, type Output, placeOf } from './reading.ts'
+import { type Call, doubting, type NamedSource, type Output, placeOf, UNKNOWN_ARGUMENT } from './reading.ts'
 import { textAt } from './repository.ts'
 import { pathsOf, recordSource } from './sources.ts'
+import { flagDoubts, HELM_FLAGS, isHarmlessCommand } from './understood.ts'
 import { hasUnknown, knownName, unknown, withDefaults } from './unknowns.ts'
 
 const TAKES_VALUE: readonly string[] = [
@@ -19,6 +21,7 @@ const TAKES_VALUE: readonly string[] = [
     ' ',
   ),
   ...'a api-versions kube-version s show-only output-dir tiller-namespace app-version d destination'.split(' '),
+  ...'kube-ca-file kube-tls-server-name qps registry-config repository-cache repository-config'.split(' '),
 ]
 
 type Values = Pick<NamedSource, 'values' | 'set' | 'hasUnknownValues' | 'isEdited' | 'variables'>
@@ -56,14 +59,14 @@ const chartNameOf = (reference: string): string =>
     .replace(/(?:-(?:v?\d|\uE000|\*).*)?\.tgz$|[:@].*$/, '')
 
 /** The chart as a path. A package or a reference to a registry may be a chart of this repository that the pipeline has published. */
-function localChart(call: Call, reference: string): Pick<NamedSource, 'path' | 'isGuess'> | undefined {
+function localChart(call: Call, reference: string): Pick<NamedSource, 'path' | 'isGuess' | 'doubts'> | undefined {
   const { repository } = call.reading
   const [copy] = contentsOf(call, reference)
   const source = copy?.type === 'file' ? copy.source : undefined
   const isRepositoryReference = /^[\w-]+\/[\w-]+$/.test(withDefaults(reference))
   const paths = source ? pathsOf(repository, source, 'helm', source.path) : []
   const isWhole = !isRepositoryReference || paths.some((path) => path.endsWith(`/${withDefaults(reference)}`))
-  if (source && paths.length > 0 && isWhole) return { path: source.path }
+  if (source && paths.length > 0 && isWhole) return { path: source.path, doubts: source.doubts }
   const nameOf = (chart: string): string | undefined =>
     /^name: *["']?([\w.-]+)/m.exec(textAt(repository, `${chart}/Chart.yaml`))?.[1]
   spend(repository.budget, repository.charts.length / 4)
@@ -93,17 +96,19 @@ function recordRemoteChart(
   call.reading.remoteInstalls.push({ place: placeOf(call), ...Object.fromEntries(known) })
 }
 
+/** `helm install ./web $FLAGS` has no release name. */
+const startsWithChart = (operands: readonly string[]): boolean =>
+  operands.length === 2 && hasUnknown(operands[1]!) && /^\.|\//.test(withDefaults(operands[0]!))
+
 function readChart(call: Call, parsed: Arguments, verb: string, operands: readonly string[]): readonly Output[] {
-  const { reading } = call
-  const isFirst = operands.length === 2 && hasUnknown(operands[1]!) && /^\.|\//.test(withDefaults(operands[0]!))
+  const isFirst = startsWithChart(operands)
   const at = isFirst ? 0 : chartIndex(call, parsed, operands)
   const reference = operands[at] ?? '.'
   const name = `helm ${verb}`
   const release = operands[at - 1] ?? flagValue(parsed, 'name', 'name-template')
   const namespace = namespaceOf(call, parsed) ?? call.shell.variables.get('HELM_NAMESPACE')
   const isDryRun = !/^(?:install|upgrade)$/.test(verb) || hasFlag(parsed, 'dry-run')
-  const created = !isDryRun && hasFlag(parsed, 'create-namespace') ? objectOutput(call, 'Namespace', namespace) : []
-  recordObjects(call, created)
+  if (!isDryRun && hasFlag(parsed, 'create-namespace')) recordObjects(call, objectOutput(call, 'Namespace', namespace))
   const chart = localChart(call, reference)
   if (!chart && isRemote(reference, parsed)) {
     if (!isDryRun) recordRemoteChart(call, { chart: chartNameOf(reference), release, namespace })
@@ -111,21 +116,29 @@ function readChart(call: Call, parsed: Arguments, verb: string, operands: readon
   }
   const values = valuesOf(call, parsed)
   const hasUnknownValues = values.hasUnknownValues || operands.length > (isFirst ? 1 : 2)
+  const doubts = [...(chart?.doubts ?? []), ...flagDoubts(call, parsed, HELM_FLAGS)]
   const named = { name, type: 'helm', release, namespace, isDryRun, hasUnknownValues } as const
-  const source = { ...sourceAt(call, reference), ...chart, ...values, ...named }
-  recordSource(reading, source)
+  const source = { ...sourceAt(call, reference), ...chart, ...values, ...named, doubts }
+  recordSource(call, source)
   return verb === 'template' ? [{ type: 'render', source }] : []
 }
 
-export function readHelm(call: Call): readonly Output[] {
-  const parsed = parseArguments(call.words.slice(1), TAKES_VALUE)
-  // Unknown global flags, and the plugins `helm secrets` and `helm diff`, come before the subcommand.
-  const start = parsed.operands.findIndex((word) => !/^(?:secrets|diff|\uE000\w*\uE001\uE002)$/.test(word))
-  const [verb = '', ...operands] = start < 0 ? [] : parsed.operands.slice(start)
-  const subcommand = parsed.operands.slice(0, start).includes('diff') ? 'diff' : withDefaults(verb)
+export function readHelm(outer: Call): readonly Output[] {
+  const parsed = parseArguments(outer.words.slice(1), TAKES_VALUE)
+  // Variables, the values of unknown flags, and plugins such as `helm secrets` and `helm diff` come before the subcommand.
+  const start = parsed.operands.findIndex((word) => /^(?:install|upgrade|template|lint)$/.test(withDefaults(word)))
+  const before = parsed.operands.slice(0, start < 0 ? undefined : start)
+  if (isHarmlessCommand(['helm', ...before])) return []
+  if (start < 0) {
+    noteUnknownStep(outer)
+    return []
+  }
+  const [verb = '', ...operands] = parsed.operands.slice(start)
+  const subcommand = before.includes('diff') ? 'diff' : withDefaults(verb)
+  const call = before.length > 0 ? doubting(outer, UNKNOWN_ARGUMENT) : outer
   if (subcommand === 'lint')
-    for (const chart of operands.length > 0 ? operands : ['.']) readChart(call, parsed, subcommand, [chart])
-  if (!/^(?:install|upgrade|template|diff)$/.test(subcommand) || operands.length === 0) return []
+    return (operands.length > 0 ? operands : ['.']).flatMap((chart) => readChart(call, parsed, subcommand, [chart]))
+  if (operands.length === 0) return []
   const outputs = readChart(call, parsed, subcommand, operands)
   const folder = flagValue(parsed, 'output-dir')
   if (folder !== undefined) writeFile(call, folder, outputs)

@@ -1,11 +1,14 @@
 /** Reads the `kubectl` commands that apply or create something. */
+
 import { GLOBAL_FLAGS } from '../../../kubectl/global-flags.ts'
 import { apply } from './apply.ts'
 import { type Arguments, flagValue, flagValues, hasFlag, namesWithValue, parseArguments } from './arguments.ts'
 import { CREATED_KINDS, objectOutput, recordObjects } from './created-objects.ts'
+import { doubtEarlierCommands, noteUnknownStep } from './jobs.ts'
 import { build, buildTo, KUSTOMIZE_FLAGS_WITH_VALUE } from './kustomize.ts'
-import { contentsOf, mapSources } from './outputs.ts'
-import { type Call, type Output, textOutput } from './reading.ts'
+import { asEdited, contentsOf } from './outputs.ts'
+import { type Call, doubting, type Output, textOutput, UNKNOWN_ARGUMENT } from './reading.ts'
+import { flagDoubts, KUBECTL_FLAGS } from './understood.ts'
 import { hasUnknown, withDefaults } from './unknowns.ts'
 
 const TAKES_VALUE: readonly string[] = [
@@ -50,27 +53,49 @@ function readCreate(call: Call, parsed: Arguments, operands: readonly string[]):
 
 function readWithInput(call: Call, parsed: Arguments, verb: string): readonly Output[] {
   const name = `kubectl ${verb}`
-  if (/^(?:set|patch|label|annotate|process)$/.test(verb))
-    return mapSources(inputsOf(call, parsed, name), (source) => ({ ...source, isEdited: true }))
+  if (/^(?:set|patch|label|annotate|process)$/.test(verb)) return asEdited(call, inputsOf(call, parsed, name))
   if (!/^(?:apply|create|replace|diff)$/.test(verb)) return []
   const inputs = inputsOf(call, parsed, name)
   const isDryRun = verb === 'diff' || hasFlag(parsed, 'dry-run')
   const isRecursive = hasFlag(parsed, 'R', 'recursive')
-  apply(call, inputs, { name, namespace: namespaceOf(call, parsed), isDryRun, isRecursive })
+  const flag = flagValue(parsed, 'n', 'namespace')
+  // The default of a variable may never be used.
+  const requiresNamespace = flag !== undefined && !hasUnknown(flag)
+  const doubts = flagDoubts(call, parsed, KUBECTL_FLAGS)
+  apply(call, inputs, { name, namespace: namespaceOf(call, parsed), requiresNamespace, doubts, isDryRun, isRecursive })
   return isDryRun ? inputs : []
 }
 
-export function readKubectl(call: Call): readonly Output[] {
-  const parsed = parseArguments(call.words.slice(1), TAKES_VALUE)
-  // An unknown before the subcommand stands for global flags. If there is nothing else, it may be `apply`.
-  const start = parsed.operands.findIndex((operand) => !hasUnknown(withDefaults(operand)))
-  const [written = 'apply', ...rest] = start < 0 ? [] : parsed.operands.slice(start)
-  const verb = withDefaults(written)
+/** The subcommands that change objects in the cluster, as `kubectl set image` does after `kubectl apply`. */
+const CHANGES_OBJECTS = /^(?:set|patch|scale|edit|label|annotate)$/
+
+/** Those that are read, or that change neither files nor the objects that were applied. */
+const KNOWN_SUBCOMMAND =
+  /^(?:apply|create|replace|diff|kustomize|expose|new-project|process|config|get|describe|delete|wait|rollout|logs|exec|run|port-forward|version|cluster-info|auth|top|login)$/
+
+function readSubcommand(call: Call, parsed: Arguments, verb: string, rest: readonly string[]): readonly Output[] {
   const hasInput = flagValue(parsed, 'f', 'filename', 'k', 'kustomize') !== undefined
+  if (CHANGES_OBJECTS.test(verb) && !hasFlag(parsed, 'local', 'dry-run'))
+    doubtEarlierCommands(call, `kubectl ${verb} changes objects after they are applied`)
   if (hasInput || (verb === 'apply' && rest.some(hasUnknown))) return readWithInput(call, parsed, verb)
-  if (verb === 'kustomize') return buildTo(call, 'kubectl kustomize', rest[0], parsed)
+  if (verb === 'kustomize') return buildTo(call, 'kubectl kustomize', rest, parsed)
   if (/^(?:create|expose|new-project)$/.test(verb)) return readCreate(call, parsed, [verb, ...rest])
   const namespace = verb === 'config' && rest[0] === 'set-context' ? flagValue(parsed, 'namespace') : undefined
   if (namespace) call.shell.variables.set(CONTEXT_NAMESPACE, namespace)
   return verb === 'get' && /^(?:yaml|json)$/.test(flagValue(parsed, 'o', 'output') ?? '') ? NO_SOURCE : []
+}
+
+export function readKubectl(outer: Call): readonly Output[] {
+  const parsed = parseArguments(outer.words.slice(1), TAKES_VALUE)
+  const operands = parsed.operands.map(withDefaults)
+  // Variables and the values of unknown flags come before the subcommand. If there is nothing but variables, one may be `apply`.
+  const start = operands.findIndex((operand) => KNOWN_SUBCOMMAND.test(operand) || CHANGES_OBJECTS.test(operand))
+  if (start < 0 && !operands.every(hasUnknown)) {
+    noteUnknownStep(outer)
+    return []
+  }
+  const verb = operands[start] ?? 'apply'
+  const rest = start < 0 ? [] : parsed.operands.slice(start + 1)
+  const call = start !== 0 || (rest.length > 0 && verb !== 'kustomize') ? doubting(outer, UNKNOWN_ARGUMENT) : outer
+  return readSubcommand(call, parsed, verb, rest)
 }

@@ -1,14 +1,19 @@
 /** Reads `kustomize build`, and the commands that make or change a kustomization before it. */
+import type { Doubt } from '../../model/doubt.ts'
 import { baseName } from '../../model/paths.ts'
 import { type Arguments, flagValue, flagValues, parseArguments } from './arguments.ts'
-import { absolutePath, contentsOf, mapSources, sourceAt, writeFile } from './outputs.ts'
-import { type Call, type NamedSource, type Output, placeOf } from './reading.ts'
+import { noteUnknownStep } from './jobs.ts'
+import { absolutePath, asEdited, contentsOf, editInPlace, mapSources, sourceAt, writeFile } from './outputs.ts'
+import { type Call, doubtAt, type NamedSource, type Output, placeOf, UNKNOWN_ARGUMENT, withDoubt } from './reading.ts'
 import { isFolderAt } from './repository.ts'
 import { pathsOf, recordSource } from './sources.ts'
+import { flagDoubts, KUBECTL_FLAGS, KUSTOMIZE_FLAGS } from './understood.ts'
 import { unknown, withDefaults } from './unknowns.ts'
 
 export const KUSTOMIZE_FLAGS_WITH_VALUE: readonly string[] =
   'o output e env load-restrictor load_restrictor reorder helm-command helm-api-versions helm-kube-version'.split(' ')
+
+const BUILD = 'kustomize build'
 
 const isFileName = (path: string): boolean =>
   /\.(?:ya?ml|json|env|properties|tm?pl|template)\b/.test(baseName(withDefaults(path)))
@@ -27,7 +32,7 @@ function folderSources(call: Call, folder: NamedSource, hasResources: boolean): 
 }
 
 /** The output of building a kustomization, which is recorded as a dry run until something applies it. */
-export function build(call: Call, name: string, path = '.'): readonly Output[] {
+export function build(call: Call, name: string, path = '.', doubts: readonly Doubt[] = []): readonly Output[] {
   const contents = contentsOf(call, path)
   const sources = contents.flatMap((output) => (output.type === 'file' ? output.source : []))
   const renders = mapSources(
@@ -41,19 +46,28 @@ export function build(call: Call, name: string, path = '.'): readonly Output[] {
   const built = [
     ...folders.flatMap((folder) => folderSources(call, folder, renders.length > 0)),
     ...sources.filter((source) => /\.ya?ml\b/.test(source.path)),
-  ].map((source) => ({ ...source, place: placeOf(call), name, isDryRun: true, isEdited: source.isEdited || isEdited }))
-  for (const source of built) recordSource(call.reading, source)
-  return [...built.map((source) => ({ type: 'render', source }) as const), ...renders]
+  ].map((source): Output => ({ type: 'render', source: { ...source, place: placeOf(call), name, isDryRun: true } }))
+  const outputs = mapSources(isEdited ? asEdited(call, built) : built, (source) => doubts.reduce(withDoubt, source))
+  for (const output of outputs) if ('source' in output) recordSource(call, output.source)
+  const generated = doubtAt(call, 'the pipeline adds it to a kustomization')
+  return [...outputs, ...mapSources(renders, (source) => withDoubt(source, generated))]
 }
 
-export function buildTo(call: Call, name: string, path: string | undefined, parsed: Arguments): readonly Output[] {
-  const outputs = build(call, name, path)
+export function buildTo(call: Call, name: string, operands: readonly string[], parsed: Arguments): readonly Output[] {
+  // Beside the path may stand the value of an unknown flag, or a variable with flags.
+  const words = operands.filter((operand) => !/^\uE000\w*\uE001\uE002$/.test(operand))
+  const isKustomization = (word: string): boolean =>
+    pathsOf(call.reading.repository, sourceAt(call, word), 'kustomize', word).length > 0
+  const path = (words.length > 1 ? words.find(isKustomization) : undefined) ?? words[0] ?? operands.at(-1)
+  const doubts = [
+    ...flagDoubts(call, parsed, name === BUILD ? KUSTOMIZE_FLAGS : KUBECTL_FLAGS),
+    ...(operands.length > 1 ? [doubtAt(call, UNKNOWN_ARGUMENT)] : []),
+  ]
+  const outputs = build(call, name, path, doubts)
   const file = flagValue(parsed, 'o', 'output')
   if (file !== undefined) writeFile(call, file, outputs)
   return file === undefined ? outputs : []
 }
-
-const BUILD = 'kustomize build'
 
 /** The resources are kept as the contents of the kustomization file, so that a build finds them. */
 function addResources(call: Call, paths: readonly string[]): void {
@@ -64,11 +78,11 @@ function addResources(call: Call, paths: readonly string[]): void {
 
 export function readKustomize(call: Call): readonly Output[] {
   const parsed = parseArguments(call.words.slice(1), [...KUSTOMIZE_FLAGS_WITH_VALUE, 'resources', 'namespace'])
-  const [verb, ...operands] = parsed.operands
-  // An unknown beside the path stands for flags.
-  const path = operands.find((operand) => !/^\uE000\w*\uE001\uE002$/.test(operand)) ?? operands.at(-1)
-  if (verb === 'build') return buildTo(call, BUILD, path, parsed)
-  if (verb === 'edit') call.reading.edited.add(absolutePath(call, 'kustomization.yaml'))
+  const start = parsed.operands.findIndex((operand) => /^(?:build|edit|create|init|version)$/.test(operand))
+  if (start < 0) noteUnknownStep(call)
+  const [verb, ...operands] = start < 0 ? [] : parsed.operands.slice(start)
+  if (verb === 'build') return buildTo(call, BUILD, operands, parsed)
+  if (verb === 'edit') editInPlace(call, 'kustomization.yaml')
   if (verb === 'edit' && /^add (?:resource|base|component) /.test(operands.join(' ')))
     addResources(call, operands.slice(2))
   if (verb === 'create' || verb === 'init') {

@@ -4,6 +4,7 @@ import { spend } from '../../../std/budget.ts'
 import { baseName, join, parentOf } from '../../model/paths.ts'
 import { flagValue, parseArguments } from './arguments.ts'
 import { mayAffectDeployment } from './commands.ts'
+import { inNewJob, mayHaveChangedAll, noteChange, noteUnknownStep } from './jobs.ts'
 import {
   expandMake,
   indexOutsideBrackets,
@@ -12,16 +13,30 @@ import {
   type MakeVariable,
   withVariables,
 } from './make-variables.ts'
-import { type Call, copyOf, type Position, unlessActive } from './reading.ts'
+import {
+  type Call,
+  copyOf,
+  doubting,
+  MAY_BE_MEANT_TO_FAIL,
+  ON_UNKNOWN_BRANCH,
+  type Position,
+  type Shell,
+  unlessActive,
+} from './reading.ts'
 import { committedTextAt, exists, expandGlob } from './repository.ts'
 import { folderNamed } from './shell-builtins.ts'
 import { logicalLines, type ScriptPart } from './shell-syntax.ts'
 import { isEnvironmentName, unknown } from './unknowns.ts'
 
+interface RecipeLine extends Position {
+  readonly text: string
+  readonly isConditional: boolean
+}
+
 interface Rule {
   readonly targets: readonly string[]
   readonly prerequisites: readonly string[]
-  readonly recipe: (Position & { readonly text: string })[]
+  readonly recipe: RecipeLine[]
 }
 
 interface Makefile {
@@ -46,7 +61,7 @@ function assign(variables: Map<string, MakeVariable>, line: string, { isConditio
   return true
 }
 
-function parseRule(makefile: Makefile, line: string, position: Position): Rule | undefined {
+function parseRule(makefile: Makefile, line: string, position: Omit<RecipeLine, 'text'>): Rule | undefined {
   const colon = indexOutsideBrackets(line, ':')
   if (colon === line.length) return undefined
   const wordsOf = (text: string): readonly string[] => expandMake(makefile.scope, text).split(/\s+/).filter(Boolean)
@@ -101,7 +116,7 @@ function parseInto(call: Call, makefile: Makefile, file: string): void {
   let conditionals = 0
   for (const { offset, text } of withoutDefinitions(makefile, logicalLines(committedTextAt(repository, file)))) {
     spend(repository.budget, 0.25)
-    const position = { file, line: offset + 1 }
+    const position = { file, line: offset + 1, isConditional: conditionals > 0 }
     const line = withoutComment(text)
     const [keyword = ''] = line.split(/[\s(]/, 1)
     if (rule && text.startsWith('\t')) rule.recipe.push({ ...position, text })
@@ -142,25 +157,33 @@ function stemOf(pattern: string, target: string): string | undefined {
   return isMatch ? target.slice(before.length, target.length - after.length) : undefined
 }
 
+/** Exported or not, a variable of the Makefile is the best guess for one of the same name in a script or a manifest. */
+function exportVariables(makefile: Makefile, scope: MakeScope, { variables }: Shell): void {
+  for (const name of makefile.variables.keys()) {
+    const value = /^[A-Z][A-Z\d_]*$/.test(name) && !variables.has(name) && expandMake(scope, `$(${name})`)
+    if (value) variables.set(name, value.includes('$') ? unknown(name) : value)
+  }
+}
+
 function readRecipe(call: Call, makefile: Makefile, scope: MakeScope, { recipe }: Rule): void {
   const isOneShell = makefile.rules.some(({ targets }) => targets[0] === '.ONESHELL')
   const lines = recipe.map(({ text }) => expandMake(scope, text).replace(/(?<!\\\n)^[ \t]*[@+-]+/gm, ''))
-  if (!lines.some(mayAffectDeployment)) return
+  const mayDeploy = lines.some(mayAffectDeployment)
   const shell = copyOf(call.shell)
-  // Exported or not, a variable of the Makefile is the best guess for one of the same name in a script or a manifest.
-  if (/envsubst|\.sh\b|\$\{?[A-Z]/.test(lines.join('\n')))
-    for (const name of makefile.variables.keys()) {
-      const value = /^[A-Z][A-Z\d_]*$/.test(name) && !shell.variables.has(name) && expandMake(scope, `$(${name})`)
-      if (value) shell.variables.set(name, value.includes('$') ? unknown(name) : value)
-    }
-  for (const [at, { file, line }] of recipe.entries())
-    call.reading.readers.script({ ...call, file, line, shell: isOneShell ? shell : copyOf(shell) }, lines[at]!)
+  if (mayDeploy && /envsubst|\.sh\b|\$\{?[A-Z]/.test(lines.join('\n'))) exportVariables(makefile, scope, shell)
+  for (const [at, { file, line, text, isConditional }] of recipe.entries()) {
+    if (!mayDeploy && mayHaveChangedAll(call)) return
+    const onBranch = isConditional ? doubting(call, ON_UNKNOWN_BRANCH) : call
+    const around = /^[\s@+]*-/.test(text) ? doubting(onBranch, MAY_BE_MEANT_TO_FAIL) : onBranch
+    call.reading.readers.script({ ...around, file, line, shell: isOneShell ? shell : copyOf(shell) }, lines[at]!)
+  }
 }
 
-/** Reads the prerequisites of a target, which inherit its variables, and then its recipe. Each target in `done` is skipped. */
-function readTarget(call: Call, makefile: Makefile, outer: MakeScope, target: string, done: Set<string>): void {
-  if (done.has(target) || target.startsWith('.')) return
-  done.add(target)
+/** The targets that have been read, each with what it does to the files. */
+type DoneTargets = Map<string, Call['job']['changes']>
+
+/** Reads the prerequisites of a target, which inherit its variables, and then its recipe. */
+function readRules(call: Call, makefile: Makefile, outer: MakeScope, target: string, done: DoneTargets): void {
   spend(outer.budget, makefile.rules.length / 16)
   const own = makefile.targetVariables.get(target)
   const scope = own ? withVariables(outer, own) : outer
@@ -168,7 +191,7 @@ function readTarget(call: Call, makefile: Makefile, outer: MakeScope, target: st
     const stem = rule.targets.map((pattern) => stemOf(pattern, target)).find((found) => found !== undefined)
     if (stem === undefined) continue
     const prerequisites = rule.prerequisites.map((name) => name.replace('%', stem))
-    const doneHere = own ? new Set([target]) : done
+    const doneHere: DoneTargets = own ? new Map([[target, []]]) : done
     unlessActive(call.reading, `${call.file} ${target}`, () => {
       for (const name of prerequisites) readTarget(call, makefile, scope, name, doneHere)
     })
@@ -178,11 +201,23 @@ function readTarget(call: Call, makefile: Makefile, outer: MakeScope, target: st
   }
 }
 
+/** A target is read once. Any further job that needs it only gets its changes. */
+function readTarget(call: Call, makefile: Makefile, scope: MakeScope, target: string, done: DoneTargets): void {
+  if (/^\.[A-Z_]+$/.test(target)) return
+  const known = done.get(target)
+  spend(scope.budget, (known?.length ?? 0) / 8)
+  for (const { path, doubt } of known ?? []) noteChange(call, path, doubt)
+  if (known) return
+  done.set(target, [])
+  readRules(call, makefile, scope, target, done)
+  done.set(target, [...call.job.changes])
+}
+
 export function readMakefile(call: Call): void {
   const makefile = parseMakefile(call, call.file, new Map())
-  const done = new Set<string>()
+  const done: DoneTargets = new Map()
   for (const target of makefile.rules.flatMap(({ targets }) => targets))
-    readTarget(call, makefile, makefile.scope, target, done)
+    readTarget(inNewJob(call), makefile, makefile.scope, target, done)
 }
 
 /** Reads a `make` command. */
@@ -192,7 +227,7 @@ export function readMakeCommand(outer: Call): void {
   const folder = folderNamed(outer, flagValue(parsed, 'C', 'directory') ?? '.')
   const names = [flagValue(parsed, 'f', 'file') ?? 'Makefile', 'makefile', 'GNUmakefile']
   const file = names.map((name) => join(folder, name)).find((path) => exists(reading.repository, path))
-  if (file === undefined) return
+  if (file === undefined) return noteUnknownStep(outer)
   const call = { ...outer, file, shell: { ...copyOf(outer.shell), folder } }
   const assignments = parsed.operands.map((operand) => /^(\w+)=(.*)$/s.exec(operand))
   const overrides = new Map(assignments.flatMap((match) => (match ? [[match[1]!, literal(match[2]!)]] : [])))
@@ -200,7 +235,10 @@ export function readMakeCommand(outer: Call): void {
   const targets = parsed.operands.filter((operand) => !operand.includes('='))
 
   const makefile = parseMakefile(call, file, overrides)
-  const done = new Set<string>()
+  const hasRule = (target: string): boolean =>
+    makefile.rules.some((rule) => rule.targets.some((pattern) => stemOf(pattern, target) !== undefined))
+  if (targets.length === 0 || !targets.every(hasRule)) noteUnknownStep(outer)
+  const done: DoneTargets = new Map()
   for (const target of targets)
     unlessActive(reading, `make ${file} ${target}`, () => readTarget(call, makefile, makefile.scope, target, done))
 }

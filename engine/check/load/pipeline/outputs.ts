@@ -1,8 +1,10 @@
 /** Follows manifests through pipes, temporary files and copies, so that a command that applies them knows where they came from. */
+
 import { spend } from '../../../std/budget.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
 import { isWithin, join, parentOf } from '../../model/paths.ts'
-import { type Call, type NamedSource, type Output, originOf, placeOf } from './reading.ts'
+import { noteWrite } from './jobs.ts'
+import { type Call, doubtAt, type NamedSource, type Output, originOf, placeOf, withDoubt } from './reading.ts'
 import { isFolderAt } from './repository.ts'
 import { asGlob, unknownsIn, withDefaults } from './unknowns.ts'
 
@@ -31,6 +33,12 @@ export const mapSources = (
 ): readonly Output[] =>
   outputs.map((output) => ('source' in output ? { ...output, source: change(output.source) } : output))
 
+/** The outputs after a program has changed them in a way that is not followed. */
+export const asEdited = (call: Call, outputs: readonly Output[]): readonly Output[] =>
+  mapSources(outputs, (source) =>
+    withDoubt({ ...source, isEdited: true }, doubtAt(call, 'a program edits the manifests before they are applied')),
+  )
+
 /** What commands have written to a path: to the file, into the folder, or as a copy of a folder above it. */
 function writtenTo(call: Call, path: string): readonly Output[] {
   const { written, repository } = call.reading
@@ -53,7 +61,7 @@ export function contentsOf(call: Call, path: string): readonly Output[] {
   const target = absolutePath(call, path)
   const isEdited = [...call.reading.edited].some((edited) => isWithin(target, edited))
   const written = writtenTo(call, path)
-  const copies = isEdited ? mapSources(written, (source) => ({ ...source, isEdited })) : written
+  const copies = isEdited ? asEdited(call, written) : written
   const hasOwnFiles = written.length === 0 || path.includes('*') || isFolderAt(call.reading.repository, target)
   return hasOwnFiles ? [{ type: 'file', source: sourceAt(call, path) }, ...copies] : copies
 }
@@ -62,9 +70,15 @@ export function writeFile(call: Call, path: string, outputs: readonly Output[], 
   const { written, repository } = call.reading
   const target = absolutePath(call, path)
   if (target.startsWith('/dev/')) return
+  noteWrite(call, path)
   const all = appends ? [...(written.get(target) ?? []), ...outputs] : outputs
   spend(repository.budget, all.length / 4)
   if (all.length > 0) written.set(target, all)
+}
+
+export function editInPlace(call: Call, path: string): void {
+  call.reading.edited.add(absolutePath(call, path))
+  noteWrite(call, path)
 }
 
 /** Replaces a text that only passes on the output of `$(…)` with that output. */

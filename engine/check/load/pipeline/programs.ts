@@ -1,12 +1,23 @@
 /** The ordinary programs that carry a manifest or a path from one command to another, such as `cat`, `sed`, `envsubst` and `dirname`. */
+
 import { spend } from '../../../std/budget.ts'
 import { baseName, join, parentOf } from '../../model/paths.ts'
 import { flagValue, flagValues, hasFlag, parseArguments } from './arguments.ts'
-import { absolutePath, contentsOf, mapSources, withSubstitutedOutputs, writeFile } from './outputs.ts'
+import { noteUnknownStep, noteWrite } from './jobs.ts'
+import {
+  absolutePath,
+  asEdited,
+  contentsOf,
+  editInPlace,
+  mapSources,
+  withSubstitutedOutputs,
+  writeFile,
+} from './outputs.ts'
 import { type Call, type NamedSource, newUnknown, type Output, textOutput } from './reading.ts'
 import { CHECKOUT, isFolderAt, isGlob, textAt } from './repository.ts'
 import { publicValue } from './set-arguments.ts'
 import { pathsOf } from './sources.ts'
+import { isHarmlessCommand } from './understood.ts'
 import { hasUnknown, withDefaults } from './unknowns.ts'
 
 export type Program = (call: Call) => readonly Output[]
@@ -17,12 +28,15 @@ const filesOrInput = (call: Call, paths: readonly string[]): readonly Output[] =
   paths.length > 0 ? paths.flatMap((path) => contentsOf(call, path)) : withSubstitutedOutputs(call, call.input)
 
 /** An edited manifest keeps its objects. Any other text becomes unknown. */
-const edited = (call: Call, outputs: readonly Output[]): readonly Output[] =>
-  mapSources(outputs, (source) => ({ ...source, isEdited: true })).flatMap((output) =>
+const withUnknownTexts = (call: Call, outputs: readonly Output[]): readonly Output[] =>
+  outputs.flatMap((output) =>
     output.type === 'text' && output.text !== '' && !/\bkind"?:/.test(output.text)
       ? textOutput(newUnknown(call.reading))
       : output,
   )
+
+const edited = (call: Call, outputs: readonly Output[]): readonly Output[] =>
+  withUnknownTexts(call, asEdited(call, outputs))
 
 /** `sed`, `perl` and `yq`. The first operand is the script, unless a flag gives that. */
 function edit(call: Call): readonly Output[] {
@@ -32,8 +46,11 @@ function edit(call: Call): readonly Output[] {
   const operands = parsed.operands.filter((word) => !/^(?:e|eval|ea|eval-all|w|write|\.bak)$/.test(word))
   const hasScriptFlag = !isYq && flagValues(parsed, 'e', 'expression', 'f').length > 0
   const paths = operands.filter((word, at) => hasScriptFlag || at > 0 || /^[\w./-]+\.ya?ml$/.test(word))
-  if (!hasFlag(parsed, 'i', 'in-place', 'inplace')) return edited(call, filesOrInput(call, paths))
-  for (const path of paths) call.reading.edited.add(absolutePath(call, path))
+  // Perl without `-e` runs a program of its own.
+  if (baseName(call.words[0]!) === 'perl' && !hasScriptFlag) noteUnknownStep(call)
+  const isInPlace = hasFlag(parsed, 'i', 'in-place', 'inplace')
+  if (!isInPlace) return edited(call, filesOrInput(call, paths))
+  for (const path of paths) editInPlace(call, path)
   return []
 }
 
@@ -56,9 +73,10 @@ function envsubst(call: Call): readonly Output[] {
       const value = text === undefined ? undefined : publicValue(name, text)
       return value ? [[name, value]] : []
     })
-    return { ...source, variables: { ...Object.fromEntries(known), ...source.variables } }
+    return { ...source, isEdited: true, variables: { ...Object.fromEntries(known), ...source.variables } }
   }
-  const outputs = mapSources(edited(call, filesOrInput(call, flagValues(parsed, 'i'))), withVariables)
+  // The variables apply, and one without a known value gets a stand-in, so this edit leaves no doubt.
+  const outputs = mapSources(withUnknownTexts(call, filesOrInput(call, flagValues(parsed, 'i'))), withVariables)
   for (const path of flagValues(parsed, 'o')) writeFile(call, path, outputs)
   return outputs
 }
@@ -77,6 +95,21 @@ function copy(call: Call): readonly Output[] {
     if (!isFile && !isWholeFolder) writeFile(call, `${target}/${name}`, outputs)
   }
   return []
+}
+
+function remove(call: Call): readonly Output[] {
+  for (const path of operandsOf(call)) noteWrite(call, path)
+  return []
+}
+
+function move(call: Call): readonly Output[] {
+  for (const path of operandsOf(call).slice(0, -1)) noteWrite(call, path)
+  return copy(call)
+}
+
+function git(call: Call): readonly Output[] {
+  if (!isHarmlessCommand(call.words)) noteUnknownStep(call)
+  return textOutput(call.words.includes('--show-toplevel') ? CHECKOUT : newUnknown(call.reading))
 }
 
 function tee(call: Call): readonly Output[] {
@@ -105,6 +138,7 @@ function find(call: Call): readonly Output[] {
   const name = names.length === 1 ? names[0] : '*'
   const globs = (folders.length > 0 ? folders : ['.']).map((folder) => `${folder}/${depth}${name}`)
   const start = words.indexOf('-exec') + 1
+  if (words.includes('-delete') || words.includes('-execdir')) for (const glob of globs) noteWrite(call, glob)
   if (start === 0) return globs.flatMap(textOutput)
   const command = words.slice(start).filter((word) => word !== ';' && word !== '+')
   return globs.flatMap((glob) =>
@@ -141,6 +175,7 @@ function printf({ words: [, format = '', ...values] }: Call): readonly Output[] 
 
 /** A program that is not known, such as a template engine, may print an edited form of its input and of the YAML files that it names. */
 export function readUnknownProgram(call: Call): readonly Output[] {
+  if (!isHarmlessCommand(call.words)) noteUnknownStep(call)
   const paths = call.words.slice(1).filter((word) => /^[^-\s]\S*\.ya?ml(?:\.\w+)?$/.test(word))
   const outputs = [...withSubstitutedOutputs(call, call.input), ...paths.flatMap((path) => contentsOf(call, path))]
   return outputs.length > 0 ? edited(call, outputs) : textOutput(newUnknown(call.reading))
@@ -152,7 +187,9 @@ export const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['cat', (call) => filesOrInput(call, operandsOf(call))],
   ...['sed', 'gsed', 'perl', 'yq', 'awk'].map((name) => [name, edit] as const),
   ['envsubst', envsubst],
-  ...['cp', 'mv', 'rsync'].map((name) => [name, copy] as const),
+  ...['cp', 'rsync'].map((name) => [name, copy] as const),
+  ['mv', move],
+  ['rm', remove],
   ['tee', tee],
   ['sponge', tee],
   ['curl', download],
@@ -169,6 +206,6 @@ export const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
   ...['realpath', 'readlink'].map((name) => [name, withPath((path, { shell }) => join(shell.folder, path))] as const),
   ['mktemp', ({ reading }) => textOutput(`/tmp/${newUnknown(reading)}`)],
   ['which', (call) => textOutput(operandsOf(call)[0] ?? '')],
-  ['git', ({ words, reading }) => textOutput(words.includes('--show-toplevel') ? CHECKOUT : newUnknown(reading))],
-  ...[':', 'true', 'false', '[', 'test', 'rm', 'mkdir', 'sleep'].map((name) => [name, () => []] as [string, Program]),
+  ['git', git],
+  ...[':', 'true', 'false', '[', 'test', 'mkdir', 'sleep'].map((name) => [name, () => []] as [string, Program]),
 ])

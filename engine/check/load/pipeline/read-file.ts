@@ -8,7 +8,7 @@ import { isShellScript, readCommand } from './commands.ts'
 import type { PipelineFileType } from './file-types.ts'
 import { makeFolderOf, readMakeCommand, readMakefile } from './makefile.ts'
 import { readProgramSource } from './program-source.ts'
-import type { Call, Readers, Reading, Shell } from './reading.ts'
+import { type Call, type Readers, type Reading, type Shell, withDoubt } from './reading.ts'
 import { CHECKOUT, expandGlob, foldersAbove, type Repository, treePath } from './repository.ts'
 import { readScript, readUncalledFunctions } from './shell-script.ts'
 import { readSkaffold } from './skaffold.ts'
@@ -46,6 +46,9 @@ const FILE_READERS: Readonly<Record<PipelineFileType, (call: Call, text: string)
   program: readProgramSource,
 }
 
+/** Of these languages, only the strings and calls that look like commands are read. */
+const PARTLY_READ: readonly PipelineFileType[] = ['windows-script', 'jenkins', 'tilt', 'terraform', 'program']
+
 const READERS: Readers = { command: readCommand, script: readScript, make: readMakeCommand }
 
 /** The variables in which CI systems give the path of the checkout. */
@@ -79,9 +82,13 @@ function withEdits({ repository, edited, commands }: Reading): readonly SourceCo
     paths.flatMap((path) => [path, ...foldersAbove(path)]).map((path) => treePath(repository, path)),
   )
   const hasEdit = (path: string): boolean => withEdit.has(path)
+  const reason = 'another command of the pipeline edits the files'
   return commands.map((command) =>
     [...command.paths, ...command.values].some(hasEdit)
-      ? { ...command, isEdited: true, hasUnknownValues: command.type === 'helm' }
+      ? withDoubt(
+          { ...command, isEdited: true, hasUnknownValues: command.type === 'helm' },
+          { about: 'content', reason, place: command.place },
+        )
       : command,
   )
 }
@@ -102,12 +109,22 @@ export function readPipelineFile(
     edited: new Set(),
     functions: new Map(),
     included: new Set(),
+    file: treePath(repository, file.path),
     active: new Set([file.path]),
     fruitlessCalls,
     stack: { depth: 0 },
     unknowns: { count: 0 },
   }
-  const call: Call = { reading, shell: shellFor(file), file: file.path, line: 1, words: [], input: [] }
+  const call: Call = {
+    reading,
+    job: { firstCommand: 0, changes: [] },
+    doubtReasons: PARTLY_READ.includes(file.type) ? ['the code around the command is not understood'] : [],
+    shell: shellFor(file),
+    file: file.path,
+    line: 1,
+    words: [],
+    input: [],
+  }
   try {
     if (!isSkipped) {
       FILE_READERS[file.type](call, file.text)

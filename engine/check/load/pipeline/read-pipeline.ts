@@ -112,7 +112,7 @@ function computePipeline({ files }: { readonly files: FileTree }, { folders, opt
   const readings = parts.flatMap((part) => part.readings)
   const distinct = <Item>(items: readonly Item[]): readonly Item[] => distinctBy(items, (item) => JSON.stringify(item))
   return {
-    commands: distinctCommands(readings.flatMap(({ commands }) => commands)),
+    commands: distinctCommands(readings),
     createdObjects: distinct(readings.flatMap(({ createdObjects }) => createdObjects)),
     remoteInstalls: distinct(readings.flatMap(({ remoteInstalls }) => remoteInstalls)),
     templates: parts.flatMap(({ templates }) => templates),

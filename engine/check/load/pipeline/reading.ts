@@ -1,6 +1,8 @@
 /** The state of reading one pipeline file, with the scripts and Makefiles that it calls. */
+
 import type { Stack } from '../../../shell/limits.ts'
 import type { Node } from '../../../shell/syntax.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import type { Place } from '../../model/finding.ts'
 import type { CreatedObject, RemoteInstall, SourceCommand } from '../../model/pipeline.ts'
 import type { NamedSetFlag } from '../../model/set-flags.ts'
@@ -19,7 +21,9 @@ export interface NamedSource {
   readonly isDryRun?: boolean | undefined
   readonly isEdited?: boolean | undefined
   readonly isGuess?: boolean | undefined
+  readonly doubts?: readonly Doubt[] | undefined
   readonly namespace?: string | undefined
+  readonly requiresNamespace?: boolean | undefined
   readonly release?: string | undefined
   readonly values?: readonly string[] | undefined
   readonly set?: readonly NamedSetFlag[] | undefined
@@ -46,9 +50,20 @@ export interface Position {
   readonly line: number
 }
 
+/** What has happened so far in one checkout; see `jobs.ts`. */
+interface Job {
+  /** The number of commands that were recorded before it. */
+  readonly firstCommand: number
+  /** The files and folders that may have been changed, in order. */
+  readonly changes: { readonly path: string; readonly doubt: Doubt }[]
+}
+
 /** A command whose words have been expanded. */
 export interface Call extends Position {
   readonly reading: Reading
+  readonly job: Job
+  /** The reasons to doubt any deploy command in this place, such as the branch that it is on. */
+  readonly doubtReasons: readonly string[]
   readonly shell: Shell
   /** The program and its arguments. */
   readonly words: readonly string[]
@@ -69,6 +84,8 @@ export interface Readers {
 }
 
 export interface Reading {
+  /** The path in the `FileTree` of the file with which it began. */
+  readonly file: string
   readonly repository: Repository
   readonly readers: Readers
   readonly commands: SourceCommand[]
@@ -90,6 +107,27 @@ export interface Reading {
 }
 
 export const placeOf = ({ reading, file, line }: Call): Place => startOf(treePath(reading.repository, file), line)
+
+export const doubtAt = (call: Call, reason: string): Doubt => ({ about: 'content', reason, place: placeOf(call) })
+
+/** Adds a doubt to a source or a command, unless it has one for the same reason. */
+export function withDoubt<Subject extends Pick<NamedSource, 'doubts'>>(subject: Subject, doubt: Doubt): Subject {
+  const { doubts = [] } = subject
+  return doubts.some(({ reason }) => reason === doubt.reason) ? subject : { ...subject, doubts: [...doubts, doubt] }
+}
+
+/** The surroundings of commands that are all in doubt for this reason. */
+export function doubting<Around extends Pick<Call, 'doubtReasons'>>(around: Around, reason: string): Around {
+  const { doubtReasons } = around
+  return doubtReasons.includes(reason) ? around : { ...around, doubtReasons: [...doubtReasons, reason] }
+}
+
+export const UNKNOWN_ARGUMENT = 'an argument of the command is not understood'
+
+export const ON_UNKNOWN_BRANCH = 'the command is on a branch whose condition is not known'
+
+/** A test applies invalid manifests on purpose. Its name does not show that, but it must survive the failure. */
+export const MAY_BE_MEANT_TO_FAIL = 'the pipeline goes on if the command fails, so it may be meant to fail'
 
 export const originOf = ({ shell, file }: Call): Origin => ({ folder: shell.folder, file })
 

@@ -1,7 +1,9 @@
 /** The builtins that change the state of a shell: its variables and its working directory. */
+
 import { isFile } from '../../model/file-tree.ts'
 import { join } from '../../model/paths.ts'
-import { type Call, type Output, originOf, unlessActive } from './reading.ts'
+import { noteUnknownStep } from './jobs.ts'
+import { type Call, MAY_BE_MEANT_TO_FAIL, type Output, originOf, unlessActive } from './reading.ts'
 import { CHECKOUT, committedTextAt, isFolderAt, resolvePath, treePath } from './repository.ts'
 import { ELEMENT_SEPARATOR, hasUnknown, overridable, unknown, withDefaults } from './unknowns.ts'
 
@@ -54,7 +56,7 @@ function read(call: Call): void {
 function source(call: Call): void {
   const { reading, shell } = call
   const file = fileNamed(call, call.words[1] ?? '')
-  if (file === undefined) return
+  if (file === undefined) return noteUnknownStep(call)
   const before = new Map(shell.variables)
   reading.included.add(file)
   shell.variables.set('BASH_SOURCE', file)
@@ -73,7 +75,9 @@ function shift({ shell: { variables }, words }: Call): void {
   if (parameters) variables.set('@', parameters.slice(Number(words[1] ?? 1)).join(ELEMENT_SEPARATOR))
 }
 
-function set({ shell, words }: Call): void {
+function set(call: Call): void {
+  const { shell, words } = call
+  if (/^\+[a-z]*e/.test(words[1] ?? '')) noteUnknownStep(call, MAY_BE_MEANT_TO_FAIL)
   if (words[1] === '--') shell.variables.set('@', words.slice(2).join(ELEMENT_SEPARATOR))
 }
 

@@ -8,9 +8,22 @@ import { DECLARATION_BUILTINS } from '../../../shell/parse.ts'
 import { matchesPattern } from '../../../shell/pattern.ts'
 import type { Assignment, Item, Node, Pipeline, Redirect, Script } from '../../../shell/syntax.ts'
 import { spend } from '../../../std/budget.ts'
+import { groupBy } from '../../../std/group-by.ts'
 import { join, relative } from '../../model/paths.ts'
+import { noteUnknownStep } from './jobs.ts'
 import { contentsOf, writeFile } from './outputs.ts'
-import { type Call, copyOf, type Output, type Shell, textOutput, unlessActive } from './reading.ts'
+import {
+  type Call,
+  copyOf,
+  doubting,
+  MAY_BE_MEANT_TO_FAIL,
+  ON_UNKNOWN_BRANCH,
+  type Output,
+  type Shell,
+  textOutput,
+  unlessActive,
+  withDoubt,
+} from './reading.ts'
 import { expandGlob, isFolderAt, isGlob } from './repository.ts'
 import { runBuiltin } from './shell-builtins.ts'
 import { limitStates, mergeStates } from './shell-states.ts'
@@ -124,20 +137,23 @@ function conditionOf(frame: Frame, shell: Shell, { commands, negated }: Pipeline
   return result === undefined ? undefined : result !== negated
 }
 
-function runIf(frame: Frame, shell: Shell, { branches, otherwise }: NodeOf<'if'>): readonly Shell[] {
+function runIf(outer: Frame, shell: Shell, { branches, otherwise }: NodeOf<'if'>): readonly Shell[] {
+  let frame = outer
   const after: Shell[] = []
   for (const { condition, body } of branches) {
     const [first, ...others] = condition.flatMap(({ pipelines }) => pipelines)
     const result = others.length === 0 ? conditionOf(frame, shell, first!.pipeline) : undefined
     if (result === false) continue
-    const tested = runScript({ ...frame, output: [] }, [fork(frame, shell)], condition)
+    const tested = runScript(doubting({ ...frame, output: [] }, MAY_BE_MEANT_TO_FAIL), [fork(frame, shell)], condition)
+    if (result !== true) frame = doubting(frame, ON_UNKNOWN_BRANCH)
     after.push(...runScript(frame, tested, body))
     if (result === true) return after
   }
   return [...after, ...runScript(frame, [shell], otherwise ?? [])]
 }
 
-function runCase(frame: Frame, shell: Shell, node: NodeOf<'case'>): readonly Shell[] {
+function runCase(outer: Frame, shell: Shell, node: NodeOf<'case'>): readonly Shell[] {
+  let frame = outer
   const expansion = expansionOf(frame, shell, node)
   const subject = expandText(expansion, node.subject)
   const after: Shell[] = []
@@ -145,6 +161,7 @@ function runCase(frame: Frame, shell: Shell, node: NodeOf<'case'>): readonly She
     const texts = patterns.map((pattern) => expandText(expansion, pattern))
     const isKnown = !hasUnknown(subject) && !texts.some(hasUnknown)
     if (isKnown && !texts.some((pattern) => matchesPattern(subject, pattern))) continue
+    if (!isKnown) frame = doubting(frame, ON_UNKNOWN_BRANCH)
     after.push(...runScript(frame, [fork(frame, shell)], body))
     if ((isKnown && !next) || texts.includes('*')) return after
   }
@@ -198,7 +215,7 @@ function runCompound(frame: Frame, shell: Shell, node: Node): readonly Shell[] {
     case 'while':
       // A loop that parses options sees each parameter in turn.
       shell.variables.delete('@')
-      return [runIteration(frame, shell, [...node.condition, ...node.body])]
+      return [runIteration(doubting(frame, ON_UNKNOWN_BRANCH), shell, [...node.condition, ...node.body])]
     case 'function':
       frame.reading.functions.set(node.name, { body: node.body, file: frame.file, line: frame.line, isCalled: false })
       return [shell]
@@ -225,7 +242,9 @@ function runRedirected(frame: Frame, shell: Shell, node: Node): readonly Shell[]
   return after
 }
 
-function runPipeline(frame: Frame, shell: Shell, { commands }: Pipeline): readonly Shell[] {
+function runPipeline(outer: Frame, shell: Shell, { commands, negated }: Pipeline): readonly Shell[] {
+  const isTested = negated || literalProgram(commands.at(-1)!) === 'grep'
+  const frame = isTested ? doubting(outer, MAY_BE_MEANT_TO_FAIL) : outer
   if (commands.length === 1) return runNode(frame, shell, commands[0]!)
   let { input } = frame
   for (const node of commands) {
@@ -236,30 +255,63 @@ function runPipeline(frame: Frame, shell: Shell, { commands }: Pipeline): readon
   return [shell]
 }
 
+const exits = ({ commands }: Pipeline): boolean => literalProgram(commands[0]!) === 'exit'
+
+/** The frame of a command that the rest of a list follows. With `… || true` it may fail, and with `… && exit 1` it must. */
+function followedBy(frame: Frame, rest: Item['pipelines']): Frame {
+  const mayFail = rest.some(({ after, pipeline }) => exits(pipeline) === (after === '&&'))
+  return mayFail ? doubting(frame, MAY_BE_MEANT_TO_FAIL) : frame
+}
+
+/** Whether the result of the last test rules out what follows the operator. */
+const isSkipped = (after: string, result: ReturnType<typeof conditionOf>): boolean =>
+  (after === '&&' && result === false) || (after === '||' && result === true)
+
 /** A command other than a test is taken to succeed. What follows its `||` is read too, but does not change the state. */
-function runItem(frame: Frame, shell: Shell, { pipelines }: Item): readonly Shell[] {
+function runItem(outer: Frame, shell: Shell, { pipelines }: Item): readonly Shell[] {
+  let frame = outer
   const skipping: Shell[] = []
   let states: readonly Shell[] = [shell]
   let result: ReturnType<typeof conditionOf> = 'command'
-  for (const { after, pipeline } of pipelines) {
+  for (const [at, { after, pipeline }] of pipelines.entries()) {
     const first = states[0] ?? skipping[0]
-    if (!first || (after === '&&' && result === false) || (after === '||' && result === true)) continue
+    if (!first || isSkipped(after, result)) continue
     if (after === '||' && result === 'command') {
+      frame = doubting(frame, ON_UNKNOWN_BRANCH)
       runPipeline({ ...frame, output: [], leaving: [] }, fork(frame, first), pipeline)
       skipping.push(...skipping.splice(0).flatMap((state) => runPipeline(frame, state, pipeline)))
       continue
     }
-    if (result === undefined) skipping.push(...states.map((state) => fork(frame, state)))
+    if (result === undefined) {
+      frame = doubting(frame, ON_UNKNOWN_BRANCH)
+      skipping.push(...states.map((state) => fork(frame, state)))
+    }
     result = pipelines.length > 1 ? conditionOf(frame, first, pipeline) : 'command'
-    states = limitStates(states.flatMap((state) => runPipeline(frame, state, pipeline)))
+    const inner = followedBy(frame, pipelines.slice(at + 1))
+    states = limitStates(states.flatMap((state) => runPipeline(inner, state, pipeline)))
   }
   return [...states, ...skipping]
+}
+
+/** A command whose settings differ between the states may never run with some of them, because two conditions can exclude each other. */
+function runInEachState(frame: Frame, states: readonly Shell[], item: Item): readonly Shell[] {
+  if (states.length === 1) return runItem(frame, states[0]!, item)
+  const { commands } = frame.reading
+  const start = commands.length
+  const after = states.flatMap((state) => runItem(frame, state, item))
+  const readings = groupBy([...commands.slice(start).entries()], ([, command]) => JSON.stringify(command))
+  const reason = 'the settings of the command depend on a condition that is not known'
+  for (const same of readings.values())
+    if (same.length < states.length)
+      for (const [at, command] of same)
+        commands[start + at] = withDoubt(command, { about: 'content', reason, place: command.place })
+  return after
 }
 
 function runScript(frame: Frame, shells: readonly Shell[], script: Script): readonly Shell[] {
   let states = shells
   for (const item of script) {
-    const after = states.flatMap((state) => runItem(frame, state, item))
+    const after = runInEachState(frame, states, item)
     if (after.length > 1) spend(frame.reading.repository.budget, (after.length * after[0]!.variables.size) / 16)
     states = limitStates(after)
   }
@@ -272,7 +324,10 @@ export function readScript(call: Call, text: string): readonly Output[] {
   spend(reading.repository.budget, text.length / 64)
   const frame: Frame = { ...call, output: [], leaving: [] }
   let states: readonly Shell[] = [fork(frame, shell)]
-  for (const { offset, script, text: source } of parseLeniently(text)) {
+  const parts = parseLeniently(text)
+  // Line by line, the branches of a script are lost.
+  if (parts.length > 1) noteUnknownStep(call, 'a part of the script could not be read')
+  for (const { offset, script, text: source } of parts) {
     const line = call.line + offset
     if (!script) recordUnreadable({ ...call, line }, source)
     const after = runScript({ ...frame, line }, states, script ?? [])
@@ -287,7 +342,11 @@ export function readScript(call: Call, text: string): readonly Output[] {
 
 /** A function that no command names may still be called, by `"$@"` or from another file. */
 export function readUncalledFunctions(call: Call): void {
-  const frame: Frame = { ...call, output: [], leaving: [] }
+  const frame: Frame = {
+    ...doubting(call, 'the command is in a function whose caller is not known'),
+    output: [],
+    leaving: [],
+  }
   // Callers usually follow the functions that they call.
   for (const [name, defined] of [...call.reading.functions].toReversed())
     if (!defined.isCalled) callFunction(frame, fork(frame, call.shell), name, undefined)

@@ -3,7 +3,7 @@ import type { YamlNode } from '../../../std/yaml/node.ts'
 import { atNode, entriesOf, isScalar, itemsOf, nodeAt, readDocuments, scalarAt, scalarsAt } from './ci-nodes.ts'
 import { readHelm } from './helm.ts'
 import { readKubectl } from './kubectl.ts'
-import { type Call, namedAs } from './reading.ts'
+import { type Call, doubting, namedAs } from './reading.ts'
 import { expandGlob } from './repository.ts'
 import { unknown } from './unknowns.ts'
 
@@ -69,9 +69,26 @@ function readConfiguration(call: Call, node: YamlNode, inherited: string | undef
   return inNamespace
 }
 
+/** The fields that are read above, and those that change no object. */
+const UNDERSTOOD_FIELD =
+  /^(?:manifests|deploy|rawYaml|kubectl|kustomize|paths?|helm|releases|name|namespace|defaultNamespace|createNamespace|chartPath|valuesFiles|wait|statusCheck\w*|kubeContext|profiles)$/
+
+/** The keys below these fields are not Skaffold's, or concern no manifest. */
+const UNDERSTOOD_SUBTREE =
+  /^(?:apiVersion|kind|metadata|setValues|setValueTemplates|overrides|activation|portForward|test)$/
+
+/** `build` is not understood, because Skaffold replaces the images that it builds. */
+const isUnderstood = (node: YamlNode): boolean =>
+  itemsOf(node)
+    .flatMap(entriesOf)
+    .every(([key, value]) => UNDERSTOOD_SUBTREE.test(key) || (UNDERSTOOD_FIELD.test(key) && isUnderstood(value)))
+
 export function readSkaffold(outer: Call, text: string): void {
-  readDocuments(outer, text, (call, root) =>
-    namedAs(call.reading, 'skaffold', () => {
+  readDocuments(outer, text, (inDocument, root) =>
+    namedAs(outer.reading, 'skaffold', () => {
+      const call = isUnderstood(root)
+        ? inDocument
+        : doubting(inDocument, 'Skaffold has settings that are not understood')
       if (!scalarAt(root, 'apiVersion')?.startsWith('skaffold/')) return
       const namespace = readConfiguration(call, root, undefined)
       const hasSources = nodeAt(root, 'manifests') ?? nodeAt(root, 'requires')

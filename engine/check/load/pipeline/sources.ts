@@ -1,11 +1,16 @@
 /** Looks up the paths of a source that a command names, and records the command. */
+
 import { spend } from '../../../std/budget.ts'
+import { distinctBy } from '../../../std/lists.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import { baseName, join, parentOf, segmentsOf } from '../../model/paths.ts'
 import type { SourceCommand } from '../../model/pipeline.ts'
+import { isGitIgnored } from '../files/exclusions.ts'
 import { isChart, kustomizationFile } from '../files/source-folders.ts'
+import { earlierChange, mayHaveChangedAll, noteUnknownStep } from './jobs.ts'
 
-import { type Call, type NamedSource, placeOf, type Reading } from './reading.ts'
-import { exists, expandGlob, isFolderAt, type Repository, resolvePath, treePath } from './repository.ts'
+import { type Call, type NamedSource, placeOf } from './reading.ts'
+import { exists, expandGlob, isFolderAt, isGlob, type Repository, resolvePath, treePath } from './repository.ts'
 import { splitSetFlags } from './set-arguments.ts'
 import {
   asGlob,
@@ -122,13 +127,58 @@ function namesNoSource(repository: Repository, { origin, path, type }: NamedSour
   return !hasUnknown(file) && /secret|credential/i.test(baseName(file)) && isFolderAt(repository, parentOf(file))
 }
 
-function commandOf(repository: Repository, source: NamedSource): SourceCommand {
+/** The path of a values file that should be in the repository, judging by its folder. */
+function missingValuesFile(repository: Repository, { origin }: NamedSource, path: string): readonly string[] {
+  const file = join(origin.folder, path)
+  if (
+    hasUnknown(path + origin.folder) ||
+    isGlob(file) ||
+    !/\.ya?ml$/.test(file) ||
+    !isFolderAt(repository, parentOf(file))
+  )
+    return []
+  const inTree = treePath(repository, file)
+  return isGitIgnored(repository.files, parentOf(inTree), baseName(inTree)) ? [] : [inTree]
+}
+
+const isUnknownName = (name: string | undefined): boolean => name !== undefined && knownName(name) === undefined
+
+/** `paths` are the source and its values files, as they were found. */
+function doubtsOf(
+  call: Call,
+  source: NamedSource,
+  paths: readonly string[],
+  hasUnknownValues: boolean,
+): readonly Doubt[] {
+  const { place, type, namespace, release, isGuess, doubts = [] } = source
+  const reasons = [
+    ...call.doubtReasons,
+    ...(isGuess ? ['the command may name other files than these'] : []),
+    ...(isUnknownName(namespace) ? ['the namespace is not known'] : []),
+    ...(isUnknownName(release) ? ['the name of the release is not known'] : []),
+    ...(hasUnknownValues ? ['some values of the release are not known'] : []),
+  ]
+  const change = earlierChange(call, type, paths)
+  const own = reasons.map((reason): Doubt => ({ about: 'content', reason, place }))
+  return distinctBy([...doubts, ...own, ...(change ? [change] : [])], ({ reason }) => reason)
+}
+
+function commandOf(call: Call, source: NamedSource): SourceCommand {
+  const { repository } = call.reading
   const { place, name, type, values = [], variables = {} } = source
   const paths = pathsOf(repository, source, type, source.path)
   const valuesFiles = values.map((path) => pathsOf(repository, source, 'values', path))
   const flags = splitSetFlags(source.set ?? [])
   const namespace = knownName(source.namespace)
   const release = knownName(source.release)
+  const hasUnknownValues =
+    flags.hasUnknownValues || source.hasUnknownValues === true || valuesFiles.some(({ length }) => length !== 1)
+  const missingValues = values.flatMap((path, at) =>
+    valuesFiles[at]!.length === 0 ? missingValuesFile(repository, source, path) : [],
+  )
+  const doubts = doubtsOf(call, source, [...paths, ...valuesFiles.flat()], hasUnknownValues)
+  // An earlier step may create the file.
+  const lacksValues = missingValues.length > 0 && !mayHaveChangedAll(call)
   return {
     place,
     name,
@@ -139,19 +189,22 @@ function commandOf(repository: Repository, source: NamedSource): SourceCommand {
     isRecursive: source.isRecursive === true,
     isDryRun: source.isDryRun === true,
     isEdited: source.isEdited === true,
+    ...(doubts.length > 0 && { doubts }),
     ...(namespace && { namespace }),
+    ...(namespace && source.requiresNamespace && { requiresNamespace: true }),
+    ...(lacksValues && { missingValues }),
     ...(release && { release }),
     values: valuesFiles.flatMap((found) => (found.length === 1 ? treePath(repository, found[0]!) : [])),
     ...flags,
-    hasUnknownValues:
-      flags.hasUnknownValues || source.hasUnknownValues === true || valuesFiles.some(({ length }) => length !== 1),
+    hasUnknownValues,
     variables,
   }
 }
 
-export function recordSource({ repository, commands }: Reading, source: NamedSource): void {
+export function recordSource(call: Call, source: NamedSource): void {
+  const { repository, commands } = call.reading
   spend(repository.budget, 8 + (source.set?.length ?? 0))
-  const all = variantsOf(repository, source).map((variant) => commandOf(repository, variant))
+  const all = variantsOf(repository, source).map((variant) => commandOf(call, variant))
   for (const command of all) if (command.paths.length > 0 || command.hasUnknownPath) commands.push(command)
 }
 
@@ -163,6 +216,7 @@ const DEPLOYING_TEXT: readonly (readonly [type: SourceCommand['type'], name: str
 
 /** Text that cannot be read may deploy any source of the tools that it names. */
 export function recordUnreadable(call: Call, text: string): void {
+  noteUnknownStep(call, 'a part of the script could not be read')
   const flags = { hasUnknownPath: true, isGuess: false, isRecursive: false, isDryRun: false, isEdited: false }
   const values = { values: [], set: [], unknownKeys: [], hasUnknownValues: true, variables: {} }
   for (const [type, name, words] of DEPLOYING_TEXT)

@@ -1,7 +1,9 @@
 /** Finds the shell code in justfiles, `package.json`, Jenkinsfiles and Windows scripts. */
+
 import { spend } from '../../../std/budget.ts'
 import { join, parentOf } from '../../model/paths.ts'
 import { atNode, entriesOf, nodeAt, readDocuments } from './ci-nodes.ts'
+import { inNewJob, noteUnknownStep } from './jobs.ts'
 import { type Call, copyOf } from './reading.ts'
 import { CHECKOUT } from './repository.ts'
 import { logicalLines, withoutReassignments } from './shell-syntax.ts'
@@ -12,7 +14,12 @@ const readCode = (call: Call, line: number, text: string): unknown =>
 
 export function readPackageScripts(outer: Call, text: string): void {
   readDocuments(outer, text, (call, root) => {
-    for (const [, script] of entriesOf(nodeAt(root, 'scripts'))) readCode(call, atNode(call, script).line, script.text)
+    for (const [name, script] of entriesOf(nodeAt(root, 'scripts'))) {
+      const job = inNewJob(call)
+      const before = nodeAt(root, 'scripts', `pre${name}`)
+      if (before) noteUnknownStep(atNode(job, before))
+      readCode(job, atNode(call, script).line, script.text)
+    }
   })
 }
 
@@ -33,7 +40,9 @@ function justValue({ shell, reading }: Call, expression: string): string {
 
 /** A recipe with a first line `#!` is one script. In any other, each line has a shell of its own. */
 function readJustRecipe(outer: Call, header: string, body: string): void {
-  const call = { ...outer, shell: copyOf(outer.shell) }
+  const call = { ...inNewJob(outer), shell: copyOf(outer.shell) }
+  // The recipes that it depends on are not followed.
+  if (/: +[\w(]/.test(header)) noteUnknownStep({ ...call, line: call.line - 1 })
   const parameters = header.replace(/^\S+/, '').split(/:(?: |$)/)[0]!
   for (const [, name = '', fallback] of parameters.matchAll(/([\w-]+)(?:=("[^"]*"|'[^']*'|[\w-]+))?/g))
     call.shell.variables.set(name, (fallback && overridable(name, justValue(outer, fallback))) || unknown(name))
