@@ -11,6 +11,7 @@ import type { ChangeResult } from './change-result.ts'
 import type { Finding, Place } from './finding.ts'
 import type { GitOpsToolName } from './gitops-version.ts'
 import type { FieldPath } from './identity.ts'
+import type { UnfollowedPath } from './unfollowed-path.ts'
 
 /** A manifest that is reduced to little more than its type, name, namespace and the annotations that ignore findings. */
 export interface ManifestSummary {
@@ -42,6 +43,7 @@ export interface ApplicationSummary {
   /** Indexes into the unit's `manifests`. */
   readonly manifests: readonly number[]
   readonly errorPlaces: readonly Place[]
+  readonly unfollowedPaths?: readonly UnfollowedPath[] | undefined
   /** Absent if the unit turned out not to be deployed as it was rendered. */
   readonly result?: UnchangedResult | undefined
 }

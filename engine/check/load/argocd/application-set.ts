@@ -6,6 +6,7 @@
  */
 import { mergePatch } from '../../../api/merge-patch.ts'
 import { enforce, newBudget } from '../../../std/budget.ts'
+import { stringifyJson } from '../../../std/int64.ts'
 import {
   isMap,
   type JsonObject,
@@ -37,6 +38,7 @@ import { GENERATED, GENERATOR_STEPS, generate, generatorTypesOf } from './genera
 import { type GeneratorContext, overridden, type TemplateParameters } from './parameters.ts'
 import { RESOURCES_FINALIZER } from './sync-steps.ts'
 import { rendererOf } from './templates.ts'
+import { unfollowedTemplatePaths } from './unfollowed.ts'
 
 /** Whether a field has a value at the path. A path that leads into a string of YAML, such as `helm.values`, counts if the string is there. */
 function setsPath({ value }: LocatedField, path: readonly string[]): boolean {
@@ -130,6 +132,9 @@ function withValidNames({ title, findings }: GeneratorContext, applications: rea
   return [...byName.values()]
 }
 
+/** `{{metadata.labels.stage}}`, or `{{ index .metadata.annotations "region" }}`. */
+const READS_METADATA = /\{\{[^{}]*\bmetadata\b/
+
 export function renderApplicationSet(gitOpsObject: GitOpsObject, scope: RenderScope): RenderedApplication {
   const set = locatedManifest(gitOpsObject)
   const title = titleOf(gitOpsObject)
@@ -138,9 +143,11 @@ export function renderApplicationSet(gitOpsObject: GitOpsObject, scope: RenderSc
     scope,
     title,
     isGoTemplate: isTrueAt(spec, 'goTemplate'),
+    readsClusterMetadata: READS_METADATA.test(stringifyJson(spec.value ?? null)),
     render: rendererOf(spec, title),
     budget: newBudget(GENERATOR_STEPS),
     findings: [],
+    doubts: [],
     assumptions: [],
   }
   const generated: Manifest[] = []
@@ -166,5 +173,7 @@ export function renderApplicationSet(gitOpsObject: GitOpsObject, scope: RenderSc
     findings: deduplicated(generation.findings),
     assumptions: [...deduplicated(generation.assumptions), ...heldBackUpdateAssumptions(set, title)],
     skipped: [],
+    doubts: generation.doubts,
+    unfollowedPaths: unfollowedTemplatePaths(generation, locatedAt(spec, 'template'), generation.findings),
   }
 }

@@ -222,11 +222,12 @@ test('a chart that is deployed with one values file is not rendered with the oth
   expect(sources.applications.flatMap(({ environment }) => environment ?? [])).toEqual(Array(3).fill('in-cluster'))
 })
 
-test('what follows only from the defaults of an undeployed chart is a warning', () => {
-  const severities = (file) =>
-    validate(deployedBy(load({ ...APP_OF_APPS, [file]: appsWith(-1) }), 'web')).map(({ severity }) => severity)
-  expect(severities('charts/apps/values.yaml')).toEqual(['warning'])
-  expect(severities('charts/apps/values-production.yaml')).toEqual(['error'])
+test('what follows only from the defaults of an undeployed chart is in doubt', () => {
+  const webWith = (file) => deployedBy(load({ ...APP_OF_APPS, [file]: appsWith(-1) }), 'web')
+  expect(webWith('charts/apps/values.yaml').doubts).toMatchObject([{ about: 'content' }])
+  const production = webWith('charts/apps/values-production.yaml')
+  expect(production.doubts).toBeUndefined()
+  expect(validate(production)).toMatchObject([{ severity: 'error' }])
 })
 
 test('root Applications of the same name in one folder are environments', () => {

@@ -45,6 +45,7 @@ import { invalidSource, type RenderedSource, renderArgoSource } from './render-s
 import { type ArgoContext, sourcesOf } from './repositories.ts'
 import { argoDelivery, type CreatedNamespace, syncOptionsOf } from './sync-steps.ts'
 import { type ResourceTracking, resourceTracking } from './tracking.ts'
+import { unfollowedSourcePaths } from './unfollowed.ts'
 import { resolveFiles } from './value-files.ts'
 
 /** Argo CD applies the last definition of an object. Between sources that is a way to override; within one it is a mistake. */
@@ -251,6 +252,7 @@ export function renderApplication(gitOpsObject: GitOpsObject, scope: RenderScope
     ],
     assumptions: [...context.assumptions, ...prepared.flatMap((part) => part.assumptions)],
     skipped: prepared.flatMap((part) => part.skipped),
+    unfollowedPaths: sources.flatMap((source, index) => unfollowedSourcePaths(context, source, parts[index]!.findings)),
     missedApiVersions: parts.flatMap(({ missedApiVersions = [] }) => missedApiVersions),
   }
 }

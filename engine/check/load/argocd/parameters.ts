@@ -5,6 +5,7 @@ import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/jso
 import { getOwn } from '../../../std/own.ts'
 import { type GeneratorProblem, invalidGeneratorRule } from '../../findings/gitops/invalid-generator.ts'
 import { createFinding } from '../../findings/rule.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import type { Finding } from '../../model/finding.ts'
 import { type LocatedField, locationOfField } from './field.ts'
 import type { ArgoContext } from './repositories.ts'
@@ -19,10 +20,14 @@ export interface TemplateParameters {
 
 export interface GeneratorContext extends ArgoContext {
   readonly isGoTemplate: boolean
+  /** A template reads the labels or annotations of a cluster. */
+  readonly readsClusterMetadata: boolean
   readonly render: Renderer
   /** Counts the work of all generators, also for combinations that yield nothing. */
   readonly budget: Budget
   readonly findings: Finding[]
+  /** They apply to all Applications of the ApplicationSet. */
+  readonly doubts: Doubt[]
 }
 
 /** Reports a generator that Argo CD rejects. It produces nothing. */

@@ -5,6 +5,7 @@ import type { DeploymentEvidence } from '../../model/deployment-evidence.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { CreatedObject, Pipeline, RemoteInstall, SourceCommand } from '../../model/pipeline.ts'
 import { loadSources, type Sources } from '../discovery/discover.ts'
+import { withUnknownParents } from '../entry-points/unknown-parents.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 import { commandFinder, isDeployment, manifestFilesOf, onlyFile } from '../files/pipeline-commands.ts'
 import { readPipeline } from '../pipeline/read-pipeline.ts'
@@ -82,9 +83,10 @@ export function loadDeployedSources(files: FileTree, options: SourceOptions): De
     findings: sources.findings,
     hasValues: Boolean(options.values?.length || options.set?.length),
   }
+  const withParents = withUnknownParents(applications, { ...facts, files, entryPoints: sources.entryPoints })
   return {
     ...sources,
-    applications: withUnknownDeployments(applications, facts).map((one) => ({ ...one, ...created })),
+    applications: withUnknownDeployments(withParents, facts).map((one) => ({ ...one, ...created })),
     ...(options.ignoresPipelineSettings && { hasIgnoredSettings: commands.filter(isDeployment).some(hasSettings) }),
     templates: new Map<string, DeploymentEvidence>([
       ...exampleFilesOf(files, sources, scope, commands).map((path) => [path, { type: 'example-file' }] as const),

@@ -163,12 +163,6 @@ test.each([
       ...overlay('prod', broken('web')),
     },
   ],
-])('a fault in %s is a question, and fails once the repository is confirmed', (_, files) => {
-  expect(run(files).exit).toBe(0)
-  expect(gradeOf(confirmed(files))).toBe('error')
-})
-
-test.each([
   [
     'an Application outside a root that lists only a minority',
     {
@@ -179,6 +173,12 @@ test.each([
       'apps/queue/queue.yaml': deployment('queue'),
     },
   ],
+])('a fault in %s is a question, and fails once the repository is confirmed', (_, files) => {
+  expect(run(files).exit).toBe(0)
+  expect(gradeOf(confirmed(files))).toBe('error')
+})
+
+test.each([
   ['an example in the folder that a command applies', { ...APPLIES_K8S, 'k8s/db.example.yaml': broken('db') }],
   ['the folder that a command applies', { ...APPLIES_K8S, 'k8s/db.yaml': broken('db') }],
   [

@@ -87,6 +87,8 @@ export function renderGitOpsApplications(
           deployedBy: gitOpsObject,
           entryPoint: entry.label,
           guesses: target.guesses,
+          ...(target.doubts && { doubts: target.doubts }),
+          ...(target.fileDoubts && { fileDoubts: target.fileDoubts }),
           delivery: target.delivery,
           release: target.release,
           chartValues: target.chartValues,

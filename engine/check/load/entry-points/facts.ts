@@ -4,6 +4,8 @@ import { notGeneratedRule } from '../../findings/gitops/not-generated.ts'
 import { notRenderedRule } from '../../findings/gitops/not-rendered.ts'
 import { kindOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import type { UnfollowedPath } from '../../model/unfollowed-path.ts'
+import { isReachedFromClusterRoot } from '../flux/objects.ts'
 import type { RenderedApplication } from '../gitops/tool.ts'
 import type { EntryPoint } from './entry-points.ts'
 
@@ -21,6 +23,9 @@ export interface EntryPointFacts {
   readonly readsRepository: boolean
   /** Some of the folders that it deploys could not be worked out. */
   readonly hasUnknownTargets: boolean
+  readonly unfollowedPaths: readonly UnfollowedPath[]
+  /** One of its own objects is a Kustomization at which Flux usually starts. */
+  readonly hasFluxRoot: boolean
 }
 
 const UNKNOWN_TARGET_RULES: readonly string[] = [notFollowedRule.name, notGeneratedRule.name, notRenderedRule.name]
@@ -44,6 +49,10 @@ export const factsOf = (entry: EntryPoint): EntryPointFacts => ({
   sources: [...entry.sources, ...(entry.siblings ?? [])].map(({ path, file }) => ({ path, file })),
   depth: depthOf(entry),
   size: entry.rendered.length,
+  unfollowedPaths: entry.rendered.flatMap(({ applications }) =>
+    applications.flatMap(({ unfollowedPaths = [] }) => unfollowedPaths),
+  ),
+  hasFluxRoot: entry.sources.some(({ manifests }) => manifests.some(isReachedFromClusterRoot)),
   readsRepository: entry.filesRead.size > 0,
   hasUnknownTargets: entry.rendered.some(
     ({ gitOpsObject, applications }) => deploysFolders(gitOpsObject) && applications.some(hasUnknownTarget),

@@ -3,14 +3,17 @@
  * results, until none is left.
  */
 import { isLimitError, type Limit } from '../../../std/budget.ts'
+import { distinctBy } from '../../../std/lists.ts'
 import { tooLargeRule } from '../../findings/cluster/too-large.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { failedLoad, type SourceLoadResult } from '../../model/application.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import { type Guess, withGuesses } from '../../model/guess.ts'
 import { kindOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { catchInternalErrors } from '../files/internal-errors.ts'
 import { withLocalPlaces } from '../files/remote-parts.ts'
+import { variableDoubts } from '../flux/variable-doubts.ts'
 import { apiVersionsOf } from '../gitops/api-versions.ts'
 import {
   type GitOpsObject,
@@ -19,6 +22,7 @@ import {
   type RenderedGitOpsObject,
   type RenderScope,
 } from '../gitops/tool.ts'
+import { fieldDoubts } from '../gitops/understood-fields.ts'
 import { withPostProcessing } from '../helm/adjust.ts'
 import { gitOpsToolOf } from './tools.ts'
 
@@ -67,9 +71,16 @@ function renderWithinLimits(gitOpsObject: GitOpsObject, scope: RenderScope): rea
 }
 
 /**
- * Renders one GitOps object and records its guesses. A finding in a fetched file is moved to the GitOps object, which the user can edit.
+ * Renders one GitOps object and records its guesses and doubts. A finding in a fetched file is moved to the GitOps object, which the user
+ * can edit.
+ *
+ * @param inherited The doubts about the application that deploys the GitOps object.
  */
-function renderedApplicationsOf(gitOpsObject: GitOpsObject, scope: RenderScope): readonly RenderedApplication[] {
+function renderedApplicationsOf(
+  gitOpsObject: GitOpsObject,
+  scope: RenderScope,
+  inherited: readonly Doubt[] = [],
+): readonly RenderedApplication[] {
   let targets: readonly RenderedApplication[] | undefined
   const guesses = new Map<string, Guess>()
   const addGuess = (guess: Guess): void => void guesses.set(guess.assumption.subject + guess.assumption.message, guess)
@@ -85,7 +96,12 @@ function renderedApplicationsOf(gitOpsObject: GitOpsObject, scope: RenderScope):
     ...located(target),
     release: target.release && withPostProcessing(target.release, located),
   })
-  return targets?.map(inRepository) ?? [uncheckedApplication(gitOpsObject, crash)]
+  const doubtsAboutObject = [...inherited, ...variableDoubts([gitOpsObject]), ...fieldDoubts(gitOpsObject)]
+  const doubted = (target: RenderedApplication): RenderedApplication => {
+    const doubts = distinctBy([...doubtsAboutObject, ...(target.doubts ?? [])], ({ reason }) => reason)
+    return { ...target, doubts: doubts.length > 0 ? doubts : undefined }
+  }
+  return targets?.map(inRepository).map(doubted) ?? [uncheckedApplication(gitOpsObject, crash)]
 }
 
 function tooManyObjectsResult(gitOpsObject: GitOpsObject): RenderedApplication {
@@ -156,11 +172,8 @@ interface RenderQueue {
   readonly queuedKeys: Set<string>
 }
 
-function enqueueGitOpsObjects(
-  { written, pending, clusters, queuedKeys }: RenderQueue,
-  manifests: readonly Manifest[],
-  cluster: string | undefined,
-): void {
+function enqueueGitOpsObjects(queue: RenderQueue, manifests: readonly Manifest[], cluster: string | undefined): void {
+  const { written, pending, clusters, queuedKeys } = queue
   const clusterKey = cluster === IN_CLUSTER ? '' : (cluster ?? '')
   for (const gitOpsObject of manifests.filter(gitOpsToolOf)) {
     const title = titleOf(gitOpsObject)
@@ -201,6 +214,7 @@ export function renderRecursively(
   deployed.add(manifests)
   enqueueGitOpsObjects(queue, manifests, undefined)
 
+  const inherited = new Map<GitOpsObject, RenderedApplication['doubts']>()
   const { deferred = [] } = baseScope.context.files
   const rendered: RenderedGitOpsObject[] = []
   while (queue.pending.length > 0) {
@@ -210,12 +224,13 @@ export function renderRecursively(
     if (rendered.length >= GITOPS_OBJECTS.max)
       return [...rendered, { gitOpsObject, cluster, applications: [tooManyObjectsResult(gitOpsObject)] }]
     const deferredBefore = deferred.length
-    const applications = renderedApplicationsOf(gitOpsObject, scope)
+    const applications = renderedApplicationsOf(gitOpsObject, scope, inherited.get(gitOpsObject))
     rendered.push({ gitOpsObject, cluster, applications })
     if (deferred.length > deferredBefore || applications.some(isIncompletelyRendered))
       incompletelyRendered.push(gitOpsObject)
     for (const application of applications) {
       deployed.add(application.manifests)
+      for (const child of application.manifests.filter(gitOpsToolOf)) inherited.set(child, application.doubts)
       enqueueGitOpsObjects(queue, application.manifests, destinationOf(application, cluster))
     }
   }
@@ -226,7 +241,10 @@ export function renderRecursively(
     missedApiVersions.some((api) => deployed.apis.has(api))
   const withFinalApis = (result: RenderedGitOpsObject): RenderedGitOpsObject =>
     result.applications.some(missedAnApi)
-      ? { ...result, applications: renderedApplicationsOf(result.gitOpsObject, finalScope) }
+      ? {
+          ...result,
+          applications: renderedApplicationsOf(result.gitOpsObject, finalScope, inherited.get(result.gitOpsObject)),
+        }
       : result
   const results = rendered.map(withFinalApis)
   // An outline lacks most of the objects that these checks look for.

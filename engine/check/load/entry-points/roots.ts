@@ -4,7 +4,7 @@
  */
 
 import { groupBy } from '../../../std/group-by.ts'
-import { withGuesses } from '../../model/guess.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import { kindOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { baseName, join, parentOf } from '../../model/paths.ts'
@@ -12,7 +12,7 @@ import { type LocatedField, locatedItemsAt, locatedManifest, textOrEmptyAt } fro
 import { isApplicationOrSet, sourcesOf } from '../argocd/repositories.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { startOf } from '../files/positions.ts'
-import type { RenderedGitOpsObject } from '../gitops/tool.ts'
+import type { GitOpsObject, RenderedApplication, RenderedGitOpsObject } from '../gitops/tool.ts'
 import { withoutSummaries } from '../outline/units.ts'
 import { hasInlineValues, isAppOfAppsChart } from './app-of-apps.ts'
 import type { DiscoveredSource } from './declared.ts'
@@ -55,30 +55,38 @@ function renderSelfManaged(
   )
 }
 
-const FROM_DEFAULTS =
-  'the Applications of this chart were rendered with its default values; list it with its real values under "sources" in kubefold.yaml'
+const FROM_DEFAULTS = 'the Applications of this chart were rendered with its default values'
 
-/**
- * For a chart rendered with its default values: drops the results that are deployed elsewhere with real values, and marks those that
- * depend on the defaults.
- */
-function fromDefaults(entry: EntryPoint, deployedPaths: ReadonlySet<string>): EntryPoint {
+/** For a chart rendered with its default values: drops the results that are deployed elsewhere with real values, and doubts the others. */
+function fromDefaults(
+  { files, options }: DiscoveryContext,
+  entry: EntryPoint,
+  deployedPaths: ReadonlySet<string>,
+): EntryPoint {
+  const { label } = entry
   const place = startOf(entry.sources[0]!.file)
-  const assumption = { topic: 'input', subject: entry.label, message: FROM_DEFAULTS, place } as const
-  const rendered = entry.rendered.map(({ gitOpsObject, applications, ...rest }): RenderedGitOpsObject => {
-    const left = applications.filter(({ path }) => !deployedPaths.has(path))
-    const isFromChart = /(^|\/)templates\//.test(gitOpsObject.place.file)
-    // The defaults can explain why nothing was rendered, or a mistake in values that the chart wrote into the Application.
-    const restsOnDefaults = (hasObjects: boolean): boolean =>
-      isFromChart && (!hasObjects || hasInlineValues(gitOpsObject))
+  const assumption = { topic: 'input', subject: label, message: FROM_DEFAULTS, place } as const
+  const question = {
+    text: `Which values does ${label} get?`,
+    config: `sources: [{chart: ${JSON.stringify(label)}, values: [FILE]}]`,
+  }
+  const doubt: Doubt = { about: 'content', reason: `it follows from the default values of ${label}`, place, question }
+  const isNamed = options.paths.some((path) => files.realPath(files.normalize(path)) === files.realPath(label))
+  const doubted = (gitOpsObject: GitOpsObject, application: RenderedApplication): RenderedApplication => {
+    // Even for a chart that the user named, the defaults can explain why nothing was rendered, or a mistake in values that they supplied.
+    const isInDoubt = !isNamed || application.manifests.length === 0 || hasInlineValues(gitOpsObject)
     return {
-      ...rest,
-      gitOpsObject,
-      applications: left.map((application) =>
-        withGuesses(application, [{ assumption, mayCause: () => restsOnDefaults(application.manifests.length > 0) }]),
-      ),
+      ...application,
+      assumptions: [...application.assumptions, assumption],
+      ...(isInDoubt && { doubts: [...(application.doubts ?? []), doubt] }),
     }
-  })
+  }
+  const rendered = entry.rendered.map((result) => ({
+    ...result,
+    applications: result.applications
+      .filter(({ path }) => !deployedPaths.has(path))
+      .map((application) => doubted(result.gitOpsObject, application)),
+  }))
   // It is no longer the result that was rendered, so no summary may be made from it.
   const { token: _, ...changed } = entry
   return { ...changed, rendered: rendered.filter(({ applications }) => applications.length > 0) }
@@ -114,7 +122,7 @@ export function renderAllEntryPoints(
   return [
     ...entries,
     ...renderEntryPoints(withoutSummaries(context), [...plain, ...left], left).map((entry) =>
-      fromDefaults(entry, paths),
+      fromDefaults(context, entry, paths),
     ),
   ]
 }

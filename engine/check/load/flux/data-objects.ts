@@ -10,6 +10,7 @@ import { isValuesRejection } from '../../findings/helm/helm-render.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { SECRET_WRITERS } from '../../knowledge/secret-writers.ts'
 import type { Assumption } from '../../model/assumption.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
 import { KUSTOMIZE_HASH_SUFFIX, kindOf, locationIn, nameOf, namespaceOf, pathText } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
@@ -21,6 +22,7 @@ import {
   type FluxReference,
   findDeclared,
   findDeployed,
+  fluxObjectKey,
   guessDefinition,
   isAssumedByUser,
   isClusterFullyRendered,
@@ -30,10 +32,11 @@ import {
   similarDeployedName,
 } from './objects.ts'
 
-/** Collects the findings and assumptions while one Kustomization or HelmRelease is rendered. */
+/** Collects the findings, assumptions and doubts while one Kustomization or HelmRelease is rendered. */
 export interface FluxDiagnostics {
   readonly findings: Finding[]
   readonly assumptions: Assumption[]
+  readonly doubts: Doubt[]
 }
 
 /** The values by key. An encrypted value is undefined. */
@@ -117,6 +120,18 @@ function verdictOn(
   })
 }
 
+/** Whether the object is empty, so that something fills it in the cluster, or has a value or a whole file that SOPS encrypts. */
+function hidesData(manifest: Manifest): boolean {
+  const values = [...decodedDataOf(manifest).values()]
+  return values.length === 0 || values.some((text) => text === undefined || /^sops:/m.test(text))
+}
+
+/** A file of `cluster.assume` or `cluster.existing` can supply the data that the repository hides. */
+function withKnownData({ context }: RenderScope, deployed: Manifest): Manifest {
+  const stated = context.existing.findLast((manifest) => fluxObjectKey(manifest) === fluxObjectKey(deployed))
+  return stated && hidesData(deployed) && !hidesData(stated) ? stated : deployed
+}
+
 /** `absent` if Flux does without the object; `unknown` if it is assumed to exist outside the input. */
 export function findData(
   scope: RenderScope,
@@ -125,7 +140,7 @@ export function findData(
 ): Manifest | 'absent' | 'unknown' {
   const { from, path } = reference
   const deployed = findDeployed(scope, reference)
-  if (deployed) return deployed
+  if (deployed) return withKnownData(scope, deployed)
   if (isAssumedByUser(scope, reference)) return 'unknown'
   // If part of the cluster is unknown, the only definition in the input is probably the one that it gets.
   const definitions = isClusterFullyRendered(scope, from) ? [] : findDeclared(scope, reference)

@@ -94,7 +94,7 @@ function asNotCheckedNote(helmRelease: GitOpsObject, finding: Finding): Finding 
 }
 
 export function renderHelmRelease(helmRelease: FluxAppliedManifest, scope: RenderScope): RenderedApplication {
-  const diagnostics: FluxDiagnostics = { findings: [], assumptions: [] }
+  const diagnostics: FluxDiagnostics = { findings: [], assumptions: [], doubts: [] }
   const chart = findChart(helmRelease, scope, diagnostics)
   // `areKnown` is false if some values are encrypted, outside the input or made up.
   const { layers, areKnown } = helmReleaseValues(helmRelease, scope, diagnostics)

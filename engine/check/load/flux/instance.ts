@@ -73,7 +73,7 @@ export function renderFluxInstance(fluxInstance: GitOpsObject, scope: RenderScop
   return [
     renderedApplicationOf(
       fluxInstance,
-      { findings: [], assumptions: [] },
+      { findings: [], assumptions: [], doubts: [] },
       { ...patched, type: 'manifests', manifests },
     ),
   ]

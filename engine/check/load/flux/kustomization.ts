@@ -20,11 +20,14 @@ import { buildPath } from './build.ts'
 import type { FluxDiagnostics } from './data-objects.ts'
 import { withUndecryptedSecrets } from './decryption.ts'
 import { type FluxAppliedManifest, isReachedFromClusterRoot, optionalTextAt, referenceAt } from './objects.ts'
-import { substituted } from './post-build.ts'
+import { type SubstitutedManifest, substituted } from './post-build.ts'
 import { postBuildVariablesOf } from './post-build-variables.ts'
 import { missingPathInArtifact, notFollowed, sourceFolder } from './sources.ts'
+import { suppliedFileDoubts } from './supplied-files.ts'
 import { renderedApplicationOf, withCommonMetadata } from './targets.ts'
+import { unfollowedPathsOf } from './unfollowed.ts'
 import { unmodelledKustomizationAssumptions } from './unmodelled-fields.ts'
+import { variableDoubtsByFile } from './variable-doubts.ts'
 
 const SPEC_PATH: readonly string[] = ['spec', 'path']
 
@@ -53,28 +56,32 @@ function findFolder(
 
 export function renderKustomization(kustomization: GitOpsObject, scope: RenderScope): RenderedApplication {
   const { config } = scope.context
-  const diagnostics: FluxDiagnostics = { findings: [], assumptions: [] }
+  const diagnostics: FluxDiagnostics = { findings: [], assumptions: [], doubts: [] }
   const [source, folder] = findFolder(kustomization, scope, diagnostics) ?? []
-  if (!source || folder === undefined) return renderedApplicationOf(kustomization, diagnostics, { type: 'kustomize' })
+  const unfollowedPaths = unfollowedPathsOf(kustomization, folder, diagnostics)
+  if (!source || folder === undefined)
+    return renderedApplicationOf(kustomization, diagnostics, { type: 'kustomize', unfollowedPaths })
   const variables = postBuildVariablesOf(kustomization, scope, diagnostics)
   // `${NAME}` is still filled in if a parent Kustomization outside the input may add `postBuild`, or if kubefold.yaml defines
   // variables.
   const hasPlaceholders =
     !variables && (!isReachedFromClusterRoot(kustomization) || Object.keys(config.variables).length > 0)
   const output = withUndecryptedSecrets(kustomization, buildPath(scope.context, kustomization, source, folder))
+  if (output.manifests.length === 0)
+    diagnostics.doubts.push(...suppliedFileDoubts(scope.context.files, kustomization, folder))
   const built = prepare(output, {
     // The hook annotations of Helm and Argo CD mean nothing to Flux.
     keepsAllHooks: true,
     namespace: undefined,
     variables: hasPlaceholders ? config.variables : undefined,
   })
-  const results = variables
+  const results: readonly SubstitutedManifest[] = variables
     ? substituted(kustomization, built.manifests, variables, diagnostics)
     : built.manifests.map((manifest) => ({ manifest, hasMadeUpValues: false }))
-  const manifests = results.map(({ manifest, hasMadeUpValues }): FluxAppliedManifest => {
+  const manifests = results.map(({ manifest, ...made }): FluxAppliedManifest => {
     const { object, placeOf } = withCommonMetadata(kustomization, manifest)
     return Object.assign(lazyManifest(object, placeOf), {
-      hasMadeUpValues,
+      ...made,
       isReachedFromClusterRoot: isReachedFromClusterRoot(kustomization),
     })
   })
@@ -84,6 +91,8 @@ export function renderKustomization(kustomization: GitOpsObject, scope: RenderSc
     type: 'kustomize',
     path: folder,
     manifests,
+    unfollowedPaths,
+    fileDoubts: variableDoubtsByFile(manifests),
     delivery: fluxDelivery(kustomization, manifests),
   })
 }

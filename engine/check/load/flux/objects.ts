@@ -34,6 +34,8 @@ export interface FluxAppliedManifest extends Manifest {
   readonly isReachedFromClusterRoot?: boolean
   /** Some of its variables have no known value, and were replaced by stand-ins. */
   readonly hasMadeUpValues?: boolean
+  /** The variables on which it depends, and whose values are encrypted or come from an object that is not in the input. */
+  readonly unknownVariables?: readonly string[]
 }
 
 /**

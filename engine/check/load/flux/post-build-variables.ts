@@ -14,13 +14,15 @@ import type { Manifest } from '../../model/manifest.ts'
 import type { GitOpsObject, RenderScope } from '../gitops/tool.ts'
 import { type SubstitutionMode, substitutionMode } from './controller-flags.ts'
 import { type DecodedData, decodedDataOf, type FluxDiagnostics, findData } from './data-objects.ts'
-import { isReachedFromClusterRoot, optionalTextAt, referencesAt } from './objects.ts'
+import { type FluxAppliedManifest, isReachedFromClusterRoot, optionalTextAt, referencesAt } from './objects.ts'
 
 export interface PostBuildVariables {
   /** A variable that is set, but whose value is encrypted or otherwise unknown, has the value undefined. */
   readonly values: DecodedData
   /** Some variables come from outside the input, so one without a value here may still have one. */
   readonly mayHaveUnknownVariables: boolean
+  /** The variables that the user must supply for the value of this one to be known. */
+  readonly unknownsBehind: (name: string) => readonly string[]
   readonly mode: () => SubstitutionMode
 }
 
@@ -35,8 +37,10 @@ export function postBuildVariablesOf(
   diagnostics: FluxDiagnostics,
 ): PostBuildVariables | undefined {
   const values = new Map<string, string | undefined>()
+  const origins = new Map<string, FluxAppliedManifest>()
   const define = (variable: string, value: string | undefined, from: Manifest, path: readonly string[]): void => {
     if (FLUX_VARIABLE_NAME.test(variable)) {
+      origins.set(variable, from)
       values.set(variable, value?.replaceAll('\n', ''))
       return
     }
@@ -60,10 +64,17 @@ export function postBuildVariablesOf(
   const lacksDataObject = dataObjects.length < references.length
   const alwaysSubstitutes = optionalTextAt(kustomization, 'spec', 'postBuild', 'substituteStrategy') === 'Always'
   if (values.size === 0 && !lacksDataObject && !alwaysSubstitutes) return undefined
-  for (const [name, value] of Object.entries(scope.context.config.variables)) values.set(name, value)
+  for (const [name, value] of Object.entries(scope.context.config.variables)) {
+    values.set(name, value)
+    origins.delete(name)
+  }
   // An empty object is usually filled in the cluster, as by emberstack/reflector.
   const hasEmptyObject = dataObjects.some((dataObject) => decodedDataOf(dataObject).size === 0)
   // A Kustomization that is not reached from a cluster's root folder, such as `clusters/prod`, may be patched by one outside the input.
   const mayHaveUnknownVariables = lacksDataObject || hasEmptyObject || !isReachedFromClusterRoot(kustomization)
-  return { values, mayHaveUnknownVariables, mode: lazy(() => substitutionMode(scope, kustomization)) }
+  const unknownsBehind = (name: string): readonly string[] => {
+    if (values.get(name) !== undefined) return origins.get(name)?.unknownVariables ?? []
+    return values.has(name) || lacksDataObject || hasEmptyObject ? [name] : []
+  }
+  return { values, mayHaveUnknownVariables, unknownsBehind, mode: lazy(() => substitutionMode(scope, kustomization)) }
 }

@@ -22,10 +22,10 @@ import { standInValue } from '../prepare/stand-in-values.ts'
 import { isSubstitutionDisabled, placeholderFieldAt, UNRESOLVED } from '../prepare/variables.ts'
 import type { FluxDiagnostics } from './data-objects.ts'
 import { envsubst, FLUX_SUBSTITUTION } from './envsubst.ts'
-import { isKustomization } from './objects.ts'
+import { type FluxAppliedManifest, isKustomization } from './objects.ts'
 import type { PostBuildVariables } from './post-build-variables.ts'
 
-/** The state while one manifest is processed. All but `manifest` and `hasMadeUpValues` is shared by the manifests of the Kustomization. */
+/** The state while one manifest is processed. The fields before `manifest` are shared by the manifests of the Kustomization. */
 interface Substitution {
   readonly kustomization: GitOpsObject
   readonly variables: PostBuildVariables
@@ -38,6 +38,7 @@ interface Substitution {
   readonly manifest: Manifest
   /** A field of the manifest has a variable of unknown value. */
   hasMadeUpValues: boolean
+  readonly unknownVariables: Set<string>
 }
 
 /** Marks the name of a variable of unknown value in the substituted text, between two Unicode characters for private use. */
@@ -67,9 +68,10 @@ function lookUpVariable(
 ): string | undefined {
   const { kustomization, variables, reported, manifest } = state
   const value = variables.values.get(name)
-  if (value !== undefined || hasDefault) return value ?? ''
   // Flux's own CRDs mention variables in their descriptions.
-  if (manifest.object.kind === 'CustomResourceDefinition' && path.at(-1) === 'description') return ''
+  if (manifest.object.kind === 'CustomResourceDefinition' && path.at(-1) === 'description') return value ?? ''
+  for (const unknown of variables.unknownsBehind(name)) state.unknownVariables.add(unknown)
+  if (value !== undefined || hasDefault) return value ?? ''
   const isUnknown = variables.mayHaveUnknownVariables || variables.values.has(name)
   const isFirst = !reported.has(name)
   reported.add(name)
@@ -155,13 +157,18 @@ function substituteIn(state: Substitution, value: JsonValue, path: readonly stri
   )
 }
 
+export interface SubstitutedManifest extends Pick<FluxAppliedManifest, 'unknownVariables'> {
+  readonly manifest: Manifest
+  readonly hasMadeUpValues: boolean
+}
+
 /** The manifests after substitution. Findings, and an assumption for each variable of unknown value, are added to `diagnostics`. */
 export function substituted(
   kustomization: GitOpsObject,
   manifests: readonly Manifest[],
   variables: PostBuildVariables,
   diagnostics: FluxDiagnostics,
-): readonly { readonly manifest: Manifest; readonly hasMadeUpValues: boolean }[] {
+): readonly SubstitutedManifest[] {
   const reported = new Set<string>()
   const budget = newBudget(FLUX_SUBSTITUTION)
   const standIns = new Map<string, Assumption>()
@@ -177,9 +184,11 @@ export function substituted(
       budget,
       manifest,
       hasMadeUpValues: false,
+      unknownVariables: new Set(),
     }
     const result = substituteIn(state, object, []) as JsonObject
-    return { manifest: withObject(manifest, result), hasMadeUpValues: state.hasMadeUpValues }
+    const { hasMadeUpValues, unknownVariables } = state
+    return { manifest: withObject(manifest, result), hasMadeUpValues, unknownVariables: [...unknownVariables] }
   })
   diagnostics.assumptions.push(...standIns.values())
   return results

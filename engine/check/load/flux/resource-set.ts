@@ -21,6 +21,7 @@ import { resourceSetInputs } from './resource-set-inputs.ts'
 import { resourceSetFinding } from './resource-set-problems.ts'
 import { resourceSetDelivery } from './resource-set-steps.ts'
 import { renderedApplicationOf, withCommonMetadata } from './targets.ts'
+import { unfollowedInputPaths } from './unfollowed.ts'
 
 const COPIED_FIELDS: readonly string[] = ['data', 'binaryData', 'stringData', 'type']
 
@@ -77,7 +78,7 @@ function unmodelledSettings(resourceSet: GitOpsObject, manifests: readonly Manif
 }
 
 export function renderResourceSet(resourceSet: FluxAppliedManifest, scope: RenderScope): RenderedApplication {
-  const diagnostics: FluxDiagnostics = { findings: [], assumptions: [] }
+  const diagnostics: FluxDiagnostics = { findings: [], assumptions: [], doubts: [] }
   const steps = buildResourceSet(resourceSet, resourceSetInputs(resourceSet, scope, diagnostics))
   if ('problem' in steps) {
     const findings = [resourceSetFinding(resourceSet, steps.path, steps.problem)]
@@ -104,6 +105,7 @@ export function renderResourceSet(resourceSet: FluxAppliedManifest, scope: Rende
     ...prepared,
     type: 'manifests',
     manifests: prepared.manifests.map(({ object, placeOf }) => Object.assign(lazyManifest(object, placeOf), origin)),
+    unfollowedPaths: unfollowedInputPaths(resourceSet, diagnostics),
     delivery: resourceSetDelivery(resourceSet, steps),
   })
 }

@@ -2,6 +2,7 @@
 import { type JsonObject, jsonAtPath, jsonMapAt, withJsonAtPath } from '../../../std/json-value.ts'
 import { hasOwn } from '../../../std/own.ts'
 import type { Finding } from '../../model/finding.ts'
+import { withDoubts } from '../../model/grade.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { lazyManifest } from '../files/positions.ts'
@@ -31,9 +32,13 @@ export const isSuspended = (fluxObject: GitOpsObject): boolean =>
   (isResourceSet(fluxObject) &&
     optionalTextAt(fluxObject, 'metadata', 'annotations', 'fluxcd.controlplane.io/reconcile') === 'disabled')
 
-/** Flux does not reconcile a suspended object, so its errors are lowered to warnings. */
-export const downgradeIfSuspended = (fluxObject: GitOpsObject, finding: Finding): Finding =>
-  isSuspended(fluxObject) && finding.severity === 'error' ? { ...finding, severity: 'warning' } : finding
+/** Flux does not reconcile a suspended object, so its errors may never happen. */
+export function downgradeIfSuspended(fluxObject: GitOpsObject, finding: Finding): Finding {
+  if (!isSuspended(fluxObject) || finding.severity !== 'error') return finding
+  const title = titleOf(fluxObject)
+  const place = fluxObject.placeOf(['spec', 'suspend'])
+  return withDoubts(finding, [{ about: 'use', reason: `${title} is suspended`, place, hasEvidence: true }])
+}
 
 type Content = Pick<RenderedApplication, 'type'> & Partial<RenderedApplication>
 
@@ -66,5 +71,6 @@ export function renderedApplicationOf(
       downgradeIfSuspended(fluxObject, finding),
     ),
     assumptions,
+    doubts: diagnostics.doubts,
   }
 }

@@ -15,6 +15,7 @@ import { similarName } from '../../../std/similar-name.ts'
 import { missingKeyRule } from '../../findings/cluster/missing-key.ts'
 import { type InvalidValuesCause, invalidValuesRule } from '../../findings/gitops/invalid-values.ts'
 import { createFinding } from '../../findings/rule.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import { isFile } from '../../model/file-tree.ts'
 import type { Finding, Place } from '../../model/finding.ts'
 import { locationIn, pathText } from '../../model/identity.ts'
@@ -38,6 +39,7 @@ import {
   referencedTitle,
   referencesAt,
 } from './objects.ts'
+import { variableDoubts } from './variable-doubts.ts'
 
 export interface HelmReleaseValues {
   readonly layers: readonly ValuesLayer[]
@@ -54,6 +56,19 @@ interface ValuesFromEntry {
   readonly text?: string | undefined
 }
 
+const hiddenValuesDoubt = (reference: FluxReference): Doubt => ({
+  about: 'content',
+  reason: `the values in ${referencedTitle(reference)} are encrypted or not in the input`,
+  place: reference.from.placeOf(reference.path.map(String)),
+  question: {
+    text: `Which values does ${referencedTitle(reference)} hold?`,
+    config: `cluster: {assume: [{path: FILE}]}  # FILE defines that ${reference.kind}, with dummies for secret values`,
+  },
+})
+
+/** SOPS adds a top-level `sops` key to a document that it has encrypted. */
+const isReadable = ({ text }: ValuesFromEntry): boolean => text !== undefined && !/^sops:/m.test(text)
+
 function readValuesFromEntry(
   scope: RenderScope,
   reference: FluxReference,
@@ -63,7 +78,12 @@ function readValuesFromEntry(
   const key = optionalTextAt(from, ...path, 'valuesKey') ?? 'values.yaml'
   const dataObject = findData(scope, reference, diagnostics)
   // `absent`: Flux does without the object. `unknown`: it is assumed to exist outside the input.
-  if (typeof dataObject === 'string') return dataObject === 'absent' ? [] : [{ reference, key }]
+  if (dataObject === 'unknown') return [{ reference, key }]
+  if (dataObject === 'absent') {
+    // The cluster may have an optional object all the same, unless `cluster.existing` says what it has.
+    if (scope.context.config.existing === undefined) diagnostics.doubts.push(hiddenValuesDoubt(reference))
+    return []
+  }
   const data = decodedDataOf(dataObject)
   if (!data.has(key) && isOptionalReference(reference)) return []
   // A Secret without data is assumed to be filled in later, by a controller or a person.
@@ -221,16 +241,20 @@ export function helmReleaseValues(
   scope: RenderScope,
   diagnostics: FluxDiagnostics,
 ): HelmReleaseValues {
-  const entries = referencesAt(helmRelease, ['spec', 'valuesFrom']).flatMap((reference) =>
-    readValuesFromEntry(scope, reference, diagnostics),
-  )
+  const entries = referencesAt(helmRelease, ['spec', 'valuesFrom']).flatMap((reference) => {
+    const findingsBefore = diagnostics.findings.length
+    const read = readValuesFromEntry(scope, reference, diagnostics)
+    // A reference that is a mistake hides nothing.
+    const isMistake = diagnostics.findings.slice(findingsBefore).some(({ severity }) => severity === 'error')
+    if (!isMistake && !read.every(isReadable)) diagnostics.doubts.push(hiddenValuesDoubt(reference))
+    diagnostics.doubts.push(...variableDoubts(read.flatMap(({ dataObject }) => dataObject ?? [])))
+    return read
+  })
   const inline: ValuesLayer = {
     values: fromJson(jsonMapAt(helmRelease.object, 'spec', 'values')) as ValueMap,
     placeOf: (path) => helmRelease.placeOf(['spec', 'values', ...path]),
   }
   const layers = layersOfEntries(scope, entries, inline, diagnostics)
-  // SOPS adds a top-level `sops` key to a document that it has encrypted.
-  const isKnown = ({ text, dataObject }: ValuesFromEntry): boolean =>
-    text !== undefined && !/^sops:/m.test(text) && !dataObject?.hasMadeUpValues
+  const isKnown = (entry: ValuesFromEntry): boolean => isReadable(entry) && !entry.dataObject?.hasMadeUpValues
   return { layers, areKnown: !helmRelease.hasMadeUpValues && entries.every(isKnown) }
 }

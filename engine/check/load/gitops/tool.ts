@@ -11,6 +11,7 @@ import type { Finding } from '../../model/finding.ts'
 import type { GitOpsToolName, MinorVersion } from '../../model/gitops-version.ts'
 import type { Guess } from '../../model/guess.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import type { UnfollowedPath } from '../../model/unfollowed-path.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 
 /** An object that makes a tool deploy something: a Flux Kustomization or HelmRelease, an Argo CD Application or ApplicationSet. */
@@ -57,6 +58,7 @@ export interface RenderedApplication extends Omit<Application, 'environment' | '
   readonly missedApiVersions?: readonly string[] | undefined
   /** Some values of its chart are encrypted, outside the input or made up, so the real objects may differ. */
   readonly hasUnknownValues?: boolean
+  readonly unfollowedPaths?: readonly UnfollowedPath[] | undefined
 }
 
 export interface RenderedGitOpsObject {

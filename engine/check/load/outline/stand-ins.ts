@@ -25,6 +25,7 @@ function applicationOf(summary: ApplicationSummary, manifests: readonly Manifest
     assumptions: [],
     chartValues: valuesFiles && { files: valuesFiles, set: [] },
     unchangedResult: result,
+    unfollowedPaths: summary.unfollowedPaths,
   }
 }
 

@@ -82,6 +82,7 @@ export function summaryOf(
       errorPlaces,
       result,
       valuesFiles: chartValues?.files,
+      unfollowedPaths: application.unfollowedPaths,
       manifests: named,
     }
   }
