@@ -13,7 +13,7 @@ import type { Finding } from '../model/finding.ts'
 import { isCheck } from '../model/kinds.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { ask, type Query, withQueryStore } from '../queries/store.ts'
-import { withPluginGuesses } from './argocd/discovered-plugins.ts'
+import { withPluginDoubts } from './argocd/discovered-plugins.ts'
 import { bundledKindFinder } from './crds/bundled-kinds.ts'
 import { loadConfiguredSchemas } from './crds/configured.ts'
 import { type SchemaSources, schemaSourceFinder } from './crds/sources.ts'
@@ -111,7 +111,7 @@ export function loadRevision(given: FileTree, options: RevisionOptions): Revisio
   const builtImagesOf = builtImageFinder(files)
   const dockerfileFindingsOf = dockerfileChecker(files)
   const applications = [
-    ...withPluginGuesses(files, withRecordedStateGuesses(files, sources.applications)),
+    ...withPluginDoubts(files, withRecordedStateGuesses(files, sources.applications)),
     ...(isStatic ? sources.checkFiles.map(applicationOfCheckFile) : []),
   ].map((one) => ({
     ...one,

@@ -17,7 +17,10 @@ test.each([
   ['a rule in values', inValues(DISCOVER), '$STAGE', '', 'warning'],
   ['a rule in a ConfigMap', IN_CONFIG_MAP, '$STAGE', '', 'warning'],
   ['no rule', inValues('{}'), '$STAGE', '', 'error'],
-  ['no placeholder', inValues(DISCOVER), 'a b', '', 'error'],
+  ['no placeholder', inValues(DISCOVER), 'a b', '', 'warning'],
+  ['a rule for other files', inValues('{discover: {fileName: ./helmfile.yaml}}'), '$STAGE', '', 'error'],
+  ['a glob that matches', inValues('{discover: {find: {glob: "**/a.yaml"}}}'), '$STAGE', '', 'warning'],
+  ['a rule that is a command', inValues('{discover: {find: {command: [sh]}}}'), '$STAGE', '', 'warning'],
   ['a named tool', inValues(DISCOVER), '$STAGE', 'directory: {recurse: true}', 'error'],
 ])('an invalid label with a plugin and %s', (_title, plugin, label, tool, severity) => {
   const files = {

@@ -1,16 +1,13 @@
 /**
- * A config management plugin with a `discover` rule can take over any source that names no tool. kubefold runs neither the rule nor the
- * plugin, so it is a guess that a placeholder such as `${DOMAIN}` reaches the cluster as it is written.
- *
- * An error that rests on a guess is lowered to a warning. The `mayCause` of the guess selects those errors.
+ * A config management plugin with a `discover` rule takes over each source that names no tool and that the rule matches. kubefold does not
+ * run the plugin, so it does not know what such a source deploys.
  */
 
 import { isMap } from '../../../std/json-value.ts'
 import type { Application } from '../../model/application.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import { type FileTree, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { type Guess, withGuesses } from '../../model/guess.ts'
-import { kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { kindOf, titleOf } from '../../model/identity.ts'
 import { join } from '../../model/paths.ts'
 import { withRenderedParts } from '../outline/outlines.ts'
 import {
@@ -19,20 +16,13 @@ import {
   type LocatedField,
   locatedAt,
   locatedFile,
-  locatedItemsAt,
   locatedManifest,
   locatedYamlString,
   textOrEmptyAt,
 } from './field.ts'
 import { namedTools } from './render-source.ts'
-
-/** The syntax of envsubst and of argocd-vault-plugin. */
-const PLACEHOLDER = /\$\{\w|\$[A-Z_]{2}|<path:/
-
-function hasPlaceholder(value: unknown): boolean {
-  if (typeof value === 'string') return PLACEHOLDER.test(value)
-  return typeof value === 'object' && value !== null && Object.values(value).some(hasPlaceholder)
-}
+import { sourcesOf } from './repositories.ts'
+import { entriesBelow, pathMatcher } from './tree.ts'
 
 const childrenOf = (field: LocatedField): readonly LocatedField[] =>
   Object.keys(isMap(field.value) ? field.value : {}).map((key) => locatedAt(field, key))
@@ -55,32 +45,44 @@ function pluginsInValues(files: FileTree, { path }: Application): readonly Locat
     .flatMap((values) => childrenOf(locatedAt(values, 'configs', 'cmp', 'plugins')))
 }
 
-/** An Application with a placeholder in its source may itself be the output of the plugin. */
-function mayUsePlugin(deployer: Manifest | undefined): boolean {
-  if (!deployer || kindOf(deployer) !== 'Application') return false
-  const spec = locatedAt(locatedManifest(deployer), 'spec')
-  return [locatedAt(spec, 'source'), ...locatedItemsAt(spec, 'sources')]
-    .filter(({ value }) => value !== undefined)
-    .some((source) => namedTools(source).length === 0 || hasPlaceholder(source.value))
+/** Only a rule that looks for files is evaluated, and only for one source in a folder of the repository. */
+function mayMatch(files: FileTree, rule: LocatedField, sources: readonly LocatedField[], folder: string): boolean {
+  const deploying = sources.filter((source) => textOrEmptyAt(source, 'path') || textOrEmptyAt(source, 'chart'))
+  if (deploying.every((source) => namedTools(source).length > 0)) return false
+  const pattern = (textOrEmptyAt(rule, 'fileName') || textOrEmptyAt(rule, 'find', 'glob')).replace(/^\.\//, '')
+  if (pattern === '' || deploying.length > 1 || !isFolder(files, folder)) return true
+  const matches = pathMatcher(pattern.replaceAll('**/', '{,**/}'))
+  const depth = pattern.includes('**') ? undefined : pattern.split('/').length
+  return entriesBelow(files, folder, depth).some(({ path }) => matches(path))
 }
 
-export function withPluginGuesses(files: FileTree, applications: readonly Application[]): readonly Application[] {
-  if (!applications.some(({ deployedBy }) => mayUsePlugin(deployedBy))) return applications
-  const rule = withRenderedParts(applications)
+const argoSourcesOf = ({ deployedBy }: Application): readonly LocatedField[] =>
+  deployedBy && kindOf(deployedBy) === 'Application' ? sourcesOf(locatedManifest(deployedBy)) : []
+
+const pluginDoubt = (rule: LocatedField): Doubt => ({
+  about: 'content',
+  reason: 'an Argo CD plugin with a discovery rule may generate its manifests',
+  place: fieldPlace(rule),
+})
+
+export function withPluginDoubts(files: FileTree, applications: readonly Application[]): readonly Application[] {
+  if (!applications.some((one) => argoSourcesOf(one).length > 0)) return applications
+  const rules = withRenderedParts(applications)
     .flatMap((one) => [...pluginsInConfigMaps(files, one), ...pluginsInValues(files, one)])
     .map((plugin) => locatedAt(plugin, 'discover'))
-    .find((discover) => childrenOf(discover).length > 0)
-  if (!rule) return applications
-  const message =
-    'sources were read without it, although it may replace their placeholders; pipe its output to kubefold to check the result'
-  const guess: Guess = {
-    assumption: {
-      topic: 'input',
-      subject: 'the Argo CD plugin with a discovery rule',
-      message,
-      place: fieldPlace(rule),
-    },
-    mayCause: ({ cause }) => hasPlaceholder(cause),
-  }
-  return applications.map((one) => (mayUsePlugin(one.deployedBy) ? withGuesses(one, [guess]) : one))
+    .filter((discover) => childrenOf(discover).length > 0)
+  if (rules.length === 0) return applications
+  // Each application comes after the one that deploys its Application.
+  const rulesOfChildren = new Map<string, LocatedField>()
+  return applications.map((application) => {
+    const { deployedBy, entryPoint, path, manifests, doubts = [] } = application
+    if (!deployedBy) return application
+    const sources = argoSourcesOf(application)
+    const rule =
+      rulesOfChildren.get(`${entryPoint} ${titleOf(deployedBy)}`) ??
+      rules.find((one) => mayMatch(files, one, sources, path))
+    if (!rule) return application
+    for (const child of manifests) rulesOfChildren.set(`${entryPoint} ${titleOf(child)}`, rule)
+    return { ...application, doubts: [...doubts, pluginDoubt(rule)] }
+  })
 }
