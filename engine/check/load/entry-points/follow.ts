@@ -9,8 +9,10 @@ import { createFinding } from '../../findings/rule.ts'
 import { failedLoad, type SourceLoadResult } from '../../model/application.ts'
 import type { Doubt } from '../../model/doubt.ts'
 import { type Guess, withGuesses } from '../../model/guess.ts'
-import { kindOf, titleOf } from '../../model/identity.ts'
+import { kindOf, nameOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import { writtenMetadata } from '../../model/metadata.ts'
+import { isApplicationOrSet } from '../argocd/repositories.ts'
 import { catchInternalErrors } from '../files/internal-errors.ts'
 import { withLocalPlaces } from '../files/remote-parts.ts'
 import { variableDoubts } from '../flux/variable-doubts.ts'
@@ -170,6 +172,8 @@ interface RenderQueue {
   readonly pending: GitOpsObject[]
   readonly clusters: Map<GitOpsObject, string | undefined>
   readonly queuedKeys: Set<string>
+  /** The written Applications and ApplicationSets without a namespace, by title, until Argo CD deploys them to one. */
+  readonly withoutNamespace: Set<string>
 }
 
 function enqueueGitOpsObjects(queue: RenderQueue, manifests: readonly Manifest[], cluster: string | undefined): void {
@@ -182,8 +186,12 @@ function enqueueGitOpsObjects(queue: RenderQueue, manifests: readonly Manifest[]
     if (writtenIndex >= 0 && !written.has(gitOpsObject) && cluster === undefined) pending[writtenIndex] = gitOpsObject
     // A GitOps object may deploy itself, as Flux's own Kustomization does.
     const key = `${clusterKey} ${title}`
-    if (queuedKeys.has(key)) continue
+    // An app of apps that lists itself gives the written objects the namespace of its destination.
+    const isWrittenOne =
+      cluster === IN_CLUSTER && queue.withoutNamespace.delete(`${kindOf(gitOpsObject)} ${nameOf(gitOpsObject)}`)
+    const isQueued = isWrittenOne || queuedKeys.has(key)
     queuedKeys.add(key)
+    if (isQueued) continue
     clusters.set(gitOpsObject, cluster)
     pending.push(gitOpsObject)
   }
@@ -209,7 +217,14 @@ export function renderRecursively(
     apiVersions: [...deployed.apis],
     addGuess: () => {},
   })
-  const queue: RenderQueue = { written: new Set(manifests), pending: [], clusters: new Map(), queuedKeys: new Set() }
+  const withoutNamespace = manifests.filter((one) => isApplicationOrSet(one) && !writtenMetadata(one.object).namespace)
+  const queue: RenderQueue = {
+    written: new Set(manifests),
+    pending: [],
+    clusters: new Map(),
+    queuedKeys: new Set(),
+    withoutNamespace: new Set(withoutNamespace.map(titleOf)),
+  }
   deployed.add(baseScope.context.existing)
   deployed.add(manifests)
   enqueueGitOpsObjects(queue, manifests, undefined)

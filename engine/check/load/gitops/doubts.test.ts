@@ -265,4 +265,20 @@ describe('an app of apps', () => {
     expect(severityWith({ ...files, 'known.yaml': '{}' }, answerTo(files))).toBe('error')
     expect(doubted(files, ['apps'])).toEqual([])
   })
+
+  const withoutNamespace = (name, namespace) =>
+    argoApplication(name, `destination: {name: in-cluster, namespace: ${namespace}}`).replace(
+      ',"namespace":"argocd"}',
+      '}',
+    )
+  const LISTED = withoutNamespace('web', 'shop') + withoutNamespace('apps', 'argo')
+
+  test.each([
+    ['chart', chartAt('apps', LISTED)],
+    ['folder', { 'apps/all.yaml': LISTED }],
+  ])('that lists itself in a %s deploys each Application once', (_title, files) => {
+    const applications = load({ ...files, 'web/all.yaml': VALID })
+    expect(applications.map(({ name }) => name)).toEqual(['Application web', 'Application apps'])
+    expect(applications.flatMap(({ doubts = [] }) => doubts)).toEqual([])
+  })
 })
