@@ -55,6 +55,23 @@ const kubefold = (copies: number, ...flags: readonly string[]): Command => ({
   argv: [process.execPath, installedCommand(), 'check', manifestFile(copies), ...flags],
 })
 
+const migrationJob = (name: string, script: string): string => `apiVersion: batch/v1
+kind: Job
+metadata: {name: ${name}}
+spec:
+  template:
+    spec:
+      restartPolicy: OnFailure
+      initContainers: [{name: wait, image: 'busybox:1.36', command: [sh, -c, '${script}']}]
+      containers: [{name: migrate, image: 'ghcr.io/acme/migrate:1'}]
+`
+
+function fiveJobs(name: string, script: string): Command {
+  const jobs = [1, 2, 3, 4, 5].map((number) => migrationJob(`migrate-${number}`, script))
+  const file = inputFile(`${name}-jobs.yaml`, jobs.join('---\n'))
+  return { name: `${name} Jobs`, argv: [process.execPath, installedCommand(), 'check', file] }
+}
+
 const kubeScore = (): Command => ({ name: 'kube-score', argv: ['kube-score', 'score', manifestFile(COPIES)] })
 
 /** Bash's `times` counts in milliseconds, and includes the children of a command. Exit code 1 means findings, for both tools. */
@@ -145,5 +162,19 @@ export const CHECK_GOALS: readonly Goal[] = [
     stretch: 5,
     measure: async ({ rounds }, onProgress) =>
       compare(kubefold(1, '--scenarios', 'all'), kubefold(1), rounds, onProgress),
+  },
+  {
+    ...ratio,
+    name: 'wait-loops',
+    title: 'five Jobs that wait in a loop, against five that do not',
+    must: 3,
+    stretch: 1.5,
+    measure: async ({ rounds }, onProgress) =>
+      compare(
+        fiveJobs('waiting', 'until nc -z db 5432; do sleep 2; done'),
+        fiveJobs('quick', 'true'),
+        rounds,
+        onProgress,
+      ),
   },
 ]

@@ -14,11 +14,13 @@ import type { World } from '../../../cluster/world.ts'
 import type { ImageSettings } from '../../../images/registry/image-settings.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
 import { isAboutLack } from '../../findings/cluster/lack.ts'
+import { tooLargeRule } from '../../findings/cluster/too-large.ts'
+import { createFinding } from '../../findings/rule.ts'
 import type { AppliedManifest } from '../../model/applied-manifest.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import type { Finding, Place } from '../../model/finding.ts'
-import { kindOf, titleOf } from '../../model/identity.ts'
+import { kindOf, locationIn, titleOf } from '../../model/identity.ts'
 import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
@@ -27,6 +29,7 @@ import { installAddOn, NO_NODES, runCommand, saveFiles, startCluster } from '../
 import { blockedCallOf, unknownHostsOf } from '../calls/blocked-container.ts'
 import { imageAssumptions } from '../images/assumptions.ts'
 import { type BlockedCallOf, notReadyFinding, type UnreadHostsOf } from '../readiness/diagnosis.ts'
+import { WAKE_UPS } from '../readiness/pacing.ts'
 import { autoscalerFacts, autoscalingAssumptions } from '../setup/autoscaling.ts'
 import { builtImageFallbacks, type ImageFallback } from '../setup/built-images.ts'
 import { imageSettingsFor } from '../setup/image-settings.ts'
@@ -164,6 +167,11 @@ function nodePoolCluster(inventory: ManifestIndex, options: DeployOptions): Empt
   return { history, isPreset: false, hasInferredNodes: !described, addOns, assumptions }
 }
 
+const stoppedLoopFindings = ({ stopped }: SimulationResult): readonly Finding[] =>
+  stopped.map(({ manifest, wasReady }) =>
+    createFinding(tooLargeRule, locationIn(manifest, []), { type: 'endless-loop', limit: WAKE_UPS, wasReady }),
+  )
+
 const unknownReadinessAssumptions = ({ withUnknownReadiness }: SimulationResult): readonly Assumption[] =>
   withUnknownReadiness.map(([{ manifest }, reason]) => ({
     topic: 'add-ons',
@@ -221,6 +229,7 @@ function deployOn(emptyCluster: EmptyCluster, manifests: readonly Manifest[], op
       onProgress,
       // A late failure is a crash or an eviction after a Pod became ready. It is not looked for in a Check, which has a preset.
       watchesForLateFailures: preset === undefined,
+      isReplayed: preset !== undefined,
     })
     const newFallbacks = retries < MAX_IMAGE_FALLBACK_ROUNDS ? imageFallbacksFor(simulated, setup, images) : []
     fallbacks.push(...newFallbacks)
@@ -253,6 +262,7 @@ function deployOn(emptyCluster: EmptyCluster, manifests: readonly Manifest[], op
         ...installed.findings,
         ...unfinishedWaitFindings(installed, readinessByObject),
         ...diagnosed,
+        ...stoppedLoopFindings(simulated),
         ...unpullableImages(cronJobs, images),
       ],
       assumptions: [

@@ -6,8 +6,10 @@
 import type { Pod } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
 import { explainPods } from '../../../diagnosis/readiness/pod-problems.ts'
+import type { StoreAddress } from '../../../diagnosis/readiness/readiness.ts'
 import { podsOf, type Readiness, readinessIn } from '../../../diagnosis/readiness/readiness.ts'
 import type { ImageSettings } from '../../../images/registry/image-settings.ts'
+import { optimizationsEnabled } from '../../../std/cache.ts'
 import { unique } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
@@ -17,6 +19,7 @@ import { titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { type Dependencies, dependentsOf, readinessDependencies } from '../readiness/dependencies.ts'
 import type { ReadinessFailure } from '../readiness/diagnosis.ts'
+import { createPacer, type Pacer, UNPACED } from '../readiness/pacing.ts'
 import { observeRestarts, type WaitResult, waitUntilReady } from '../readiness/wait.ts'
 import type { InstallResult } from './install.ts'
 
@@ -34,6 +37,8 @@ export interface SimulationResult {
   readonly lackingObjects: ReadonlySet<string>
   /** Without those that only follow from another failure. */
   readonly failures: readonly ReadinessFailure[]
+  /** The objects that have a Pod whose loop was stopped at the limit, and whether they had become ready. */
+  readonly stopped: readonly { readonly manifest: Manifest; readonly wasReady: boolean }[]
   /** Objects on which nothing acts in this cluster, with the reason. */
   readonly withUnknownReadiness: readonly (readonly [AppliedManifest, string])[]
 }
@@ -43,6 +48,8 @@ export interface SimulateOptions {
   readonly timeout: Millis
   /** Also find containers that fail some time after they became ready. */
   readonly watchesForLateFailures: boolean
+  /** The world must follow from its facts, so no timer is held back. */
+  readonly isReplayed: boolean
   readonly onProgress?: ((elapsed: Millis) => void) | undefined
 }
 
@@ -50,7 +57,12 @@ export interface SimulateOptions {
 const canFail = ({ spec }: Pod, images: ImageSettings): boolean =>
   spec.containers.some((container) => classifyImage(container.image ?? '', images, container).type !== 'stand-in')
 
-function lateFailures(start: World, ready: readonly AppliedManifest[], { images, timeout }: SimulateOptions) {
+function lateFailures(
+  start: World,
+  ready: readonly AppliedManifest[],
+  { images, timeout }: SimulateOptions,
+  pacer: Pacer,
+) {
   const watched = ready.map(({ manifest, object }) => ({
     manifest,
     pods: podsOf(start, object).filter((pod) => canFail(pod, images)),
@@ -59,6 +71,7 @@ function lateFailures(start: World, ready: readonly AppliedManifest[], { images,
     start,
     watched.flatMap(({ pods }) => pods),
     timeout,
+    pacer,
   )
   const failures = watched.flatMap(({ manifest, pods }): readonly ReadinessFailure[] => {
     const restartedPods = restarted.filter((pod) => pods.some(({ metadata }) => metadata.uid === pod.metadata.uid))
@@ -110,6 +123,23 @@ function withDependents(manifests: Iterable<Manifest>, dependencies: Dependencie
   return new Set([...titles, ...dependentsOf(dependencies, titles)])
 }
 
+/** A loop that was skipped may have ended up to a minute late. If everything has become ready, that time is measured again without skipping. */
+function pacedWait(
+  start: World,
+  objects: readonly StoreAddress[],
+  options: SimulateOptions,
+): WaitResult & { readonly pacer: Pacer } {
+  const waitWith = (pacer: Pacer) => ({
+    ...waitUntilReady(start, objects, options.timeout, options.onProgress, pacer),
+    pacer,
+  })
+  if (options.isReplayed) return waitWith(UNPACED)
+  const first = waitWith(createPacer({ skipsLoops: optimizationsEnabled() }))
+  return first.readySince !== undefined && first.pacer.hasSkipped()
+    ? waitWith(createPacer({ skipsLoops: false }))
+    : first
+}
+
 export function simulateUntilReady(
   installed: InstallResult,
   setup: ClusterSetup,
@@ -122,8 +152,8 @@ export function simulateUntilReady(
   const blocked = withDependents([...rejected, ...setup.expectedToFail], dependencies)
   const unknown = titleSetOf(setup.withUnknownReadiness)
   const awaited = applied.filter(({ manifest }) => !blocked.has(titleOf(manifest)) && !unknown.has(titleOf(manifest)))
-  const waited = waitUntilReady(history.world, awaited.map(storeAddressOf), options.timeout, options.onProgress)
-  const { world, readySince } = waited
+  const waited = pacedWait(history.world, awaited.map(storeAddressOf), options)
+  const { world, readySince, pacer } = waited
 
   const verdicts = new Map(awaited.map((entry) => [entry, readinessOfApplied(world, entry)]))
   const jobSnapshots = new Map([...installed.failedJobSnapshots, ...waited.failedJobSnapshots])
@@ -138,10 +168,13 @@ export function simulateUntilReady(
       failures.push(withFailedJobPods(failure, entry, jobSnapshots))
     }
   }
-  const late = options.watchesForLateFailures ? lateFailures(world, ready, options) : { world, failures: [] }
+  const late = options.watchesForLateFailures ? lateFailures(world, ready, options, pacer) : { world, failures: [] }
   failures.push(...late.failures)
 
   const failed = titleSetOf(failures.map(({ manifest }) => manifest))
+  const hasStoppedPod = ({ object }: AppliedManifest): boolean =>
+    podsOf(world, object).some(({ metadata }) => pacer.stoppedPods.has(metadata.uid!))
+  const stopped = pacer.stoppedPods.size > 0 ? awaited.filter(hasStoppedPod).map(({ manifest }) => manifest) : []
   const finalStatusOf = (entry: AppliedManifest): ReadinessStatus => {
     const title = titleOf(entry.manifest)
     return blocked.has(title) || failed.has(title) ? 'not ready' : (verdicts.get(entry)?.status ?? 'unjudged')
@@ -154,7 +187,8 @@ export function simulateUntilReady(
     readyAfter: isReady ? readySince - installed.startedAt : undefined,
     readinessByObject,
     lackingObjects: withDependents(setup.lacking.keys(), dependencies),
-    failures: rootFailures(failures, dependencies),
+    failures: rootFailures(failures, dependencies).filter(({ manifest }) => !stopped.includes(manifest)),
+    stopped: stopped.map((manifest) => ({ manifest, wasReady: !failed.has(titleOf(manifest)) })),
     withUnknownReadiness,
   }
 }

@@ -2,7 +2,6 @@
 
 import { keyOf } from '../../../api/object.ts'
 import type { Pod, Probe } from '../../../api/types.generated.ts'
-import { run } from '../../../cluster/run.ts'
 import type { World } from '../../../cluster/world.ts'
 import {
   evictionMessageOf,
@@ -13,6 +12,7 @@ import {
 import { podsOf, readinessIn, type StoreAddress } from '../../../diagnosis/readiness/readiness.ts'
 import { getObject } from '../../../etcd/store.ts'
 import { type Millis, minutes, seconds } from '../../../std/time.ts'
+import { type Pacer, UNPACED } from './pacing.ts'
 
 const READINESS_POLL_INTERVAL = seconds(1)
 
@@ -46,6 +46,7 @@ export function waitUntilReady(
   objects: readonly StoreAddress[],
   timeout: Millis,
   onProgress?: (elapsed: Millis) => void,
+  pacer: Pacer = UNPACED,
 ): WaitResult {
   let world = start
   let readySince: Millis | undefined
@@ -63,7 +64,7 @@ export function waitUntilReady(
   const isUnready = ({ resource, key }: StoreAddress): boolean =>
     readinessIn(world, resource, key).status === 'not ready'
   while (world.now - start.now < timeout && (readySince === undefined || world.now - readySince < STABLE_FOR)) {
-    world = run(world, world.now + READINESS_POLL_INTERVAL)
+    world = pacer.run(world, world.now + READINESS_POLL_INTERVAL)
     onProgress?.(world.now - start.now)
     if (world.server.store.revision === judgedStoreRevision) continue
     judgedStoreRevision = world.server.store.revision
@@ -72,7 +73,7 @@ export function waitUntilReady(
     unready = unready && isUnready(unready) ? unready : objects.find(isUnready)
     readySince = unready ? undefined : (readySince ?? world.now)
   }
-  return { world, readySince, failedJobSnapshots }
+  return { world: pacer.release(world), readySince, failedJobSnapshots }
 }
 
 function timeToFail({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }: Probe): Millis {
@@ -99,9 +100,10 @@ export function observeRestarts(
   start: World,
   pods: readonly Pod[],
   limit: Millis,
+  pacer: Pacer = UNPACED,
 ): { readonly world: World; readonly restarted: readonly Pod[] } {
   const duration = pods.reduce((longest, pod) => Math.max(longest, observationTime(pod)), 0)
-  const world = run(start, start.now + Math.min(duration, limit))
+  const world = pacer.release(pacer.run(start, start.now + Math.min(duration, limit)))
   const restarted = pods.flatMap((before) => {
     const pod = getObject(world.server.store, 'pods', keyOf(before)) as Pod | undefined
     const isEvicted = pod && evictionMessageOf(pod) !== undefined

@@ -1,4 +1,4 @@
-/** The rule `too-large`: part of the input exceeds a limit of the checker. The result is inconclusive, unless that part is an embedded file or query. */
+/** The rule `too-large`: part of the input exceeds a limit of the checker. The result is inconclusive, unless that part is a detail, such as an embedded file. */
 
 import { type Limit, limitMessage } from '../../../std/budget.ts'
 import type { FindingText, Rule } from '../rule.ts'
@@ -9,6 +9,8 @@ export type TooLargeCause =
   | { readonly type: 'render-limit'; readonly deployer: string; readonly exceeded: string }
   /** Flux or Argo CD objects deploy further ones without end. */
   | { readonly type: 'too-many-deployers'; readonly deployer: string; readonly limit: Limit }
+  /** A container's loop was stopped. `wasReady`: its workload had become ready, so only a later failure may be missed. */
+  | { readonly type: 'endless-loop'; readonly limit: Limit; readonly wasReady: boolean }
   /** A file or a query inside a manifest, which `subject` names. */
   | { readonly type: 'parser-limit'; readonly subject: string; readonly limit: Limit }
 
@@ -30,9 +32,16 @@ function describeExcess(cause: TooLargeCause): FindingText {
         message: `${cause.deployer} was not followed, because ${limitMessage(cause.limit)}`,
         fix: 'Look for a deployer that generates further ones without end, or check a part of the repository.',
       }
+    case 'endless-loop': {
+      const unchecked = cause.wasReady ? 'stays ready' : 'becomes ready'
+      return {
+        message: `whether it ${unchecked} was not checked, because ${limitMessage(cause.limit)}`,
+        fix: 'If the loop waits for a Service, add that Service and its workload to the input. Otherwise use --static.',
+        gap: { reason: 'a container loops for too long', remedy: 'add what it waits for, or use --static' },
+      }
+    }
     case 'parser-limit':
       return {
-        severity: 'note',
         message: `the syntax of ${cause.subject} was not checked, because ${limitMessage(cause.limit)}`,
         fix: 'Check it with the program that reads it.',
         gap: {
@@ -43,6 +52,10 @@ function describeExcess(cause: TooLargeCause): FindingText {
   }
 }
 
+/** The application was checked, apart from a detail. */
+const isMinor = (cause: TooLargeCause): boolean =>
+  cause.type === 'parser-limit' || (cause.type === 'endless-loop' && cause.wasReady)
+
 export const tooLargeRule: Rule<TooLargeCause> = {
   name: 'too-large',
   severity: 'warning',
@@ -51,5 +64,8 @@ export const tooLargeRule: Rule<TooLargeCause> = {
   why: 'The application was validated but not simulated, or the object, file or query was not checked.',
   fix: 'Check it with fewer replicas or with --static, or split it into smaller parts.',
   requires: ['simulation'],
-  describe: (cause) => ({ ...describeExcess(cause), ...(cause.type !== 'parser-limit' && { isInconclusive: true }) }),
+  describe: (cause) => ({
+    ...describeExcess(cause),
+    ...(isMinor(cause) ? { severity: 'note' } : { isInconclusive: true }),
+  }),
 }
