@@ -31,7 +31,7 @@ export function unfollowedSourcePaths(
     about: 'content',
     reason: `${title} may deploy it through ${usesPlugin ? 'a plugin' : 'an OCI artifact'}`,
     place: fieldPlace(source, usesPlugin ? 'plugin' : 'repoURL'),
-    question: { text: `What does ${title} deploy?`, command: 'argocd app manifests NAME | kubefold check . -' },
+    question: { text: `What does ${title} deploy?`, command: 'argocd app manifests NAME | kubefold check -' },
   })
 }
 

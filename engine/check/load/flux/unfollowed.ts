@@ -15,7 +15,7 @@ const parentDoubt = (fluxObject: GitOpsObject, command: string): Doubt => ({
   about: 'content',
   reason: `${titleOf(fluxObject)} may deploy it with patches or variables, and could not be followed`,
   place: fluxObject.place,
-  question: { text: `What does ${titleOf(fluxObject)} deploy?`, command: `${command} | kubefold check . -` },
+  question: { text: `What does ${titleOf(fluxObject)} deploy?`, command },
 })
 
 /** @param folder Where its `spec.path` was found. */
@@ -31,7 +31,7 @@ export function unfollowedPathsOf(
   if (kind === 'GitRepository' && !isUnresolved) return []
   // A generator may have copied the files to other paths.
   const path = kind === 'ExternalArtifact' ? '.' : (optionalTextAt(kustomization, 'spec', 'path') ?? '.')
-  const command = 'flux build kustomization NAME --path FOLDER --kustomization-file FILE --dry-run'
+  const command = 'flux build kustomization NAME --path FOLDER --kustomization-file FILE --dry-run | kubefold check -'
   return [{ path, doubt: parentDoubt(kustomization, command) }]
 }
 
@@ -43,6 +43,12 @@ export function unfollowedInputPaths(
   const types = findings.map((finding) => causeUnder(notGeneratedRule, finding)?.type)
   if (!types.includes('dynamic-provider') && !types.includes('no-provider')) return []
   return [
-    { path: '.', doubt: parentDoubt(resourceSet, 'flux-operator build resourceset -f FILE --inputs-from INPUTS') },
+    {
+      path: '.',
+      doubt: parentDoubt(
+        resourceSet,
+        'flux-operator build resourceset -f FILE --inputs-from INPUTS | kubefold check . -',
+      ),
+    },
   ]
 }
