@@ -86,14 +86,17 @@ function doubted(finding: Finding, doubts: readonly Doubt[]): Finding {
 
 /** The doubts about an application itself that the user has not answered, so that a summary does not claim to know how it is deployed. */
 function openDoubts(application: Application | undefined, confirmed: Confirmations): Pick<ApplicationResult, 'doubts'> {
-  if (!application?.doubts?.length) return {}
+  const { doubts = [], guesses = [] } = application ?? {}
+  if (!application || doubts.length + guesses.length === 0) return {}
   const path = confirmed.pathOf(application)
   if (confirmed.covers(path)) return {}
   const asked = (doubt: Doubt): Doubt => ({
     ...doubt,
     question: doubt.question ?? confirmed.questionFor(doubt, application, path),
   })
-  return { doubts: application.doubts.map(asked) }
+  // A guess raises a question only if a finding rests on it.
+  const guessed = guesses.map(({ assumption }): Doubt => ({ about: 'content', reason: assumption.message }))
+  return { doubts: [...doubts.map(asked), ...guessed] }
 }
 
 const ruleAndPlace = ({ rule, place }: Finding): string => `${rule} ${placeText(place)}`
