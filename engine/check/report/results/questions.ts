@@ -4,6 +4,7 @@
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
+import { joinWords } from '../../../std/sentences.ts'
 import type { Doubt, Question } from '../../model/doubt.ts'
 import type { Finding } from '../../model/finding.ts'
 import { awaitsAnswer, isUnconfirmed } from '../../model/grade.ts'
@@ -85,10 +86,9 @@ const NAMES_WIDTH = 120
 export function leftOutQuestion(leftOut: LeftOut, namesWidth = NAMES_WIDTH): OpenQuestion {
   const { unit, names, reason, remedy } = leftOut
   const [one, several] = LEFT_OUT_QUESTIONS[unit]
-  const subjects = shortList(
-    names.map((name) => (name === '.' ? 'this folder' : name)),
-    namesWidth,
-  )
+  const words = names.map((name) => (name === '.' ? 'this folder' : name))
+  const cut = shortList(words, namesWidth)
+  const subjects = cut === words.join(', ') ? joinWords(words, 'and') : cut
   const text = (names.length > 1 ? several : one).replace('%', () => subjects)
   return { text, reasons: [{ reason }], remedy, findings: [], leftOut }
 }

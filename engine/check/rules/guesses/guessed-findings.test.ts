@@ -51,7 +51,7 @@ test.each([
     {
       severity: 'warning',
       because: ['This rests on a guess about the path: it is local.'],
-      gap: 'an application does not build as kubefold guessed it',
+      gap: 'an application does not build as kubefold read it',
     },
   ],
   ['an error whose object is the same', { guess: { otherReading: () => [application()] } }, { severity: 'error' }],

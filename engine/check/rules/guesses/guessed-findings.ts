@@ -50,7 +50,7 @@ export function byObject(application: Application): OccursIn {
 }
 
 const NOT_BUILT: Gap = {
-  reason: 'an application does not build as kubefold guessed it',
+  reason: 'an application does not build as kubefold read it',
   remedy: 'state the facts in kubefold.yaml',
 }
 
