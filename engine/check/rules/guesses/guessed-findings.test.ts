@@ -18,8 +18,8 @@ const occursAs = ({ other, known = [other], finding = error() }) => byChecking(k
 
 function downgraded({ guess, finding = error(), own = application() }) {
   const guesses = [{ assumption: { subject: 'the path', message: 'it is local' }, mayCause: () => true, ...guess }]
-  const { severity, because, gap } = downgradeIfGuessed({ ...own, guesses }, finding, byObject(own))
-  return { severity, because, gap: gap?.reason }
+  const { severity, doubts, gap } = downgradeIfGuessed({ ...own, guesses }, finding, byObject(own))
+  return { severity, reasons: doubts?.map(({ reason }) => reason), gap: gap?.reason }
 }
 
 test.each([
@@ -43,14 +43,14 @@ test.each([
   [
     'an error whose object differs in the other reading',
     { guess: { otherReading: () => [application({ level: '1' })] } },
-    { severity: 'warning', because: ['This rests on a guess about the path: it is local.'] },
+    { severity: 'warning', reasons: ['it is local'] },
   ],
   [
     'an error of the build',
     { own: UNBUILT },
     {
       severity: 'warning',
-      because: ['This rests on a guess about the path: it is local.'],
+      reasons: ['it is local'],
       gap: 'an application does not build as kubefold read it',
     },
   ],
