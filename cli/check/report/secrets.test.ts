@@ -233,3 +233,25 @@ test('a Secret with all the values of a chart hides no constant of the API, and 
   const { lines } = lineReader(() => source, { findings: [], secrets })('a.yaml')
   expect(lines).toEqual(['apiVersion: v1', 'type: Recreate', 'word: ***', 'checksum/secret-core: ***'])
 })
+
+describe('masking does not hide the mistake', () => {
+  const chart = (value) => ({
+    'app/Chart.yaml': '{apiVersion: v2, name: a, version: 1.0.0}',
+    'app/templates/a.yaml': configMap(`data:\n  a: ${value}`),
+  })
+
+  test('an action whose braces are split is shown in the message and in the quoted line', async () => {
+    const { text } = await outputsOf(chart('{ { .Values.owner } }'))
+    expect(text).toContain('a: { { .Values.owner } }')
+    expect(text).toContain('{".Values.owner":')
+  })
+
+  test.each([
+    ['{ { .Values.a | default "hunter2" } }', 'a: { { .Values.a | default *** } }'],
+    ['{ { hunter2 } }', 'a: { { *** } }'],
+  ])('the value in %s stays hidden', async (value, shown) => {
+    const { text, all } = await outputsOf(chart(value))
+    expect(text).toContain(shown)
+    expect(all).not.toContain('hunter2')
+  })
+})

@@ -4,7 +4,7 @@
  */
 import { MASK } from '../../model/secrets.ts'
 import { isPlainSetting } from './plain-settings.ts'
-import { withoutLiterals } from './template-literals.ts'
+import { isBrokenAction, withoutLiterals } from './template-literals.ts'
 
 const LINE = /^(?<indent>\s*(?:-(?:\s+|$))*)(?<key>["']?[\w./-]+["']?:(?:\s+|$))?(?<rest>.*)$/
 
@@ -21,7 +21,7 @@ function shownValue(key: string, value: string, isTemplate: boolean): string {
   if (value === '' || value.startsWith('#')) return ''
   if (SEPARATOR_OR_BLOCK_HEADER.test(value)) return value
   if (key && isPlainSetting(key.replace(/["':\s]/g, ''), value.trimEnd())) return value
-  return isTemplate && ONLY_ACTIONS.test(value) ? withoutLiterals(value) : MASK
+  return isTemplate && (ONLY_ACTIONS.test(value) || isBrokenAction(value)) ? withoutLiterals(value) : MASK
 }
 
 export function keysOnly(text: string, isTemplate: boolean): string {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { literalsIn } from './template-literals.ts'
+import { isBrokenAction, literalsIn } from './template-literals.ts'
 
 test.each([
   ['default "abc" .a', ['abc']],
@@ -15,3 +15,24 @@ test.each([
   ['abc | quote', ['abc']],
   ['end', []],
 ])('the values in {{ %s }} are %j', (action, expected) => expect(literalsIn(`{{ ${action} }}`)).toEqual(expected))
+
+test.each([
+  '{ { .Values.owner } }',
+  '{ .Values.owner }}',
+  '.Release.Name',
+  '{ { - include "web.labels" . | nindent 4 } }',
+  '{ { default "abc" .Values.a } }',
+  '{ { end } }',
+])('%s is an action with wrong braces', (text) => {
+  expect(isBrokenAction(text)).toBe(true)
+})
+
+test.each([
+  '{ { hunter2 } }',
+  'hunter2{ .Values.a }',
+  '{ .Values.a }hunter2',
+  'if [ $A ]; then login=abc',
+  'with love',
+])('%s may be a value', (text) => {
+  expect(isBrokenAction(text)).toBe(false)
+})

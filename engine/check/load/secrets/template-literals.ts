@@ -50,3 +50,17 @@ export const literalsIn = (actions: string): readonly string[] =>
   [...actions.matchAll(LITERAL)]
     .filter(({ 0: literal, index }) => isValue(literal, actions, index))
     .map(([literal]) => unquoted(literal))
+
+/** What an action starts with: a built-in object, a variable or a function that is given one, or a keyword that stands alone. */
+const START_OF_CODE =
+  /^(?:\$?\.(?:Values|Release|Chart|Capabilities|Files|Template)\b|(?:include|template|tpl|toYaml|toJson|if|else if|range|with|default|required|printf|quote)\s(?:.*[\s(])?[.$]|(?:end|else)$)/
+
+/**
+ * Whether the text is an action whose braces are split or missing, as a formatter writes `{ { .Values.a } }`. It is code and no value, so
+ * it can be shown without its literals.
+ */
+export function isBrokenAction(text: string): boolean {
+  const [, code] = /^(?:["']?\{[{\s-]*)?([^{}\n]*)(?:\}[}\s]*["']?)?$/.exec(text) ?? []
+  const hasOnlyPipelines = code !== undefined && /^[\w\s.$|()-]*$/.test(code.replace(/"(?:[^"\\]|\\.)*"/g, ''))
+  return hasOnlyPipelines && START_OF_CODE.test(code.trim().replace(/^- | -$/g, ''))
+}

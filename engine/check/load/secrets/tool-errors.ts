@@ -18,14 +18,14 @@ import { copiesOf } from './copies.ts'
 import { keysOnly } from './keys-only.ts'
 import { asWord, copyReplacer } from './replace-copies.ts'
 import { entryOfScalar, holdsSecret, type SecretEntry } from './secret-data.ts'
-import { literalsIn } from './template-literals.ts'
+import { isBrokenAction, literalsIn } from './template-literals.ts'
 
 /** Where the errors of parsers and validators quote text. It could not be parsed, so nothing tells whether it is secret. */
 const UNPARSED_TEXT: readonly RegExp[] = [
   // YAML reads an unquoted password that starts with `*` as an alias, and one that starts with `!!` as a tag.
   /(?<=anchor ').*?(?=' (?:referenced|value contains itself))/g,
   /(?<=cannot decode !!\w+ `).*?(?=` as a)/gs,
-  /(?<=invalid map key: |document separator: ).+/g,
+  /(?<=document separator: ).+/g,
   // Go's template parser quotes the start of a string that is out of place.
   /(?<=unexpected "\\")(?:[^"\\]|\\.)*(?=")|(?<=malformed character constant: |bad number syntax: ).+/g,
   // `--set` reads what follows a comma in a value as the next key.
@@ -59,11 +59,19 @@ function firstWordOnly(text: string): string {
   return (/^[\w./-]+[=: ](?!=|$)/.exec(text)?.[0] ?? '') + MASK
 }
 
+/** YAML reads `{{ text }}` as a mapping whose key is a mapping, and Go prints that key. The group is the text. */
+const TEXT_IN_BRACES = /^map\[interface \{\}\]interface \{\}\{"([^"\\]*)":interface \{\}\(nil\)\}$/
+
+/** An action that was not rendered is the mistake itself. Anything else may be a password in braces. */
+function shownMapKey(key: string): string {
+  const [, text = ''] = TEXT_IN_BRACES.exec(key) ?? []
+  return isBrokenAction(text) && literalsIn(text).length === 0 ? key : MASK
+}
+
 const withoutUnparsedText = (error: string): string =>
-  UNPARSED_TEXT.reduce((text, pattern) => text.replace(pattern, MASK), error).replace(
-    TEXT_FOR_COLLECTION,
-    firstWordOnly,
-  )
+  UNPARSED_TEXT.reduce((text, pattern) => text.replace(pattern, MASK), error)
+    .replace(/(?<=invalid map key: ).+/g, shownMapKey)
+    .replace(TEXT_FOR_COLLECTION, firstWordOnly)
 
 /** kustomize quotes whole objects. Those that may have the data of a Secret or the values of a chart are hidden. */
 const DOCUMENT = /(?<=\bdecoding ).*(?=: json: )|(?<=possible referral 0:\n|at the same time\n|nodes unequal: ).*/gs

@@ -13,7 +13,7 @@ import { maskCredentials } from '../../load/secrets/credentials.ts'
 import { keysOnly } from '../../load/secrets/keys-only.ts'
 import { isPlainSetting } from '../../load/secrets/plain-settings.ts'
 import { entryOfAssignment, HELM_SET_FLAG } from '../../load/secrets/secret-data.ts'
-import { withoutLiterals } from '../../load/secrets/template-literals.ts'
+import { isBrokenAction, withoutLiterals } from '../../load/secrets/template-literals.ts'
 import { MASK, type Secrets } from '../../model/secrets.ts'
 import { type Replacement, shownText } from './replacements.ts'
 import { type SourceScalar, scalarsWithRoles } from './source-roles.ts'
@@ -162,6 +162,12 @@ function isPublic(scalar: SourceScalar, context: Context): boolean {
  */
 const isKeyName = (text: string): boolean => /^[\w./<\ue000-]+$/.test(text)
 
+/** Nothing is known about the scalar, so it is hidden, unless it is the code of a template whose braces are the mistake. */
+function withheldReplacement(scalar: SourceScalar, source: string, { secrets, isTemplate }: Context): Replacement {
+  if (isTemplate && isBrokenAction(source)) return [source, secrets.mask(withoutLiterals(source))]
+  return [source, secrets.mask(variableNameOf(scalar, source)) + maskedWhole(source), scalar.node.source]
+}
+
 /**
  * The role comes from the scalar's position: a `field` of an understood manifest is shown, a `value` of a chart only if it is known to be
  * public, a `document` is nested YAML, and a `credential` is masked.
@@ -185,7 +191,7 @@ function scalarReplacement(scalar: SourceScalar, source: string, context: Contex
   }
   if (hasActions && !BLOCK_HEADER.test(source)) return [source, secrets.mask(actionsOnly(source))]
   if (role === 'credential') return [source, maskedWhole(source)]
-  return [source, secrets.mask(variableNameOf(scalar, source)) + maskedWhole(source), node.source]
+  return withheldReplacement(scalar, source, context)
 }
 
 const withoutComments = (text: string): string =>
