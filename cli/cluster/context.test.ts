@@ -395,6 +395,15 @@ describe('objects', () => {
     ])
   })
 
+  test('a copy of a Secret counts as unchanged, and the text around it does not', async () => {
+    const withArgument = (argument) => ({ container: { args: [argument] } })
+    const running = [...live, ...runningOn(['a'], 'shop/web', withArgument('--login=hunter2'))]
+    const planWith = async (argument) =>
+      planOf(await check([secret, deploymentOf('shop/web', withArgument(argument))], running))
+    expect(await planWith('--login=hunter2')).toEqual([])
+    expect(await planWith('--user=hunter2')).toEqual(['update Deployment shop/web'])
+  })
+
   test('a Secret and a credential count as unchanged, and a new key does not', async () => {
     const fields = { container: { env: [{ name: 'API_TOKEN', value: 'abc123xyz' }] } }
     const running = [...live, ...runningOn(['a'], 'shop/web', fields)]

@@ -1,4 +1,5 @@
 /** Lists and looks up the objects of a real cluster, and records what each answer proves. An object is redacted as soon as it arrives. */
+import { type SecretEntry, secretDataIn } from '../../engine/check/load/secrets/secret-data.ts'
 import { redacted } from '../../engine/check/load/snapshot/redact.ts'
 import type { ObjectName } from '../../engine/check/model/cluster-listing.ts'
 import type { ReadFailure, UnreadItem } from '../../engine/check/model/cluster-snapshot.ts'
@@ -63,6 +64,8 @@ export interface ObjectReader {
   readonly completeLists: readonly Omit<ObjectName, 'name'>[]
   readonly absent: readonly ObjectName[]
   readonly unread: readonly UnreadItem[]
+  /** The values that were removed from Secrets. They stay in memory, so that their copies in other objects can be found. */
+  readonly secretData: readonly SecretEntry[]
 }
 
 function once<Result>(results: Map<string, Result>, key: string, compute: () => Result): Result {
@@ -76,12 +79,14 @@ interface ReaderState {
   readonly completeLists: Omit<ObjectName, 'name'>[]
   readonly absent: ObjectName[]
   readonly unread: UnreadItem[]
+  readonly secretData: SecretEntry[]
   /** By the path of the request. */
   readonly lists: Map<string, ReturnType<ObjectReader['list']>>
   heldLength: number
 }
 
 function accept(state: ReaderState, resource: Resource, live: JsonObject): JsonObject {
+  if (resource.kind === 'Secret') state.secretData.push(...secretDataIn(live))
   const object = redacted(live, resource.isCustom)
   state.heldLength += JSON.stringify(object).length
   return object
@@ -151,7 +156,7 @@ async function readObject(
 }
 
 export function objectReader(client: ClusterClient): ObjectReader {
-  const results = { objects: new Map(), completeLists: [], absent: [], unread: [] }
+  const results = { objects: new Map(), completeLists: [], absent: [], unread: [], secretData: [] }
   const state: ReaderState = { ...results, client, lists: new Map(), heldLength: 0 }
   const lookups = new Map<string, ReturnType<ObjectReader['lookUp']>>()
   return {

@@ -62,6 +62,34 @@ test('no value of a Secret, no credential and nothing of other Pods is kept, but
   ])
 })
 
+test.each([
+  ['in the cluster', {}, undefined],
+  ['in the manifests, if Secrets cannot be read', { stringData: { a: SECRET } }, /secrets/],
+])('the copies of a Secret %s are masked', async (_name, fields, denied) => {
+  const container = { args: ['-a', SECRET, `--login=${SECRET}`], env: [{ name: 'A', value: btoa(SECRET) }] }
+  const objects = [
+    SHOP,
+    objectOf('Secret', 'shop/db', { data: { a: btoa(SECRET) } }),
+    objectOf('Service', 'shop/other', {}, { annotations: { note: `use ${SECRET}` } }),
+    ...runningOn(['a'], 'shop/web', { container }),
+  ]
+  const manifests = [objectOf('Secret', 'shop/db', fields), deploymentOf('shop/web')]
+  const text = JSON.stringify(await snapshotFor({ 'a.yaml': manifests }, { objects, denied }))
+  expect(text).toContain('["-a","***","--login=***"]')
+  for (const copy of [SECRET, btoa(SECRET).slice(0, 12)]) expect(text).not.toContain(copy)
+})
+
+test('a name or an address that a Secret has too stays where the cluster matches it', async () => {
+  const spec = { selector: { stage: 'production' }, clusterIP: '10.96.100.200' }
+  const objects = [
+    SHOP,
+    objectOf('Secret', 'shop/db', { data: { stage: btoa('production'), host: btoa(spec.clusterIP) } }),
+    objectOf('Service', 'shop/other', { spec }),
+  ]
+  const snapshot = await snapshotFor({ 'a.yaml': [objectOf('Secret', 'shop/db')] }, { objects })
+  expect(snapshot.objects.find(({ kind }) => kind === 'Service').spec).toEqual(spec)
+})
+
 test('a name, a namespace or a kind in a manifest cannot choose another path', async () => {
   const names = ['..', '.', 'a/log', '../../secrets', 'a%2Flog', 'a\nb', 'a?watch=1#', '--server=x']
   const manifests = [

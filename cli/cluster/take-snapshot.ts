@@ -8,6 +8,7 @@ import { releasesIn } from '../../engine/check/load/dump/releases.ts'
 import { POLICY_KINDS } from '../../engine/check/load/references/admission-policies.ts'
 import { liveManifestOf, nameKey } from '../../engine/check/load/snapshot/live-objects.ts'
 import type { NamedObject, SnapshotNeeds } from '../../engine/check/load/snapshot/needs.ts'
+import { withoutSecretCopies } from '../../engine/check/load/snapshot/secret-copies.ts'
 import type { LoadFacts } from '../../engine/check/load/snapshot/settings.ts'
 import type { ObjectName } from '../../engine/check/model/cluster-listing.ts'
 import type { ClusterSnapshot, UnreadItem } from '../../engine/check/model/cluster-snapshot.ts'
@@ -207,7 +208,7 @@ export async function takeSnapshot({ context, client, needsOf, onPods }: Snapsho
     ...(nodeAutoscaler && { nodeAutoscaler }),
     ...usage,
     ...(addresses?.serviceAddresses && { serviceAddresses: addresses.serviceAddresses }),
-    objects: sorted(reading.kept.values(), objectNameIn),
+    objects: withoutSecretCopies(sorted(reading.kept.values(), objectNameIn), reader.secretData, needs.secrets),
     completeLists: sorted(reader.completeLists, itself),
     present: sorted(others.map(objectNameIn), itself),
     absent: sorted(reader.absent, itself),

@@ -90,7 +90,10 @@ export function snapshotNeeds(files: FileTree, requested: RunOptions, facts: Loa
   const options = withReadingOfBaseline(files, withLoadFacts(requested, facts))
   const revision = loadRevision(files, revisionOptionsOf(options))
   if (!options.allowsEmpty && !options.base) requireInput(files, revision.sources, options.paths)
-  return snapshotNeedsOf(ofOneCluster(revision, options.environmentName, '--context or a snapshot'))
+  return snapshotNeedsOf(
+    ofOneCluster(revision, options.environmentName, '--context or a snapshot'),
+    secretsOfInput([revision], undefined),
+  )
 }
 
 /** A baseline keeps matching only if the input is read as it was when the baseline was written. */

@@ -22,7 +22,7 @@ export const isConstant = (text: string): boolean =>
   SWITCH.test(text) || API_CONSTANT.test(text) || text === DECRYPTED_STAND_IN
 
 /** Words that look generated, such as a token in a URL. They are masked where they are copied without the rest of their value. */
-const generatedWordsIn = (text: string): readonly string[] =>
+export const generatedWordsIn = (text: string): readonly string[] =>
   (text.match(/[\w+/-]{12,}/g) ?? []).filter((word) => /\d[A-Za-z]/.test(word) && /[A-Za-z]\d/.test(word))
 
 /** `port: 5432` and `level: info` are in many Secrets, and in every report for other reasons. */

@@ -4,6 +4,7 @@ import type { Application } from '../../model/application.ts'
 import { builtInKindOf, groupOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import type { Secrets } from '../../model/secrets.ts'
 import { isManagedBy } from '../dump/ownership.ts'
 import { requiredObjectsOf } from '../files/links.ts'
 import type { ObjectReference } from '../references/edge.ts'
@@ -26,6 +27,8 @@ export interface SnapshotNeeds {
   readonly requestsServiceAddress: boolean
   /** Whether Helm, Flux or Argo CD has deployed a live object for one of the applications, and may now delete it. */
   readonly isManaged: (live: Manifest) => boolean
+  /** The secrets of the input. The cluster may have copies of them, also if its Secrets cannot be read. */
+  readonly secrets: Secrets
 }
 
 export const namespacesOf = (manifests: readonly Manifest[]): readonly string[] =>
@@ -45,7 +48,7 @@ export const referencedObjectsOf = (manifests: readonly Manifest[]): readonly Ob
     .filter(isReferenceByName)
     .map(({ target }) => target)
 
-export function snapshotNeedsOf(applications: readonly Application[]): SnapshotNeeds {
+export function snapshotNeedsOf(applications: readonly Application[], secrets: Secrets): SnapshotNeeds {
   const manifests = applications.flatMap((application) => application.manifests)
   const named: readonly NamedObject[] = [...manifests.map(definedObject), ...referencedObjectsOf(manifests)]
   const { hints } = requiredObjectsOf(manifests.map(({ object }) => object))
@@ -55,5 +58,6 @@ export function snapshotNeedsOf(applications: readonly Application[]): SnapshotN
     calledNamespaces: uniqueSorted([...hints].flatMap((key) => /^Service ([^/]+)\//.exec(key)?.[1] ?? [])),
     requestsServiceAddress: requestsServiceAddress(indexManifests(manifests)),
     isManaged: (live) => applications.some((application) => isManagedBy(application, live)),
+    secrets,
   }
 }

@@ -109,14 +109,30 @@ export function redacted(live: JsonObject, isCustom: boolean): JsonObject {
 /** It is valid as the value of a label too. */
 const MADE_UP_VALUE = 'not-read-from-the-cluster'
 
-/** A masked line is taken to be the line of `next` that looks the same when it is masked. */
+/** Whether the line has the text around the masks of `masked`, in that order. */
+function fitsMasks(line: string, masked: string): boolean {
+  const [first = '', ...pieces] = masked.split(MASK)
+  const last = pieces.pop()
+  if (last === undefined || !line.startsWith(first) || !line.endsWith(last)) return false
+  let offset = first.length
+  for (const piece of pieces) {
+    const start = line.indexOf(piece, offset)
+    if (start < 0) return false
+    offset = start + piece.length
+  }
+  return offset <= line.length - last.length
+}
+
+/** A masked line is taken to be the line of `next` that looks the same when it is masked, or else one that has the same text around the masks. */
 function filledText(text: string, next: JsonValue | undefined): JsonValue {
   if (text === MASK) return next === undefined || typeof next === 'object' ? MADE_UP_VALUE : next
   if (!text.includes(MASK) || typeof next !== 'string') return text
   const lines = next.split('\n')
   const masked = maskedLines(next)
   const originalOf = (line: string, index: number): string =>
-    lines[masked[index] === line ? index : masked.indexOf(line)] ?? line
+    lines[masked[index] === line ? index : masked.indexOf(line)] ??
+    [lines[index] ?? '', ...lines].find((candidate) => fitsMasks(candidate, line)) ??
+    line
   return text.split('\n').map(originalOf).join('\n')
 }
 
@@ -141,7 +157,8 @@ function secretValue(key: string, next: JsonObject | undefined): JsonValue {
   return getOwn(jsonMapAt(next, 'data'), key) ?? base64OfText(REGISTRY_LOGIN_KEY.test(key) ? '{}' : MADE_UP_VALUE)
 }
 
-const binaryValue = (value: JsonValue): JsonValue => (value === MADE_UP_VALUE ? base64OfText(MADE_UP_VALUE) : value)
+const binaryValue = (value: JsonValue): JsonValue =>
+  value === MADE_UP_VALUE || String(value).includes(MASK) ? base64OfText(MADE_UP_VALUE) : value
 
 /** Each masked value becomes the one in `next`, the manifest of the same object, so that it counts as unchanged. Any other is made up. */
 export function withValuesFilledIn(live: JsonObject, next: JsonObject | undefined): JsonObject {
