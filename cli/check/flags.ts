@@ -124,7 +124,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     help: 'Run the Checks against each of these files in place of their own manifests.',
   },
   page: PAGE_FLAG,
-  'link-secrets': { help: 'Print the link that replays a failed Check even if it contains a Secret.' },
+  'link-secrets': { help: 'Print the link that replays a failed Check even if it contains a Secret or a credential.' },
   json: { help: 'Print the report as JSON.' },
   report: {
     value: 'FILES',

@@ -11,7 +11,7 @@ import { type CheckedRevision, checkRevisions } from './front-ends/change/check-
 import { changeFromSnapshot, changeWithSnapshot, loadChange, type Revisions } from './front-ends/change/load-base.ts'
 import { saveSummaries } from './front-ends/change/summaries/save.ts'
 import { assumptionError, checkApplications } from './front-ends/plain/applications.ts'
-import { runChecks } from './front-ends/spec/run-checks.ts'
+import { runChecks, withSecretsOfChecks } from './front-ends/spec/run-checks.ts'
 import { unusedByChecks } from './front-ends/spec/unused-by-checks.ts'
 import {
   type ChartToSearch,
@@ -334,6 +334,8 @@ function loadAndCheck(files: FileTree, options: RunOptions): Report {
   const report = assembleReport(input, checked, options)
   const searched = options.searchesValues ? withValuesSearches(report, charts, valuesSearchOptionsOf(options)) : report
 
+  const checkFlags = { ...checkFlagsOf(revision, options, secrets, IN_ORDER), secrets }
+  const allSecrets = withSecretsOfChecks(revision.files, revision.sources.checkFiles, checked.checks, checkFlags)
   const acceptInput: AcceptInput = {
     files,
     options: acceptOptionsOf(options),
@@ -343,10 +345,10 @@ function loadAndCheck(files: FileTree, options: RunOptions): Report {
     hasIgnoredSettings: options.ignoresPipelineSettings && revision.sources.hasIgnoredSettings,
     baseline,
     // A problem is old only by the standard of a base that the user has named.
-    base: options.base && maskResult(checked.baseFindings, secrets),
+    base: options.base && maskResult(checked.baseFindings, allSecrets),
   }
-  const accepted = acceptFindings(maskResult(searched, secrets), acceptInput)
-  const result = { ...withCircumstances(accepted, files, options.paths), secrets }
+  const accepted = acceptFindings(maskResult(searched, allSecrets), acceptInput)
+  const result = { ...withCircumstances(accepted, files, options.paths), secrets: allSecrets }
   if (!options.buildsGraphs) return result
   const live = (input.change?.after ?? revision).applications.flatMap(({ liveCluster }) => liveCluster?.existing ?? [])
   return withGraphs(result, revision.applications, [...revision.environment.existing, ...live])

@@ -255,3 +255,46 @@ describe('masking does not hide the mistake', () => {
     expect(all).not.toContain('hunter2')
   })
 })
+
+describe('a Check that fails', () => {
+  const VALUE = 'Zq7madeupX9wk'
+  const failed = (fields, others, paths = ['app/check.yaml']) => {
+    const check = `apiVersion: kubefold/v1\nkind: Check\nmetadata: {name: a}\nspec:\n  runs: 1\n  ${fields}\n  expect: [{eventually: 'false'}]`
+    return outputsOf({ 'app/check.yaml': check, ...others }, undefined, {
+      isStatic: false,
+      paths,
+      page: 'http://localhost/',
+    })
+  }
+  const chart = {
+    'app/c/Chart.yaml': '{apiVersion: v2, name: a, version: 1.0.0}',
+    'app/c/templates/a.yaml': secret('a: {{ .Values.login | default "x" | quote }} '),
+    'app/c/templates/b.yaml': configMap('data: {mode: {{ .Values.mode }} }'),
+  }
+
+  test.each(['login', 'logon'])('shows no value that `set` gives to %s, and shows the others', async (key) => {
+    const { text, all } = await failed(`manifests: [{chart: c, set: [${key}=${VALUE}, mode=turbo-mode]}]`, chart)
+    expect(text).toContain(`set: [${key}=***, mode=turbo-mode]`)
+    expect(all).not.toContain(VALUE)
+  })
+
+  test('shows no value that a step writes to a Secret', async () => {
+    const step = JSON.stringify(`kubectl patch secret db -p '{"data":{"a":"${btoa(VALUE)}"}}'`)
+    const { text, all } = await failed(`manifests: [a.yaml]\n  steps: [{run: ${step}}]`, {
+      'app/a.yaml': secret('a: b'),
+    })
+    expect(text).toContain('kubectl patch secret db')
+    expect(all).not.toContain(btoa(VALUE).slice(0, 8))
+  })
+
+  test.each([
+    [`password: ${VALUE}`, false],
+    [`url: "postgres://app:${VALUE}@db"`, false],
+    ['password: ""', true],
+    ['password: $(FROM_ELSEWHERE)', true],
+    ['passwordFile: /etc/password', true],
+  ])('with the setting `%s` has a link: %s', async (setting, hasLink) => {
+    const { all } = await failed('manifests: [a.yaml]', { 'app/a.yaml': configMap(`data: {${setting}}`) })
+    expect([all.includes('#s='), all.includes('Add --link-secrets')]).toEqual([hasLink, !hasLink])
+  })
+})

@@ -42,7 +42,7 @@ test.each([
     'secret.yaml',
     false,
     false,
-    'The link that replays this in the browser would contain a Secret. Add --link-secrets to print it.',
+    'The link that replays this in the browser would contain a Secret or a credential. Add --link-secrets to print it.',
   ],
 ])('a failure with %s and --link-secrets=%s has a link: %s', (file, linksSecrets, hasLink, note) => {
   const result = run(`manifests: [${file}], expect: [{steady: 1 / 0, within: 1s}]`, { linksSecrets })

@@ -83,7 +83,7 @@ const withExplorerHint = (result: CheckResult): CheckResult =>
   result.counterexample?.frames ? withReplayDetails(result, [EXPLORER_HINT]) : result
 
 const LINK_WITHHELD =
-  'The link that replays this in the browser would contain a Secret. Add --link-secrets to print it.'
+  'The link that replays this in the browser would contain a Secret or a credential. Add --link-secrets to print it.'
 
 /** @param embedded The files that the Check has read. */
 function withLink(result: CheckResult, flags: CheckFlags, embedded: readonly string[], own: CheckSecrets): CheckResult {
@@ -124,19 +124,40 @@ export function inputSourceOfCheck(
 
 const MISSING = Symbol('an input of the Check cannot be used')
 
-/** Reads every file that a run of the Check would read. Returns false if one of them is missing. */
-export function readInputs(files: FileTree, found: FoundCheck, flags: CheckFlags): boolean {
+/** Undefined if the Check is invalid. */
+function loadInputs(files: FileTree, found: FoundCheck, flags: CheckFlags): LoadedInputs | typeof MISSING | undefined {
   const { check } = readCheckFile(found.manifest.object)
   const reject = (): never => {
     throw MISSING
   }
   try {
-    if (check) inputsFor(check, inputSourceOfCheck({ ...files, reject }, found, flags))
-    return true
+    return check && inputsFor(check, inputSourceOfCheck({ ...files, reject }, found, flags))
   } catch (thrown) {
     if (thrown !== MISSING) throw thrown
-    return false
+    return MISSING
   }
+}
+
+/** Reads every file that a run of the Check would read. Returns false if one of them is missing. */
+export const readInputs = (files: FileTree, found: FoundCheck, flags: CheckFlags): boolean =>
+  loadInputs(files, found, flags) !== MISSING
+
+/**
+ * Adds the secrets of the Checks that have findings to those of the input, because a report quotes the source around each finding. They
+ * are found again here, since a Check may have run on another thread or in another shard, and its result has no secret.
+ */
+export function withSecretsOfChecks(
+  files: FileTree,
+  checkFiles: Sources['checkFiles'],
+  results: readonly CheckResult[],
+  flags: CheckFlags & { readonly secrets: Secrets },
+): Secrets {
+  const quoted = new Set(results.filter(({ findings }) => findings.length > 0).map(({ place }) => place.file))
+  const checks = quoted.size === 0 ? [] : checksIn(checkFiles).filter(({ manifest }) => quoted.has(manifest.place.file))
+  return checks.reduce((known, found) => {
+    const inputs = loadInputs(files, found, flags)
+    return secretsOfCheck(found.documents, inputs === MISSING ? undefined : inputs, [], known).secrets
+  }, flags.secrets)
 }
 
 interface ResultWithInputs {

@@ -20,7 +20,7 @@ const DATA_LINES =
   /\b(?:data|stringData|literals)\b.*((?:\r?\n(?![a-z]\w*:\s*$|apiVersion:|kind:|type:|metadata:).*)*)/gm
 
 /** The data of the Secrets in one YAML document. If it does not parse, its lines are read as `key: value`, without dashes and quotes. */
-function secretsInDocument(text: string): readonly SecretEntry[] {
+export function secretsInDocument(text: string): readonly SecretEntry[] {
   const parsed = collectionsIn(text)
   if (parsed.length > 0) return secretDataIn(parsed)
   if (!holdsSecret(text)) return []

@@ -2,8 +2,10 @@
  * Recognises credentials that never reach a Secret, by their names: under a key such as `password`, after a flag such as `--token`, or
  * in a URL.
  */
+import { isBuiltIn } from '../../../api/typed.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
 import { MASK } from '../../model/secrets.ts'
+import { scalarsIn } from './scalars.ts'
 import { CREATES_SECRET } from './secret-data.ts'
 
 /** A key that ends in the word for a credential: `dbPassword`, `DB_PASS`, `authToken`, `api-key`, but not `bypass`. */
@@ -188,3 +190,25 @@ export function mapCredentials(object: JsonObject, isFreeForm: boolean, replace:
   }
   return visit(object, undefined) as JsonObject
 }
+
+/** The data of the Secrets in an object, and whatever stands in the position of a credential, such as an `env` named PASSWORD. */
+export function credentialsIn(object: JsonObject): readonly string[] {
+  const found = scalarsIn(object).flatMap(({ text }) => credentialsInText(text))
+  mapCredentials(object, !isBuiltIn(object), (text) => {
+    found.push(text)
+    return text
+  })
+  return found.filter((text) => text !== '')
+}
+
+/** Whether a report would mask a part of this text if it quoted it. */
+export function textHoldsCredential(text: string): boolean {
+  const lines = text.split('\n')
+  return maskCredentials(lines).some((masked, index) => masked !== lines[index])
+}
+
+/** The same for an object. A switch or a reference to a variable is no credential, and a CRD only describes fields. */
+export const holdsCredential = (object: JsonObject): boolean =>
+  object.kind !== 'CustomResourceDefinition' &&
+  (credentialsIn(object).some((text) => !/^(?:true|false|\$[({]\w+[)}])$/.test(text)) ||
+    scalarsIn(object).some(({ text }) => textHoldsCredential(text)))

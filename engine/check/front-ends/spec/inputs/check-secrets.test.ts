@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import '../../../../parts/index.ts'
 import { readManifests } from '../../../load/files/read-manifests.ts'
 import { checkYaml } from '../fixtures.ts'
@@ -69,4 +69,60 @@ test('the credential of a step is masked in a shortened command, and in a copy',
 
 test.each(['DB_PASSWORD=abcd', 'DB_PASSWORD=x…', 'DB_PASSWORD=…'])('%s is not the credential abc of a step', (text) => {
   expect(secretsFor('kubectl set env deploy/web DB_PASSWORD=abc').secrets.mask(text)).toBe(text)
+})
+
+const secretsOfSteps = (...scripts) =>
+  secretsOfCheck(documents(checkYaml(`steps: ${JSON.stringify(scripts.map((run) => ({ run })))}`)), {}, [], undefined)
+
+const applying = (manifest) => `kubectl apply -f - <<EOF\n${manifest}\nEOF`
+const secretWith = (data) => `apiVersion: v1\nkind: Secret\nmetadata:\n  name: db\n${data}`
+
+describe.each([VALUE, 'otter'])('the value %s', (value) => {
+  test.each([
+    `kubectl patch secret db -p '{"stringData":{"dsn":"V"}}'`,
+    `kubectl patch secret/db --patch="{\\"stringData\\":{\\"dsn\\":\\"V\\"}}"`,
+    `kubectl pach secrets db -p '{"stringDat":{"dsn":"V"}}'`,
+    `kubectl patch secret db -p '{"stringData":{"dsn":"V"}'`,
+    `kubectl patch secret db -p '{"stringData":{"dsn":"V"}}`,
+    `kubectl patch secret db --type=json -p '[{"op":"add","path":"/data/dsn","value":"V"}]'`,
+    `kubectl patch secret db -p "{\\"data\\":{\\"dsn\\":\\"$(echo -n V | base64)\\"}}"`,
+    `sh -c "kubectl patch secret db -p 'stringData: {dsn: V}'"`,
+    `kubectl patch deploy web -p '{"env":[{"name":"DB_PASSWORD","value":"V"}]}'`,
+    'A=V; B=$A; kubectl create secret generic db --from-literal=dsn=$B',
+    'export A=V; kubectl create secret generic db --from-literal "dsn=$A"',
+    "printf '%s' V | kubectl create secret generic db --from-file=dsn=/dev/stdin",
+    'echo dsn=V > db.env && kubectl create secret generic db --from-env-file=db.env',
+    applying(secretWith('stringData:\n  dsn: V')),
+    `A=V\n${applying(secretWith('data:\n  dsn: $(echo $A | base64)'))}`,
+  ])('is all that is masked in the step `%s`', (template) => {
+    const script = template.replace(/\bV\b/, value)
+    const shown = template.replace(/\bV\b/, '***')
+    const { secrets, areIn } = secretsOfSteps(script)
+    expect([secrets.mask(script), secrets.mask(JSON.stringify(script)), areIn({})]).toEqual([
+      shown,
+      JSON.stringify(shown),
+      true,
+    ])
+  })
+})
+
+test('a variable is followed from one step to another', () => {
+  const { secrets } = secretsOfSteps(`A=${VALUE}`, 'kubectl create secret generic db --from-literal=dsn=$A')
+  expect(secrets.mask(VALUE)).toBe('***')
+})
+
+test.each([
+  `kubectl patch configmap settings -p '{"data":{"dsn":"${VALUE}"}}'`,
+  `kubectl patch secret db -p '{"metadata":{"labels":{"a":"${VALUE}"}}}'`,
+  `NS=${VALUE}; echo starting-now; kubectl -n $NS create secret generic db --from-file=a.txt`,
+  `A=$A; kubectl create secret generic db --from-literal=dsn=$A`,
+  `kubectl delete secret ${VALUE}`,
+  applying(`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {dsn: ${VALUE}}`),
+])('the step `%s` gives no value to a Secret', (script) => {
+  expect(secretsOfSteps(script).secrets.mask(script)).toBe(script)
+})
+
+test('the file of a patch of a Secret is secret', () => {
+  const files = { 'patch.yaml': `data: {dsn: ${btoa(VALUE)}}` }
+  expect(secretsFor('kubectl patch secret db --patch-file patch.yaml', { files }).secrets.mask(VALUE)).toBe('***')
 })

@@ -38,6 +38,20 @@ export function credentialsOfCommand(command: string): readonly StepCredential[]
   })
 }
 
+/** What introduces a value on its line: a key with its separator and quotes, or a command that prints. */
+const BEFORE_VALUE = /(?:[\w.-]+\\?["']?[:=][ \t]*|(?:\becho(?: -\w+)?|\bprintf(?: \S+)?|<<<) *)\\?["']?$/
+
+/** How many characters before a value are searched for `BEFORE_VALUE`. */
+const MAX_PREFIX_LENGTH = 80
+
+/** The places at which a command spells out one of the secrets. */
+export const originsInCommand = (command: string, secrets: readonly SecretEntry[]): readonly StepCredential[] =>
+  secrets.flatMap(({ key, text }) => {
+    const textsBefore = command.split(text).slice(0, -1)
+    const prefixes = textsBefore.flatMap((before) => BEFORE_VALUE.exec(before.slice(-MAX_PREFIX_LENGTH)) ?? [])
+    return prefixes.filter((prefix) => prefix.includes(key)).map((prefix) => ({ key, text, prefix, written: text }))
+  })
+
 /** A value as a report may show it: escaped for double quotes, escaped for single quotes, or unchanged. */
 const spellingsOf = (written: string): readonly string[] =>
   unique([JSON.stringify(written).slice(1, -1), written.replaceAll("'", "''"), written])
@@ -51,8 +65,10 @@ function lengthOfValue(text: string, value: string): number {
 
 export function maskStepCredentials(text: string, credentials: readonly StepCredential[]): string {
   let masked = text
-  for (const prefix of unique(credentials.map((credential) => credential.prefix))) {
-    const values = credentials.filter((one) => one.prefix === prefix).flatMap(({ written }) => spellingsOf(written))
+  for (const prefix of unique(credentials.flatMap((credential) => spellingsOf(credential.prefix)))) {
+    const values = credentials
+      .filter((one) => spellingsOf(one.prefix).includes(prefix))
+      .flatMap(({ written }) => spellingsOf(written))
     const maskStart = (rest: string): string => {
       const length = Math.max(...values.map((value) => lengthOfValue(rest, value)))
       return length > 0 ? MASK + rest.slice(length) : rest

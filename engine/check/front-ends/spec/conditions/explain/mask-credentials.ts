@@ -1,24 +1,13 @@
 /** Keeps credentials out of the values that an explanation quotes. A CEL value does not say which field it came from. */
-import { isBuiltIn } from '../../../../../api/typed.ts'
 import { listObjects, type Store } from '../../../../../etcd/store.ts'
 import { lazy } from '../../../../../std/cache.ts'
 import type { JsonObject } from '../../../../../std/json-value.ts'
 import { sortedKeys } from '../../../../../std/sorted.ts'
-import { credentialsInText, mapCredentials } from '../../../../load/secrets/credentials.ts'
+import { credentialsIn } from '../../../../load/secrets/credentials.ts'
 import { asWholeValue, copyReplacer } from '../../../../load/secrets/replace-copies.ts'
-import { scalarsIn } from '../../../../load/secrets/scalars.ts'
 import { MASK } from '../../../../model/secrets.ts'
 
 export type Mask = (text: string) => string
-
-function credentialsIn(object: JsonObject): readonly string[] {
-  const found = scalarsIn(object).flatMap(({ text }) => credentialsInText(text))
-  mapCredentials(object, !isBuiltIn(object), (text) => {
-    found.push(text)
-    return text
-  })
-  return found.filter((text) => text !== '')
-}
 
 /** Masks the data of every Secret in the store, and whatever stands in the position of a credential, such as an `env` named PASSWORD. */
 export function credentialMask(store: Store): Mask {
