@@ -11,6 +11,7 @@ import { helmFailureOf } from '../findings/helm/helm-render.ts'
 import type { Application } from '../model/application.ts'
 import type { Base } from '../model/base.ts'
 import type { Finding } from '../model/finding.ts'
+import { impactOf } from '../model/grade.ts'
 import { kindOf } from '../model/identity.ts'
 import type { Outline } from '../model/outline.ts'
 import type { ReleaseOrigin, Secrets } from '../model/secrets.ts'
@@ -48,7 +49,8 @@ export function releasesOfRevision({
 const deferredReleasesOf = (outlines: readonly Outline[]): readonly ReleaseOrigin[] =>
   outlines.flatMap(({ deferred }) => deferred).flatMap(({ renderSecrets }) => renderSecrets?.() ?? [])
 
-const isError = ({ severity }: Finding): boolean => severity === 'error'
+/** A doubt lowers the severity, but the input has failed all the same. */
+const isError = (finding: Finding): boolean => impactOf(finding) === 'error'
 
 /** The secrets in files and kustomizations that gave no objects because of an error. */
 function brokenSecretsOf({ files, applications, findings }: Revision): readonly SecretEntry[] {
