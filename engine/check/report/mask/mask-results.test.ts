@@ -80,3 +80,14 @@ test.each([
 ])('masking tells whether any text held a secret: %s', (text, expected) => {
   expect(maskResultAndTell([text, 'b c'], SECRETS)).toEqual(expected)
 })
+
+test('the reason and the question of a doubt are masked', () => {
+  const doubtWith = (text) => ({
+    about: 'content',
+    reason: `${text} is not understood`,
+    question: { text: `Is ${text} used?`, config: `variables: {A: ${text}}`, command: `render ${text}` },
+  })
+  const secrets = { mask: (text) => text.replaceAll('first-marker', '***') }
+  const finding = { rule: 'a', severity: 'warning', message: 'a', place: {}, doubts: [doubtWith('first-marker')] }
+  expect(maskResult(finding, secrets).doubts).toEqual([doubtWith('***')])
+})

@@ -6,6 +6,7 @@ import { getOwn } from '../../../std/own.ts'
 import { parseWarning } from '../../deploy/apply/parse-api-error.ts'
 import { maskParserError } from '../../load/secrets/tool-errors.ts'
 import { baselineIdOf } from '../../model/baseline-id.ts'
+import type { Question } from '../../model/doubt.ts'
 import type { Executor } from '../../model/executor.ts'
 import type { Finding } from '../../model/finding.ts'
 import type { Secrets } from '../../model/secrets.ts'
@@ -63,11 +64,18 @@ export function maskResult<Result>(result: Result, secrets: Secrets): Result {
   return isFinding(result) ? (maskFinding(result, secrets) as Result) : maskFields(result, secrets)
 }
 
+/** The `config` of a question is text for the user to copy, and may have a value or a URL. */
+function maskQuestion(question: Question, secrets: Secrets): Question {
+  const masked = maskFields(question, secrets)
+  const config = question.config && secrets.mask(question.config)
+  return config && config !== question.config ? { ...masked, config } : masked
+}
+
 function maskFields<Result extends object>(result: Result, secrets: Secrets): Result {
   const changed = Object.keys(result).flatMap((key) => {
     if (VERBATIM.has(key)) return []
     const value = getOwn(result as Record<string, unknown>, key)
-    const masked = maskResult(value, secrets)
+    const masked = key === 'question' && value ? maskQuestion(value as Question, secrets) : maskResult(value, secrets)
     return Object.is(masked, value) ? [] : [[key, masked] as const]
   })
   if (changed.length === 0) return result
