@@ -10,6 +10,7 @@ import {
   entriesOfConfigFile,
   entriesOfEnvFile,
   holdsSecret,
+  looseValuesIn,
   type SecretEntry,
   secretDataIn,
   withDecoded,
@@ -25,9 +26,11 @@ export function secretsInDocument(text: string): readonly SecretEntry[] {
   if (parsed.length > 0) return secretDataIn(parsed)
   if (!holdsSecret(text)) return []
   const lines = Array.from(text.matchAll(DATA_LINES), (match) => match[1]!.replace(/^\s*- /gm, ''))
-  return lines
-    .flatMap(entriesOfConfigFile)
-    .flatMap((entry) => withDecoded({ ...entry, text: entry.text.replace(/^["']|["']$/g, '') }))
+  // A flow mapping starts on the line of its key.
+  const inBraces = text.match(/(?<=\b(?:data|stringData):\s*)\{.*/g) ?? []
+  return [...lines.flatMap(entriesOfConfigFile), ...inBraces.flatMap(looseValuesIn)].flatMap((entry) =>
+    withDecoded({ ...entry, text: entry.text.replace(/^["']|["']$/g, '') }),
+  )
 }
 
 /**

@@ -104,6 +104,13 @@ export const entriesOfConfigFile = (text: string): readonly SecretEntry[] =>
 
 export const entriesOfEnvFile = (text: string): readonly SecretEntry[] => text.split(/\r?\n/).map(entryOfAssignment)
 
+/** `key: value` or `"key":"value"`. The groups are the key, and the value with or without quotes. */
+const FIELD = /([\w.-]+)\\?["']?:[ \t]*(?:\\?"((?:[^"\\\n]|\\[^"\n])*)|'([^'\n]*)|([^\s"',{}[\]]+))/g
+
+/** The values of a text that cannot be parsed. */
+export const looseValuesIn = (text: string): readonly SecretEntry[] =>
+  Array.from(text.matchAll(FIELD), ([, key, ...values]) => ({ key: key!, text: values.join('') }))
+
 /** A path has an extension, starts at a dot, or consists of words: `tls.key`, `./KEY`, `config/Caddyfile`. Base64 has slashes too. */
 export const looksLikePath = (text: string): boolean =>
   /^(?:https?:)?[\w ./-]*\.\w{1,10}$|^\.[\w./-]+$|^[a-z\d_.-]*(?:\/[A-Z]?[a-z\d_.-]+)+$/.test(text)

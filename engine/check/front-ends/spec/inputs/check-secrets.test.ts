@@ -93,6 +93,9 @@ describe.each([VALUE, 'otter'])('the value %s', (value) => {
     "printf '%s' V | kubectl create secret generic db --from-file=dsn=/dev/stdin",
     'echo dsn=V > db.env && kubectl create secret generic db --from-env-file=db.env',
     applying(secretWith('stringData:\n  dsn: V')),
+    applying(secretWith('stringData: {dsn: V')),
+    "kubectl get secret db -o yaml | sed 's/dsn: .*/dsn: V/' | kubectl apply -f -",
+    `kubectl get secret db -o json | jq '.stringData.dsn="V"' | kubectl apply -f -`,
     `A=V\n${applying(secretWith('data:\n  dsn: $(echo $A | base64)'))}`,
   ])('is all that is masked in the step `%s`', (template) => {
     const script = template.replace(/\bV\b/, value)
@@ -117,6 +120,7 @@ test.each([
   `NS=${VALUE}; echo starting-now; kubectl -n $NS create secret generic db --from-file=a.txt`,
   `A=$A; kubectl create secret generic db --from-literal=dsn=$A`,
   `kubectl delete secret ${VALUE}`,
+  `kubectl get secrets -o json | jq '.items[] | select(.metadata.name == "${VALUE}")'`,
   applying(`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {dsn: ${VALUE}}`),
 ])('the step `%s` gives no value to a Secret', (script) => {
   expect(secretsOfSteps(script).secrets.mask(script)).toBe(script)

@@ -12,9 +12,11 @@ import { credentialsIn } from '../../../load/secrets/credentials.ts'
 import { collectionsIn, scalarsIn } from '../../../load/secrets/scalars.ts'
 import {
   CREATES_SECRET,
+  entriesOfConfigFile,
   entriesOfEnvFile,
   entryOfScalar,
   holdsSecret,
+  looseValuesIn,
   type SecretEntry,
   withDecoded,
 } from '../../../load/secrets/secret-data.ts'
@@ -106,13 +108,6 @@ function textsFlowingInto(
   return Array.from(found.values(), wordText)
 }
 
-/** `key: value` or `"key":"value"`. The groups are the key, and the value with or without quotes. */
-const FIELD = /([\w.-]+)\\?["']?:[ \t]*(?:\\?"((?:[^"\\\n]|\\[^"\n])*)|'([^'\n]*)|([^\s"',{}[\]]+))/g
-
-/** The values of a text that cannot be parsed. */
-const looseValuesIn = (text: string): readonly SecretEntry[] =>
-  Array.from(text.matchAll(FIELD), ([, key, ...values]) => ({ key: key!, text: values.join('') }))
-
 /** The fields of a patch that say what is changed, and hold no data. */
 const NOT_DATA = /^(?:metadata|apiVersion|kind|type|op|path|from)$/
 
@@ -163,6 +158,26 @@ function dataOfCommand(command: Command, commands: readonly Command[]): readonly
   ]
 }
 
+/** `.data.key = "value"` of jq or yq. The groups are the key and the value. */
+const FILTER_ASSIGNMENT = /([\w-]+)["\]]*\s*\|?=\s*\(?"((?:[^"\\]|\\.)*)"/g
+
+/** `s/old/new/` of sed. The second group is the new text. */
+const SUBSTITUTION = /^s([/|#,])(?:(?!\1).)*\1((?:(?!\1).)*)\1/
+
+/** What a filter writes to a Secret on its way through a pipeline, as in `kubectl get secret db -o json | jq … | kubectl apply -f -`. */
+function dataOfFilter({ words, upstream }: Command, commands: readonly Command[]): readonly SecretEntry[] {
+  const linesBefore = upstream.map((before) => before.words.map(wordText).join(' '))
+  if (!linesBefore.some((line) => /\bget\s+secrets?\b/.test(line))) return []
+  const written = words.filter((word) => SUBSTITUTION.test(wordText(word)) || wordText(word).match(FILTER_ASSIGNMENT))
+  const entries = written
+    .map(wordText)
+    .flatMap((text) => [
+      ...Array.from(text.matchAll(FILTER_ASSIGNMENT), ([, key, value]) => ({ key: key!, text: value! })),
+      ...entriesOfConfigFile(SUBSTITUTION.exec(text)?.[2] ?? ''),
+    ])
+  return [...entries.flatMap(withDecoded), ...textsFlowingInto(written, [], commands).flatMap(valuesOfText)]
+}
+
 /** The Secrets and the credentials in a manifest or a patch that a script spells out, as in a here-document. */
 function dataOfDocuments(word: Word, commands: readonly Command[]): readonly SecretEntry[] {
   const text = wordText(word)
@@ -184,7 +199,7 @@ export function secretsOfScripts(scripts: readonly string[]): readonly SecretEnt
     ({ text, tree }) => !('script' in tree) && (PATCHES_SECRET.test(text) || holdsSecret(text)),
   )
   const entries = [
-    ...commands.flatMap((command) => dataOfCommand(command, commands)),
+    ...commands.flatMap((command) => [...dataOfCommand(command, commands), ...dataOfFilter(command, commands)]),
     ...commands
       .flatMap((command) => [...command.words, ...hereTextsOf(command)])
       .flatMap((word) => dataOfDocuments(word, commands)),
