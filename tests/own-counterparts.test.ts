@@ -1,5 +1,7 @@
 /** What an application defines itself is evidence about the Secrets and claims that it lacks. */
+
 import { expect, test } from 'vitest'
+import { isUnconfirmed } from '../engine/check/model/grade.ts'
 import { allFindings } from '../engine/check/report/results/findings.ts'
 import { claim, database, deployment, mountingClaim, named, secret, yamlOf } from '../engine/check/rules/fixtures.ts'
 import { checkFiles } from './check-files.ts'
@@ -30,7 +32,8 @@ test.each([
   ['a claim template', database({ name: 'db' })],
 ])('a missing claim is an unconfirmed warning beside %s', async (_title, storage) => {
   const found = await missingIn([storage, deployment(mountingClaim('vault'))])
-  expect(found).toMatchObject([{ severity: 'warning', isUnconfirmed: true }])
+  expect(found).toMatchObject([{ severity: 'warning' }])
+  expect(isUnconfirmed(found[0])).toBe(true)
 })
 
 test('a claim is assumed if the application defines none', async () => {

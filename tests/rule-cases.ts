@@ -2,8 +2,10 @@
  * Tests a rule from manifests to causes, as ESLint's RuleTester does. A case is an input with the findings that it must get, and a near
  * miss lists none. The texts of a rule's cases are pinned in `wording/RULE.txt` beside the test, which `--update` writes.
  */
+
 import { expect, test } from 'vitest'
 import { type Finding, findingText } from '../engine/check/model/finding.ts'
+import { isUnconfirmed } from '../engine/check/model/grade.ts'
 import { allFindings } from '../engine/check/report/results/findings.ts'
 import { checkFiles } from './check-files.ts'
 import { expectFixesToHelp } from './follow-fixes.ts'
@@ -114,7 +116,7 @@ function wordAt({ place }: Finding, files: Files): string {
 /** `unconfirmed warning not-in-input at secretName`: what qualifies the finding, its severity, its cause and its place. */
 function findingSummary(finding: Finding, files: Files): string {
   const words = [
-    finding.isUnconfirmed && 'unconfirmed',
+    isUnconfirmed(finding) && 'unconfirmed',
     finding.isInconclusive && 'inconclusive',
     finding.isAdvice && 'advice',
     finding.gap && 'gap',

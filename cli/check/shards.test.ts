@@ -29,5 +29,5 @@ test('a README that only the shard with a certain finding reads does not prevent
   withCircumstances(report, filesWithDigestRecording(files, inputs), ['.'])
   expect(inputs.size).toBe(0)
   const merged = withCircumstances(report, filesVerifiedAgainstShard(files, emptyShard(manifest.version)), ['.'])
-  expect(merged.applications[0].findings).toMatchObject([{ isUnconfirmed: true }])
+  expect(merged.applications[0].findings).toMatchObject([{ doubts: [{ about: 'surroundings' }] }])
 })

@@ -1,5 +1,7 @@
 /** What `kubefold check` reports for loopback listeners, hidden volumes, low memory limits and Windows line endings. */
+
 import { expect, test } from 'vitest'
+import { isUnconfirmed } from '../../engine/check/model/grade.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { configMap, container, deployment, type Fields, service } from '../../engine/check/rules/fixtures.ts'
 import { checkFiles } from '../check-files.ts'
@@ -11,13 +13,14 @@ async function findingsFor(objects: readonly Fields[], ...args: readonly string[
   const text = objects.map((object) => JSON.stringify(object, null, 1)).join('\n---\n')
   return allFindings(await checkFiles({ 'app.yaml': text }, 'app.yaml', ...args))
     .filter(({ rule, severity }) => severity === 'error' || RULES.test(rule))
-    .map(({ rule, severity, isUnconfirmed, cause, place }) => {
+    .map((finding) => {
+      const { rule, severity, cause, place } = finding
       const line = text
         .split('\n')
         [place!.line! - 1]!.replaceAll(/[",{[]|#!.*/g, '')
         .trim()
       const name = severity === 'error' ? `error ${cause?.type}` : rule
-      return `${isUnconfirmed ? 'unconfirmed ' : ''}${name} at ${line}`
+      return `${isUnconfirmed(finding) ? 'unconfirmed ' : ''}${name} at ${line}`
     })
 }
 

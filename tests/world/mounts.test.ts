@@ -1,6 +1,8 @@
 /** Mounts and commands at which a container fails. The outcomes of the mounts were recorded with a real kubelet, containerd and runc. */
+
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { isUnconfirmed } from '../../engine/check/model/grade.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { isCommandLine, plainlyFails } from '../../engine/images/stand-in/failing-command.ts'
 import { cluster, clusterFrom } from '../../engine/index.ts'
@@ -147,7 +149,7 @@ describe('lost+found', () => {
       [`${folder}/class.yaml`]: JSON.stringify(storageClass),
     }
     const found = allFindings(await checkFiles(files, '.')).filter(({ rule }) => rule === 'data-directory-not-empty')
-    expect(found.map(({ isUnconfirmed = false }) => isUnconfirmed)).toEqual(unconfirmed)
+    expect(found.map(isUnconfirmed)).toEqual(unconfirmed)
   })
 
   test.each([

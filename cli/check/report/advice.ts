@@ -3,7 +3,6 @@
  * deliberate. It takes one line for each rule, so that it does not bury the findings that predict a failure. So do unconfirmed warnings,
  * which depend on something that the checker cannot see. A finding that awaits an answer is neither: see `awaiting.ts`.
  */
-import { isAnsweredByAssume } from '../../../engine/check/findings/cluster/missing-object.ts'
 import type { Config, LintSelection } from '../../../engine/check/model/config.ts'
 import { type Finding, headline, placeText } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
@@ -100,8 +99,7 @@ function quotingLine(rule: string, findings: readonly Finding[]): AdviceLine {
   const excuse = notDeployed ? ` (perhaps not in use: ${notDeployed})` : ''
   const whole = headline(first).split('\n')[0]!
   const statement = whole.length > MAX_HEADLINE ? `${whole.slice(0, MAX_HEADLINE)}…` : whole
-  const hint = isAnsweredByAssume(first) && !notDeployed ? '; add what exists to cluster.assume' : ''
-  const text = `${placeText(first.place)}: ${levelOf(first)}: ${statement}${others}${excuse}${hint}`
+  const text = `${placeText(first.place)}: ${levelOf(first)}: ${statement}${others}${excuse}`
   return { findings, text, command: `kubefold explain ${rule}` }
 }
 

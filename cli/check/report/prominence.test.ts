@@ -1,12 +1,19 @@
 /** Which warnings are shown in full, which take one line, and which look-alikes are no findings. */
+
 import { expect, test } from 'vitest'
+import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
 import { allFindings } from '../../../engine/check/report/results/findings.ts'
 import { checkFiles } from '../../../tests/check-files.ts'
 import { withAdviceApart } from './advice.ts'
 
 async function prominence(rule: string, files: Record<string, string>, args = ['.', '--static']) {
   const report = withAdviceApart(await checkFiles(files, ...args), 0, {})
-  const lists = { full: allFindings(report), advice: report.advice, unconfirmed: report.unconfirmed }
+  const lists = {
+    awaiting: allFindings(report).filter(awaitsAnswer),
+    full: allFindings(report),
+    advice: report.advice,
+    unconfirmed: report.unconfirmed,
+  }
   return Object.entries(lists).find(([, findings]) => findings?.some((finding) => finding.rule === rule))?.[0]
 }
 
@@ -128,7 +135,7 @@ test.each([
 
 test.each([
   ['data-db-0', undefined],
-  ['data-db-1', 'unconfirmed'],
+  ['data-db-1', 'awaiting'],
 ])('the claim %s of a StatefulSet with one replica: %s', async (name, expected) => {
   const set = workload('StatefulSet', 'db', {
     spec: `volumeClaimTemplates: [{metadata: {name: data}, spec: {${CLAIM_SPEC}}}]`,

@@ -16,11 +16,13 @@ const checked = (files = {}) =>
 test('the verdict counts alike with and without --verbose', async () => {
   const report = await checked()
   for (const verbose of [false, true])
-    expect(reportText(report, { verbose, color: false })).toContain('Passed: 1 warning, 1 piece of advice')
+    expect(reportText(report, { verbose, color: false })).toContain(
+      'Passed: 1 piece of advice; 1 finding awaits an answer',
+    )
 })
 
-test('the line about a missing object mentions cluster.assume', async () => {
-  expect(reportText(await checked(), { color: false })).toMatch(/^Possibly: .*cluster\.assume/m)
+test('the question about a missing object is answered by cluster.assume', async () => {
+  expect(reportText(await checked(), { color: false })).toMatch(/cluster: \{assume: \["ConfigMap default\/flags"]}/)
 })
 
 test('a long message is cut in its line', () => {

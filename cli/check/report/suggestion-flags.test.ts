@@ -9,7 +9,7 @@ test('a suggestion has all of its flags, however long they are', () => {
     rule: 'helm-render',
     message: 'it fails',
     place,
-    isSuggestion: true,
+    doubts: [{ about: 'tried-values' }],
     trigger: { flags },
   }
   expect(suggestionLines({ findings: [finding], applications: [], checks: [] }, false)[0]).toContain(flags)
@@ -18,7 +18,7 @@ test('a suggestion has all of its flags, however long they are', () => {
 test('a long suggestion keeps its subject and its cause', () => {
   const place = { file: 'a.yaml', line: 1, column: 1 }
   const message = `subject ${'a'.repeat(500)} cause`
-  const finding = { severity: 'note', rule: 'helm-render', message, place, isSuggestion: true }
+  const finding = { severity: 'note', rule: 'helm-render', message, place, doubts: [{ about: 'tried-values' }] }
   expect(suggestionLines({ findings: [finding], applications: [], checks: [] }, false)[0]).toMatch(
     /subject a+…a+ cause/,
   )

@@ -2,6 +2,7 @@
  * A rule is one kind of finding. Its definition has its documentation, and writes its text from a typed cause. The stage that detects the
  * problem supplies only the place and the cause, and later stages read the cause, never the text.
  */
+import type { OptionalDoubt } from '../model/doubt.ts'
 import {
   type Cause,
   type Finding,
@@ -10,6 +11,7 @@ import {
   type Place,
   type Severity,
 } from '../model/finding.ts'
+import { withDoubts } from '../model/grade.ts'
 
 /** What a run must do before the rule can report anything: simulate, compare with `--base`, use `--search-values` or `--fetch-images`, or run a Check. */
 export type Requirement = 'simulation' | 'base' | 'search-values' | 'fetch-images' | 'check-file'
@@ -17,7 +19,7 @@ export type Requirement = 'simulation' | 'base' | 'search-values' | 'fetch-image
 export interface RuleDocumentation {
   /** The name in reports, annotations, kubefold.yaml and baselines. */
   readonly name: string
-  /** The severity of its findings, unless the text of a cause has another. */
+  /** The impact of its findings, unless the text of a cause has another. */
   readonly severity: Severity
   /** Its warnings are advice: general good practice, or something that is usually deliberate. They predict no failure. */
   readonly isAdvice?: boolean
@@ -31,13 +33,15 @@ export interface RuleDocumentation {
 }
 
 /** The part of a finding that follows from its cause. */
-export type FindingText = Pick<Finding, 'message' | 'isWrongKey'> &
-  Partial<
-    Pick<
-      Finding,
-      'severity' | 'because' | 'fix' | 'gap' | 'isInconclusive' | 'isUnconfirmed' | 'isAdvice' | 'foldPattern'
-    >
-  >
+export interface FindingText
+  extends Pick<
+    Finding,
+    'message' | 'because' | 'fix' | 'gap' | 'isInconclusive' | 'isAdvice' | 'foldPattern' | 'isWrongKey'
+  > {
+  /** The impact: the severity if the finding is true. Uncertainty belongs in `doubt`, and `grade.ts` weighs the two. */
+  readonly severity?: Severity
+  readonly doubt?: OptionalDoubt
+}
 
 export interface Rule<RuleCause extends Cause> extends RuleDocumentation {
   readonly describe: (cause: RuleCause) => FindingText
@@ -56,14 +60,16 @@ export function createFinding<RuleCause extends Cause>(
   { place, object }: FindingLocation,
   cause: NoInfer<RuleCause>,
 ): Finding {
-  return {
+  const { doubt, ...text } = withPackagedLine(rule.describe(cause), place)
+  const finding: Finding = {
     severity: rule.severity,
     rule: rule.name,
     place,
     ...(object !== undefined && { object }),
-    ...withPackagedLine(rule.describe(cause), place),
+    ...text,
     cause,
   }
+  return withDoubts(finding, doubt ? [doubt] : [])
 }
 
 /**

@@ -19,17 +19,21 @@ export interface Doubt {
    * - `use`: whether the file is deployed at all.
    * - `content`: what is done to the file on its way to the cluster, such as values, patches, substitutions and the namespace.
    * - `surroundings`: what the cluster or an image has besides the input.
+   * - `intent`: whether the author wants what the finding describes.
    * - `tried-values`: whether anybody would use the values that `--search-values` made up. Nothing answers this.
    */
-  readonly about: 'use' | 'content' | 'surroundings' | 'tried-values'
+  readonly about: 'use' | 'content' | 'surroundings' | 'intent' | 'tried-values'
   /** What was not understood, as a clause: `the flag --post-renderer is not understood`. It never quotes a value, which may be secret. */
   readonly reason: string
   /** Where that stands. */
   readonly place?: Place
-  /** Without one, a doubt about `use` or `content` gets the usual question about its application, and any other has no answer. */
+  /** Without one, a doubt about `use` or `content` gets the usual question about its application, and any other has no known answer. */
   readonly question?: Question
   /** If it comes from a guess (`guess.ts`), the subject of that guess. */
   readonly guessedSubject?: string
   /** The input has evidence for the mistake all the same, such as a near miss. Reports then show the finding in full. */
   readonly hasEvidence?: boolean
 }
+
+/** Lets a rule write `doubt: condition && …`. */
+export type OptionalDoubt = Doubt | false | undefined

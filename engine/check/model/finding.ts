@@ -52,8 +52,6 @@ export interface Finding {
   readonly isLint?: true
   /** The checker could not decide. If nothing worse is found, the exit code is 4. */
   readonly isInconclusive?: true
-  /** The input does not show the failure: it depends on something that the checker cannot see. Only reports for people use this. */
-  readonly isUnconfirmed?: true
   /** Replaces `isAdvice` of its rule: true if this finding has no consequence, false if it has one. Only reports for people use this. */
   readonly isAdvice?: boolean
   /** For the finding of a scenario, the lints that predict it. What accepts one of them accepts this too. */
@@ -81,8 +79,6 @@ export interface Finding {
   readonly fix?: string
   /** For a finding of `--search-values`, the values with which it occurs. */
   readonly trigger?: Trigger
-  /** Those values may be to blame. The finding is a note, whatever severity the Config gives its rule. */
-  readonly isSuggestion?: true
 }
 
 /** `Deployment default/web: it runs only one replica [single-replica]` */

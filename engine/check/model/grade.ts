@@ -5,28 +5,45 @@ import type { Finding, Severity } from './finding.ts'
 /** The severity that the finding has if it is true. */
 export const impactOf = ({ impact, severity }: Finding): Severity => impact ?? severity
 
-/** Only what is known can fail a check. */
-const severityOf = (impact: Severity, doubts: readonly Doubt[]): Severity =>
-  impact === 'error' && doubts.length > 0 ? 'warning' : impact
+const blamesTriedValues = ({ about, hasEvidence }: Doubt): boolean => about === 'tried-values' && !hasEvidence
 
-/** Adds doubts to a finding, and grades it again. */
-export function withDoubts(finding: Finding, added: readonly Doubt[]): Finding {
-  if (added.length === 0) return finding
-  const impact = impactOf(finding)
-  const doubts = [...(finding.doubts ?? []), ...added]
-  return { ...finding, impact, doubts, severity: severityOf(impact, doubts) }
+/** Only what is known can fail a check. */
+export function severityOf(impact: Severity, doubts: readonly Doubt[]): Severity {
+  if (doubts.some(blamesTriedValues)) return 'note'
+  return impact === 'error' && doubts.length > 0 ? 'warning' : impact
 }
 
+const graded = (finding: Finding, impact: Severity, doubts: readonly Doubt[]): Finding => ({
+  ...finding,
+  severity: severityOf(impact, doubts),
+  ...(doubts.length > 0 && { impact, doubts }),
+})
+
+/** Adds doubts to a finding, and grades it again. */
+export const withDoubts = (finding: Finding, added: readonly Doubt[]): Finding =>
+  added.length === 0 ? finding : graded(finding, impactOf(finding), [...(finding.doubts ?? []), ...added])
+
+/** For a finding that does more or less harm than its rule knows. Its doubts still count. */
+export const withImpact = (finding: Finding, impact: Severity): Finding => graded(finding, impact, finding.doubts ?? [])
+
+/** The severity that the Config gives a rule overrides the doubts that a finding has so far. A suggestion stays a note. */
+export const withConfiguredSeverity = (finding: Finding, severity: Severity): Finding =>
+  isSuggestion(finding) ? finding : { ...withImpact(finding, severity), severity }
+
+/** Nobody is asked about an intent, nor about what has no known answer and is shown in full anyway. */
+const isAsked = ({ about, question, hasEvidence }: Doubt): boolean =>
+  question !== undefined || about === 'use' || about === 'content' || (about === 'surroundings' && !hasEvidence)
+
 /** Whether the finding becomes an error if the answers to its questions confirm what the checker has assumed. */
-export const awaitsAnswer = (finding: Finding): boolean =>
-  impactOf(finding) === 'error' && finding.severity === 'warning'
+export const awaitsAnswer = ({ impact, severity, doubts = [] }: Finding): boolean =>
+  impact === 'error' && severity === 'warning' && doubts.every(isAsked)
 
 /** Whether the finding has a doubt, and no evidence against that doubt. Reports for people shorten such a warning. */
-export const isUnconfirmed = ({ isUnconfirmed, doubts = [] }: Finding): boolean =>
-  isUnconfirmed === true || doubts.some(({ hasEvidence }) => !hasEvidence)
+export const isUnconfirmed = ({ doubts = [] }: Finding): boolean =>
+  doubts.some(({ about, hasEvidence }) => about !== 'tried-values' && !hasEvidence)
 
 /** Whether the values that a search has tried may be to blame for the finding. */
-export const isSuggestion = ({ isSuggestion }: Finding): boolean => isSuggestion === true
+export const isSuggestion = ({ doubts = [] }: Finding): boolean => doubts.some(blamesTriedValues)
 
 /** The subjects of the guesses on which the finding rests. */
 export const guessesOf = ({ doubts = [] }: Finding): readonly string[] =>

@@ -10,6 +10,7 @@ import type { LintCause } from '../findings/lints/lint-cause.ts'
 import { createFinding } from '../findings/rule.ts'
 import type { LintSelection } from '../model/config.ts'
 import type { Finding } from '../model/finding.ts'
+import { withDoubts } from '../model/grade.ts'
 import { builtInKindOf, nameOf, titleOf } from '../model/identity.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { annotationFindings, isIgnored } from './ignore-annotations.ts'
@@ -45,14 +46,13 @@ function lintFinding(
   subject: LintSubject,
   problem: LintProblem,
 ): Finding {
-  const { message, value, details = [] } = problem
+  const { message, value, doubt, details = [] } = problem
   const path = fieldOf(lint, subject, problem)
   const cause: LintCause = problem.cause ?? { type: 'linted-field', path, value }
-  return {
+  const finding: Finding = {
     severity: 'warning',
     rule: name,
     isLint: true,
-    ...(problem.isUnconfirmed && { isUnconfirmed: true }),
     ...(problem.isAdvice !== undefined && { isAdvice: problem.isAdvice }),
     place: problem.place ?? manifest.placeOf(path, value),
     object: titleOf(manifest),
@@ -61,6 +61,7 @@ function lintFinding(
     fix: problem.fix ?? lint.fix,
     cause,
   }
+  return withDoubts(finding, doubt ? [doubt] : [])
 }
 
 function lintFailedFinding({ name }: NamedLint, manifest: Manifest, thrown: unknown): Finding {

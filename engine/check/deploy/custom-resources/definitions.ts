@@ -9,9 +9,11 @@ import type { History } from '../../../cluster/history.ts'
 import type { World } from '../../../cluster/world.ts'
 import { memoize } from '../../../std/cache.ts'
 import { isMap, jsonEquals } from '../../../std/json-value.ts'
+import { unseen, withEvidence } from '../../findings/doubts.ts'
 import { acceptedByCrd, validatedAgainst } from '../../findings/manifests/schema-wording.ts'
 import { crdsFor, indexCrds, typeKeyOf } from '../../load/crds/crd-index.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
+import { withDoubts } from '../../model/grade.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { applyManifests } from '../apply/apply.ts'
 import { NO_NODES, startCluster } from '../apply/start.ts'
@@ -78,8 +80,7 @@ export function definitionFindings(
       const accepted = acceptedByCrd(placeText(candidate.place))
       return (
         firstFindings?.map((finding) => ({
-          ...finding,
-          severity: 'warning',
+          ...withDoubts(finding, [withEvidence(unseen('another CRD of the input accepts the object'))]),
           because: [...finding.because!, accepted],
         })) ?? findings
       )

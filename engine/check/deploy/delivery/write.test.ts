@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { isUnconfirmed } from '../../model/grade.ts'
 import { apiObject, claim, core, emptyCluster, envOf, job, manifestOf, service, statefulSet } from '../fixtures.ts'
 import { storedAs } from '../upgrade/prerequisites.ts'
 import { runSteps } from './run-steps.ts'
@@ -161,7 +162,8 @@ test.each([
   expect(perform(...steps).causes).toMatchObject(causes)
   const { failures, findings } = runSteps(emptyCluster(), steps, { setup: { placeholders: first.manifests } })
   expect(failures).toEqual([])
-  expect(findings).toMatchObject(causes.map((cause) => ({ cause, severity: 'warning', isUnconfirmed: true })))
+  expect(findings).toMatchObject(causes.map((cause) => ({ cause, severity: 'warning' })))
+  expect(findings.every(isUnconfirmed)).toBe(true)
   for (const { because } of findings) expect(because).toEqual([expect.stringContaining('assumed to exist')])
 })
 

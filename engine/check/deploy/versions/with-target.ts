@@ -6,12 +6,14 @@
  */
 
 import { lazyTable } from '../../../std/cache.ts'
+import { mayBeMeant, withEvidence } from '../../findings/doubts.ts'
 import { APPLIED_BY_STEP } from '../../findings/versions/version-wording.ts'
 import { allKinds } from '../../knowledge/kubernetes-versions.ts'
 import { isAvailableIn } from '../../model/availability.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import type { Config } from '../../model/config.ts'
 import type { Finding } from '../../model/finding.ts'
+import { withDoubts } from '../../model/grade.ts'
 import { type KubernetesVersion, minorText } from '../../model/kubernetes-version.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { TargetVersion } from '../../model/target-version.ts'
@@ -47,18 +49,16 @@ function planExisting({ substitutes }: ClusterSetup, manifest: Manifest, minor: 
   if (object !== manifest.object) substitutes.set(manifest, { object, validated: object })
 }
 
-/**
- * Handles a manifest that a step of a Check (a test scenario) may apply later. Errors become warnings, because the step
- * may be meant to fail or may never run.
- */
+const STEP_MAY_FAIL = withEvidence(mayBeMeant('the step may be meant to fail, or may never run'))
+
+/** Handles a manifest that a step of a Check (a test scenario) may apply later. */
 function planLater(setup: ClusterSetup, manifest: Manifest, minor: number): void {
   const ignoresUnknownFields = false
   const { findings, assumptions } = compatibilityOf(manifest, minor, ignoresUnknownFields)
   setup.findings.push(
     ...findings.map(
       (finding): Finding => ({
-        ...finding,
-        ...(rejectsManifest(finding) && { severity: 'warning' }),
+        ...withDoubts(finding, rejectsManifest(finding) ? [STEP_MAY_FAIL] : []),
         because: [APPLIED_BY_STEP],
       }),
     ),

@@ -1,5 +1,6 @@
 /** The rule `rollout-stuck`. */
 
+import { unseen, WHICH_NODES, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import type { DisruptionText } from '../scenarios/disruption-text.ts'
 import { describeStall, type StallCause } from '../scenarios/stall-text.ts'
@@ -53,12 +54,18 @@ function describeObstacle(cause: ObservedStall): Omit<DisruptionText, 'summary'>
 
 function describeStuckRollout(cause: RolloutStuckCause): FindingText {
   if (cause.type === 'finished-on-same-node')
-    return { message: MAY_STALL, because: [`${SAME_NODE} In this simulation it did.`] }
-  const { severity, message, fix, notes = [] } = describeObstacle(cause)
+    return { severity: 'warning', message: MAY_STALL, because: [`${SAME_NODE} In this simulation it did.`] }
+  const { severity, doubt, message, fix, notes = [] } = describeObstacle(cause)
   const because = [...cause.timeline, ...notes]
-  if (!cause.mayShareNode) return { severity, message, because, fix }
+  if (!cause.mayShareNode) return { severity, doubt, message, because, fix }
   const isDeadlock = cause.type === 'exclusive-volume' && cause.isRollout
-  return { severity: 'warning', message: isDeadlock ? MAY_STALL : message, because: [...because, SAME_NODE], fix }
+  return {
+    severity,
+    doubt: withEvidence(unseen('the new Pod may get the node of the old one', WHICH_NODES)),
+    message: isDeadlock ? MAY_STALL : message,
+    because: [...because, SAME_NODE],
+    fix,
+  }
 }
 
 export const rolloutStuckRule: Rule<RolloutStuckCause> = {

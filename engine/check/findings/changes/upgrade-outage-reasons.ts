@@ -1,6 +1,8 @@
 /** The reasons why a Service, a route or a workload is unavailable during a change, and their text. */
 
+import type { OptionalDoubt } from '../../model/doubt.ts'
 import type { Severity } from '../../model/finding.ts'
+import { unseen, withEvidence } from '../doubts.ts'
 import { type MaxUnavailable, maxUnavailableText } from '../scenarios/max-unavailable.ts'
 
 /** How a rollout stops all Pods of a workload at once. */
@@ -56,6 +58,7 @@ export type OutageReason =
 
 export interface OutageReasonText {
   readonly severity: Severity
+  readonly doubt?: OptionalDoubt
   /** Completes "unavailable for 20s, because". */
   readonly clause: string
   readonly fix: string
@@ -110,7 +113,8 @@ function describeTargetPortChanged({ oldPort, newPort }: ReasonOfType<'target-po
   const isNamed = typeof newPort === 'string'
   const mismatch = isNamed ? 'have no port of that name' : 'do not listen on it'
   return {
-    severity: isNamed ? 'error' : 'warning',
+    severity: 'error',
+    doubt: !isNamed && withEvidence(unseen('the old containers may listen on a port that they do not declare')),
     clause: `targetPort changes from ${oldPort} to ${newPort} at once, and the old Pods ${mismatch}`,
     fix: 'Give the container port a name that stays the same, and use that name as targetPort. Each Pod then gets requests on its own port.',
     notes: isNamed ? [] : ['This assumes that the old containers listen only on the ports that they declare.'],
@@ -127,7 +131,8 @@ export function describeOutageReason(reason: OutageReason): OutageReasonText {
       return describeTargetPortChanged(reason)
     case 'backend-deleted':
       return {
-        severity: reason.possibleCreator ? 'warning' : 'error',
+        severity: 'error',
+        doubt: reason.possibleCreator !== undefined && withEvidence(unseen('an operator may create the Service again')),
         clause: `the change deletes its backend, ${reason.service}`,
         fix: 'Keep the Service, or name another one as the backend.',
         notes: reason.possibleCreator

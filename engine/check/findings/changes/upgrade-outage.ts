@@ -1,6 +1,8 @@
 /** The rule `upgrade-outage`. */
+
 import { type Millis, seconds } from '../../../std/time.ts'
 import { durationText } from '../../model/simulated-time.ts'
+import { unseen, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { describeOutageReason, type OutageReason } from './upgrade-outage-reasons.ts'
 
@@ -43,7 +45,7 @@ function describeUpgradeOutage(cause: UpgradeOutageCause): FindingText {
   const { subject, isOwnOutage, duration, isWrongPort, hasNoService, alsoUnavailable, timeline } = cause
   const reason = describeOutageReason(cause)
   const severity = hasNoService ? 'note' : reason.severity
-  const isShort = severity === 'error' && duration !== undefined && duration < CERTAIN_OUTAGE
+  const isShort = severity === 'error' && !reason.doubt && duration !== undefined && duration < CERTAIN_OUTAGE
 
   const ownSubject = subject.route ? `its route ${subject.route}` : 'it'
   const what = isOwnOutage ? ownSubject : outageSubjectText(subject)
@@ -56,7 +58,10 @@ function describeUpgradeOutage(cause: UpgradeOutageCause): FindingText {
   because.push(...(reason.notes ?? []))
   if (isShort) because.push(SHORT_GAP_NOTE)
   return {
-    severity: isShort ? 'warning' : severity,
+    severity,
+    doubt: isShort
+      ? withEvidence(unseen('real containers may start and stop so that no client notices'))
+      : reason.doubt,
     message: `${what} ${state} ${extent}, because ${reason.clause}`,
     because,
     fix: reason.fix,

@@ -3,6 +3,7 @@
 import type { BlockedPruning, ReleaseOwner, ToolName } from '../../model/delivery.ts'
 import type { Finding } from '../../model/finding.ts'
 import { describeStalledStep, type StalledStep } from '../cluster/stalled-step.ts'
+import { unseen, WHAT_EXISTS, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { describeImmutableField, type ImmutableFieldCause, RECREATE_ADVICE } from './upgrade-rejected-immutable.ts'
 
@@ -55,8 +56,7 @@ function describeNotAdopted({ release, otherRelease, errors, isAssumedToExist }:
     ? 'The old revision uses this object without defining it, so it was assumed to exist.'
     : `invalid ownership metadata; ${errors.join('; ')}`
   return {
-    severity: isAssumedToExist ? 'warning' : 'error',
-    ...(isAssumedToExist && { isUnconfirmed: true }),
+    doubt: isAssumedToExist && unseen('the object was only assumed to exist', WHAT_EXISTS),
     message: `the object exists and belongs to ${owner}, so Helm refuses to adopt it`,
     because: [reason],
     fix: `Rename the object, or upgrade with --take-ownership. Or first give the existing one the label app.kubernetes.io/managed-by=Helm and the annotations meta.helm.sh/release-name=${release.name} and meta.helm.sh/release-namespace=${release.namespace}.`,
@@ -68,7 +68,7 @@ function describeUnrenderedUpgrade({ error, errorDetails, absentObject }: Unrend
     ? [`lookup found no ${absentObject.kind} "${absentObject.name}". The result may differ if it exists.`]
     : []
   return {
-    severity: absentObject ? 'warning' : 'error',
+    doubt: absentObject && withEvidence(unseen('the cluster may have the object that the chart looks up')),
     message: `the chart can be installed, but Helm cannot render it for an upgrade: ${error}`,
     because: [...errorDetails, ...caveats],
     fix: 'Set the values that the chart requires for an upgrade, or do what its message asks for before you upgrade.',

@@ -1,4 +1,6 @@
 /** The rule `volume-unreachable`. */
+import type { Doubt } from '../../model/doubt.ts'
+import { unseen, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 /** How it is known, or why it is guessed, that a volume cannot move. */
@@ -40,17 +42,24 @@ function excludedLocationText({ scope, label, excluded }: MovedFromVolume): stri
   return values ? `${preposition} ${scope} ${values}` : `${preposition} another ${scope}`
 }
 
-function describeMovedFromVolume(cause: MovedFromVolume): FindingText {
-  const { claim, scope, origin, label, excludesAll, isFromPatch, schedulerMessage } = cause
+function doubtOf({ origin, label, excludesAll, isFromPatch }: MovedFromVolume): Doubt | undefined {
+  if (origin.from === 'guess') return unseen('the input does not describe the volume')
+  if (isFromPatch) return unseen('only a patch of the workload was read')
   // A node can get other labels together with the change, but not another name or zone.
-  const isCertain = excludesAll && origin.from !== 'guess' && !label && !isFromPatch
+  if (label) return unseen('the node may get other labels together with the change')
+  return excludesAll ? undefined : unseen('the volume may be in a location that the change allows')
+}
+
+function describeMovedFromVolume(cause: MovedFromVolume): FindingText {
+  const { claim, scope, isFromPatch, schedulerMessage } = cause
+  const doubt = doubtOf(cause)
   const volume = `the volume of PersistentVolumeClaim "${claim}" is ${excludedLocationText(cause)}`
   const because = [volumeOriginText(cause)]
   if (isFromPatch) because.push('Only this patch was read, because its remote base was not fetched.')
   if (schedulerMessage) because.push(`FailedScheduling: ${schedulerMessage}`)
   return {
-    severity: isCertain ? 'error' : 'warning',
-    message: `its new Pod cannot be scheduled and stays Pending ${isCertain ? 'because' : 'if'} ${volume}, which the change excludes`,
+    doubt: doubt && withEvidence(doubt),
+    message: `its new Pod cannot be scheduled and stays Pending ${doubt ? 'if' : 'because'} ${volume}, which the change excludes`,
     because,
     fix: `Keep the Pod with its volume (\`kubectl describe pv\` shows the ${scope}), or restore a snapshot or backup into a new claim.`,
   }

@@ -1,4 +1,5 @@
 /** The rule `image-platform`: an image may not suit the node that its Pod gets. A certain failure is `not-ready`. */
+import { unseen } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { PLATFORM_FIX } from './unusable-image.ts'
 
@@ -19,7 +20,10 @@ function describeImagePlatform({ type, container, image, platforms, nodePlatform
   return {
     message: `${subject}, and its nodes are assumed to be ${nodes}`,
     fix: `${PLATFORM_FIX} If the assumption is wrong, set these labels under cluster.nodes in kubefold.yaml.`,
-    isUnconfirmed: true,
+    doubt: unseen('the platform of the nodes is assumed', {
+      text: 'Which platform do your nodes have?',
+      config: 'cluster: {nodes: [{count: COUNT, labels: {kubernetes.io/arch: ARCH}}]}',
+    }),
   }
 }
 

@@ -1,4 +1,5 @@
 /** The rule `image-port`: nothing suggests that a Pod listens on the port of a probe or a Service. */
+import { unseen } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 export type ImagePortCause = { readonly port: number; readonly exposed: readonly number[] } & (
@@ -17,7 +18,10 @@ function describeImagePort(cause: ImagePortCause): FindingText {
   return {
     message: `${use}, but the image exposes only ${exposed}, and the Pod's configuration does not mention ${port}`,
     fix: `Use a port that the image exposes, or configure the program to listen on ${port}. If it does already, list its ports in images[].listens in kubefold.yaml.`,
-    isUnconfirmed: true,
+    doubt: unseen('a program may listen on a port that its image does not expose', {
+      text: 'Which ports do your images listen on?',
+      config: 'images: [{match: IMAGE, listens: [PORT]}]',
+    }),
   }
 }
 

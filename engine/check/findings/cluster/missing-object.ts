@@ -2,6 +2,7 @@
 
 import type { Finding } from '../../model/finding.ts'
 import { ifCreatedElsewhere } from '../assume-fix.ts'
+import { mayExist, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { causeUnder } from '../rule.ts'
 import { type AbsenceProof, citing } from './absence-proof.ts'
@@ -115,8 +116,7 @@ function describeNotInInput(cause: NotInInput): FindingText {
   const { field, target, otherUsers } = cause
   const searched = cause.isClosed ? 'the input or in cluster.existing' : 'the input'
   return {
-    severity: cause.isAssumedToExist ? 'warning' : 'error',
-    ...(cause.isAssumedToExist && !cause.intended && { isUnconfirmed: true }),
+    doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.target), cause.intended !== undefined),
     message: `${field}: ${target} is not in ${searched}`,
     ...citing(cause, ...(otherUsers.length > 0 ? [`It is also needed by ${otherUsers.join(', ')}.`] : [])),
     fix: withAssumeHint(missingObjectFix(cause), target, cause.isAssumedToExist && cause.intended !== undefined),
@@ -155,8 +155,7 @@ function describeMissingObject(cause: MissingObjectCause): FindingText {
       return describeNotInInput(cause)
     case 'missing-scale-target':
       return {
-        severity: cause.isAssumedToExist ? 'warning' : 'error',
-        ...(cause.isAssumedToExist && !cause.intended && { isUnconfirmed: true }),
+        doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.target), cause.intended !== undefined),
         message: `${cause.field}: ${cause.target} is not in the input`,
         ...citing(cause),
         fix: withAssumeHint(
@@ -185,7 +184,7 @@ function describeMissingObject(cause: MissingObjectCause): FindingText {
       }
     case 'not-deployed-by-flux':
       return {
-        severity: cause.isAssumedToExist ? 'warning' : 'error',
+        doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.target)),
         message: `${cause.field}: ${cause.target} is not deployed to this cluster`,
         fix: withAssumeHint(
           fluxMistakeFix(cause, cause.mistake),
@@ -230,7 +229,3 @@ export function warnsOfRemovedObject(finding: Finding): boolean {
   const cause = causeUnder(missingObjectRule, finding)
   return cause?.type === 'not-in-input' && cause.isInBase === true && cause.isAssumedToExist
 }
-
-/** Whether an entry in `cluster.assume` answers the finding. The type of a cause is known also if the cause is masked. */
-export const isAnsweredByAssume = ({ rule, cause }: Finding): boolean =>
-  rule === missingObjectRule.name && (cause.type === 'not-in-input' || cause.type === 'missing-scale-target')

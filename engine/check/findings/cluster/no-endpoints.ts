@@ -1,6 +1,8 @@
 /** The rule `no-endpoints`: the selector of a Service matches no Pod template of the input. */
+
 import { labelPairsText } from '../../../api/selector.ts'
 import { addToAssumed } from '../assume-fix.ts'
+import { mayExist, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type AbsenceProof, citing } from './absence-proof.ts'
 
@@ -33,8 +35,7 @@ function serviceSelectorFix({ intended, endpoints }: NoEndpointsCause): string {
 }
 
 const describeNoEndpoints = (cause: NoEndpointsCause): FindingText => ({
-  severity: cause.isAssumedToExist ? 'warning' : 'error',
-  ...(cause.isAssumedToExist && !cause.intended && { isUnconfirmed: true }),
+  doubt: cause.isAssumedToExist && withEvidence(mayExist(cause.endpoints), cause.intended !== undefined),
   message: `spec.selector (${labelPairsText(cause.selector)}) matches no Pod, so the Service has no endpoints`,
   ...citing(cause),
   fix: serviceSelectorFix(cause),

@@ -1,4 +1,5 @@
 /** The rule `address-conflict`. */
+import { unseen } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 export interface AddressConflictCause {
@@ -23,7 +24,7 @@ function describeAddressConflict(cause: AddressConflictCause): FindingText {
       }
     case 'node-port':
       return {
-        ...(!cause.isSameCluster && { severity: 'warning', isUnconfirmed: true }),
+        doubt: !cause.isSameCluster && unseen('"in-cluster" may mean another cluster for each of the two applications'),
         message: `node port ${conflict}, so the API server rejects the Service that is applied second`,
         fix: 'Choose another nodePort, or remove it to have one allocated.',
       }

@@ -1,4 +1,5 @@
 /** The rule `invalid-flux-source`. */
+import { unseen, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 export type SourceUrlMistake = 'oci-url-without-type' | 'oci-type-without-url' | 'reference-in-url'
@@ -40,7 +41,10 @@ function describeInvalidFluxSource(cause: InvalidFluxSourceCause): FindingText {
         fix: 'Ask the publisher to verify the archive and to rebuild the index.',
       }
     default:
-      return { ...URL_MISTAKES[cause.type], severity: cause.mayBePatched ? 'warning' : 'error' }
+      return {
+        ...URL_MISTAKES[cause.type],
+        doubt: cause.mayBePatched && withEvidence(unseen('a patch or a variable may correct the source')),
+      }
   }
 }
 

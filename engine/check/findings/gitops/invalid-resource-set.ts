@@ -1,4 +1,5 @@
 /** The rule `invalid-resource-set`. */
+import { unseen, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 export type ResourceSetProblem =
@@ -60,7 +61,8 @@ function describeProblem(problem: ResourceSetProblem): FindingText {
 
 function describeInvalidResourceSet(cause: InvalidResourceSetCause): FindingText {
   const text = describeProblem(cause)
-  return { ...text, message: `${cause.field}: ${text.message}`, severity: cause.mayBeIncomplete ? 'warning' : 'error' }
+  const doubt = cause.mayBeIncomplete && withEvidence(unseen('the ResourceSet may get other inputs or variables'))
+  return { ...text, message: `${cause.field}: ${text.message}`, doubt }
 }
 
 export const invalidResourceSetRule: Rule<InvalidResourceSetCause> = {

@@ -1,4 +1,5 @@
 /** The rule `invalid-source`. */
+import { unseen, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 /** A problem with how Helm, kustomize or a directory source turns the files into manifests. */
@@ -62,8 +63,9 @@ function describeToolProblem(application: string, cause: ToolProblem): FindingTe
       }
     case 'needs-argocd-setting':
       return {
-        // An argocd-cm that is only written in the input may still be patched, or belong to another cluster.
-        severity: cause.isDeployed ? 'error' : 'warning',
+        doubt:
+          !cause.isDeployed &&
+          withEvidence(unseen('the argocd-cm of the input may be patched, or belong to another cluster')),
         message: `${application}: the kustomization builds only if ${cause.key} in argocd-cm has ${cause.value}`,
         fix: 'Add that to argocd-cm, or to configs.cm in the values of the argo-cd chart.',
       }

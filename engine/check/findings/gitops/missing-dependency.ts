@@ -1,6 +1,7 @@
 /** The rule `missing-dependency`. */
 
 import { ifCreatedElsewhere } from '../assume-fix.ts'
+import { mayExist, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type IntendedFluxObject, intendedFluxObjectFix } from './intended-object.ts'
 
@@ -19,8 +20,7 @@ export interface MissingDependencyCause {
 function describeMissingDependency(cause: MissingDependencyCause): FindingText {
   const { field, kind, target, intended } = cause
   return {
-    severity: cause.mayBeDeployedOtherwise ? 'warning' : 'error',
-    ...(cause.mayBeDeployedOtherwise && !intended && { isUnconfirmed: true }),
+    doubt: cause.mayBeDeployedOtherwise && withEvidence(mayExist(target), intended !== undefined),
     message: `${field}: ${target} is not deployed to this cluster, so Flux waits for it forever`,
     fix: intended
       ? intendedFluxObjectFix(kind, intended)

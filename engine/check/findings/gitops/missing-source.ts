@@ -1,6 +1,7 @@
 /** The rule `missing-source`. */
 
 import { ifCreatedElsewhere } from '../assume-fix.ts'
+import { mayExist } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type IntendedFluxObject, intendedFluxObjectFix } from './intended-object.ts'
 
@@ -39,8 +40,7 @@ function describeMissingSource(cause: MissingSourceCause): FindingText {
       }
     case 'source-file-not-listed':
       return {
-        severity: cause.isInSameFolder ? 'error' : 'warning',
-        ...(!cause.isInSameFolder && { isUnconfirmed: true }),
+        doubt: !cause.isInSameFolder && mayExist(cause.target),
         message,
         fix: `Add ${cause.file} to a kustomization of this cluster.`,
       }

@@ -1,6 +1,8 @@
 /** The rule `project-violation`. */
+
 import { type Place, placeText } from '../../model/finding.ts'
 import { sourceText } from '../../model/remote-source.ts'
+import { unseen, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 /** What an AppProject does not permit. */
@@ -54,8 +56,7 @@ function describeNotPermitted({ project, refused, field, definedAt, isCertain }:
       ? 'create the Namespace elsewhere and remove that option'
       : 'use another project'
   return {
-    severity: isCertain ? 'error' : 'warning',
-    ...(!isCertain && { isUnconfirmed: true }),
+    doubt: !isCertain && unseen('an object that is not in the input may lift the restriction'),
     message: `AppProject "${project}" does not permit ${refusedText(refused)}, so Argo CD syncs nothing`,
     because: [`The restriction is spec.${field} (${placeText(definedAt)}).`, ...caveats],
     fix: `Change that field, or ${alternative}.`,
@@ -63,8 +64,7 @@ function describeNotPermitted({ project, refused, field, definedAt, isCertain }:
 }
 
 const describeMissingProject = ({ project, similarName, isCertain }: MissingProject): FindingText => ({
-  severity: isCertain ? 'error' : 'warning',
-  ...(!isCertain && !similarName && { isUnconfirmed: true }),
+  doubt: !isCertain && withEvidence(unseen('the AppProject may be managed elsewhere'), similarName !== undefined),
   message: `spec.project: AppProject "${project}" is not in the input, and without it Argo CD syncs nothing`,
   fix: similarName ? `Did you mean "${similarName}"?` : 'Correct the name, or add the AppProject to the manifests.',
 })

@@ -1,5 +1,7 @@
 /** The rule `reconciliation-blocked`. The objects in its causes are given by their titles. */
+import type { Doubt } from '../../model/doubt.ts'
 import { addToAssumed, ifCreatedElsewhere } from '../assume-fix.ts'
+import { mayExist, unseen, WHAT_EXISTS } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { ADD_DECRYPTION } from './ciphertext-applied.ts'
 import { type IntendedFluxObject, intendedFluxObjectFix } from './intended-object.ts'
@@ -77,6 +79,21 @@ function describeObstacle(cause: ReconciliationBlockedCause): FindingText {
   }
 }
 
+function doubtOf(obstacle: ReconciliationObstacle): Doubt {
+  switch (obstacle.type) {
+    case 'prerequisite-comes-later':
+      return mayExist(obstacle.prerequisite)
+    case 'namespace-not-deployed':
+      return mayExist(`Namespace ${obstacle.namespace}`)
+    case 'health-check-not-deployed':
+      return mayExist(obstacle.target)
+    case 'forbidden':
+      return unseen('a binding outside the input may allow it', WHAT_EXISTS)
+    default:
+      return unseen('a readiness expression may end the wait')
+  }
+}
+
 export const reconciliationBlockedRule: Rule<ReconciliationBlockedCause> = {
   name: 'reconciliation-blocked',
   severity: 'error',
@@ -84,9 +101,5 @@ export const reconciliationBlockedRule: Rule<ReconciliationBlockedCause> = {
     'A Flux Kustomization or HelmRelease builds, but cannot be applied as it is meant, or never becomes ready.',
   why: 'One object that fails the dry run holds back the others, and a Kustomization that is not ready holds back all that depend on it. It is a warning if something outside the input may supply what is missing.',
   fix: 'Give the Kustomization the decryption, permissions, Namespaces and CRDs that its objects need, and check only the health of objects that exist.',
-  describe: (cause) => ({
-    ...describeObstacle(cause),
-    severity: cause.isCertain ? 'error' : 'warning',
-    ...(!cause.isCertain && { isUnconfirmed: true }),
-  }),
+  describe: (cause) => ({ ...describeObstacle(cause), doubt: !cause.isCertain && doubtOf(cause) }),
 }

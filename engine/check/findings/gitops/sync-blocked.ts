@@ -1,4 +1,5 @@
 /** The rule `sync-blocked`. */
+import { unseen } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 interface ClaimBeforeConsumer {
@@ -17,8 +18,7 @@ export type SyncBlockedCause =
 function describeClaimBeforeConsumer({ consumer, isBindingModeKnown }: ClaimBeforeConsumer): FindingText {
   const condition = isBindingModeKnown ? 'because' : 'if'
   return {
-    severity: isBindingModeKnown ? 'error' : 'warning',
-    ...(!isBindingModeKnown && { isUnconfirmed: true }),
+    doubt: !isBindingModeKnown && unseen('the input does not show the volumeBindingMode of the StorageClass'),
     message: `a new claim stays Pending and blocks the sync, ${condition} its StorageClass has volumeBindingMode WaitForFirstConsumer`,
     because: [`Argo CD applies ${consumer}, which mounts the claim, only after the claim is bound.`],
     fix: `Put the claim in the same phase and sync wave as ${consumer}.`,

@@ -1,4 +1,5 @@
 /** The rule `unlisted-file`. */
+import { mayBeMeant } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 export interface MissingObject {
@@ -16,7 +17,7 @@ export interface UnlistedFileCause {
 const describeUnlistedFile = ({ fileName, missing }: UnlistedFileCause): FindingText => ({
   ...(missing
     ? { because: [`It defines ${missing.target}, which ${missing.neededBy} refers to and nothing else defines.`] }
-    : { isUnconfirmed: true }),
+    : { doubt: mayBeMeant('nothing refers to the objects of the file') }),
   message: `${fileName} is in the folder of this kustomization and is not listed, so it is not deployed`,
   fix: 'Add it to resources, or delete it. To keep it without deploying it, list it in a comment.',
 })

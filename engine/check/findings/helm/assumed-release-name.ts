@@ -1,4 +1,5 @@
 /** The rule `assumed-release-name`. */
+import { mayBeMeant } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { joinNames, quote } from '../wording.ts'
 
@@ -19,7 +20,7 @@ export interface AssumedReleaseNameCause {
 function describeAssumedReleaseName(cause: AssumedReleaseNameCause): FindingText {
   const { subject, target, releaseName, otherReleaseName, others } = cause
   return {
-    ...(cause.isFromDefaults && { isUnconfirmed: true }),
+    doubt: cause.isFromDefaults && mayBeMeant('the name is a default in values.yaml, which users can override'),
     message: `${subject} finds ${target} in a release named ${quote(releaseName)}, but not in one named ${quote(otherReleaseName)}`,
     ...(others.length > 0 && { because: [`Also affected: ${joinNames(others)}.`] }),
     fix: `Build the reference and its target from the same expression, such as the chart's fullname helper. If the release is always named ${quote(releaseName)}, pass --release ${releaseName}.`,

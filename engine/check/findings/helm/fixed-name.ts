@@ -1,5 +1,6 @@
 /** The rule `fixed-name`. */
 
+import { mayBeMeant } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { joinNames } from '../wording.ts'
 
@@ -10,8 +11,7 @@ export interface FixedNameCause {
 }
 
 const describeFixedName = ({ others }: FixedNameCause): FindingText => ({
-  // Most charts are installed once in a namespace.
-  isUnconfirmed: true,
+  doubt: mayBeMeant('most charts are installed once in a namespace'),
   message: 'metadata.name is the same in every release, so Helm refuses a second release in the namespace',
   because: [
     "The names of the chart's workloads do depend on the release.",

@@ -2,6 +2,7 @@
 
 import { KUBERNETES_SERIES } from '../../../std/kubernetes-version.ts'
 import type { Finding, Gap } from '../../model/finding.ts'
+import { withImpact } from '../../model/grade.ts'
 import { type HelmError, rejectsValues } from '../../model/helm-error.ts'
 import type { RemoteSource } from '../../model/remote-source.ts'
 import type { ChartInput } from '../../model/secrets.ts'
@@ -152,8 +153,7 @@ export const helmRenderRule: Rule<HelmRenderCause> = {
 
 /** The error of another rule as a gap in coverage, because it only shows that the chart needs values. */
 export const asNeedingValues = (finding: Finding, chart: string): Finding => ({
-  ...finding,
-  severity: 'note',
+  ...withImpact(finding, 'note'),
   message: `not checked, because ${chart} needs values: ${finding.message}`,
   gap: NEEDS_VALUES_GAP,
   fix: PASS_VALUES_FIX,

@@ -1,6 +1,7 @@
 /** The rule `not-upgradable`. */
 
 import type { Finding } from '../../model/finding.ts'
+import { withImpact } from '../../model/grade.ts'
 import type { FieldPath } from '../../model/identity.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
@@ -55,11 +56,8 @@ export const notUpgradableRule: Rule<NotUpgradableCause> = {
 }
 
 /** For an `upgrade-rejected` finding about rendering the chart's next version. It keeps its cause and its text. */
-export const asNotUpgradable = (finding: Finding): Finding => ({
-  ...finding,
-  rule: notUpgradableRule.name,
-  severity: notUpgradableRule.severity,
-})
+export const asNotUpgradable = (finding: Finding): Finding =>
+  withImpact({ ...finding, rule: notUpgradableRule.name }, notUpgradableRule.severity)
 
 /**
  * For a finding about an invalid hook that no installation runs. It keeps its rule and its cause.
@@ -70,8 +68,7 @@ export function aboutLaterHook(finding: Finding, event: string): Finding {
   const [, operation] = event.split('-')
   const failing = operation === 'delete' ? 'uninstallation' : operation
   return {
-    ...finding,
-    severity: operation === 'upgrade' ? 'error' : 'warning',
+    ...withImpact(finding, operation === 'upgrade' ? 'error' : 'warning'),
     because: [...(finding.because ?? []), `It is a ${event} hook, so the chart installs, and every ${failing} fails.`],
   }
 }

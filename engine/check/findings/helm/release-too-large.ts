@@ -1,5 +1,6 @@
 /** The rule `release-too-large`. */
 
+import { unseen, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { joinNames } from '../wording.ts'
 
@@ -21,7 +22,7 @@ function describeReleaseTooLarge(cause: ReleaseTooLargeCause): FindingText {
   const files = cause.largestFiles.map(({ path, bytes }) => `${path} (${kibibytes(bytes)})`)
   const size = `${cause.isLowerBound ? 'at least' : 'about'} ${kibibytes(cause.estimatedBytes)}`
   return {
-    severity: isCertain ? 'error' : 'warning',
+    doubt: !isCertain && withEvidence(unseen('the size is an estimate, and near the limit')),
     message: `the release ${isCertain ? 'is' : 'may be'} too large for the Secret in which Helm stores it`,
     because: [
       `The chart's files, the values and the rendered objects take ${size}, compressed and encoded.`,

@@ -4,6 +4,7 @@ import type { FieldType } from '../../../api/schema.ts'
 import { getOwn } from '../../../std/own.ts'
 import type { ApiError } from '../../model/api-error.ts'
 import type { Finding } from '../../model/finding.ts'
+import { withImpact } from '../../model/grade.ts'
 import type { HeldAddress } from '../../model/live-cluster.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type FieldSuggestion, fieldSuggestionText, optionalFix, validatedAgainst } from './schema-wording.ts'
@@ -149,7 +150,6 @@ export const invalidManifestRule: Rule<InvalidManifestCause> = {
 
 /** For an object under `cluster.existing`. The user says that it exists, so its rejection is not an error of the application. */
 export const aboutExistingObject = (finding: Finding): Finding => ({
-  ...finding,
-  severity: 'warning',
+  ...withImpact(finding, 'warning'),
   message: `this object of cluster.existing was not created: ${finding.message}`,
 })

@@ -1,5 +1,7 @@
 /** The rule `unknown-field`. */
+
 import type { ApiError } from '../../model/api-error.ts'
+import { unseen, WHICH_CRDS, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type FieldSuggestion, fieldSuggestionText, NEWER_OPERATOR_FIX, optionalFix } from './schema-wording.ts'
 
@@ -38,7 +40,9 @@ function describeUnknownField(cause: UnknownFieldCause): FindingText {
       return {
         message: `${cause.error.text}, according to ${cause.origin}`,
         ...optionalFix(fix),
-        ...(cause.mayBeOutdated && !suggestion && { isUnconfirmed: true }),
+        doubt:
+          cause.mayBeOutdated &&
+          withEvidence(unseen('the operator may be newer than the schema', WHICH_CRDS), Boolean(suggestion)),
       }
     }
   }

@@ -1,4 +1,5 @@
 /** The rule `unknown-kind`. */
+
 import {
   compareMinorVersions,
   type InstalledTool,
@@ -6,6 +7,7 @@ import {
   type UnservedApi,
 } from '../../model/gitops-version.ts'
 import { minorText } from '../../model/kubernetes-version.ts'
+import { unseen, WHICH_CRDS, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { optionalFix } from './schema-wording.ts'
 
@@ -68,9 +70,10 @@ function describeUnservedByTool(cause: UnservedByTool): FindingText {
   const isRemoved = compareMinorVersions(cause.lastServedIn, minor) < 0
   const history = isRemoved ? `was removed after ${cause.lastServedIn}` : `was added in ${cause.firstServedIn}`
   const change = cause.servedIn ? `Use apiVersion: ${cause.servedIn}.` : `Upgrade ${title}.`
+  const question = { text: `Which version of ${title} do you run?`, config: `gitops: {${configField}: "VERSION"}` }
   return {
-    severity: cause.isCertain ? 'error' : 'warning',
-    ...(!cause.isCertain && isAssumed && { isUnconfirmed: true }),
+    doubt:
+      !cause.isCertain && withEvidence(unseen(`the cluster may run another version of ${title}`, question), !isAssumed),
     message: `${title} ${minor} does not serve ${cause.kind} in ${cause.apiVersion}, which ${history}`,
     fix: isAssumed ? `${change} If you run an older ${title}, set gitops.${configField} in kubefold.yaml.` : change,
   }
@@ -96,7 +99,7 @@ function describeUnknownKind(cause: UnknownKindCause): FindingText {
       }
     case 'unknown-custom-version':
       return {
-        severity: cause.isFromCrd ? 'error' : 'warning',
+        doubt: !cause.isFromCrd && withEvidence(unseen('the operator may be newer than the schema', WHICH_CRDS)),
         message: `${cause.meant.origin} has no version "${cause.version}" of ${cause.meant.kind}`,
         fix: suggestApiVersion(cause.meant),
       }

@@ -2,6 +2,7 @@
 
 import type { Millis } from '../../../std/time.ts'
 import { durationText } from '../../model/simulated-time.ts'
+import { unseen, withEvidence } from '../doubts.ts'
 import type { DisruptionText } from './disruption-text.ts'
 
 /** A terminating Pod stops listening while requests are still sent to it. */
@@ -110,7 +111,8 @@ export function describeEarlyShutdown(cause: EarlyShutdown): DisruptionText {
   }
   return {
     summary: 'preStop hook ends too early',
-    severity: preStop === 'sleep' ? 'error' : 'warning',
+    severity: 'error',
+    doubt: preStop === 'runs-in-image' && withEvidence(unseen('how long the hook takes depends on the image')),
     message: `the preStop hook of container "${container}" ends before ${proxy} has stopped sending requests to the Pod`,
     fix: 'Make the preStop hook last a few seconds, for example with `sleep: {seconds: 5}`.',
     notes,

@@ -3,6 +3,7 @@
  * scenarios.
  */
 
+import { severityOf } from '../../model/grade.ts'
 import type { FindingText } from '../rule.ts'
 import {
   describeOverlappingBudgets,
@@ -126,19 +127,26 @@ function textOfDisruptionType(cause: DisruptionCause): DisruptionText {
 }
 
 export function describeDisruptionCause(cause: DisruptionCause): Required<DisruptionText> {
-  const { summary, severity, message, fix, notes = [] } = textOfDisruptionType(cause)
+  const { summary, severity, doubt = false, message, fix, notes = [] } = textOfDisruptionType(cause)
   return {
     summary,
     severity: cause.isOnlyDegraded ? 'warning' : severity,
+    doubt,
     message,
     fix,
     notes: cause.waitingBudget ? [waitingBudgetNote(cause.waitingBudget.name), ...notes] : notes,
   }
 }
 
+/** Whether the finding for this cause is an error. */
+export function isCertainOutage(cause: DisruptionCause): boolean {
+  const { severity, doubt } = describeDisruptionCause(cause)
+  return severityOf(severity, doubt ? [doubt] : []) === 'error'
+}
+
 export function describeScenarioCause(cause: ScenarioCause): FindingText {
-  const { severity, message, fix, notes } = describeDisruptionCause(cause)
+  const { severity, doubt, message, fix, notes } = describeDisruptionCause(cause)
   const because = [...cause.timeline, ...notes]
   if (cause.alsoFoundBy.length > 0) because.push(`Also found by: ${cause.alsoFoundBy.join(', ')}.`)
-  return { severity, message, because, fix }
+  return { severity, doubt, message, because, fix }
 }

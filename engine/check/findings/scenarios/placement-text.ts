@@ -1,5 +1,5 @@
 /** The root causes for which one node or zone holds all replicas of a workload, and their text. */
-import { type DisruptionText, inferredNodesNotes } from './disruption-text.ts'
+import { type DisruptionText, inferredNodesNotes, ON_INFERRED_NODES } from './disruption-text.ts'
 
 export type DomainType = 'node' | 'zone'
 
@@ -117,7 +117,8 @@ export function describeUnspreadReplicas(cause: UnspreadReplicas): DisruptionTex
   const where = IN_ONE_DOMAIN[domain.type]
   return {
     summary: `all replicas ${where}`,
-    severity: inferredNodes !== undefined || prefersSpreading || domain.type === 'zone' ? 'warning' : 'error',
+    severity: prefersSpreading || domain.type === 'zone' ? 'warning' : 'error',
+    doubt: inferredNodes !== undefined && ON_INFERRED_NODES,
     message: `the scheduler placed all ${replicas} replicas ${where} (${domain.name}), and no rule requires it to spread them`,
     fix: `Add topologySpreadConstraints on ${TOPOLOGY_KEY_OF_DOMAIN[domain.type]} with whenUnsatisfiable: DoNotSchedule.`,
     notes: inferredNodesNotes(inferredNodes),

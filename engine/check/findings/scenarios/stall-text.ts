@@ -1,6 +1,6 @@
 /** The root causes for which a new Pod of a workload never becomes ready, and their text. */
 import { describeKilledByProbe, type KilledByProbe } from './container-text.ts'
-import { type DisruptionText, inferredNodesNotes } from './disruption-text.ts'
+import { type DisruptionText, inferredNodesNotes, ON_INFERRED_NODES } from './disruption-text.ts'
 import { type MaxUnavailable, maxUnavailableText } from './max-unavailable.ts'
 
 export interface QuotaExceeded {
@@ -150,19 +150,21 @@ function describeUnschedulablePod({
 }: UnschedulablePod): DisruptionText {
   const { summary, reason, fix } = OBSTACLE_TEXTS[obstacle]
   // The size of inferred nodes is a guess.
-  const severity = obstacle === 'capacity' && inferredNodes !== undefined ? 'warning' : 'error'
+  const doubt = obstacle === 'capacity' && inferredNodes !== undefined && ON_INFERRED_NODES
   const notes = [`FailedScheduling: ${schedulerMessage}`, ...inferredNodesNotes(inferredNodes)]
   if (!surge)
     return {
       summary: `replacement is Pending: ${summary}`,
-      severity,
+      severity: 'error',
+      doubt,
       message: `a new Pod stays Pending because ${reason}`,
       fix: `To let it start, ${fix}.`,
       notes,
     }
   return {
     summary: `surge Pod is Pending: ${summary}`,
-    severity,
+    severity: 'error',
+    doubt,
     message: `the rollout never finishes: the new Pod stays Pending because ${reason}, and no old Pod is removed first because ${maxUnavailableText(surge)}`,
     fix: `${NO_SURGE_FIX}; or ${fix}.`,
     notes,

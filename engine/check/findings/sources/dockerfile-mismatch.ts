@@ -1,4 +1,5 @@
 /** The rule `dockerfile-mismatch`. */
+import { unseen } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 export type DockerfileMismatchCause = { readonly container: string; readonly dockerfile: string } & (
@@ -14,8 +15,7 @@ function describeDockerfileMismatch(cause: DockerfileMismatchCause): FindingText
       message: `container "${container}" declares port ${cause.declared.join(', ')}, but ${dockerfile} exposes only ${cause.exposed.join(', ')}`,
       because: ['If the program listens on the exposed port, probes fail and connections to the Service are refused.'],
       fix: 'Use the port on which the program listens in containerPort, in targetPort and in EXPOSE.',
-      // Neither EXPOSE nor containerPort opens a port, so either may only be out of date.
-      isUnconfirmed: true,
+      doubt: unseen('neither EXPOSE nor containerPort opens a port, so either may only be out of date'),
     }
   const user = cause.type === 'named-user' ? `sets the user by its name "${cause.user}"` : 'runs it as root'
   return {

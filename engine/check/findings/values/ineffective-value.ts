@@ -1,6 +1,8 @@
 /** The rule `ineffective-value`: a template reads a value that the user gives, but keeps it out of the manifests. */
+
 import type { Finding } from '../../model/finding.ts'
 import type { ValuePath } from '../../model/values-candidate.ts'
+import { unseen } from '../doubts.ts'
 import { causeUnder, type FindingText, type Rule } from '../rule.ts'
 import { type GivenValue, givenValueName } from './value-wording.ts'
 
@@ -23,7 +25,7 @@ function describeIneffectiveValue(cause: IneffectiveValueCause): FindingText {
     case 'needs-other-value': {
       const others = cause.others.map((path) => path.join('.')).join(' or ')
       return {
-        ...(cause.isDoubtful && { isUnconfirmed: true }),
+        doubt: cause.isDoubtful && unseen('the other value is a credential, which is often added at deployment'),
         message: `${start} uses it only if ${others} is set`,
         fix: `Set ${others} too, or correct the condition in the template.`,
       }

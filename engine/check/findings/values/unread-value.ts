@@ -1,4 +1,5 @@
 /** The rule `unread-value`: the user gives a Helm chart a value that none of its templates reads. */
+import { mayBeMeant } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { quote } from '../wording.ts'
 import { didYouMeanKeys, type GivenValue, givenValueName } from './value-wording.ts'
@@ -57,8 +58,8 @@ function describeUnreadValue(cause: UnreadValueCause): FindingText {
 }
 
 /**
- * The flags with which a report shows the finding less prominently: `isAdvice` if it has no consequence, and
- * `isUnconfirmed` if the input does not show that it has one. `{}` leaves it an ordinary warning.
+ * What makes a report show the finding less prominently: `isAdvice` if it has no consequence, and
+ * a doubt if the input does not show that it has one. `{}` leaves it an ordinary warning.
  */
 function downgradeOf({ type, suggestion, isBlank, isFromSetFlag }: UnreadValueCause): Partial<FindingText> {
   const resemblesReadKey = suggestion.type !== 'none' && suggestion.type !== 'few-other-keys'
@@ -67,8 +68,8 @@ function downgradeOf({ type, suggestion, isBlank, isFromSetFlag }: UnreadValueCa
   if (isFromSetFlag || (resemblesReadKey && type === 'unread-key')) return {}
   // An empty or false value asks for nothing.
   if (isBlank) return { isAdvice: true }
-  // The chart may do what an unknown key asks for anyway. A key of its own values.yaml is expected to work.
-  return type === 'unread-key' ? { isUnconfirmed: true } : {}
+  // A key of its own values.yaml is expected to work.
+  return { doubt: type === 'unread-key' && mayBeMeant('the chart may do what the key asks for anyway') }
 }
 
 export const unreadValueRule: Rule<UnreadValueCause> = {

@@ -1,7 +1,9 @@
 /** What a check says where the answer lies outside an application: in the pipeline, at run time, or in another part of the input. */
+
 import { expect, test } from 'vitest'
 import { checkFiles, findingsText } from '../../../../tests/check-files.ts'
 import { deployment, service } from '../../../../tests/check-fixtures.ts'
+import { isUnconfirmed } from '../../model/grade.ts'
 import { allAssumptions, allFindings } from '../../report/results/findings.ts'
 
 const object = (apiVersion: string, kind: string, metadata: string, body = '') =>
@@ -30,7 +32,7 @@ test('no lint judges a value that only the pipeline knows', async () => {
   })
   expect(await textOf(installed('$VPN_IPS'), 'invalid-ingress-annotation')).toBe('')
   const findings = allFindings(await checkFiles(installed('office'), '.', '--static'))
-  expect(findings).toContainEqual(expect.objectContaining({ rule: 'invalid-ingress-annotation', isUnconfirmed: true }))
+  expect(findings.filter(isUnconfirmed).map(({ rule }) => rule)).toContain('invalid-ingress-annotation')
 })
 
 test('a wrong key is reported although its value is a placeholder', async () => {

@@ -7,7 +7,9 @@ import { missingObjectRule } from '../../findings/cluster/missing-object.ts'
 import { apiErrorOf } from '../../findings/manifests/api-errors.ts'
 import { causeUnder } from '../../findings/rule.ts'
 import { sameCauseDetail } from '../../findings/values/search-text.ts'
+import type { Doubt } from '../../model/doubt.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
+import { withDoubts } from '../../model/grade.ts'
 import { stableMessage, withoutValues } from '../../model/stable-text.ts'
 import { ONCE_PER_CHART } from '../../rules/charts/chart-findings.ts'
 import type { Bug } from './triage.ts'
@@ -90,11 +92,19 @@ function bySourceLine(a: Bug, b: Bug): number {
   return placeA.file < placeB.file ? -1 : 1
 }
 
-/** The finding with the severity that its evidence supports. Few users choose a release name that is long enough to fail. */
+const MAY_BE_MISUSE: Doubt = { about: 'tried-values', reason: 'the chart may not be meant for these values' }
+
+const RARE_NAME: Doubt = {
+  about: 'tried-values',
+  reason: 'few users choose a release name that is long enough to fail',
+  hasEvidence: true,
+}
+
+/** The finding with the severity that its evidence supports. */
 export function gradedFinding(bug: Bug): Finding {
   const { finding } = bug.failure
-  if (bug.grade === 'suggestion') return { ...finding, severity: 'note', isSuggestion: true }
-  return nameLengthOf(bug) > 0 ? { ...finding, severity: 'warning' } : finding
+  if (bug.grade === 'suggestion') return withDoubts(finding, [MAY_BE_MISUSE])
+  return withDoubts(finding, nameLengthOf(bug) > 0 ? [RARE_NAME] : [])
 }
 
 const severityRank = (bug: Bug): number => ['error', 'warning', 'note'].indexOf(gradedFinding(bug).severity)

@@ -4,6 +4,7 @@
  * Upstream: github.com/fluxcd/helm-controller/internal/postrender
  * Left out: the labels that name the HelmRelease. The strategy `separate` is treated as `combined`.
  */
+
 import { jsonAtPath, jsonListAt } from '../../../std/json-value.ts'
 import { duplicateKeyRule } from '../../findings/manifests/duplicate-key.ts'
 import { causeUnder } from '../../findings/rule.ts'
@@ -11,6 +12,7 @@ import type { SourceLoadResult } from '../../model/application.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
+import { withImpact } from '../../model/grade.ts'
 import { kindOf, nameOf, namespaceOf, titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { GitOpsObject } from '../gitops/tool.ts'
@@ -83,7 +85,7 @@ export function withDuplicateKeysAsErrors(
   return findings.map((finding) => {
     const cause = causeUnder(duplicateKeyRule, finding)
     const stopsFlux = cause && cause.type !== 'in-file' && !hookTitles.has(finding.object ?? '')
-    return stopsFlux ? { ...finding, severity: 'error' } : finding
+    return stopsFlux ? withImpact(finding, 'error') : finding
   })
 }
 

@@ -14,6 +14,7 @@ import type { Config, IgnoreEntry, SeveritySetting } from '../../model/config.ts
 import type { FileTree } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
 import { findingKey, levelOf } from '../../model/finding-level.ts'
+import { withConfiguredSeverity } from '../../model/grade.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { AcceptedFinding, ApplicationResult, Report } from '../../model/report.ts'
@@ -88,10 +89,9 @@ function withSeverity(finding: Finding, config: Config): Finding | AcceptedFindi
   const setting = severitySettingOf(finding, config)
   if (!setting) return finding
   if (setting.severity === 'off') return { ...finding, acceptedBy: 'severity' }
-  if (finding.isSuggestion) return finding
   const { isInconclusive: _, ...rest } = finding
   const gap = coverageGapOf(finding)
-  return { ...rest, severity: setting.severity, ...(gap && { gap }) }
+  return withConfiguredSeverity({ ...rest, ...(gap && { gap }) }, setting.severity)
 }
 
 /** The ignores that have matched a finding. */

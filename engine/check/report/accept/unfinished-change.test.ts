@@ -8,9 +8,9 @@ const finding = (rule, type, fields = {}) => aFinding({ rule, object: 'Job migra
 test.each([
   ['kubectl', finding('upgrade-rejected', 'other'), ['Job migrate']],
   ['Helm', finding('upgrade-rejected', 'other'), ['Job migrate', 'Pod web']],
-  ['Helm', finding('upgrade-rejected', 'other', { isUnconfirmed: true }), ['Job migrate', 'Pod web']],
+  ['Helm', finding('upgrade-rejected', 'other', { doubts: [{ about: 'surroundings' }] }), ['Job migrate', 'Pod web']],
   ['Helm', finding('upgrade-rejected', 'not-adopted'), ['Job migrate', 'Pod web']],
-  ['Helm', finding('upgrade-rejected', 'not-adopted', { isUnconfirmed: true }), []],
+  ['Helm', finding('upgrade-rejected', 'not-adopted', { doubts: [{ about: 'surroundings' }] }), []],
   ['Helm', finding('upgrade-rejected', 'new-kind'), []],
   ['Helm', finding('rollout-stuck', 'other'), ['Job migrate']],
   ['Helm', finding('rollout-stuck', 'finished-on-same-node'), []],

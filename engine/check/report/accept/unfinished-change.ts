@@ -15,8 +15,8 @@ import { isWorkload } from '../results/coverage.ts'
 function isOnlyForecast(finding: Finding): boolean {
   const cause = finding.cause as UpgradeRejectedCause | RolloutStuckCause
   // Helm finds an object that is not part of the release. The cause has been reduced to its type, so only
-  // `isUnconfirmed` tells whether that stopped the upgrade.
-  if (cause.type === 'not-adopted') return finding.isUnconfirmed === true
+  // the doubt that the object exists tells whether that stopped the upgrade.
+  if (cause.type === 'not-adopted') return finding.doubts?.some(({ about }) => about === 'surroundings') === true
   // Something else may install the CRD of a new kind first, and a rollout that finished on the same node did finish.
   return cause.type === 'new-kind' || cause.type === 'finished-on-same-node'
 }

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
 import { memoryFiles } from '../../model/file-tree.ts'
 import { aFinding, anApplication, anObjectResult, aReport, PLACE } from '../../model/fixtures.ts'
+import { isUnconfirmed } from '../../model/grade.ts'
 import { withCircumstances } from './circumstances.ts'
 
 /** Whether the one finding of the application at `path` becomes unconfirmed. */
-function isUnconfirmed({
+function isDoubted({
   path = 'web',
   input = '.',
   others = [anApplication()],
@@ -16,7 +17,7 @@ function isUnconfirmed({
   const findings = [aFinding({ severity: 'warning', rule: 'duplicate-key', place, ...finding })]
   const report = aReport({ applications: [anApplication({ path, findings, ...application }), ...others] })
   const files = memoryFiles({ [place.file]: 'a: 1\na: 2', 'README.md': readme })
-  return withCircumstances(report, files, [input]).applications[0].findings[0].isUnconfirmed === true
+  return isUnconfirmed(withCircumstances(report, files, [input]).applications[0].findings[0])
 }
 
 const EXAMPLE = { path: 'examples/web' }
@@ -29,7 +30,7 @@ test.each([
   ['a vendored bundle', { path: 'vendor/web' }],
   ['a NetworkPolicy beside Flannel', { ...POLICY, others: [FLANNEL] }],
   ['a NetworkPolicy if the README installs Flannel', { ...POLICY, readme: 'Apply kube-flannel.yml.' }],
-])('a warning about %s is unconfirmed', (_, circumstances) => expect(isUnconfirmed(circumstances)).toBe(true))
+])('a warning about %s is unconfirmed', (_, circumstances) => expect(isDoubted(circumstances)).toBe(true))
 
 test.each([
   ['a warning about an ordinary application', {}],
@@ -44,4 +45,4 @@ test.each([
   ['a warning about a NetworkPolicy', POLICY],
   ['a warning about a NetworkPolicy beside Flannel and Calico', { ...POLICY, others: [FLANNEL], readme: 'Calico' }],
   ['another warning beside Flannel', { others: [{ ...FLANNEL, findings: [aFinding(POLICY.finding)] }] }],
-])('%s stays confirmed', (_, circumstances) => expect(isUnconfirmed(circumstances)).toBe(false))
+])('%s stays confirmed', (_, circumstances) => expect(isDoubted(circumstances)).toBe(false))

@@ -1,13 +1,16 @@
 /**
- * Marks warnings as unconfirmed because of their circumstances in the repository: they are in an example or something else that nothing deploys, in code
+ * Adds a doubt to warnings because of their circumstances in the repository: they are in an example or something else that nothing deploys, in code
  * that others wrote, or about NetworkPolicies that the network plugin ignores. This changes only how much room a report gives them.
  */
 
+import { mayBeMeant, unseen } from '../../findings/doubts.ts'
 import { isRecordedState } from '../../load/files/recorded-state.ts'
 import { fileText } from '../../load/files/text.ts'
 import { isDeployed } from '../../model/deployment-evidence.ts'
+import type { OptionalDoubt } from '../../model/doubt.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
+import { withDoubts } from '../../model/grade.ts'
 import { join, relative } from '../../model/paths.ts'
 import type { ApplicationResult, Report } from '../../model/report.ts'
 import { isExamplePath } from '../../model/stage.ts'
@@ -61,6 +64,10 @@ function ignoresNetworkPolicies({ applications }: Report, files: FileTree, folde
 
 const ruleAndPlace = ({ rule, place }: Finding): string => `${rule} ${placeText(place)}`
 
+/** The user's answer about the deployment settles such a finding, whatever its circumstances are. */
+const isAskedAbout = ({ doubts = [] }: Finding): boolean =>
+  doubts.some(({ about }) => about === 'use' || about === 'content')
+
 /** @param paths What the user asked to check. The folders in these paths themselves say nothing. */
 export function withCircumstances(report: Report, files: FileTree, paths: readonly string[]): Report {
   const folders = paths.filter((path) => isFolder(files, path))
@@ -79,13 +86,18 @@ export function withCircumstances(report: Report, files: FileTree, paths: readon
     relevant.filter(({ rule }) => rule === 'duplicate-key').map(({ place }) => place.file),
   )
   const dumps = new Set([...filesWithDuplicates].filter((file) => isRecordedState(files, file)))
-  const isDoubtful = (finding: Finding): boolean =>
-    !relevantPlaces.has(ruleAndPlace(finding)) ||
-    (finding.rule === 'duplicate-key' && dumps.has(finding.place.file)) ||
-    (ignoresPolicies && NETWORK_POLICY_RULES.has(finding.rule)) ||
-    (AUTHORING_RULES.has(finding.rule) && isThirdPartyPath(belowInput(finding.place.file)))
-  const marked = (finding: Finding): Finding =>
-    finding.severity === 'warning' && isDoubtful(finding) ? { ...finding, isUnconfirmed: true } : finding
+  const doubtOf = (finding: Finding): OptionalDoubt => {
+    const { rule, place } = finding
+    if (!relevantPlaces.has(ruleAndPlace(finding)))
+      return mayBeMeant('it is in an example, or in something else that nothing deploys')
+    if (rule === 'duplicate-key' && dumps.has(place.file)) return mayBeMeant('the file records the state of a cluster')
+    if (ignoresPolicies && NETWORK_POLICY_RULES.has(rule)) return unseen('Flannel alone enforces no NetworkPolicy')
+    return AUTHORING_RULES.has(rule) && isThirdPartyPath(belowInput(place.file)) && mayBeMeant('others wrote the file')
+  }
+  const marked = (finding: Finding): Finding => {
+    const doubt = finding.severity === 'warning' && !isAskedAbout(finding) && doubtOf(finding)
+    return doubt ? withDoubts(finding, [doubt]) : finding
+  }
   return {
     ...report,
     applications: report.applications.map((application) => ({

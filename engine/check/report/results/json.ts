@@ -15,7 +15,7 @@ import type {
 } from '../../model/check-result.ts'
 import { evidenceText, isDeployed } from '../../model/deployment-evidence.ts'
 import type { PACKAGED_LINE, Place } from '../../model/finding.ts'
-import { awaitsAnswer, guessesOf, whyNotDeployed } from '../../model/grade.ts'
+import { awaitsAnswer, guessesOf, isSuggestion, whyNotDeployed } from '../../model/grade.ts'
 import { minorText, SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
 import type { ApplicationResult, Report } from '../../model/report.ts'
 import type { ReplicaSeries, WorkloadOutcome } from '../../model/scenario-result.ts'
@@ -61,14 +61,12 @@ function findingJson<One extends ReportedFinding>(reported: One) {
     rule,
     isLint: _isLint,
     isInconclusive,
-    isSuggestion,
     baselineId: _,
     formerIdentity: _formerIdentity,
     cause: _cause,
     foldPattern: _foldPattern,
     isWrongKey: _isWrongKey,
     isAdvice: _isAdvice,
-    isUnconfirmed: _isUnconfirmed,
     impact: _impact,
     doubts: _doubts,
     ...finding
@@ -86,7 +84,7 @@ function findingJson<One extends ReportedFinding>(reported: One) {
     ...(guesses.length > 0 && { guesses }),
     ...(notDeployed !== undefined && { notDeployed }),
     ...(isInconclusive && { inconclusive: true }),
-    ...(isSuggestion && { suggestion: true }),
+    ...(isSuggestion(reported) && { suggestion: true }),
   }
 }
 

@@ -23,6 +23,7 @@ import { dnsDenialOf, predictOutcome } from '../../deploy/calls/outcome.ts'
 import { connectsInSimulation } from '../../deploy/calls/trace.ts'
 import { diagnoseHost, serviceNameOf } from '../../deploy/calls/unknown-host.ts'
 import { describeFailedCall } from '../../findings/calls/failed-call-text.ts'
+import { mayBeMeant } from '../../findings/doubts.ts'
 import { referencesByNameOf } from '../../load/references/edges.ts'
 import { possibleCreator } from '../../load/references/operators.ts'
 import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
@@ -62,17 +63,16 @@ const callsIn = memoize((lintInput: IndexedLintInput) => {
   }
 })
 
-/**
- * Whether the host resembles no Service of the input. It may then be a default that is overridden, or belong to a
- * feature that is off.
- */
+/** Whether the host resembles no Service of the input. */
 const lacksNearMiss = ({ failure }: CallProblem['failedCall']): boolean =>
   failure.type === 'unknown-host' && failure.missingService !== undefined && !failure.remedy
 
 const asLintProblem = ({ place, failedCall }: CallProblem): LintProblem => ({
   ...describeFailedCall(failedCall),
   place,
-  isUnconfirmed: lacksNearMiss(failedCall),
+  doubt:
+    lacksNearMiss(failedCall) &&
+    mayBeMeant('the address may be a default that is overridden, or belong to a feature that is off'),
   cause: { type: 'failed-call', failedCall },
 })
 

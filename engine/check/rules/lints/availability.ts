@@ -1,8 +1,10 @@
 /** Lints about staying available through drains, rollouts, node failures and autoscaling. */
+
 import type { Deployment, PodDisruptionBudget, PodSpec } from '../../../api/types.generated.ts'
 import { getOwn } from '../../../std/own.ts'
 import { counted } from '../../../std/plural.ts'
 import { sortedKeys } from '../../../std/sorted.ts'
+import { mayBeMeant } from '../../findings/doubts.ts'
 import { formatSelector, joinNames, kindAndName, quote } from '../../findings/wording.ts'
 import { asWritten } from '../../model/as-written.ts'
 import { blockedPodCount, budgetSetting } from './budgets.ts'
@@ -175,8 +177,9 @@ export const AVAILABILITY: Lints = {
         typeof replicas === 'number' &&
         autoscaler && {
           message: `spec.replicas is set to ${replicas}, but ${kindAndName(autoscaler)} manages the replica count`,
-          // At the minimum, an apply changes something only while the workload is scaled up.
-          isUnconfirmed: replicas === (autoscaler.spec?.minReplicas ?? 1),
+          doubt:
+            replicas === (autoscaler.spec?.minReplicas ?? 1) &&
+            mayBeMeant('at the minimum, an apply changes something only while the workload is scaled up'),
         }
       )
     },

@@ -1,4 +1,5 @@
 /** The lint for a server that binds the loopback address although a Service or a probe connects to it. */
+
 import type { Container, Pod } from '../../../api/types.generated.ts'
 import {
   type LoopbackListener,
@@ -15,6 +16,7 @@ import {
 } from '../../../diagnosis/readiness/loopback-settings.ts'
 import { portNumber } from '../../../node/kubelet/kuberuntime/container-ports.ts'
 import { describeLoopbackListener, LOOPBACK_FIX } from '../../findings/cluster/loopback-listener.ts'
+import { unseen } from '../../findings/doubts.ts'
 import type { LintContext, LintProblem, LintResult, Lints } from './input/lint.ts'
 import { type MountedFile, mountedFilesOf } from './input/received.ts'
 import { hasKnownListeningPorts } from './service-ports.ts'
@@ -80,8 +82,8 @@ function observedListenerProblem(
   // The rule `not-ready` already reports a refused probe. This lint repeats it only if it can add the place in a
   // ConfigMap.
   if (probedListener(container, [listener]) && !location?.place) return undefined
-  // A socket at `::` may work in a real cluster that has IPv6, so that finding is unconfirmed.
-  return { message: refusalMessage(listener, clients), ...location, isUnconfirmed: listener.addresses.includes('::') }
+  const doubt = listener.addresses.includes('::') && unseen('a socket at :: may work in a cluster that has IPv6')
+  return { message: refusalMessage(listener, clients), ...location, doubt }
 }
 
 /** For a server that is not simulated, so that only its settings suggest where it listens. */
@@ -107,7 +109,7 @@ function configuredListenerProblems({
       message: refusalMessage({ container: container.name, port, addresses: [setting.address] }, clients),
       ...setting.location,
       details: [`This assumes that "${setting.text}" sets the address of the server.`],
-      isUnconfirmed: true,
+      doubt: unseen('the server is not simulated, and may listen elsewhere'),
     }
   })
 }

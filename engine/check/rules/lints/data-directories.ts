@@ -5,6 +5,7 @@ import { normalizePath } from '../../../images/file-tree.ts'
 import { POSTGRES_17_DATA, volumesBelowMounts } from '../../../images/registry/image-volumes.ts'
 import { hasSubPath } from '../../../node/kubelet/volumes/sub-path-snapshots.ts'
 import { configLookupIn } from '../../deploy/container/config-objects.ts'
+import { unseen, WHAT_EXISTS } from '../../findings/doubts.ts'
 import { EMPTY_DATA_DIRECTORIES, type EmptyDataDirectory } from '../../knowledge/empty-data-directories.ts'
 import { serverImageOf } from './image-knowledge.ts'
 import { clusterInventoriesOf } from './input/cluster-index.ts'
@@ -61,7 +62,9 @@ function dataDirectoryAtDiskRoot(container: Container, context: LintContext): Li
     message: `container "${container.name}" has its data directory ${directory} at the root of volume "${mount.name}", and ${server.product} does not initialize a directory that contains lost+found`,
     path: mountPathField(container, mount),
     details: ['This assumes that the claim gets a new disk with an ext4 file system.'],
-    isUnconfirmed: !declaredClass(claim.storageClassName, context.lintInput),
+    doubt:
+      !declaredClass(claim.storageClassName, context.lintInput) &&
+      unseen('the input does not have the StorageClass of the claim', WHAT_EXISTS),
   }
 }
 
@@ -147,7 +150,11 @@ function dataNotOnVolume(container: Container, context: LintContext): LintResult
   const problem =
     mountAtFormerDirectory(container, location) ?? mountAboveImageVolume(container, context.pod!, location)
   if (!problem || !location.isAssumed) return problem
-  return { ...problem, isUnconfirmed: true, details: ['This assumes that envFrom does not set PGDATA.'] }
+  return {
+    ...problem,
+    doubt: unseen('envFrom may set PGDATA'),
+    details: ['This assumes that envFrom does not set PGDATA.'],
+  }
 }
 
 export const DATA_DIRECTORY_LINTS: Lints = {

@@ -6,6 +6,7 @@ import { run } from '../../../cluster/run.ts'
 import { seconds } from '../../../std/time.ts'
 import { NO_NODES, startCluster } from '../../deploy/apply/start.ts'
 import { queriesOf } from '../../load/references/cluster-queries.ts'
+import { isUnconfirmed } from '../../model/grade.ts'
 import { indexManifests } from '../../model/inventory.ts'
 import { applyValid, type Fields, manifestsOf } from '../fixtures.ts'
 import { runLints } from '../run-lints.ts'
@@ -60,4 +61,4 @@ export function lint(name: string, input: LintCase): readonly string[] {
 
 /** For each finding, whether it is unconfirmed. */
 export const areUnconfirmed = (name: string, input: LintCase): readonly boolean[] =>
-  runLints(lintInputOf(input), [lintNamed(name)!]).map(({ isUnconfirmed }) => isUnconfirmed === true)
+  runLints(lintInputOf(input), [lintNamed(name)!]).map(isUnconfirmed)

@@ -1,8 +1,10 @@
 /** A lint that compares the imagePullSecrets of the Pods of an application. */
+
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Pod, ServiceAccount } from '../../../api/types.generated.ts'
 import { type ImageReference, isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
 import { memoize } from '../../../std/cache.ts'
+import { unseen } from '../../findings/doubts.ts'
 import { kindAndName } from '../../findings/wording.ts'
 import type { IndexedLintInput } from './input/indexed-input.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
@@ -52,8 +54,7 @@ function missingPullSecret(pod: Pod, { lintInput }: LintContext): LintResult {
   if (!image || !other) return undefined
   return {
     message: `the Pod has no imagePullSecrets, but ${kindAndName(lintInput.ownerOf(other).object)} pulls from ${scopeOf(image)} with Secret "${pullSecretOf(other)}"`,
-    // The image may be public, or the nodes may have credentials.
-    isUnconfirmed: true,
+    doubt: unseen('the image may be public, or the nodes may have credentials'),
   }
 }
 

@@ -15,6 +15,7 @@ import { memoize } from '../../../std/cache.ts'
 import { scaledIntOrString } from '../../../std/int-or-string.ts'
 import { hasSorted } from '../../../std/sorted.ts'
 import { minutes } from '../../../std/time.ts'
+import { unseen, WHICH_NODES } from '../../findings/doubts.ts'
 import { OPEN_STORAGE } from '../../knowledge/open-storage.ts'
 import type { IndexedLintInput } from './input/indexed-input.ts'
 import type { LintProblem } from './input/lint.ts'
@@ -200,7 +201,12 @@ export function rolloutBlocker(lintInput: IndexedLintInput, deployment: Deployme
         fix: 'Set spec.strategy.type: Recreate, or use a StatefulSet or a ReadWriteMany volume.',
         ...(blocker.type === 'multi-attach' && {
           cause: { type: 'multi-attach' },
-          isUnconfirmed: !declaresNodesAndStorage(lintInput, deployment),
+          doubt:
+            !declaresNodesAndStorage(lintInput, deployment) &&
+            unseen(
+              'the cluster may have one node, or volumes that need no attachment',
+              lintInput.hasInferredNodes ? WHICH_NODES : undefined,
+            ),
         }),
       }
     case 'quota':

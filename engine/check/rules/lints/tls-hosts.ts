@@ -3,12 +3,14 @@
  *
  * Upstream: pkg/controller/certificate-shim of cert-manager (validateIngressTLSBlock)
  */
+
 import type { Ingress, IngressTLS } from '../../../api/types.generated.ts'
 import { memoize } from '../../../std/cache.ts'
 import { wildcardOf } from '../../../std/host.ts'
 import { jsonListAt } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
+import { unseen } from '../../findings/doubts.ts'
 import { joinNames, quote } from '../../findings/wording.ts'
 import { specFieldOf } from '../../load/references/built-in-edges.ts'
 import { stringAt, stringsAt } from '../../load/references/fields.ts'
@@ -78,7 +80,8 @@ function mismatchedHosts(ingress: Ingress, { lintInput, manifest }: LintContext)
     const message = `spec.tls lists ${listOf(unused)}, which no rule has, and not the host ${listOf(uncovered)}`
     // ingress-nginx and Traefik choose a certificate by its own names, which are those of spec.tls only if cert-manager issues it.
     const hasTypo = uncovered.some((host) => unused.some((name) => isMisspelling(name, host)))
-    return { message, value: unused[0], isUnconfirmed: !hasTypo && !issuerAnnotationOf(ingress) }
+    const doubt = !hasTypo && !issuerAnnotationOf(ingress) && unseen('the certificate may cover the host all the same')
+    return { message, value: unused[0], doubt }
   }
   const wildcards = tlsHosts.filter((name) => name.startsWith('*.'))
   return uncovered
@@ -171,8 +174,8 @@ function unissuedCertificates(ingress: Ingress, { lintInput, manifest }: LintCon
     const secured = securedHostsInCluster(lintInput)
     if (ruleHostsOf(ingress).every((host) => secured.some((name) => covers(name, host)))) return undefined
     const message = `it has the annotation ${annotation}, but no spec.tls`
-    // A proxy in front of the cluster may terminate TLS, so that the annotation is only left over.
-    return { message, path: ['metadata', 'annotations', annotation], isUnconfirmed: true }
+    const doubt = unseen('a proxy in front of the cluster may terminate TLS')
+    return { message, path: ['metadata', 'annotations', annotation], doubt }
   }
   const incomplete = entries.flatMap(({ hosts, secretName }, index) => {
     if (hosts?.length && secretName) return []

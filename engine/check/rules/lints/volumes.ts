@@ -5,6 +5,7 @@ import type { Container, Pod, StatefulSet, Volume } from '../../../api/types.gen
 import { objectSourceOf } from '../../../node/kubelet/volumes/projection.ts'
 import { configLookupIn } from '../../deploy/container/config-objects.ts'
 import { pathInVolume, projectedFilesOf } from '../../deploy/container/mounts.ts'
+import { mayBeMeant } from '../../findings/doubts.ts'
 import { joinNames, quote } from '../../findings/wording.ts'
 import { isWithin } from '../../model/paths.ts'
 import { didYouMean } from '../../schema/did-you-mean.ts'
@@ -49,7 +50,7 @@ function unmountedVolumes(pod: Pod, { object }: LintContext): LintResult {
   const volumes = (pod.spec.volumes ?? []).filter(
     (volume) => volume.persistentVolumeClaim ?? volume.configMap ?? volume.secret ?? projectsConfiguration(volume),
   )
-  // An unmounted claim loses data. Configuration may reach the container in another way.
+  // An unmounted claim loses data.
   const holdsConfiguration = (name: string): boolean =>
     volumes.some((volume) => volume.name === name && !volume.persistentVolumeClaim)
   return [...volumes.map(({ name }) => name), ...templates.flatMap((template) => template.metadata?.name ?? [])]
@@ -57,7 +58,7 @@ function unmountedVolumes(pod: Pod, { object }: LintContext): LintResult {
     .map((name) => ({
       message: `no container mounts volume "${name}"`,
       value: name,
-      isUnconfirmed: holdsConfiguration(name),
+      doubt: holdsConfiguration(name) && mayBeMeant('the configuration may reach the container in another way'),
     }))
 }
 

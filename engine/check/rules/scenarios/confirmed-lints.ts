@@ -3,7 +3,7 @@
  * a scenario does, its finding replaces that of the lint.
  */
 import type { DeployedWorkload } from '../../deploy/monitor/workload.ts'
-import { type DisruptionCause, describeDisruptionCause } from '../../findings/scenarios/disruption-cause.ts'
+import { type DisruptionCause, isCertainOutage } from '../../findings/scenarios/disruption-cause.ts'
 import { type Finding, type Place, placeText } from '../../model/finding.ts'
 import type { LocatedCause } from './experiment.ts'
 
@@ -57,7 +57,7 @@ export function lintsConfirmedBy(
   { cause, place }: LocatedCause,
 ): readonly ConfirmedLint[] {
   const lint = predictingLint(cause)
-  return lint && describeDisruptionCause(cause).severity === 'error' ? [{ lint, object: title, place }] : []
+  return lint && isCertainOutage(cause) ? [{ lint, object: title, place }] : []
 }
 
 /** A lint may name another object than the scenario does, such as the PodDisruptionBudget, and then points at the same field. */

@@ -11,7 +11,11 @@ import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import { withWebhookFailures } from '../../deploy/cluster/webhook-failures.ts'
 import { type DeployedWorkload, deployedWorkloadsOf } from '../../deploy/monitor/workload.ts'
 import { createFinding, type Rule } from '../../findings/rule.ts'
-import { describeDisruptionCause, type ScenarioCause } from '../../findings/scenarios/disruption-cause.ts'
+import {
+  describeDisruptionCause,
+  isCertainOutage,
+  type ScenarioCause,
+} from '../../findings/scenarios/disruption-cause.ts'
 import { scenarioDrainRule } from '../../findings/scenarios/scenario-drain.ts'
 import { FAULT_SCENARIO_RULES } from '../../findings/scenarios/scenario-fault.ts'
 import { scenarioNodeLossRule } from '../../findings/scenarios/scenario-node-loss.ts'
@@ -146,7 +150,7 @@ function problemKeyOf({ cause }: Occurrence): string {
 
 /** One finding for all occurrences of a root cause in a workload. The first of the most severe ones supplies the timeline. */
 function scenarioFinding(occurrences: readonly Occurrence[]): Finding {
-  const worst = occurrences.find(({ cause }) => describeDisruptionCause(cause).severity === 'error') ?? occurrences[0]!
+  const worst = occurrences.find(({ cause }) => isCertainOutage(cause)) ?? occurrences[0]!
   const { scenario, workload, timeline, cause, place } = worst
   const alsoFoundBy = unique(occurrences.map((occurrence) => occurrence.scenario)).filter((name) => name !== scenario)
   const rule = isFaultKind(scenario) ? FAULT_SCENARIO_RULES.get(scenario)! : SCENARIO_RULES[scenario]

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { describeStall } from '../../findings/scenarios/stall-text.ts'
+import { severityOf } from '../../model/grade.ts'
 import { claim, container, deployment, factsOf, mountingClaim, statefulSet } from '../fixtures.ts'
 import { podEvent, stallOf } from './fixtures.ts'
 import { stallCause } from './stall-causes.ts'
@@ -91,7 +92,8 @@ test.each([
   [true, 'warning'],
   [false, 'error'],
 ])('with hasInferredNodes %s, a lack of capacity has the severity %s', (hasInferredNodes, severity) => {
-  expect(describeStall(stallCause(stallOf({ ...NO_CPU, hasInferredNodes })).cause).severity).toBe(severity)
+  const text = describeStall(stallCause(stallOf({ ...NO_CPU, hasInferredNodes })).cause)
+  expect(severityOf(text.severity, text.doubt ? [text.doubt] : [])).toBe(severity)
 })
 
 test.each([

@@ -145,10 +145,9 @@ function schedulingDependentRollouts(upgrade: SimulatedUpgrade): readonly Findin
     .filter(({ rule, cause }) => rule === STUCK_LINT && cause.type === 'multi-attach')
     .filter(({ object }) => rolled.some(({ workload }) => workload.title === object))
     .map(({ isLint: _isLint, ...lintFinding }) => ({
-      // The severity and the fix remain those of the lint.
+      // The doubts and the fix remain those of the lint.
       ...lintFinding,
       ...createFinding(rolloutStuckRule, lintFinding, { type: 'finished-on-same-node' }),
-      severity: lintFinding.severity,
       predictedBy: [STUCK_LINT],
     }))
 }

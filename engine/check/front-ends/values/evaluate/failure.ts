@@ -3,9 +3,12 @@
  * candidates. A candidate is a set of changes to the Helm values or the release name with which the search renders a
  * chart.
  */
+
 import { helmFailureOf } from '../../../findings/helm/helm-render.ts'
 import { apiErrorOf } from '../../../findings/manifests/api-errors.ts'
+import type { Doubt } from '../../../model/doubt.ts'
 import type { Finding } from '../../../model/finding.ts'
+import { impactOf, withDoubts } from '../../../model/grade.ts'
 import { kindOf, titleOf } from '../../../model/identity.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import { withoutChartValues } from '../../../model/stable-text.ts'
@@ -83,15 +86,21 @@ function failureOrigin(finding: Finding, manifests: readonly Manifest[]): string
 /** One template often renders any kind of workload, and repeats a mistake in each probe. */
 const INTERCHANGEABLE = /\b(?:Deployment|StatefulSet|DaemonSet|(?:startup|liveness|readiness)Probe)\b/g
 
+const MAY_NEED_MORE: Doubt = {
+  about: 'tried-values',
+  reason: 'whoever sets these values may also supply what they need',
+  hasEvidence: true,
+}
+
 /** Only what Helm or the API server refuses stays an error. Shard results hold digests of the key, so its form must not change. */
 export function toCandidateFailure(finding: Finding, manifests: readonly Manifest[]): CandidateFailure {
   const { rule } = finding
-  const becomesWarning = finding.severity === 'error' && !REJECTION_RULES.has(rule)
+  const isDoubtful = impactOf(finding) === 'error' && !REJECTION_RULES.has(rule)
   // An ignored value is identified by its path and its templates, which do not depend on the candidate.
   const pattern = rule === 'ignored-value' ? finding.message : withoutChartValues(finding.message)
   return {
     key: `${rule} ${failureOrigin(finding, manifests)} ${pattern}`.replace(INTERCHANGEABLE, ''),
-    finding: becomesWarning ? { ...finding, severity: 'warning' } : finding,
+    finding: withDoubts(finding, isDoubtful ? [MAY_NEED_MORE] : []),
     template: templateNameOf((failingManifest(finding, manifests) ?? finding).place.file),
   }
 }

@@ -1,6 +1,8 @@
 /** Lints for a command that is written as if a shell split it into words. The container runtime passes each item of the list as it is. */
+
 import type { ReceivedCommand } from '../../../deploy/container/commands.ts'
 import type { ReceivedContainer } from '../../../deploy/container/received-container.ts'
+import { unseen } from '../../../findings/doubts.ts'
 import type { Lints } from '../input/lint.ts'
 import { type ContainerProblem, checkContainers, commandText, type Detector, hasStartError } from './container-check.ts'
 import { mayBeInterpreted, SHELL, shellCallOf } from './shell.ts'
@@ -71,8 +73,7 @@ const operatorWithoutShell: CommandDetector = (command, subject) => {
     message: `${subject} has the shell operator "${operator.written!.replace(/\s*\/.*/, '')}", but no shell reads it`,
     why: 'The program receives the operator, and all that follows it, as arguments.',
     fix: THROUGH_SHELL,
-    // An entrypoint may join its arguments and evaluate them.
-    isUnconfirmed: command.followsEntrypoint,
+    doubt: command.followsEntrypoint && unseen('the entrypoint may join its arguments and evaluate them'),
   }
 }
 
@@ -95,8 +96,9 @@ const flagWithValue: CommandDetector = (command, subject, { container }) => {
     message: `${subject} has ${flag} and the words after it in one item`,
     why: 'The program receives the item as one argument, and does not recognise the flag or its value.',
     fix: `Make each word an item of the list, or write ${flag}=VALUE.`,
-    // A script that starts the program may split its arguments again.
-    isUnconfirmed: command.followsEntrypoint || /\.sh$/.test(command.words[0]!.text),
+    doubt:
+      (command.followsEntrypoint || /\.sh$/.test(command.words[0]!.text)) &&
+      unseen('a script that starts the program may split its arguments again'),
   }
 }
 

@@ -39,7 +39,7 @@ export function checkContainers(...detectors: readonly Detector[]): (pod: Pod, c
           .map((problem) => ({ pod, problem }))
       }),
     )
-    const confirmedFirst = all.toSorted((a, b) => Number(!!a.problem.isUnconfirmed) - Number(!!b.problem.isUnconfirmed))
+    const confirmedFirst = all.toSorted((a, b) => Number(!!a.problem.doubt) - Number(!!b.problem.doubt))
     return distinctBy(confirmedFirst, ({ problem: { at } }) => `${titleOf(at.manifest)} ${pathText(at.path)}`)
   })
   return (subject, { lintInput }) =>

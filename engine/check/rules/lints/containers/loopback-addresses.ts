@@ -2,10 +2,12 @@
  * The lint for a container that is told to connect to a loopback port which nothing in its Pod serves. An image may listen on any port, so
  * it needs evidence of what was meant: a Service with that port, or another container of the Pod that declares other ports.
  */
+
 import type { Service } from '../../../../api/types.generated.ts'
 import { addressesAmong } from '../../../../diagnosis/addresses/addresses.ts'
 import { keyValuePairsIn } from '../../../../diagnosis/addresses/fields.ts'
 import type { ReceivedContainer } from '../../../deploy/container/received-container.ts'
+import { mayBeMeant, unseen } from '../../../findings/doubts.ts'
 import { joinNames } from '../../../findings/wording.ts'
 import { clusterInventoriesOf } from '../input/cluster-index.ts'
 import type { Lints } from '../input/lint.ts'
@@ -137,7 +139,10 @@ function problemOf(
       at: setting.value,
       message: `${statement}, but that server is behind Service "${service}" and not in this Pod`,
       fix: `Use the host name ${service}.`,
-      isUnconfirmed: isHttp && SERVES_PAGES.test(`${received.workload.name} ${received.container.image}`),
+      doubt:
+        isHttp &&
+        SERVES_PAGES.test(`${received.workload.name} ${received.container.image}`) &&
+        mayBeMeant('the program may hand the URL to a browser'),
     }
   const words = wordsOfName(setting.name)
   if (others.length === 0)
@@ -145,7 +150,7 @@ function problemOf(
       ? {
           at: setting.value,
           message: `${statement}, but the Pod has no other container to serve it`,
-          isUnconfirmed: true,
+          doubt: unseen('the container may run that server itself'),
         }
       : undefined
   if (!/\b(?:upstreams?|backend|target|scrape|proxy)\b/.test(words)) return undefined
@@ -154,8 +159,9 @@ function problemOf(
     at: setting.value,
     message: `${statement}, but the other containers of the Pod declare only port ${ports}`,
     fix: 'Use the port that the other container listens on.',
-    // An exporter often reads a status port that is open only on the loopback address, and is not declared.
-    isUnconfirmed: !/\b(?:upstreams?|backend)\b/.test(words),
+    doubt:
+      !/\b(?:upstreams?|backend)\b/.test(words) &&
+      unseen('another container may open a status port without declaring it'),
   }
 }
 

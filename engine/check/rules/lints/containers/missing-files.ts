@@ -1,8 +1,10 @@
 /** The lint for a path in a command or a variable at which the container's mounts put no file. */
+
 import { absolutePath } from '../../../../shell/command.ts'
 import type { ReceivedCommand } from '../../../deploy/container/commands.ts'
 import { mountAt, type ReceivedMount } from '../../../deploy/container/mounts.ts'
 import type { ReceivedContainer } from '../../../deploy/container/received-container.ts'
+import { unseen } from '../../../findings/doubts.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
 import { baseName, isWithin } from '../../../model/paths.ts'
 import { closestName } from '../../../schema/did-you-mean.ts'
@@ -113,7 +115,7 @@ function lackingFileProblem(named: NamedPath, mount: ReceivedMount): Omit<Contai
   return {
     message: `${statement} at ${mount.path} has only ${joinNames(names.map(quote))}`,
     ...(meant && { fix: `Name ${mount.path}/${meant}, or give the volume a file with the expected name.` }),
-    isUnconfirmed: !isFile,
+    doubt: !isFile && unseen('the path may be a directory that the program does without'),
   }
 }
 
@@ -154,11 +156,12 @@ const missingFiles: Detector = (received, { lintInput, pod }) => {
   return paths.flatMap((named) => {
     const problem = problemOfPath(named, received)
     if (!problem) return []
-    // Containers that share a ConfigMap through envFrom read only some of its keys.
     const { isLoadedInBulk, manifest } = named.value
     const isShared = isLoadedInBulk === true && receiversOf(lintInput, manifest).length > 1
-    const isUnconfirmed = problem.isUnconfirmed === true || isShared
-    return { ...problem, at: named.value, isUnconfirmed }
+    const doubt = isShared
+      ? unseen('containers that share a ConfigMap through envFrom read only some of its keys')
+      : problem.doubt
+    return { ...problem, at: named.value, doubt }
   })
 }
 

@@ -1,7 +1,10 @@
 /** Lints for a reference to a variable that nothing expands: `${NAME}` without a shell, and a `$(NAME)` that the kubelet leaves as it is. */
+
 import { HOOKS, PROBES, type ReceivedCommand } from '../../../deploy/container/commands.ts'
 import type { ReceivedContainer } from '../../../deploy/container/received-container.ts'
+import { unseen } from '../../../findings/doubts.ts'
 import { SELF_EXPANDING_PROGRAMS } from '../../../knowledge/self-expanding-programs.ts'
+import type { OptionalDoubt } from '../../../model/doubt.ts'
 import { builtInKindOf } from '../../../model/identity.ts'
 import { closestName } from '../../../schema/did-you-mean.ts'
 import type { Lints } from '../input/lint.ts'
@@ -74,12 +77,16 @@ const EVALUATED_LATER =
 const isPlainValue = ({ name, value }: Setting): boolean =>
   !/\s/.test(value.text.trim()) && !EVALUATED_LATER.test(wordsOfName(name).replace(/\bconfig (?:file|path)\b/, ''))
 
-/** These report that the server is up, even for a wrong user or password. */
-const ignoresLogin = ({ words }: ReceivedCommand): boolean =>
-  /(?:^|\/)(?:pg_isready|mysqladmin|mariadb-admin)$/.test(words[0]?.text ?? '')
+const doubtAboutLogin = ({ words }: ReceivedCommand): OptionalDoubt =>
+  /(?:^|\/)(?:pg_isready|mysqladmin|mariadb-admin)$/.test(words[0]?.text ?? '') &&
+  unseen('the program reports that the server is up even for a wrong user or password')
+
+const doubtAboutProgram = (command: ReceivedCommand): OptionalDoubt =>
+  /\.sh$/.test(command.words[0]!.text) ? unseen('the script may evaluate its arguments') : doubtAboutLogin(command)
 
 /** Most images do not set these, and then a reference to the former value only adds a directory that does not exist. */
-const OFTEN_UNSET = /^(?:LD_LIBRARY_PATH|PYTHONPATH)$/
+const doubtAboutSearchPath = (name: string): OptionalDoubt =>
+  /^(?:LD_LIBRARY_PATH|PYTHONPATH)$/.test(name) && unseen(`the image may not set ${name}`)
 
 function fixInCommand({ role }: ReceivedCommand, { container }: ReceivedContainer, name: string): string {
   const hasLiteralValue = container.env?.some((variable) => variable.name === name && !variable.valueFrom)
@@ -100,13 +107,11 @@ function shellReferencesInCommand(received: ReceivedContainer, command: Received
     const unknown = /\w\$[A-Z_]/.test(value.written!) ? undefined : references[0]
     const reference = defined ?? (received.hasUnknownVariables ? unknown : undefined)
     if (!reference) return []
-    // A script may evaluate its arguments.
-    const runsScript = /\.sh$/.test(command.words[0]!.text)
     return {
       at: value,
       message: `${subject} has ${reference.text}, but no shell runs to expand it`,
       fix: fixInCommand(command, received, reference.name),
-      isUnconfirmed: !defined || runsScript || ignoresLogin(command),
+      doubt: defined ? doubtAboutProgram(command) : unseen('the container may not have that variable'),
     }
   })
 }
@@ -128,7 +133,7 @@ function referenceInVariable(received: ReceivedContainer, setting: Setting): Con
     return {
       ...problem,
       fix: `Write the value in full. The kubelet does not know the ${name} of the image or the runtime.`,
-      isUnconfirmed: OFTEN_UNSET.test(name),
+      doubt: doubtAboutSearchPath(name),
     }
   const fix = value.source
     ? `Set the variable in env instead, with $(${name}). The kubelet expands nothing in the values of a ConfigMap.`
@@ -174,7 +179,7 @@ function undefinedReason(
   name: string,
   received: ReceivedContainer,
   { siblings }: ContainerContext,
-): Pick<ContainerProblem, 'message' | 'fix' | 'isUnconfirmed'> {
+): Pick<ContainerProblem, 'message' | 'fix' | 'doubt'> {
   if (SET_BY_RUNTIME.test(name))
     return {
       message: 'which only the image or the container runtime sets',
@@ -182,18 +187,17 @@ function undefinedReason(
         name === 'HOSTNAME'
           ? 'Define a variable from the field metadata.name, and refer to that.'
           : 'Write the value in full.',
-      isUnconfirmed: OFTEN_UNSET.test(name),
+      doubt: doubtAboutSearchPath(name),
     }
   if (received.variables.has(name))
     return { message: 'which is not defined before it', fix: `Move ${name} above this variable in env.` }
   const owner = siblings.find(({ variables }) => variables.has(name))
   if (owner) return { message: `which only container "${owner.container.name}" defines` }
   const meant = closestName(name, [...received.variables.keys()])
-  // Without a similar name, a webhook may add the variable, or a pipeline may replace the reference.
   return {
     message: 'which the container does not define',
     ...(meant && { fix: `Did you mean $(${meant})?` }),
-    isUnconfirmed: !meant,
+    doubt: !meant && unseen('a webhook may add the variable, or a pipeline may replace the reference'),
   }
 }
 
@@ -235,7 +239,7 @@ function undefinedInHandler(received: ReceivedContainer, command: ReceivedComman
       message: `${commandText(received, command)} refers to ${reference.text}, but ${limit}`,
       why: "The command does not get the variable's value.",
       fix: `Run the command through a shell, and write "$${reference.name}".`,
-      isUnconfirmed: ignoresLogin(command),
+      doubt: doubtAboutLogin(command),
     }
   })
 }

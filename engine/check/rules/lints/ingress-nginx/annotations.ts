@@ -1,10 +1,12 @@
 /** Finds annotations for ingress-nginx that it does not read or cannot parse. */
+
 import type { Ingress, Service } from '../../../../api/types.generated.ts'
 import { serviceBackendsOf } from '../../../../controllers/ingress/routes.ts'
 import { ANNOTATION_PREFIX } from '../../../../controllers/ingress/settings.ts'
 import { distinctBy } from '../../../../std/lists.ts'
 import { getOwn } from '../../../../std/own.ts'
 import { isMisspelling, similarName } from '../../../../std/similar-name.ts'
+import { unseen } from '../../../findings/doubts.ts'
 import { INGRESS_NGINX_ANNOTATIONS, type NginxAnnotations } from '../../../knowledge/ingress-nginx-annotations.ts'
 import type { LintContext, LintProblem, LintResult } from '../input/lint.ts'
 import { storedObjects } from '../input/lint-input.ts'
@@ -125,8 +127,7 @@ export function invalidAnnotations(ingress: Ingress, { lintInput }: LintContext)
       path: pathOf(ANNOTATION_PREFIX + name),
       ...(row.failsClosed && { why: 'ingress-nginx answers every request with 503.' }),
       fix: `Use ${format.expected}.`,
-      // No report on a real repository has shown yet that the value reaches the controller as it is written.
-      isUnconfirmed: true,
+      doubt: unseen('the value may be replaced before it reaches the controller'),
     }
   })
 }

@@ -3,10 +3,12 @@
  *
  * Upstream: internal/ingress/controller/template/template.go (buildLocation, buildProxyPass) and internal/ingress/inspector of ingress-nginx
  */
+
 import type { ConfigMap, Ingress } from '../../../../api/types.generated.ts'
 import { ANNOTATION_PREFIX } from '../../../../controllers/ingress/settings.ts'
 import { isGoTrue } from '../../../../std/go-bool.ts'
 import { getOwn } from '../../../../std/own.ts'
+import { mayBeMeant, unseen } from '../../../findings/doubts.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
 import { clusterInventoriesOf } from '../input/cluster-index.ts'
 import type { LintContext, LintResult } from '../input/lint.ts'
@@ -76,9 +78,12 @@ export function lostPaths(ingress: Ingress, { lintInput, manifest }: LintContext
   const collapsed = target === '/' ? prefixes.filter((entry) => entry.path !== target) : []
   if (collapsed.length === 0) return undefined
   const message = `annotation ${REWRITE_TARGET} uses no capture group, so every request under ${pathList(collapsed)} is rewritten to "/"`
-  // It is the usual way to publish a backend that has one page.
   const expectsRest = collapsed.some((entry) => REGEX_SYNTAX.test(entry.path) || PREFIX_OF_MANY_URLS.test(entry.path))
-  return { message, path, isUnconfirmed: !expectsRest }
+  return {
+    message,
+    path,
+    doubt: !expectsRest && mayBeMeant('it is the usual way to publish a backend that has one page'),
+  }
 }
 
 /** One Ingress that rewrites or sets use-regex turns all paths of its host into regular expressions. */
@@ -114,7 +119,6 @@ export function unusableRegexPaths(ingress: Ingress, { lintInput }: LintContext)
     path: mistyped[0].field,
     why: 'Since v1.12, the admission webhook of ingress-nginx rejects such an Ingress, unless strict-validate-path-type is off.',
     fix: 'Set pathType: ImplementationSpecific.',
-    // It works with earlier versions, and without the webhook.
-    isUnconfirmed: true,
+    doubt: unseen('it works with earlier versions of ingress-nginx, and without the webhook'),
   }
 }

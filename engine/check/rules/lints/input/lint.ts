@@ -23,6 +23,7 @@ import type {
 import type { BindingObject, RoleObject } from '../../../../apiserver/rbac.ts'
 import type { JsonObject } from '../../../../std/json-value.ts'
 import type { LintCause } from '../../../findings/lints/lint-cause.ts'
+import type { OptionalDoubt } from '../../../model/doubt.ts'
 import type { Place } from '../../../model/finding.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import type { IndexedLintInput, ReplicatedObject } from './indexed-input.ts'
@@ -76,8 +77,8 @@ export interface LintProblem {
   readonly path?: readonly string[]
   /** Replaces `path`, for a cause in another object. */
   readonly place?: Place
-  /** The failure depends on something that the checker cannot see. */
-  readonly isUnconfirmed?: boolean
+  /** What could make the problem harmless. */
+  readonly doubt?: OptionalDoubt
   /** Replaces the lint's `isAdvice`. */
   readonly isAdvice?: boolean
   /** Evidence, one line each. */

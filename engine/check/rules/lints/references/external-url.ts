@@ -4,6 +4,7 @@
  * Upstream: the CRDs of the Prometheus Operator (spec.externalUrl)
  */
 
+import { mayBeMeant } from '../../../findings/doubts.ts'
 import { PUBLISHED_SERVERS } from '../../../knowledge/published-servers.ts'
 import { specFieldOf } from '../../../load/references/built-in-edges.ts'
 import { writtenLabelsOf } from '../../../load/references/cluster-queries.ts'
@@ -47,6 +48,9 @@ export function internalExternalUrl(resource: Manifest, { lintInput }: LintConte
     message,
     `Set it to the address of the route, such as https://${route.hostsAndPaths![0]}.`,
   )
-  // In the output of a chart, this address is the default, and nothing shows that anyone follows the links.
-  return { ...problem, isUnconfirmed: writtenLabelsOf(resource)['app.kubernetes.io/managed-by'] === 'Helm' }
+  const isFromChart = writtenLabelsOf(resource)['app.kubernetes.io/managed-by'] === 'Helm'
+  return {
+    ...problem,
+    doubt: isFromChart && mayBeMeant('the address is the default of the chart, and nobody may follow the links'),
+  }
 }

@@ -10,6 +10,7 @@ import { memoize } from '../../../../std/cache.ts'
 import { withArticle } from '../../../../std/sentences.ts'
 import { isMisspelling } from '../../../../std/similar-name.ts'
 import { isAlwaysPresent } from '../../../deploy/setup/missing-objects.ts'
+import { mayExist } from '../../../findings/doubts.ts'
 import { differsByAffix } from '../../../load/absence/near-misses.ts'
 import { isKnownToExist, isListedAsAbsent, pipelineCreatorOf } from '../../../load/absence/presence.ts'
 import { isDefaultRole, specFieldOf } from '../../../load/references/built-in-edges.ts'
@@ -242,7 +243,8 @@ function missingTargetProblems(
   if (evidence.fix) return [problem]
   // Without a near miss, a subject is a leftover that no Pod runs as, and a role may come with the platform.
   if (edge.purpose === 'subject') return [{ ...problem, isAdvice: true }]
-  return [{ ...problem, isUnconfirmed: edge.purpose === 'role' && !isListedAsAbsent(lintInput, edge.target) }]
+  const mayComeWithPlatform = edge.purpose === 'role' && !isListedAsAbsent(lintInput, edge.target)
+  return [{ ...problem, doubt: mayComeWithPlatform && mayExist(targetTitle(edge.target)) }]
 }
 
 export const notInInput = ({ target }: ReferenceByName): string => `${targetTitle(target)} is not in the manifests`

@@ -4,6 +4,7 @@
  */
 
 import { type LabelSelector, matchesSelector } from '../../../../api/selector.ts'
+import { unseen, WHAT_EXISTS } from '../../../findings/doubts.ts'
 import { formatSelector, joinNames, quote } from '../../../findings/wording.ts'
 import { matchesExceptForTypos } from '../../../load/absence/near-misses.ts'
 import type { LabelledObject } from '../../../load/references/cluster-queries.ts'
@@ -112,6 +113,11 @@ export const emptySelector =
       `${pathText(path)} (${formatSelector(selector)}) matches no ${kind} in ${where}`,
       evidence.fix,
     )
-    // Without a near miss, it is probably left over from a workload that is gone.
-    return { ...problem, isUnconfirmed: !evidence.fix && !lintInput.isClosed }
+    return {
+      ...problem,
+      doubt:
+        !evidence.fix &&
+        !lintInput.isClosed &&
+        unseen('what it selects may be deployed separately, or be gone', WHAT_EXISTS),
+    }
   }
