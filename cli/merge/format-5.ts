@@ -30,7 +30,7 @@ function migratedAssumption(assumption: JsonObject): JsonObject {
   return type ? { ...assumption, type } : assumption
 }
 
-const isFinding = ({ severity, message, place }: JsonObject): boolean =>
+export const isFinding = ({ severity, message, place }: JsonObject): boolean =>
   typeof severity === 'string' && typeof message === 'string' && isMap(place)
 
 function migratedRule({ rule, lint, object }: JsonObject): string {

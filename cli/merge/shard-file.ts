@@ -15,8 +15,9 @@ import { UsageError } from '../command.ts'
 import type { Shard } from '../parallel/flags.ts'
 import { withScenarioGaps } from './format-3.ts'
 import { withRulesAndCauses } from './format-5.ts'
+import { withDoubtsForFlags } from './format-13.ts'
 
-export const SHARD_FORMAT = 12
+export const SHARD_FORMAT = 13
 
 /** Format 2 only adds optional fields, so format 1 is migrated in the same way. */
 function toFormat3(file: Partial<ShardFile>): Partial<ShardFile> {
@@ -67,6 +68,15 @@ const toFormat11 = (file: Partial<ShardFile>): Partial<ShardFile> =>
 const toFormat12 = (file: Partial<ShardFile>): Partial<ShardFile> =>
   file.kubefoldShard === 11 ? { ...file, kubefoldShard: 12 } : file
 
+function toFormat13(file: Partial<ShardFile>): Partial<ShardFile> {
+  if (file.kubefoldShard !== 12) return file
+  return {
+    ...file,
+    kubefoldShard: 13,
+    result: file.command === 'check' ? withDoubtsForFlags(file.result) : file.result,
+  }
+}
+
 const MIGRATIONS = [
   toFormat3,
   toFormat4,
@@ -78,6 +88,7 @@ const MIGRATIONS = [
   toFormat10,
   toFormat11,
   toFormat12,
+  toFormat13,
 ]
 
 export const SHARD_START = '{"kubefoldShard":'

@@ -175,3 +175,14 @@ test('shards of format 12 keep the moments of a random search, and an exhaustive
     { search: 'random', kinds: [{ momentsSeconds: [0, 18.394] }] },
   ])
 })
+
+test.each([
+  { name: 'shards-12-doubts.jsonl', questions: [] },
+  { name: 'shards-13.jsonl', questions: ['Does your cluster have ConfigMap default/db?'] },
+])('$name keeps a warning that depends on the cluster', async ({ name, questions }) => {
+  const merged = await mergeFixture(name, { 'app.yaml': fixture('shards-13-app.yaml') })
+  expect(merged.code).toBe(0)
+  expect(merged.findings).toMatchObject([{ ruleName: 'missing-object', severity: 'warning' }])
+  expect(merged.findings[0]).not.toHaveProperty('isUnconfirmed')
+  expect(merged.questions.map(({ text }) => text)).toEqual(questions)
+})
