@@ -55,6 +55,7 @@ import {
   reportText,
   requestedRules,
   sourceReader,
+  withVerdict,
   writeReports,
 } from './check/report/index.ts'
 import { printable, withoutWorkflowCommand } from './check/report/printable.ts'
@@ -349,7 +350,7 @@ function formatOf(report: Report, options: Options, args: ParsedArgs, verbose: b
 /** Formats the report. `output` has the flags that format the report, and `args` has all others. */
 async function outputOf(checked: Report, options: Options, args: ParsedArgs, output: ParsedArgs): Promise<CheckOutput> {
   const time = args.text('time')
-  const report = time === undefined ? checked : withTimeNotes(checked, time, options.runs!)
+  const report = withVerdict(time === undefined ? checked : withTimeNotes(checked, time, options.runs!))
   const format = formatOf(report, options, args, output.isSet('verbose'))
   const { exit } = format
   const isJson = output.isSet('json')
@@ -414,10 +415,11 @@ export function watchedCommand(args: ParsedArgs, onCompute?: QueryStore['onCompu
     beginRun(queries)
     const opened = await optionsToCheck(args, { files: { ...files, queries }, findConfig })
     const options = await withDownloads(args, opened)
-    const report = await withResultCache(args, options, async (cache) => {
+    const checked = await withResultCache(args, options, async (cache) => {
       const recorded = { ...options, ...(cache && startRecording(options, withRecentEntries(cache))) }
       return checkWithProgress(recorded.files, { ...recorded, buildsGraphs: needsGraphs(reports) })
     })
+    const report = withVerdict(checked)
     return { report, format: formatOf(report, options, args, args.isSet('verbose')) }
   }
   return { args, reports, check: checkOnce }

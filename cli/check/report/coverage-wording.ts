@@ -7,8 +7,8 @@ import type { CheckResult } from '../../../engine/check/model/check-result.ts'
 import { minorText, SIMULATED_MINOR } from '../../../engine/check/model/kubernetes-version.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { isOpenExpectation, type LeftOut } from '../../../engine/check/report/results/coverage.ts'
-import { coverageProblem } from '../../../engine/check/report/results/coverage-problem.ts'
 import { type ApplicationOutcome, applicationOutcome } from '../../../engine/check/report/results/environments.ts'
+import { runVerdictOf } from '../../../engine/check/report/results/exit-code.ts'
 import { allAccepted } from '../../../engine/check/report/results/findings.ts'
 import { gapsToMention, leftOutQuestion } from '../../../engine/check/report/results/questions.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
@@ -60,7 +60,7 @@ export function leftOutLines(report: Report, namesAll = false): readonly string[
 }
 
 export function problemText(report: Report): string {
-  const problem = coverageProblem(report)
+  const { problem } = runVerdictOf(report)
   return problem ? `This run cannot pass, because ${problem}.` : ''
 }
 

@@ -1,5 +1,5 @@
 /** The output formats of `kubefold check`. docs/reports.md describes them. */
-export { type ExitOptions, exitCodeOf } from '../../../engine/check/report/results/exit-code.ts'
+export { type ExitOptions, exitCodeOf, withVerdict } from '../../../engine/check/report/results/exit-code.ts'
 export { requestedRules } from './advice.ts'
 export {
   formatReports,

@@ -13,7 +13,7 @@ import { findingKey, levelOf } from '../../../engine/check/model/finding-level.t
 import type { ApplicationResult, ObjectResult, Report } from '../../../engine/check/model/report.ts'
 import { scenarioRuleName } from '../../../engine/check/model/scenario-rule.ts'
 import { isGapNote } from '../../../engine/check/report/results/coverage.ts'
-import { coverageProblem } from '../../../engine/check/report/results/coverage-problem.ts'
+import { runVerdictOf } from '../../../engine/check/report/results/exit-code.ts'
 import { uniqueNames } from '../../../engine/check/report/results/findings.ts'
 import { environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
@@ -212,7 +212,7 @@ function searchSuite({ searches = [] }: Report): readonly Suite[] {
 
 /** Only present if the coverage keeps the run from passing, if findings were accepted, or if a Kubernetes version was given. */
 function coverageSuite(report: Report): readonly Suite[] {
-  const problem = coverageProblem(report)
+  const { problem } = runVerdictOf(report)
   const accepted = acceptedText(report)
   const output = [versionText(report), ...leftOutLines(report), accepted].filter(Boolean).join('\n')
   const cases = [{ name: 'coverage', skipped: problem && `Inconclusive: ${problem}` }]

@@ -70,7 +70,18 @@ export interface ApplicationResult {
   readonly graph?: ApplicationGraph
 }
 
+export type Outcome = 'passed' | 'failed' | 'inconclusive'
+
+/** How a whole run ends, before `--strict` and `--allow-inconclusive` apply. */
+export interface RunVerdict {
+  readonly outcome: Outcome
+  /** Why the run cannot pass, whatever its findings are. */
+  readonly problem: string | undefined
+}
+
 export interface Report {
+  /** Set once the report is complete, so that a format which sets findings aside cannot arrive at another. */
+  readonly verdict?: RunVerdict
   /** How many files were read. */
   readonly files: number
   /** `--nodes`, which the JSON reports if no application has a cluster. */

@@ -4,11 +4,9 @@
  */
 
 import { levelOf } from '../../model/finding-level.ts'
-import type { Report } from '../../model/report.ts'
+import type { Outcome, Report, RunVerdict } from '../../model/report.ts'
 import { coverageProblem } from './coverage-problem.ts'
 import { allFindings } from './findings.ts'
-
-export type Outcome = 'passed' | 'failed' | 'inconclusive'
 
 export interface ExitOptions {
   /** Warnings fail the check. */
@@ -17,15 +15,27 @@ export interface ExitOptions {
   readonly allowInconclusive?: boolean
 }
 
-export function outcomeOf(report: Report, { strict = false }: ExitOptions = {}): Outcome {
+function decide(report: Report): RunVerdict {
+  const problem = coverageProblem(report)
   const findings = allFindings(report)
   const verdicts = report.checks
     .filter(({ isWaived }) => !isWaived)
     .flatMap(({ expectations }) => expectations.map(({ verdict }) => verdict))
-  const fails = findings.some((finding) => levelOf(finding) === 'error' || (strict && finding.severity === 'warning'))
-  if (fails || verdicts.includes('broken')) return 'failed'
+  const fails = findings.some((finding) => levelOf(finding) === 'error') || verdicts.includes('broken')
+  if (fails) return { outcome: 'failed', problem }
   const isOpen = findings.some(({ isInconclusive }) => isInconclusive) || verdicts.some((verdict) => verdict !== 'held')
-  return isOpen || coverageProblem(report) ? 'inconclusive' : 'passed'
+  return { outcome: isOpen || problem ? 'inconclusive' : 'passed', problem }
+}
+
+/** The one value from which the exit code and every format take the outcome. */
+export const runVerdictOf = (report: Report): RunVerdict => report.verdict ?? decide(report)
+
+/** Settles the verdict. Call it when nothing more is added to the report, and before a format leaves anything out. */
+export const withVerdict = (report: Report): Report => ({ ...report, verdict: decide(report) })
+
+export function outcomeOf(report: Report, { strict = false }: ExitOptions = {}): Outcome {
+  const failsOnWarning = strict && allFindings(report).some(({ severity }) => severity === 'warning')
+  return failsOnWarning ? 'failed' : runVerdictOf(report).outcome
 }
 
 export const EXIT_CODES = { passed: 0, failed: 1, inconclusive: 4 } as const

@@ -22,9 +22,8 @@ import type { ReplicaSeries, WorkloadOutcome } from '../../model/scenario-result
 import { outputNamesOf } from '../../rules/output-names.ts'
 import { countActions, countFindings, countsOf } from './counts.ts'
 import { coverageOf } from './coverage.ts'
-import { coverageProblem } from './coverage-problem.ts'
 import { applicationOutcome, environmentsOf } from './environments.ts'
-import { outcomeAt } from './exit-code.ts'
+import { outcomeAt, runVerdictOf } from './exit-code.ts'
 import { faultCoverageJson } from './fault-coverage-json.ts'
 import { allAccepted, allFindings, type ReportedFinding, uniqueNames } from './findings.ts'
 import { fixSearchJson } from './fixes-json.ts'
@@ -252,7 +251,7 @@ export function reportJson(report: Report, exit: number) {
     ...(report.base && { base: report.base }),
     ...(report.notRendered && { notRendered: report.notRendered }),
     readyAfterSeconds: inSeconds(readyAfterOf(report)),
-    coverage: { ...coverageOf(report), problem: coverageProblem(report) ?? null },
+    coverage: { ...coverageOf(report), problem: runVerdictOf(report).problem ?? null },
     environments: environmentsJson({ ...report, applications }),
     applications: applications.map(applicationJson),
     objects: applications.flatMap(({ name, objects }) =>
