@@ -1,4 +1,4 @@
-/** A snapshot of every released format keeps its facts. That of format 1 was taken from a v1.36.3 control plane. */
+/** A snapshot of every released format keeps its facts. That of format 1 was taken from a v1.36.3 control plane, and that of format 2 from v1.34.3. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { check } from '../../engine/index.ts'
@@ -7,10 +7,10 @@ const fixture = (name: string) => readFileSync(new URL(`./testdata/${name}`, imp
 
 const SNAPSHOT = fixture('snapshot-1.json')
 
-const checkWith = (snapshot: string) =>
+const checkWith = (snapshot: string, input = 'snapshot-1-input.yaml') =>
   check({
     files: {
-      'app.yaml': fixture('snapshot-1-input.yaml'),
+      'app.yaml': fixture(input),
       'cluster.json': snapshot,
       'kubefold.yaml': 'cluster: {snapshot: cluster.json}',
     },
@@ -24,6 +24,18 @@ test('a snapshot of format 1', () => {
     applications: [{ change: { status: 'changed' } }],
   })
   expect(JSON.stringify(report.findings)).toContain('requested: requests.cpu=40m, used: requests.cpu=70m')
+})
+
+test('a snapshot of format 2', () => {
+  const findings = JSON.stringify(checkWith(fixture('snapshot-2.json'), 'snapshot-2-input.yaml').findings)
+  expect(findings).toContain('30080 is already allocated to Service others/holder')
+  expect(findings).toContain('its hostPort is in use on every node')
+  expect(findings).toContain('namespace leaving is being terminated')
+})
+
+test('format 1 does not show who has an address, which is a gap', () => {
+  const coverage = JSON.stringify(checkWith(SNAPSHOT, 'snapshot-2-input.yaml').coverage.leftOut)
+  for (const list of ['the Service list"', 'the Pod list"']) expect(coverage).toContain(list)
 })
 
 test.each([
