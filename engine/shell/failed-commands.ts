@@ -7,6 +7,8 @@ export interface FailedCommand {
   readonly code: number
   /** Its position in a pipeline, from 1. */
   readonly stage?: number
+  /** It stands before a `||`. */
+  readonly hasFallback?: boolean
 }
 
 /** By sequence number, from 0. */

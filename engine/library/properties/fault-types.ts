@@ -34,7 +34,7 @@ export interface Fault {
   readonly notice?: Duration | undefined
 }
 
-/** A shell command line. The plan goes on while it runs. */
+/** A shell command line. The plan goes on while it runs. End it with `|| true` if it is allowed to fail. */
 export interface Command {
   readonly run: string
 }

@@ -12,6 +12,7 @@ import type { Cluster, Duration } from '../types.ts'
 import { indexUserProperties, judgementOf } from './builders.ts'
 import type { VerifyStep } from './fault-types.ts'
 import { followSteps } from './follow-steps.ts'
+import { awaitPlanCommands, failedPlanCommand, withFailureLog, withoutFailureLog } from './plan-commands.ts'
 import type { Property } from './types.ts'
 
 export interface VerifyOptions {
@@ -68,7 +69,7 @@ const CLUSTER = type('a result of cluster()', (value) => isRecord(value) && type
 
 /**
  * Runs a plan on a fork of the cluster, ends all faults, and waits for recovery. Throws with a timeline at the first
- * violation of a property.
+ * violation of a property. It also throws if a command of the plan fails or does not finish.
  * @example verify(base, { invariants, plan: [{ after: '5s', fault: 'NodeCrash', target: 'node-1', duration: '1m' }] })
  */
 export function verify(cluster: Cluster, options: VerifyOptions): Verification {
@@ -77,11 +78,12 @@ export function verify(cluster: Cluster, options: VerifyOptions): Verification {
   const { invariants: properties, plan = [], observe = '30s' } = options
   requireProperties('verify', properties)
   const world = cluster.world()
-  const run = startRun(indexUserProperties(properties), world)
+  const run = startRun(indexUserProperties(properties), withFailureLog(world))
   judgeCurrentState(run, properties)
   const timeline: TimelineEntry[] = []
   const callOf = (position: number): string => `verify: plan[${position}]`
   followSteps(run, plan, callOf, (text) => timeline.push({ at: run.world.now, text }))
+  const unfinished = awaitPlanCommands(run, plan)
   // Recovery is judged when the faults end, and again after `observe`, because the effect of the last step may be late.
   const end = run.world.now + millisOf('verify', observe)
   recover(run)
@@ -89,9 +91,11 @@ export function verify(cluster: Cluster, options: VerifyOptions): Verification {
   recover(run, [])
   if (run.world.traffic) judgeCurrentState(run, properties)
   if (run.violations[0]) fail(violationText(world.now, timeline, run.violations[0]))
+  const commandProblem = failedPlanCommand(world, run.world, plan) ?? unfinished
+  if (commandProblem) fail(`verify: ${commandProblem}`)
   const descriptions = properties.map(descriptionOfProperty)
   return {
-    cluster: clusterFrom(run.world),
+    cluster: clusterFrom(withoutFailureLog(run.world)),
     exercised: descriptions.filter((one) => run.covered.has(one)),
     notExercised: descriptions.filter((one) => !run.covered.has(one)),
   }

@@ -7,13 +7,18 @@ import { groupOf } from './tasks.ts'
 /** The exit code of a writer whose reader has all that it needs, as in `yes | head`. */
 const SIGPIPE = 141
 
+/** The condition of `if`, `while` or `until`, or a pipeline after `!`. */
 const testsExitCode = (frame: Frame): boolean =>
   frame.kind === 'if' || frame.kind === 'while' ? frame.condition : frame.kind === 'pipeline' && frame.pipeline.negated
 
-/** Whether the task, or one that waits for it, is in the condition of `if`, `while` or `until`, or after `!`. */
-const isTested = (interpreter: Interpreter, { id }: Task): boolean =>
+const precedesFallback = (frame: Frame): boolean =>
+  frame.kind === 'script' &&
+  (frame.script[frame.item]?.pipelines ?? []).slice(frame.pipeline).some(({ after }) => after === '||')
+
+/** Whether the task, or one that waits for it, has such a frame. */
+const isWithin = (interpreter: Interpreter, { id }: Task, isMatch: (frame: Frame) => boolean): boolean =>
   [...interpreter.tasks.values()].some(
-    (task) => task.frames.some(testsExitCode) && groupOf(interpreter, task.id).includes(id),
+    (task) => task.frames.some(isMatch) && groupOf(interpreter, task.id).includes(id),
   )
 
 function isComparison(node: Node): boolean {
@@ -30,12 +35,13 @@ export function reportFailures(
   codes: readonly number[],
 ): void {
   const { onFailure } = interpreter.host
-  if (!onFailure || codes.every((code) => code === 0) || isTested(interpreter, task)) return
+  if (!onFailure || codes.every((code) => code === 0) || isWithin(interpreter, task, testsExitCode)) return
   const list = task.frames.findLast((frame) => frame.kind === 'script')
   const item = list?.script[list.item]
   const isFollowed = list !== undefined && list.pipeline < (item?.pipelines.length ?? 0)
   if (isFollowed && commands.every(isComparison)) return
+  const fallback = isWithin(interpreter, task, precedesFallback) && { hasFallback: true }
   for (const [at, code] of codes.entries())
     if (code !== 0 && (code !== SIGPIPE || at === codes.length - 1))
-      onFailure({ text: item?.text ?? '', code, ...(codes.length > 1 && { stage: at + 1 }) })
+      onFailure({ text: item?.text ?? '', code, ...fallback, ...(codes.length > 1 && { stage: at + 1 }) })
 }
