@@ -3,7 +3,7 @@ import * as z from 'zod'
 import type { Format } from '../../api/validate/check.ts'
 import { parseDuration } from '../../std/duration.ts'
 import { milliValueOfQuantity, parseQuantity, type Quantity, valueOfQuantity } from '../../std/quantity.ts'
-import type { Millis } from '../../std/time.ts'
+import { hours, type Millis } from '../../std/time.ts'
 import { reject } from './problems.ts'
 
 type ParseContext = z.core.ParsePayload
@@ -20,6 +20,19 @@ function toMillis(input: string | number, context: ParseContext): Millis {
 
 /** `1m30s`, in milliseconds. */
 export const duration = stringOrNumber('duration').transform(toMillis)
+
+/** A month, so that a Check can cover the schedule of a monthly CronJob. */
+export const MAX_RUN_TIME: Millis = hours(744)
+
+export const MAX_RUN_TIME_TEXT = '744h (31 days)'
+
+/** A time for which a run may have to go on. */
+export const runTime = stringOrNumber('duration').transform((input, context): Millis => {
+  const time = toMillis(input, context)
+  // The result of `reject` is not a number.
+  if (typeof time !== 'number' || time <= MAX_RUN_TIME) return time
+  return reject(context, `${input} is longer than the limit of ${MAX_RUN_TIME_TEXT}`, 'Use a shorter time.')
+})
 
 const quantityAs = <Value>(
   examples: string,

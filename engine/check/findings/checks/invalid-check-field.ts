@@ -31,6 +31,7 @@ export type CheckFieldMistake =
       readonly suggestion: string | undefined
     }
   | { readonly type: 'window-exceeds-run'; readonly window: Millis }
+  | { readonly type: 'step-too-late'; readonly limit: string }
   | { readonly type: 'all-without-selector'; readonly target: string }
   | { readonly type: 'not-exactly-one-form'; readonly forms: readonly string[] }
 
@@ -49,6 +50,11 @@ export function describeFieldMistake(mistake: CheckFieldMistake): CheckProblemTe
       return checkProblemText(
         `needs a label selector, but the target "${mistake.target}" is a name`,
         'Write a target such as `app=web`, or remove "all".',
+      )
+    case 'step-too-late':
+      return checkProblemText(
+        `the step starts later than the limit of ${mistake.limit} after the start of the run`,
+        'Shorten "after" in this step or in earlier ones.',
       )
     case 'step-without-action':
       return checkProblemText('the step has no action', 'Add "run", "wait", "fault", "image" or "traffic".')

@@ -13,6 +13,7 @@ import { parseScript } from '../../../../shell/parse.ts'
 import { formatDuration } from '../../../../std/duration.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { TrafficSource } from '../../../../traffic/settings.ts'
+import { MAX_RUN_TIME, MAX_RUN_TIME_TEXT } from '../../../schema/scalars.ts'
 import { definedFields } from '../../config/traffic-schema.ts'
 import {
   type CheckFieldPath,
@@ -122,7 +123,10 @@ export function readSteps(collector: ProblemCollector, { steps: all = [], traffi
   const steps = all.flatMap((fields, index): readonly Step[] => {
     const { name, at } = fields
     const path = ['spec', 'steps', String(index)]
+    const previous = elapsed
     if (at === undefined) elapsed += delayOf(fields)
+    if (previous <= MAX_RUN_TIME && elapsed > MAX_RUN_TIME)
+      addFieldError(collector, path, { type: 'step-too-late', limit: MAX_RUN_TIME_TEXT })
     if (name !== undefined && [...START_POINT_NAMES, ...all.slice(0, index).map((step) => step.name)].includes(name))
       addFieldError(collector, [...path, 'name'], { type: 'duplicate-name', name })
     const step = readStep(collector, fields, path, traffic)

@@ -7,7 +7,7 @@ import { FAULT_DEFAULTS } from '../../../../search/faults/fault.ts'
 import { formatDuration } from '../../../../std/duration.ts'
 import { minutes } from '../../../../std/time.ts'
 import { reject } from '../../../schema/problems.ts'
-import { duration } from '../../../schema/scalars.ts'
+import { duration, runTime } from '../../../schema/scalars.ts'
 import { imageRule } from '../../config/images-schema.ts'
 import { nodePools } from '../../config/nodes-schema.ts'
 import { lintChoice } from '../../config/schema.ts'
@@ -42,7 +42,7 @@ export const CHECK_DEFAULTS = {
 } as const
 
 /** The clock counts whole milliseconds, and `1.1s` is not exactly 1100 in floating point. */
-const wholeDuration = duration.transform(Math.round)
+const wholeDuration = runTime.transform(Math.round)
 
 const text = z.string().min(1)
 
@@ -59,7 +59,7 @@ const defaulted = <Schema extends z.ZodType>(schema: Schema, description: string
 
 const MAX_RAMP_TIME = minutes(24 * 60)
 
-const rampTime = wholeDuration.check((context) => {
+const rampTime = duration.transform(Math.round).check((context) => {
   if (context.value > MAX_RAMP_TIME) reject(context, 'the ramp is too long', 'Use at most 24h.')
 })
 

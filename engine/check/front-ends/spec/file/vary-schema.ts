@@ -2,7 +2,7 @@
 import * as z from 'zod'
 import type { Variation, VariedSubject, VariedUnit } from '../../../model/limit.ts'
 import { reject } from '../../../schema/problems.ts'
-import { duration } from '../../../schema/scalars.ts'
+import { runTime } from '../../../schema/scalars.ts'
 import { requestRate } from '../../config/traffic-schema.ts'
 
 type ParseContext = z.core.ParsePayload
@@ -79,7 +79,7 @@ function toAmount(input: string | number, unit: VariedUnit, name: string, contex
     )
     return undefined
   }
-  const scalar = unit === 'rate' ? requestRate : duration
+  const scalar = unit === 'rate' ? requestRate : runTime
   // The scalar reports its problems at the path of this field.
   const parsed = z.object({ [name]: scalar }).safeParse({ [name]: input })
   if (parsed.success) return unit === 'rate' ? parsed.data[name]! : Math.round(parsed.data[name]!)
