@@ -587,8 +587,14 @@ describe('what a condition measures', () => {
     ['three-nodes', undefined],
   ])('an invariant that holds while a node of %s is down says whether the status was stale', (cluster, reason) => {
     const steps = 'duration: 20s, steps: [{fault: NodeCrash, target: node-1, duration: 10s}]'
-    const [result] = once(`cluster: ${cluster}, ${steps}, ${SURVIVES}`).expectations
+    const invariant = `expect: [{always: "pods.labelled('app=web').ready().size() <= 9"}]`
+    const [result] = once(`cluster: ${cluster}, ${steps}, ${invariant}`).expectations
     expect([result!.verdict, result!.reason]).toEqual(['held', reason])
+  })
+
+  test('a run whose duration ends with a crash sees that the Pods of the rebooted node are not ready', () => {
+    const steps = 'duration: 20s, steps: [{fault: NodeCrash, target: node-1, duration: 10s}]'
+    expect(once(`cluster: one-node, ${steps}, ${SURVIVES}`).verdicts).toEqual(['broken'])
   })
 
   const WHILE_DOWN = '{after: 0s, fault: NodeCrash, target: node-1, duration: 70s}, {after: 5s, name: down, run: date}'

@@ -143,10 +143,14 @@ function stepLength(step: Step): Millis {
 }
 
 /** With traffic, the damage may begin only when a ramp or a fault ends, as that of a backlog or a cold start does. */
-export function durationOf({ duration, steps, expect, traffic, waitingTime = 0 }: CheckFile): Millis {
+export const lastStepEndOf = ({ steps, traffic }: CheckFile): Millis =>
+  Math.max(0, ...steps.map((step) => step.at + (traffic ? stepLength(step) : 0)))
+
+/** The period in which faults start. A run lasts at least this long. */
+export function durationOf(check: CheckFile): Millis {
+  const { duration, expect, waitingTime = 0 } = check
   if (duration !== undefined) return duration + waitingTime
-  const stepEnds = steps.map((step) => step.at + (traffic ? stepLength(step) : 0))
-  const lastEnd = Math.max(0, ...stepEnds)
+  const lastEnd = lastStepEndOf(check)
   const windowEnds = expect.flatMap((expectation) => {
     const start = expectation.appliesFrom === START_POINTS.deployed ? 0 : lastEnd
     return trafficQueriesOf(expectation).map(({ window = 0 }) => start + window)

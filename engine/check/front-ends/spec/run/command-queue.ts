@@ -35,6 +35,7 @@ function finishCommand(run: CheckRun, step: CommandStep, outputStart: number): v
   const hasEmptySelection = run.injected.length === 0 && selectedNothing(step, output, hasCountRisen)
   const problem = finishedCommandProblem(step, lastExitCode(run.world), output, hasEmptySelection)
   if (problem) run.problems.push(problem)
+  run.lastCommandEnd = run.world.now
   startExpectationsAt(run, step.name)
 }
 

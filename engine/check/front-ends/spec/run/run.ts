@@ -21,6 +21,7 @@ import type { Checkpoints } from './checkpoints.ts'
 import { awaitCommands, performAction, performOrQueue, runCommands } from './command-queue.ts'
 import { failedJob, outputEnd, outputSince } from './commands.ts'
 import { monitorOf } from './expectations.ts'
+import { effectOfStepsEnd } from './last-step.ts'
 import { reportMissingClients } from './missing-clients.ts'
 import {
   measureLastRequests,
@@ -190,6 +191,29 @@ function startRun(
   return run
 }
 
+function awaitDeadlines(run: CheckRun): void {
+  while (!run.isStopped && Number.isFinite(nextDeadline(run)))
+    advance(run, nextDeadline(run), () => !Number.isFinite(nextDeadline(run)))
+  measureLastRequests(run)
+}
+
+/**
+ * Goes on until the steps have had their effect. A copy goes first, and the run follows only if that time changes a verdict, so that the
+ * measurements of a run that holds cover the `duration` that was asked for.
+ */
+function awaitEffectOfSteps(run: CheckRun): void {
+  const end = effectOfStepsEnd(run)
+  if (run.isStopped || end <= run.world.now) return
+  const goOn = (continued: CheckRun): void => {
+    advance(continued, end)
+    awaitDeadlines(continued)
+  }
+  const copy: CheckRun = { ...copyOfRun(run), listener: {} }
+  goOn(copy)
+  const hasNewDoubt = copy.monitors.some(({ unmodelled }, index) => unmodelled !== run.monitors[index]!.unmodelled)
+  if (copy.violation || hasNewDoubt || copy.unknownEffects.first !== run.unknownEffects.first) goOn(run)
+}
+
 /**
  * Runs the Check's steps and the added ones. It stops at the first violation. With `checkpoints`, the listener misses
  * the part that is shared with an earlier run.
@@ -210,9 +234,8 @@ export function runOnce(
   if (!run.isStopped) startExpectationsAt(run, START_POINTS.end)
   // This comes after the start point `end`, so that it gives `eventually` no extra time.
   awaitAutoscaler(run)
-  while (!run.isStopped && Number.isFinite(nextDeadline(run)))
-    advance(run, nextDeadline(run), () => !Number.isFinite(nextDeadline(run)))
-  measureLastRequests(run)
+  awaitDeadlines(run)
+  awaitEffectOfSteps(run)
   if (!run.isStopped) reportMissingClients(run.monitors, run.world)
   if (!run.isStopped) reportUnknownEffects(run.monitors, run.unknownEffects)
   const job = failedJob(check.steps, outputSince(run.world, outputEnd(initial.world)))
