@@ -16,7 +16,9 @@ const IGNORED =
 
 export const canRunWith = (name: string): boolean => [MODELLED, TUNING, IGNORED].some((names) => names.test(name))
 
+export const isIgnoredDirective = (name: string): boolean => !MODELLED.test(name) && !TUNING.test(name)
+
 export const ignoredDirectiveNotices = (directives: readonly Directive[]): readonly string[] =>
   everyDirective(directives)
-    .filter(({ name }) => !MODELLED.test(name) && !TUNING.test(name))
+    .filter(({ name }) => isIgnoredDirective(name))
     .map(({ name, at }) => `kubefold does not model the directive "${name}" in ${at}; ignored`)

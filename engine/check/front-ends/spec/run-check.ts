@@ -22,9 +22,10 @@ import type { CheckFile } from './file/check-file.ts'
 import type { LocateInCheck } from './file/locate.ts'
 import { readCheckFile } from './file/read-check.ts'
 import { cachedDeployBySeed, initialStateOf } from './initial-state.ts'
-import type { LoadedInputs } from './inputs/inputs.ts'
+import { type LoadedInputs, manifestsInSteps } from './inputs/inputs.ts'
 import { variationErrors } from './limit/resolve-target.ts'
 import type { WrittenSetup } from './limit/target.ts'
+import { watchRoutes } from './routes/watch-routes.ts'
 import type { InitialState } from './run/check-run.ts'
 import { search } from './search/search.ts'
 import { withWaitingTime } from './search/waiting-time.ts'
@@ -113,6 +114,11 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
   const initialState = (runSeed: number) =>
     isReadyToRun(deployWith(runSeed), options) ? withGuesses(initialStateOf(deployWith(runSeed))) : undefined
   const recordsSeries = !isVerdictsOnly && (check.traffic !== undefined || hasAutoscaledPool(environment))
+  const routes = watchRoutes(check, deployed.world, [
+    ...inputs.manifests,
+    ...manifestsInSteps(check, inputs, manifest.place.file),
+    ...environment.existing,
+  ])
   const result = search({
     ...options.scheduling,
     check: withWaitingTime(check, initialState(seed)),
@@ -121,14 +127,21 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
     seed,
     recordsSeries,
     ...(onRun && { onRun }),
-    onFirstRunState: options.onFirstRunState,
-    onCallGraph: traffic?.assumptions.observe,
+    onFirstRunState: (world) => {
+      routes.observe(world)
+      options.onFirstRunState?.(world)
+    },
+    onCallGraph: (world) => {
+      routes.observe(world)
+      traffic?.assumptions.observe(world)
+    },
   })
+  if (result.finalWorld && !result.failure) routes.finish(result.finalWorld)
   // The seed, if any, with which the manifests did not become ready, so that no run could start.
   const { unreadySeed } = result
   const judged =
     unreadySeed === undefined
-      ? judgeSearch({ check, initial: initialStateOf(deployed), result, locate, isVerdictsOnly, recordsSeries })
+      ? judgeSearch({ check, initial: initialStateOf(deployed), result, routes, locate, isVerdictsOnly, recordsSeries })
       : notStarted(check, deployWith(unreadySeed), unreadySeed === seed ? undefined : unreadySeed, locate)
   const verdicts = withUnusedNodes(judged, check, locate)
   // If the Check did not start, its verdicts have the errors, possibly from another seed.

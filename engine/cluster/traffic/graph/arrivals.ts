@@ -2,6 +2,7 @@
 import { matchesLabels, matchesSelector, selectorOfLabels } from '../../../api/selector.ts'
 import { isSelectorError, parseSelector } from '../../../api/selector-parser.ts'
 import type { Node, Pod, Service } from '../../../api/types.generated.ts'
+import type { View } from '../../../client/controller.ts'
 import type { UpstreamServer } from '../../../controllers/ingress/backends.ts'
 import { isNodeReady } from '../../../kinds/core/node/node.ts'
 import { isPodReady } from '../../../kinds/core/pod/pod-state.ts'
@@ -80,16 +81,22 @@ const isExposed = ({ spec }: Service): boolean => spec.type === 'LoadBalancer' |
 
 export const isReadyEndpoint = (pod: Pod): boolean => isPodReady(pod) && !pod.metadata.deletionTimestamp
 
-/** Without a Service that is exposed, users are assumed to be spread over the ready Pods, as over host ports. */
-function connectionsToController(world: World, workload: ProxyWorkload, port: number): Connections {
-  const view = currentView(world)
-  const { namespace } = workload.metadata
-  const { selector, template } = workload.spec
+/** The Service through which users reach a controller. */
+export function exposingServiceOf(view: View, workload: ProxyWorkload, port: number): Service | undefined {
+  const { template } = workload.spec
   const isInFront = ({ spec }: Service) =>
     spec.selector &&
     matchesLabels(selectorOfLabels(spec.selector), template.metadata?.labels) &&
     spec.ports?.some((servicePort) => servicePort.port === port || servicePort.nodePort === port)
-  const service = view.list<Service>('services', namespace).filter(isExposed).find(isInFront)
+  return view.list<Service>('services', workload.metadata.namespace).filter(isExposed).find(isInFront)
+}
+
+/** Without a Service that is exposed, users are assumed to be spread over the ready Pods, as over host ports. */
+function connectionsToController(world: World, workload: ProxyWorkload, port: number): Connections {
+  const view = currentView(world)
+  const { namespace } = workload.metadata
+  const { selector } = workload.spec
+  const service = exposingServiceOf(view, workload, port)
   if (service) return connectionsOf(world, { type: 'outside' }, hostOfService(service), port)
   const subject = objectTitle(workload)
   const endpoints = view

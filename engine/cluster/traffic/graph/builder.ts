@@ -7,6 +7,7 @@ import type { ConnectionShare } from '../routes/connections.ts'
 import type { Reply } from './ask-program.ts'
 import { isSameRoute } from './branches.ts'
 import type { Destination, Redirect } from './destination.ts'
+import type { Hop } from './hop.ts'
 import type { Caller } from './listeners.ts'
 
 export interface BuiltHandler {
@@ -34,6 +35,7 @@ export interface GraphBuilder {
   readonly callChain: Map<string, string>
   /** The IDs of the handlers that a request reaches only by passing through their workload again and again. */
   readonly loopingHandlers: Set<string>
+  readonly onHop?: ((hop: Hop) => void) | undefined
   /** Routes lead to handlers, whose calls have routes. These two close that loop, and only `follow` follows redirects. */
   readonly send: (caller: Caller, destination: Destination) => Route
   readonly follow: (caller: Caller, destination: Destination) => Route

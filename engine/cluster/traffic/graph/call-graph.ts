@@ -9,10 +9,11 @@ import { callersMatching } from './arrivals.ts'
 import { evenlyMixed, merged } from './branches.ts'
 import { addRoute, type GraphBuilder, routeId } from './builder.ts'
 import { destinationOfUrl } from './destination.ts'
+import type { Hop } from './hop.ts'
 import { allListeners } from './listeners.ts'
 import { assumingAuthorization, followingRedirects, routeFromPod, routeFromUsers } from './request-routes.ts'
 
-export function newBuilder(world: World): GraphBuilder {
+export function newBuilder(world: World, onHop?: GraphBuilder['onHop']): GraphBuilder {
   const builder: GraphBuilder = {
     world,
     servers: new Map(),
@@ -22,6 +23,7 @@ export function newBuilder(world: World): GraphBuilder {
     followed: boundedCache(),
     callChain: new Map(),
     loopingHandlers: new Set(),
+    onHop,
     send: (caller, destination) => routeFromPod(builder, caller, destination),
     follow: (caller, destination) =>
       followingRedirects(builder, assumingAuthorization(builder, caller, destination), (next) =>
@@ -36,6 +38,16 @@ function routeOfSource(builder: GraphBuilder, { url, from }: TrafficSource): Rou
   const destination = destinationOfUrl(url)
   if (from === undefined) return followingRedirects(builder, destination, (next) => routeFromUsers(builder, next))
   return merged(evenlyMixed(callersMatching(builder.world, from).map((caller) => builder.follow(caller, destination))))
+}
+
+/** Everything that the requests of a source pass, including the calls that they cause. */
+export function hopsOf(world: World, source: TrafficSource): readonly Hop[] {
+  const hops: Hop[] = []
+  routeOfSource(
+    newBuilder(world, (hop) => hops.push(hop)),
+    source,
+  )
+  return hops
 }
 
 /** The handlers in `kept` stay in the graph while their server listens, even if no route leads to them. */

@@ -116,13 +116,13 @@ function ingressEntry(world: World, view: View, host: string): Entry | undefined
 }
 
 /** Undefined for each parent that does not exist. */
-const gatewaysOf = (view: View, { metadata, spec }: HttpRoute): readonly (Gateway | undefined)[] =>
+export const gatewaysOf = (view: View, { metadata, spec }: HttpRoute): readonly (Gateway | undefined)[] =>
   (spec.parentRefs ?? [])
     .filter(({ kind = 'Gateway' }) => kind === 'Gateway')
     .map(({ name, namespace = metadata.namespace }) => view.get<Gateway>(GATEWAYS, `${namespace}/${name}`))
 
 /** A route without hostnames has those of its Gateways' listeners. '' stands for every host. */
-function hostnamesOf(view: View, route: HttpRoute): readonly string[] {
+export function hostnamesOf(view: View, route: HttpRoute): readonly string[] {
   const gateways = gatewaysOf(view, route)
   if (gateways.length > 0 && route.spec.hostnames?.length) return route.spec.hostnames
   return gateways.flatMap((gateway) => gateway?.spec.listeners.map(({ hostname = '' }) => hostname) ?? '')

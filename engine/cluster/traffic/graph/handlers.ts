@@ -187,6 +187,13 @@ export function programHandler(
   if (!request) return { handler, reply: OK }
   const plan = programsPart().planOfProcess(currentView(builder.world), instance, port, request)
   if (!plan) return askedHandler(builder, listener, handler, port, request)
+  builder.onHop?.({
+    type: 'proxy',
+    api: instance.program === 'gateway' ? 'gateway' : 'ingress',
+    request,
+    plan,
+    listener,
+  })
   return proxyHandler(builder, handler, request, plan, (server, message) =>
     builder.send(listener, { host: server.address, port: server.port, message }),
   )

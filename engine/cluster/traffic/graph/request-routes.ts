@@ -43,6 +43,7 @@ function routeToAssumedProxy(builder: GraphBuilder, proxy: AssumedProxy, { host,
       'ingresses' in proxy
         ? programsPart().planAssumedIngress(view, proxy.ingresses, request)
         : programsPart().planAssumedGateway(view, proxy.routes, port, request)
+    builder.onHop?.({ type: 'proxy', api: 'ingresses' in proxy ? 'ingress' : 'gateway', request, plan })
     return proxyHandler(builder, plainHandler(serverId, 0), request, plan, (endpoint, sent, service) =>
       connectionsOfAssumedProxy(builder.world, endpoint, service).map((connection) =>
         branchOf(builder, connection, sent),
@@ -54,6 +55,7 @@ function routeToAssumedProxy(builder: GraphBuilder, proxy: AssumedProxy, { host,
 }
 
 function routeThroughEntry(builder: GraphBuilder, entry: Entry | undefined, destination: Destination): Route {
+  if (entry) builder.onHop?.({ type: 'entry', entry, destination })
   if (entry?.type === 'assumed-proxy') return routeToAssumedProxy(builder, entry, destination)
   if (entry?.type === 'controller' && entry.className)
     builder.ingressControllers.set(entry.className, outlineOf(entry.workload))
@@ -81,6 +83,7 @@ const arriveAlike = (one: readonly ConnectionShare[], other: readonly Connection
 export function routeFromPod(builder: GraphBuilder, caller: Caller, destination: Destination): Route {
   const { machine, record } = caller
   const { host, port, message } = destination
+  builder.onHop?.({ type: 'call', caller, destination })
   if (isLoopback(host)) {
     const listener = listenerIn(machine, record, port, host)
     if (listener) return [{ share: 1, delay: 0, ...addHandlerFor(builder, listener, port, message) }]

@@ -18,7 +18,7 @@ const MODELLED_KIND = /^gateway\.networking\.k8s\.io\/\w+ (?:Gateway|GatewayClas
 const LOAD_BALANCER_ANNOTATION = /^(?:service\.beta\.kubernetes\.io|cloud\.google\.com)\//
 
 /** Annotations of ingress-nginx that are modelled for `curl` in a step, but not for the sources of traffic. */
-const DEPENDS_ON_CLIENT = /^(?:affinity|auth-type)$|-source-range$/
+export const DEPENDS_ON_CLIENT = /^(?:affinity|auth-type)$|-source-range$/
 
 function isUnmodelledAnnotation(key: string): boolean {
   if (key.startsWith('alb.ingress.kubernetes.io/actions.')) return false
@@ -27,10 +27,13 @@ function isUnmodelledAnnotation(key: string): boolean {
   return !Object.hasOwn(ANNOTATIONS, name) || DEPENDS_ON_CLIENT.test(name)
 }
 
-function unmodelledPartsOf(manifest: Manifest): readonly string[] {
-  const { apiVersion, kind } = manifest.object
+export function isUnmodelledRoutingObject({ object: { apiVersion, kind } }: Manifest): boolean {
   const type = `${apiVersion} ${kind}`
-  if (ROUTING_API.test(type) && !MODELLED_KIND.test(type)) return [titleOf(manifest)]
+  return ROUTING_API.test(type) && !MODELLED_KIND.test(type)
+}
+
+function unmodelledPartsOf(manifest: Manifest): readonly string[] {
+  if (isUnmodelledRoutingObject(manifest)) return [titleOf(manifest)]
   return Object.keys(writtenMetadata(manifest.object).annotations ?? {})
     .filter(isUnmodelledAnnotation)
     .map((key) => `${key} of ${titleOf(manifest)}`)

@@ -25,12 +25,14 @@ import {
 } from '../../../findings/checks/check-wording.ts'
 import { type InvalidCheckCause, invalidCheckRule } from '../../../findings/checks/invalid-check.ts'
 import { describeMismatch } from '../../../findings/checks/name-mismatch.ts'
+import { describeUnmodelledSettings } from '../../../findings/checks/unmodelled-setting.ts'
 import { createFinding } from '../../../findings/rule.ts'
 import type { CheckResult, ExpectationResult, FaultBounds, Verdict } from '../../../model/check-result.ts'
 import type { Finding } from '../../../model/finding.ts'
 import type { NameReference } from '../conditions/references.ts'
 import { type CheckFile, conditionsOf, type Expectation, trafficQueriesOf } from '../file/check-file.ts'
 import type { LocateInCheck } from '../file/locate.ts'
+import type { RouteWatch } from '../routes/watch-routes.ts'
 import type { InitialState } from '../run/check-run.ts'
 import { conclusiveViolation, stepError } from '../run/failure.ts'
 import { replayRecordingOf } from '../run/run.ts'
@@ -53,6 +55,7 @@ export interface VerdictContext {
   readonly check: CheckFile
   readonly initial: InitialState
   readonly result: SearchResult
+  readonly routes?: Pick<RouteWatch, 'settingsOf'>
   readonly locate: LocateInCheck
   /** A violation gets no counterexample and no finding. */
   readonly isVerdictsOnly: boolean
@@ -190,7 +193,11 @@ function whyUntested(
   if (dependency) return { type: 'not-modelled', expectationName, dependency }
   const [unmatched] = unmatchedReferences(context, expectation)
   if (unmatched) return { type: 'unmatched-name', expectationName, mismatch: unmatched.mismatchIn(context.initial) }
-  if (reached.has(expectation) || !areRunsComplete) return undefined
+  if (reached.has(expectation)) {
+    const settings = describeUnmodelledSettings(context.routes?.settingsOf(expectation) ?? [])
+    return settings && { type: 'not-modelled', expectationName, dependency: settings }
+  }
+  if (!areRunsComplete) return undefined
   if (form === 'when' || form === 'sometimes') return { type: 'never-true', expectationName, form, runs }
   const sources = unique(trafficQueriesOf(expectation).map(({ source }) => source))
   if (sources.length > 0) return { type: 'never-measured', expectationName, sources }
