@@ -7,6 +7,7 @@ import { NO_SECRETS } from '../../load/secrets/secrets.ts'
 import type { Application } from '../../model/application.ts'
 import { type FileTree, isFile } from '../../model/file-tree.ts'
 import type { Finding } from '../../model/finding.ts'
+import { guessesOf } from '../../model/grade.ts'
 import type { QueryInputs } from '../../model/query-store.ts'
 import type { ApplicationResult } from '../../model/report.ts'
 import { askStored } from '../../queries/stored-query.ts'
@@ -60,8 +61,9 @@ function optionsWith(inputs: QueryInputs, { options }: ApplicationSide, index: n
   return { ...options, ...contextOfInputs(others), ...(schemas && { schemasOf: () => schemas }) }
 }
 
-/** Whether an error rests on a guess may depend on any file of the repository. A warning with `guesses` was such an error. */
-export const mayRestOnGuess = ({ severity, guesses }: Finding): boolean => severity === 'error' || guesses !== undefined
+/** Whether an error rests on a guess may depend on any file of the repository. A warning that rests on one was such an error. */
+export const mayRestOnGuess = (finding: Finding): boolean =>
+  finding.severity === 'error' || guessesOf(finding).length > 0
 
 export interface ApplicationQuery<Result> {
   /** One side for a first installation, and the base and the new revision for a change. */
