@@ -234,7 +234,8 @@ function deployOn(emptyCluster: EmptyCluster, manifests: readonly Manifest[], op
     const newFallbacks = retries < MAX_IMAGE_FALLBACK_ROUNDS ? imageFallbacksFor(simulated, setup, images) : []
     fallbacks.push(...newFallbacks)
     if (newFallbacks.length > 0) continue
-    const { world, readyAfter, readinessByObject, failures } = simulated
+    const { world, readyAfter, readinessByObject, stopped } = simulated
+    const failures = simulated.failures.filter(({ manifest }) => !stopped.some((one) => one.manifest === manifest))
     const diagnosed = failures.map((failure) =>
       notReadyFinding(
         failure,

@@ -37,7 +37,7 @@ export interface SimulationResult {
   readonly lackingObjects: ReadonlySet<string>
   /** Without those that only follow from another failure. */
   readonly failures: readonly ReadinessFailure[]
-  /** The objects that have a Pod whose loop was stopped at the limit, and whether they had become ready. */
+  /** The objects that have a Pod whose loop was stopped at the limit, and whether they had become ready. Their failures prove nothing. */
   readonly stopped: readonly { readonly manifest: Manifest; readonly wasReady: boolean }[]
   /** Objects on which nothing acts in this cluster, with the reason. */
   readonly withUnknownReadiness: readonly (readonly [AppliedManifest, string])[]
@@ -135,9 +135,10 @@ function pacedWait(
   })
   if (options.isReplayed) return waitWith(UNPACED)
   const first = waitWith(createPacer({ skipsLoops: optimizationsEnabled() }))
-  return first.readySince !== undefined && first.pacer.hasSkipped()
-    ? waitWith(createPacer({ skipsLoops: false }))
-    : first
+  if (first.readySince === undefined || !first.pacer.hasSkipped()) return first
+  const exact = waitWith(createPacer({ skipsLoops: false }))
+  // The rounds that were skipped may exceed the limit, which must not undo the result.
+  return exact.pacer.stoppedPods.size > 0 ? first : exact
 }
 
 export function simulateUntilReady(
@@ -187,7 +188,7 @@ export function simulateUntilReady(
     readyAfter: isReady ? readySince - installed.startedAt : undefined,
     readinessByObject,
     lackingObjects: withDependents(setup.lacking.keys(), dependencies),
-    failures: rootFailures(failures, dependencies).filter(({ manifest }) => !stopped.includes(manifest)),
+    failures: rootFailures(failures, dependencies),
     stopped: stopped.map((manifest) => ({ manifest, wasReady: !failed.has(titleOf(manifest)) })),
     withUnknownReadiness,
   }

@@ -37,6 +37,11 @@ const outcomeOf = ({ exit, findings, applications }) => ({
 test.each([
   ['waits for ever', waitingJob(WAIT), false],
   ['waits for a database that starts late', `${waitingJob(WAIT)}---\n${LATE_DATABASE}`, true],
+  [
+    'must see that database before the deadline of its Job',
+    `${waitingJob(WAIT).replace('backoffLimit: 0', 'activeDeadlineSeconds: 60')}---\n${LATE_DATABASE}`,
+    true,
+  ],
   ['gives up after 30 tries', waitingJob('for i in $(seq 30); do nc -z db 5432 && break; sleep 2; done'), true],
   [
     'counts its tries in a file',
@@ -84,4 +89,10 @@ test('a loop that exceeds the limit is not checked, and another fault is still r
     { severity: 'error', object: 'Pod default/web' },
     { inconclusive: true, ruleName: 'too-large', object: 'Job default/migrate' },
   ])
+})
+
+test('a loop that exceeds the limit while it waits for an unknown host is tried again with a stand-in', () => {
+  const report = run(waitingJob('nc -z db 5432; i=0; while true; do i=$((i+1)); sleep 0.01; done'))
+  expect(report.exit).toBe(0)
+  expect(report.assumptions.map(({ subject }) => subject)).toContain('busybox:1.36')
 })

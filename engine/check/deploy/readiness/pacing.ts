@@ -2,8 +2,9 @@
  * Advances a cluster while the checker waits for it, and keeps the loops of containers from taking all the time.
  *
  * A process that wakes in a state that it had before, while no object and none of its files has changed, is in a loop such as
- * `until nc -z db 5432; do sleep 2; done`. Its timer is held back until an object changes. It also runs once a minute, because it may
- * watch the clock, or something that is no object. Loops in which something does change, such as a counter, are bounded by a count.
+ * `until nc -z db 5432; do sleep 2; done`. Its timer is held back until an object changes, or a program in a ready Pod wakes and may
+ * start to listen. It also runs once a minute, because it may watch the clock, or something else that is no object. Loops in which
+ * something does change, such as a counter, are bounded by a count.
  *
  * A world in which a timer was held back cannot be replayed from its facts, so a Check does not use this.
  */
@@ -56,6 +57,15 @@ interface Rounds extends Pick<PodRecord, 'layers' | 'volumes'> {
   readonly states: Set<string>
 }
 
+/** The Pod and its process, if the timer wakes the command of a container. */
+function mainProcessOf(world: World, timer: Timer) {
+  const machine = getSorted(world.machines, timer.machine)
+  const record = machine && recordIn(machine, timer.pod)
+  const process = record && processById(record.processes, timer.process)
+  if (!record || process?.purpose.kind !== 'main' || process.wakeAt !== timer.at) return undefined
+  return { record, process, isReady: isPodReady({ status: record.status }) }
+}
+
 export function createPacer({ skipsLoops }: { readonly skipsLoops: boolean }): Pacer {
   const rounds = new Map<string, Rounds>()
   const wakeUps = new Map<string, number>()
@@ -68,13 +78,11 @@ export function createPacer({ skipsLoops }: { readonly skipsLoops: boolean }): P
   let quietSince: Millis = 0
 
   function repeatsItself(world: World, timer: Timer): boolean {
-    const machine = getSorted(world.machines, timer.machine)
-    const record = machine && recordIn(machine, timer.pod)
-    const process = record && processById(record.processes, timer.process)
+    const woken = mainProcessOf(world, timer)
     // The loop of a Pod that is ready may be what keeps it so.
-    if (process?.purpose.kind !== 'main' || process.wakeAt !== timer.at || isPodReady({ status: record!.status }))
-      return false
-    const { layers, volumes } = record!
+    if (!woken || woken.isReady) return false
+    const { process, record } = woken
+    const { layers, volumes } = record
     const earlier = rounds.get(process.id)
     const states = earlier?.layers === layers && earlier.volumes === volumes ? earlier.states : new Set<string>()
     rounds.set(process.id, { layers, volumes, states })
@@ -89,6 +97,10 @@ export function createPacer({ skipsLoops }: { readonly skipsLoops: boolean }): P
     wakeUps.set(process, count)
     return count > FREE_WAKE_UPS && ++counted > WAKE_UPS.max
   }
+
+  /** A Pod without a readiness probe is ready before its server listens, so no object shows that moment. */
+  const mayStartServing = (world: World, timer: Timer): boolean =>
+    (wakeUps.get(timer.process) ?? 0) <= FREE_WAKE_UPS && mainProcessOf(world, timer)?.isReady === true
 
   function release(world: World): World {
     const agenda = held.reduce((rest, timer) => schedule(rest, world.now, timer), world.agenda)
@@ -115,8 +127,9 @@ export function createPacer({ skipsLoops }: { readonly skipsLoops: boolean }): P
     for (let due = nextDue(world.agenda); due !== undefined && due <= until; due = nextDue(world.agenda)) {
       const { item, rest } = takeNext(world.agenda)!
       const isWithheld = item.type === 'process/timerFired' && withholds(world, item)
+      const mayEndLoops = item.type === 'process/timerFired' && mayStartServing(world, item)
       world = isWithheld ? { ...world, now: Math.max(world.now, due), agenda: rest } : step(world)
-      if (world.server.store.revision === revision) continue
+      if (world.server.store.revision === revision && !mayEndLoops) continue
       revision = world.server.store.revision
       quietSince = world.now
       world = release(world)
