@@ -16,8 +16,11 @@ build_command() {
   if [[ ! -d node_modules/esbuild ]]; then
     npm ci --include=dev --include=optional --ignore-scripts --loglevel=error
   fi
+  # The build uses Vite's minifier, which an early Node 20 cannot load. The clone's own Node is only the fallback, because it needs glibc.
+  local build_path=$PATH
+  node -e 'import("vite")' 2>/dev/null || build_path=$PWD/node_modules/.bin:$PATH
   # The first start bundles the command.
-  node cli/bin/kubefold.js --version >/dev/null
+  PATH=$build_path node cli/bin/kubefold.js --version >/dev/null
   mkdir "$KUBEFOLD_PACKAGE/cli" "$KUBEFOLD_PACKAGE/dist"
   cp package.json "$KUBEFOLD_PACKAGE"
   cp -R cli/bin "$KUBEFOLD_PACKAGE/cli"

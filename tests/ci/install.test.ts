@@ -1,5 +1,5 @@
 /** How the action gets its command: from a build, from the cache, or from a tarball. */
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { folderWith, ROOT, runAction, runBash, SOUND_APP } from './runner.ts'
@@ -52,6 +52,21 @@ test('the options of the compiler are among the sources', () => {
   writeFileSync(join(actionPath, 'tsconfig.json'), '{"compilerOptions": {"verbatimModuleSyntax": true}}')
   runAction(folderWith({}), {}, { actionPath, cache })
   expect(wasBuilt(actionPath)).toBe(true)
+})
+
+test.each([
+  ['the runner', '', false],
+  ['the clone, if that of the runner cannot load Vite', 'throw new Error()', true],
+])('the build runs on the Node of %s', (_, vite, usesOwnNode) => {
+  const actionPath = checkout('first')
+  const ownNode = `#!/bin/sh\ntouch '${actionPath}/used-own-node'\nexec '${process.execPath}' "$@"\n`
+  cpSync(folderWith({ 'vite/index.js': vite, '.bin/node': ownNode }), join(actionPath, 'node_modules'), {
+    recursive: true,
+  })
+  chmodSync(join(actionPath, 'node_modules/.bin/node'), 0o755)
+  const { status, log } = runAction(folderWith({}), {}, { actionPath })
+  expect(status, log).toBe(0)
+  expect(existsSync(join(actionPath, 'used-own-node'))).toBe(usesOwnNode)
 })
 
 test('a job that uses the action twice builds and saves once', () => {
