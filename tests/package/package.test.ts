@@ -291,6 +291,11 @@ describe('the library', () => {
     expect(explanation).toContain('NodeName indicates in which node')
   })
 
+  test("tells a user's bundler not to follow the import of the server", () => {
+    const loader = readFileSync(join(PROJECT, 'node_modules/kubefold/dist/cli/library.js'), 'utf8')
+    expect(loader).toMatch(/import\(\s*\/\* @vite-ignore \*\/\s*\/\* webpackIgnore: true \*\//)
+  })
+
   test('runs the examples of the library guide and reference', () => {
     const count = writeExamples()
     expect(count).toBeGreaterThan(0)
