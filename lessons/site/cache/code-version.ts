@@ -1,6 +1,6 @@
 /** Identifies the code that builds the site, by a hash of its content. */
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 
 const CODE_FOLDERS = ['engine', 'cli/ui', 'lessons/site', 'scripts/build', 'scripts/site-simulations']
@@ -10,7 +10,8 @@ const CODE_FILES = [
   'ec.config.mjs',
   'tsconfig.json',
   'lessons/glossary.yaml',
-  // npm's record of the installed packages, which include the fonts.
+  'package-lock.json',
+  // npm's record of the installed packages, which include the fonts. Other package managers do not write it.
   'node_modules/.package-lock.json',
 ]
 
@@ -21,7 +22,7 @@ const filesIn = (folder: string): readonly string[] =>
 
 /** The texts, figures and scenes of lessons and exercises do not count. They are the inputs of cached results. */
 const codeFiles = (root: string): readonly string[] => [
-  ...CODE_FILES.map((file) => join(root, file)),
+  ...CODE_FILES.map((file) => join(root, file)).filter(existsSync),
   ...CODE_FOLDERS.flatMap((folder) => filesIn(join(root, folder))),
   ...filesIn(join(root, 'exercises')).filter((file) => /\.(ts|json)$/.test(file)),
 ]

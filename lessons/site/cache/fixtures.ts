@@ -17,6 +17,7 @@ export const CODE = [
   'astro.config.mjs',
   'ec.config.mjs',
   'tsconfig.json',
+  'package-lock.json',
   // It changes with the version of a package, such as that of the font.
   'node_modules/.package-lock.json',
 ]

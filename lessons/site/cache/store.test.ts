@@ -1,5 +1,5 @@
 /** The cache of the site's build reuses a result only for the same code and the same inputs. */
-import { readdirSync, renameSync, statSync, utimesSync } from 'node:fs'
+import { readdirSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
 import { CODE, type Project, temporaryProject } from './fixtures.ts'
@@ -36,6 +36,12 @@ test.each(CODE)('an edit of %s invalidates a result, even with the same size and
 test('renaming a file of the code invalidates a result', async () => {
   renameSync(join(root, 'engine/cluster/reduce.ts'), join(root, 'engine/cluster/reduce2.ts'))
   expect(await build('new')).toBe('new')
+})
+
+test('the cache works with packages that npm has not installed', async () => {
+  rmSync(join(root, 'node_modules/.package-lock.json'))
+  await build('new')
+  expect(await build('newer')).toBe('new')
 })
 
 test.each(NOT_CODE)('an edit of %s keeps the results of other inputs', async (file) => {
