@@ -5,13 +5,13 @@ import type { DeploymentEvidence } from '../../model/deployment-evidence.ts'
 import type { FileTree } from '../../model/file-tree.ts'
 import type { CreatedObject, Pipeline, RemoteInstall, SourceCommand } from '../../model/pipeline.ts'
 import { loadSources, type Sources } from '../discovery/discover.ts'
-import { withUnknownParents } from '../entry-points/unknown-parents.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 import { commandFinder, isDeployment, manifestFilesOf, onlyFile } from '../files/pipeline-commands.ts'
 import { readPipeline } from '../pipeline/read-pipeline.ts'
 import { withEvidence } from './evidence.ts'
 import { type Scope, scopeOf } from './scope.ts'
 import { withUnknownDeployments } from './unknown-deployment.ts'
+import { withUnknownParents } from './unknown-parents.ts'
 
 export interface DeployedSources extends Sources {
   /** The manifests that a program or a person fills in, by path. The other files of their application may be deployed as they are. */

@@ -8,11 +8,11 @@ import type { Application } from '../../model/application.ts'
 import type { Doubt } from '../../model/doubt.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
 import { parentOf, relative, segmentsOf } from '../../model/paths.ts'
-import type { Scope } from '../deployed/scope.ts'
+import { repositoryRoot } from '../entry-points/entry-points.ts'
+import type { EntryPointFacts } from '../entry-points/facts.ts'
 import { type CommandFinder, manifestFilesOf } from '../files/pipeline-commands.ts'
 import { pathInSource } from '../gitops/repository.ts'
-import { repositoryRoot } from './entry-points.ts'
-import type { EntryPointFacts } from './facts.ts'
+import type { Scope } from './scope.ts'
 
 export interface ParentClues {
   readonly files: FileTree
