@@ -104,6 +104,7 @@ const sourceOptionsOf = (options: RunOptions): SourceOptions => ({
   apiVersions: options.apiVersions,
   namespace: options.namespace,
   ignoresPipelineSettings: options.ignoresPipelineSettings,
+  keepsFormerNames: options.keepsFormerNames,
   stdin: options.stdin,
   installed: options.installed,
 })

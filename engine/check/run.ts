@@ -99,8 +99,12 @@ export function snapshotNeeds(files: FileTree, requested: RunOptions, facts: Loa
 /** A baseline keeps matching only if the input is read as it was when the baseline was written. */
 function withReadingOfBaseline(files: FileTree, options: RunOptions): RunOptions {
   if (options.baseline === undefined || options.writesBaseline) return options
-  const { ignoresPipelineSettings } = loadBaseline(files, options.baseline)
-  return ignoresPipelineSettings ? { ...options, ignoresPipelineSettings } : options
+  const { ignoresPipelineSettings, keepsFormerNames } = loadBaseline(files, options.baseline)
+  return {
+    ...options,
+    ...(ignoresPipelineSettings && { ignoresPipelineSettings }),
+    ...(keepsFormerNames && { keepsFormerNames }),
+  }
 }
 
 /** Completes the options with what follows from them. */
@@ -342,7 +346,7 @@ function loadAndCheck(files: FileTree, options: RunOptions): Report {
     applications: revision.applications,
     checkFiles: revision.sources.checkFiles,
     templates: revision.sources.templates,
-    hasIgnoredSettings: options.ignoresPipelineSettings && revision.sources.hasIgnoredSettings,
+    hasIgnoredSettings: options.keepsFormerNames && revision.sources.hasIgnoredSettings,
     baseline,
     // A problem is old only by the standard of a base that the user has named.
     base: options.base && maskResult(checked.baseFindings, allSecrets),

@@ -35,8 +35,36 @@ const WITH_PIPELINE = { 'app.yaml': fixture('baseline-1-input.yaml'), 'deploy.sh
 test.each([
   ['baseline-1.json', 'default', [{ ruleName: 'stale-baseline', severity: 'note' }]],
   ['baseline-2.json', 'shop', []],
+  ['baseline-3.json', 'shop', []],
 ])('%s matches in a repository whose script sets a namespace', (name, namespace, findings) => {
   const report = check({ files: { ...WITH_PIPELINE, [name]: fixture(name) } }, { static: true, baseline: name })
   expect(report).toMatchObject({ exit: 0, findings })
   expect(report.accepted.map(({ object }) => object)).toEqual(Array(2).fill(expect.stringContaining(` ${namespace}/`)))
+})
+
+test.each([
+  ['format 2', fixture('baseline-2.json').replaceAll(' shop/', ' default/'), [{ ruleName: 'stale-baseline' }]],
+  ['format 3', fixture('baseline-3.json'), []],
+])('a baseline of %s matches if a script that is named like a test sets a namespace', (_format, baseline, findings) => {
+  const { 'deploy.sh': script, ...manifests } = WITH_PIPELINE
+  const files = { ...manifests, 'e2e.sh': script, 'baseline.json': baseline }
+  const report = check({ files }, { static: true, baseline: 'baseline.json' })
+  expect(report).toMatchObject({ exit: 0, findings })
+  expect(report.accepted).toHaveLength(2)
+})
+
+test.each([
+  ['baseline-2.json', 'default'],
+  ['baseline-3.json', 'monitoring'],
+])('with %s, a chart for Helmfile is rendered in the namespace %s', (name, namespace) => {
+  const files = {
+    'helmfile.yaml': 'releases: []',
+    'agent/Chart.yaml': 'apiVersion: v2\nname: agent\nversion: 1.0.0\n',
+    'agent/templates/map.yaml': '{apiVersion: v1, kind: ConfigMap, metadata: {name: agent}}',
+    'agent/templates/pod.yaml':
+      "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: monitoring}, spec: {containers: [{name: a, image: 'acme/a:1'}]}}",
+    [name]: fixture(name),
+  }
+  const { objects } = check({ files }, { static: true, baseline: name })
+  expect(objects.map(({ object }) => object)).toContain(`ConfigMap ${namespace}/agent`)
 })

@@ -9,7 +9,7 @@ interface StaleEntryCause {
   readonly subject: string
 }
 
-/** The baseline has format 1, and turns off the settings in the repository's commands. */
+/** The baseline has an earlier format, and turns off settings in the repository's commands. */
 interface OldFormatCause {
   readonly type: 'old-format'
 }
@@ -18,7 +18,7 @@ export type StaleBaselineCause = StaleEntryCause | OldFormatCause
 
 const OLD_FORMAT = {
   message:
-    "the baseline has format 1, so the values, release names, namespaces and variables in the repository's commands were not used",
+    "the baseline has an earlier format, so values, release names, namespaces or variables in the repository's commands were not used",
   fix: 'Write the baseline again with --write-baseline.',
 }
 

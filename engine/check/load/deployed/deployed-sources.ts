@@ -9,6 +9,7 @@ import type { SourceOptions } from '../files/discovery-context.ts'
 import { commandFinder, isDeployment, manifestFilesOf, onlyFile } from '../files/pipeline-commands.ts'
 import { readPipeline } from '../pipeline/read-pipeline.ts'
 import { withEvidence } from './evidence.ts'
+import { isInTestScript } from './former-test-scripts.ts'
 import { type Scope, scopeOf } from './scope.ts'
 import { withUnknownDeployments } from './unknown-deployment.ts'
 import { withUnknownParents } from './unknown-parents.ts'
@@ -16,7 +17,7 @@ import { withUnknownParents } from './unknown-parents.ts'
 export interface DeployedSources extends Sources {
   /** The manifests that a program or a person fills in, by path. The other files of their application may be deployed as they are. */
   readonly templates?: ReadonlyMap<string, DeploymentEvidence>
-  /** The commands have settings, and `ignoresPipelineSettings` has kept them from applying. */
+  /** The commands have settings, and `ignoresPipelineSettings` or `keepsFormerNames` has kept them from applying. */
   readonly hasIgnoredSettings?: boolean
 }
 
@@ -69,8 +70,15 @@ export function loadDeployedSources(files: FileTree, options: SourceOptions): De
   if (!scope) return loadSources(files, options)
   const pipeline = scope.isWholeRepository ? readPipeline(files, scope.roots, options) : NO_PIPELINE
   const createdObjects = [...pipeline.createdObjects, ...pipeline.remoteInstalls.flatMap(objectsOfRemoteChart)]
-  const { commands } = pipeline
+  const isFormerTest = (command: SourceCommand): boolean =>
+    options.keepsFormerNames === true && isInTestScript(scope, command)
+  const commands = pipeline.commands.map((command) =>
+    isFormerTest(command) ? { ...command, isDryRun: true } : command,
+  )
   const deployments = options.ignoresPipelineSettings ? [] : commands.filter(isDeployment)
+  const ignored = pipeline.commands.filter(
+    (command) => isDeployment(command) && (options.ignoresPipelineSettings || isFormerTest(command)),
+  )
   const created = createdObjects.length > 0 && { createdByPipeline: createdObjects }
   const hiddenSources = hiddenSourcesOf(scope, deployments)
   const hidden = hiddenSources.length > 0 && { hiddenSources }
@@ -87,7 +95,7 @@ export function loadDeployedSources(files: FileTree, options: SourceOptions): De
   return {
     ...sources,
     applications: withUnknownDeployments(withParents, facts).map((one) => ({ ...one, ...created })),
-    ...(options.ignoresPipelineSettings && { hasIgnoredSettings: commands.filter(isDeployment).some(hasSettings) }),
+    ...(ignored.some(hasSettings) && { hasIgnoredSettings: true }),
     templates: new Map<string, DeploymentEvidence>([
       ...exampleFilesOf(files, sources, scope, commands).map((path) => [path, { type: 'example-file' }] as const),
       ...pipeline.templates.map(({ path, place }) => [path, { type: 'template', place }] as const),

@@ -232,11 +232,12 @@ interface LoadedSources {
 }
 
 function withNamespaceGuess(
+  { options }: DiscoveryContext,
   draft: UnpreparedApplication,
   renderIn: (namespace: string) => UnpreparedApplication,
 ): UnpreparedApplication {
   if (draft.blankValues !== 'any' || draft.namespace !== undefined) return draft
-  const namespace = likelyNamespace(draft.manifests)
+  const namespace = options.keepsFormerNames ? undefined : likelyNamespace(draft.manifests)
   const placed = namespace === undefined ? draft : { ...renderIn(namespace), namespace }
   return withGuesses(placed, [namespaceGuess(draft.path, namespace)])
 }
@@ -269,7 +270,7 @@ export function loadCharts(
   })
   return {
     drafts: loaded.map(({ chart, ...source }) =>
-      withNamespaceGuess(draftOf(chart, source), (namespace) =>
+      withNamespaceGuess(context, draftOf(chart, source), (namespace) =>
         draftOf(chart, render(chart, { ...release, namespace })),
       ),
     ),

@@ -57,6 +57,11 @@ export interface SourceOptions {
   readonly choices?: ReadonlyMap<string, string> | undefined
   /** The values, release names, namespaces and variables in the repository's commands do not apply. */
   readonly ignoresPipelineSettings?: boolean | undefined
+  /**
+   * Objects are named as in baselines before format 3: a script that is named like a test deploys nothing, and a chart for another tool
+   * is rendered in the namespace `default`.
+   */
+  readonly keepsFormerNames?: boolean | undefined
   /** The objects that those commands create. They are here so that a cached summary depends on them. */
   readonly createdByPipeline?: readonly CreatedObject[] | undefined
   /** What those commands deploy from hidden folders, which discovery does not otherwise enter. */

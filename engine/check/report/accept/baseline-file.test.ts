@@ -10,13 +10,18 @@ test.each([
   ['<<<<<<< HEAD', 'it has an unresolved merge conflict'],
   ['null', 'it has no field "kubefoldBaseline"'],
   ['{}', 'it has no field "kubefoldBaseline"'],
-  [baseline({ kubefoldBaseline: 3 }), 'it has format 3, and this version of kubefold reads formats 1 and 2'],
+  [baseline({ kubefoldBaseline: 4 }), 'it has format 4, and this version of kubefold reads formats 1 to 3'],
   [baseline({ paths: '.' }), '"paths" is not a list of strings'],
   [baseline({ paths: ['.', 1] }), '"paths" is not a list of strings'],
   [baseline({ findings: {} }), '"findings" is not a list'],
   [
     baseline({ findings: [entry] }),
-    { paths: ['.'], findings: [{ file: 'app.yaml', rule: 'not-ready', id: '1' }], ignoresPipelineSettings: true },
+    {
+      paths: ['.'],
+      findings: [{ file: 'app.yaml', rule: 'not-ready', id: '1' }],
+      ignoresPipelineSettings: true,
+      keepsFormerNames: true,
+    },
   ],
   [
     baseline({ findings: [entry, null] }),

@@ -8,8 +8,8 @@ import { baselineIdOf, isAboutSecret } from '../../model/baseline-id.ts'
 import type { Finding } from '../../model/finding.ts'
 import { stableMessage, stableTitle, withoutValues } from '../../model/stable-text.ts'
 
-/** The formats have the same fields. The objects in format 1 are named as they are without the settings in the repository's commands. */
-export const BASELINE_FORMAT = 2
+/** The formats have the same fields. They differ in how the input was read, which decides the names of its objects. */
+export const BASELINE_FORMAT = 3
 
 export interface BaselineEntry {
   /** Relative to the root of the repository. */
@@ -32,7 +32,16 @@ export interface Baseline {
   readonly findings: readonly BaselineEntry[]
   /** It has format 1, so it matches only if the input is read without those settings. */
   readonly ignoresPipelineSettings?: true
+  /** It has format 1 or 2. See `SourceOptions`. */
+  readonly keepsFormerNames?: true
 }
+
+/** How the input must be read for a baseline of each format to match. */
+const READINGS: ReadonlyMap<number, Pick<Baseline, 'ignoresPipelineSettings' | 'keepsFormerNames'>> = new Map([
+  [1, { ignoresPipelineSettings: true, keepsFormerNames: true }],
+  [2, { keepsFormerNames: true }],
+  [BASELINE_FORMAT, {}],
+])
 
 /** Messages that quote the input freely, such as those of parsers, templates and programs, are not stored. */
 export function baselineEntryOf(finding: Finding, file: string): BaselineEntry {
@@ -86,12 +95,11 @@ export function readBaseline(text: string): Baseline | string {
   if (value === undefined) return /^<{7} /m.test(text) ? 'it has an unresolved merge conflict' : 'it is not valid JSON'
   if (!isMap(value) || typeof value.kubefoldBaseline !== 'number') return 'it has no field "kubefoldBaseline"'
   const { kubefoldBaseline: format, paths, findings } = value
-  if (format !== 1 && format !== BASELINE_FORMAT)
-    return `it has format ${format}, and this version of kubefold reads formats 1 and ${BASELINE_FORMAT}`
+  const reading = READINGS.get(format)
+  if (!reading) return `it has format ${format}, and this version of kubefold reads formats 1 to ${BASELINE_FORMAT}`
   if (!isList(paths) || paths.some((path) => typeof path !== 'string')) return '"paths" is not a list of strings'
   if (!isList(findings)) return '"findings" is not a list'
   const wrong = findings.findIndex((entry) => !isEntry(entry))
-  if (wrong < 0)
-    return { paths, findings, ...(format === 1 && { ignoresPipelineSettings: true }) } as unknown as Baseline
+  if (wrong < 0) return { paths, findings, ...reading } as unknown as Baseline
   return `findings[${wrong}] needs the strings "file", "rule" and "id", and its "count" must be a positive integer`
 }
