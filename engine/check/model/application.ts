@@ -58,6 +58,8 @@ export interface Application {
   readonly evidence?: DeploymentEvidence | undefined
   /** What was not understood on the way from a deploy command or a GitOps root to its objects. */
   readonly doubts?: readonly Doubt[] | undefined
+  /** Such doubts about an application that the user has named. Reports mention them, but they lower no error. */
+  readonly overruledDoubts?: readonly Doubt[]
   /** The doubts about single files of plain manifests, by path. */
   readonly fileDoubts?: ReadonlyMap<string, Doubt>
   /** It is one of several at the root of a repository, and nothing says how it is deployed. */

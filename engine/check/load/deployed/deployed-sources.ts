@@ -10,6 +10,7 @@ import { commandFinder, isDeployment, manifestFilesOf, onlyFile } from '../files
 import { readPipeline } from '../pipeline/read-pipeline.ts'
 import { withEvidence } from './evidence.ts'
 import { isInTestScript } from './former-test-scripts.ts'
+import { asNamed } from './named-applications.ts'
 import { type Scope, scopeOf } from './scope.ts'
 import { withUnknownDeployments } from './unknown-deployment.ts'
 import { withUnknownParents } from './unknown-parents.ts'
@@ -67,7 +68,10 @@ function exampleFilesOf(
 
 export function loadDeployedSources(files: FileTree, options: SourceOptions): DeployedSources {
   const scope = scopeOf(files, options)
-  if (!scope) return loadSources(files, options)
+  if (!scope) {
+    const listed = loadSources(files, options)
+    return { ...listed, applications: listed.applications.map(asNamed) }
+  }
   const pipeline = scope.isWholeRepository ? readPipeline(files, scope.roots, options) : NO_PIPELINE
   const createdObjects = [...pipeline.createdObjects, ...pipeline.remoteInstalls.flatMap(objectsOfRemoteChart)]
   const isFormerTest = (command: SourceCommand): boolean =>
@@ -91,7 +95,8 @@ export function loadDeployedSources(files: FileTree, options: SourceOptions): De
     findings: sources.findings,
     hasValues: Boolean(options.values?.length || options.set?.length),
   }
-  const withParents = withUnknownParents(applications, { ...facts, files, entryPoints: sources.entryPoints })
+  const chosen = scope.isWholeRepository ? applications : applications.map(asNamed)
+  const withParents = withUnknownParents(chosen, { ...facts, files, entryPoints: sources.entryPoints })
   return {
     ...sources,
     applications: withUnknownDeployments(withParents, facts).map((one) => ({ ...one, ...created })),

@@ -70,7 +70,13 @@ function fromDefaults(
     text: `Which values does ${label} get?`,
     config: `sources: [{chart: ${JSON.stringify(label)}, values: [FILE]}]`,
   }
-  const doubt: Doubt = { about: 'content', reason: `it follows from the default values of ${label}`, place, question }
+  const doubt: Doubt = {
+    about: 'content',
+    reason: `it follows from the default values of ${label}`,
+    place,
+    question,
+    guessedSubject: label,
+  }
   const isNamed = options.paths.some((path) => files.realPath(files.normalize(path)) === files.realPath(label))
   const doubted = (gitOpsObject: GitOpsObject, application: RenderedApplication): RenderedApplication => {
     // Even for a chart that the user named, the defaults can explain why nothing was rendered, or a mistake in values that they supplied.

@@ -27,9 +27,9 @@ const INVALID = yaml('ConfigMap flux-system/web', INVALID_LABEL)
 const VALID = yaml('ConfigMap flux-system/other')
 
 /** The severity of the finding about `INVALID_LABEL`. */
-function severityWith(files, config?) {
+function severityWith(files, config?, paths?) {
   const all = withDollars({ ...files, ...(config && { 'kubefold.yaml': config }) })
-  const { findings } = check({ files: all }, { static: true })
+  const { findings } = check({ files: all, paths }, { static: true })
   return findings.find(({ rule, message }) => rule === 'invalid-manifest' && message.includes('"a b"'))?.severity
 }
 
@@ -183,6 +183,7 @@ describe('values and variables', () => {
     }
     expect(doubted(files)).toEqual(['db'])
     expect(severityWith(files)).toBe('warning')
+    expect(severityWith(files, undefined, ['clusters/prod'])).toBe('error')
     expect(severityWith({ ...files, 'known.yaml': secret('values.yaml', '"{}"') }, answerTo(files))).toBe('error')
   })
 
@@ -207,6 +208,16 @@ describe('values and variables', () => {
     const files = substituting({ 'apps/all.yaml': usesHost(INVALID_LABEL, text) }, held)
     expect(severityWith(files)).toBe('warning')
     expect(severityWith(files, answerTo(files))).toBe('error')
+    expect(severityWith(files, undefined, ['clusters/prod'])).toBe('error')
+  })
+
+  test('an unknown variable does not hide the other questions of its file', () => {
+    const root = kustomization('apps', `transformers: [a], postBuild: {substituteFrom: ${FROM}}`)
+    const files = withDollars({ 'clusters/prod/all.yaml': root, 'apps/all.yaml': usesHost(INVALID_LABEL) })
+    const { findings, questions } = check({ files }, { static: true })
+    const index = findings.findIndex(({ message }) => message.includes('"a b"'))
+    const awaited = questions.filter(({ awaiting }) => awaiting.includes(index))
+    expect(awaited.map(({ config }) => config).sort()).toEqual(['confirm: [apps]', 'variables: {HOST: VALUE}'])
   })
 
   test('an unknown variable leaves the other files known', () =>

@@ -71,9 +71,9 @@ function unknownsFinder(
     // A search of values has tried its values itself.
     if (finding.trigger || isEnforced(finding) || confirmed.covers(path) || confirmed.covers(file)) return []
     const ofFile = application.fileDoubts?.get(file)
-    if (ofFile) return [asked(ofFile, file)]
-    const relevant = isBeyondRepair(finding) ? doubts.filter(({ about }) => about === 'use') : doubts
-    return relevant.map((doubt) => asked(doubt, path))
+    if (ofFile?.about === 'use') return [asked(ofFile, file)]
+    const all = [...(ofFile ? [asked(ofFile, file)] : []), ...doubts.map((doubt) => asked(doubt, path))]
+    return isBeyondRepair(finding) ? all.filter(({ about }) => about === 'use') : all
   }
 }
 
@@ -86,7 +86,8 @@ function doubted(finding: Finding, doubts: readonly Doubt[]): Finding {
 
 /** The doubts about an application itself that the user has not answered, so that a summary does not claim to know how it is deployed. */
 function openDoubts(application: Application | undefined, confirmed: Confirmations): Pick<ApplicationResult, 'doubts'> {
-  const { doubts = [], guesses = [] } = application ?? {}
+  const { doubts: grading = [], overruledDoubts = [], guesses = [] } = application ?? {}
+  const doubts = [...grading, ...overruledDoubts]
   if (!application || doubts.length + guesses.length === 0) return {}
   const path = confirmed.pathOf(application)
   if (confirmed.covers(path)) return {}

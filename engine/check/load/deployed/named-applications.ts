@@ -1,0 +1,11 @@
+/** An application that the user has named is known, even if kubefold has not understood every step of Flux or Argo CD. */
+import type { Application } from '../../model/application.ts'
+
+/** Only the doubts that come from a guess still lower its errors. */
+export function asNamed(application: Application): Application {
+  if (!application.doubts && !application.fileDoubts) return application
+  const { doubts = [], fileDoubts: _, ...rest } = application
+  const guessed = doubts.filter(({ guessedSubject }) => guessedSubject !== undefined)
+  const overruledDoubts = doubts.filter((doubt) => !guessed.includes(doubt))
+  return { ...rest, overruledDoubts, ...(guessed.length > 0 && { doubts: guessed }) }
+}
