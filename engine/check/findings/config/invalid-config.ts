@@ -8,6 +8,7 @@ const CONFIG_SYNTAX_FIXES = {
   tabs: 'Indent with spaces, not tabs.',
   'code-fence': 'Remove the Markdown code fence (```).',
   'no-break-spaces': 'Replace the no-break spaces (U+00A0) with ordinary spaces.',
+  'repeated-key': 'Write each key once, and join what it holds, as in "confirm: [web, db]".',
   unknown: 'Correct the syntax at or before this line.',
 }
 

@@ -1,7 +1,7 @@
 /** Reads a Config from the text of `kubefold.yaml` or from a plain object. */
 
 import type { z } from 'zod'
-import { parseYaml, splitYaml } from '../../../std/yaml.ts'
+import { duplicateKeyErrors, parseYaml, splitYaml } from '../../../std/yaml.ts'
 import {
   type ConfigSyntaxMistake,
   type InvalidConfigCause,
@@ -193,7 +193,7 @@ function likelySyntaxMistake(text: string): ConfigSyntaxMistake {
   if (/^ *\t/m.test(text)) return 'tabs'
   if (/^```/m.test(text)) return 'code-fence'
   if (/^[^#\n]*\u00a0/m.test(text)) return 'no-break-spaces'
-  return 'unknown'
+  return duplicateKeyErrors(text).length > 0 ? 'repeated-key' : 'unknown'
 }
 
 function readConfigText(text: string, file: string, options: ReadConfigOptions): ReadConfig {

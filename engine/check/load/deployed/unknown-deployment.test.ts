@@ -1,6 +1,7 @@
 /** At the root of a repository, a fault is an error only if its application is known, or if nothing could repair it. */
 import { describe, expect, test } from 'vitest'
 import { check } from '../../../index.ts'
+import { readConfig } from '../../front-ends/config/read.ts'
 import { deployment } from '../discovery/fixtures.ts'
 import { broken, chart, kustomization, makefile } from './fixtures.ts'
 
@@ -90,6 +91,17 @@ describe('confirm', () => {
   test('needs the own path of what the repository evidently does not deploy', () => {
     expect(severityOf({ ...APPLIED, ...BROKEN, ...config('confirm: [.]') })).toBe('warning')
     expect(severityOf({ ...APPLIED, ...BROKEN, ...config('confirm: [db]') })).toBe('error')
+  })
+
+  test('says how to join the answers to two questions', () =>
+    expect(readConfig('confirm: [web]\nconfirm: [db]')).toMatchObject({
+      findings: [{ fix: expect.stringContaining('confirm: [web, db]') }],
+    }))
+
+  test('of the values for a test of a chart needs no second answer', () => {
+    const template = deployment('db').replace('replicas: 1', 'replicas: {{ .Values.count }}')
+    const files = { ...OTHER, ...chart('db', template, 'count: 1'), 'db/ci/one-values.yaml': 'count: -1' }
+    expect(severityOf({ ...files, ...config('confirm: [db/ci/one-values.yaml]') })).toBe('error')
   })
 
   test('refuses a path that does not exist', () =>

@@ -62,7 +62,7 @@ const hiddenValuesDoubt = (reference: FluxReference): Doubt => ({
   place: reference.from.placeOf(reference.path.map(String)),
   question: {
     text: `Which values does ${referencedTitle(reference)} hold?`,
-    config: `cluster: {assume: [{path: FILE}]}  # FILE defines that ${reference.kind}, with dummies for secret values`,
+    config: `cluster: {assume: [{path: FILE}]}  # FILE defines that object, with dummies for secret values`,
   },
 })
 

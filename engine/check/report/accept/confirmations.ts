@@ -3,7 +3,7 @@
 import { pathArgument } from '../../../std/shell-word.ts'
 import type { Application } from '../../model/application.ts'
 import type { Doubt, Question } from '../../model/doubt.ts'
-import type { FileTree } from '../../model/file-tree.ts'
+import { type FileTree, isFolder } from '../../model/file-tree.ts'
 import { isWithin, relative } from '../../model/paths.ts'
 import type { AcceptOptions } from './accept-options.ts'
 
@@ -31,8 +31,11 @@ export function confirmationsOf(files: FileTree, { config, paths }: AcceptOption
 
   // Without a Config, the user will write one into the checked folder.
   const asInConfig = (path: string): string => {
-    const folders = config.file === undefined ? paths.filter((one) => one !== '-').map(real) : []
-    const folder = folders.find((one) => one !== real(path) && isWithin(one, real(path))) ?? real(config.directory)
+    const folders =
+      config.file === undefined
+        ? paths.filter((one) => one !== '-' && exists(one) && isFolder(files, one)).map(real)
+        : []
+    const folder = folders.find((one) => isWithin(one, real(path))) ?? real(config.directory)
     return yamlString(relative(folder, real(path)) || '.')
   }
   return {

@@ -69,7 +69,8 @@ function unknownsFinder(
   return (finding) => {
     const { file } = finding.place
     // A search of values has tried its values itself.
-    if (finding.trigger || isEnforced(finding) || confirmed.covers(path) || confirmed.covers(file)) return []
+    if (finding.trigger || isEnforced(finding) || [path, file, application.ciValues ?? path].some(confirmed.covers))
+      return []
     const ofFile = application.fileDoubts?.get(file)
     if (ofFile?.about === 'use') return [asked(ofFile, file)]
     const all = [...(ofFile ? [asked(ofFile, file)] : []), ...doubts.map((doubt) => asked(doubt, path))]
