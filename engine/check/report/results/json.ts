@@ -15,6 +15,7 @@ import type {
 } from '../../model/check-result.ts'
 import { evidenceText, isDeployed } from '../../model/deployment-evidence.ts'
 import type { PACKAGED_LINE, Place } from '../../model/finding.ts'
+import { findingKey } from '../../model/finding-level.ts'
 import { awaitsAnswer, guessesOf, isSuggestion, whyNotDeployed } from '../../model/grade.ts'
 import { minorText, SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
 import type { ApplicationResult, Report } from '../../model/report.ts'
@@ -87,8 +88,8 @@ function findingJson<One extends ReportedFinding>(reported: One) {
   }
 }
 
-/** @param indexes The position of each finding in the list `findings`. */
-function questionJson(question: OpenQuestion, indexes: ReadonlyMap<ReportedFinding, number>) {
+/** @param indexes The position of each finding in the list `findings`, by its key. */
+function questionJson(question: OpenQuestion, indexes: ReadonlyMap<string, number>) {
   const { text, reasons, config, command, remedy, findings, leftOut } = question
   return {
     text,
@@ -96,14 +97,14 @@ function questionJson(question: OpenQuestion, indexes: ReadonlyMap<ReportedFindi
     ...(config !== undefined && { config }),
     ...(command !== undefined && { command }),
     ...(remedy !== undefined && { remedy }),
-    findings: findings.map((finding) => indexes.get(finding)!),
-    awaiting: findings.filter(awaitsAnswer).map((finding) => indexes.get(finding)!),
+    findings: findings.map((finding) => indexes.get(findingKey(finding))!),
+    awaiting: findings.filter(awaitsAnswer).map((finding) => indexes.get(findingKey(finding))!),
     ...(leftOut && { notChecked: leftOut.names }),
   }
 }
 
 function questionsJson(report: Report) {
-  const indexes = new Map(allFindings(report).map((finding, index) => [finding, index]))
+  const indexes = new Map(allFindings(report).map((finding, index) => [findingKey(finding), index]))
   return questionsOf(report).map((question) => questionJson(question, indexes))
 }
 
