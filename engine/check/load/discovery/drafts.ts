@@ -21,7 +21,7 @@ import { fileText } from '../files/text.ts'
 import { apiVersionsOf } from '../gitops/api-versions.ts'
 import type { RenderedApplication } from '../gitops/tool.ts'
 import { withPostProcessing } from '../helm/adjust.ts'
-import { withDefaultsOnly } from '../helm/chart-defaults.ts'
+import { isForHelmfile, withDefaultsOnly } from '../helm/chart-defaults.ts'
 import { type LoadedChart, loadChart } from '../helm/helm.ts'
 import { likelyNamespace, namespaceGuess } from '../helm/namespace-guess.ts'
 import { loadKustomization } from '../kustomize/kustomize.ts'
@@ -232,12 +232,13 @@ interface LoadedSources {
 }
 
 function withNamespaceGuess(
-  { options }: DiscoveryContext,
+  { files, options }: DiscoveryContext,
   draft: UnpreparedApplication,
   renderIn: (namespace: string) => UnpreparedApplication,
 ): UnpreparedApplication {
   if (draft.blankValues !== 'any' || draft.namespace !== undefined) return draft
-  const namespace = options.keepsFormerNames ? undefined : likelyNamespace(draft.manifests)
+  const guessesAnother = isForHelmfile(files, draft.path) && !options.keepsFormerNames
+  const namespace = guessesAnother ? likelyNamespace(draft.manifests) : undefined
   const placed = namespace === undefined ? draft : { ...renderIn(namespace), namespace }
   return withGuesses(placed, [namespaceGuess(draft.path, namespace)])
 }

@@ -92,11 +92,13 @@ const mayLackValue = ({ mayBeUnsetValue, isNilPointer, valuePath, hasLostRootCon
 const hasHelmfile = (files: FileTree, folder: string): boolean =>
   !files.refusal?.(folder) && isFolder(files, folder) && files.list(folder).some(isHelmfile)
 
-/** Whether the chart evidently gets values from elsewhere: it has no defaults, or a Helmfile is beside it or its folder of charts. */
+/** Whether a Helmfile is beside the chart, or beside its folder of charts. */
+export const isForHelmfile = (files: FileTree, chart: string): boolean =>
+  [parentOf(chart), parentOf(parentOf(chart))].some((folder) => hasHelmfile(files, folder))
+
+/** Whether the chart evidently gets values from elsewhere. */
 const getsOtherValues = (files: FileTree, chart: string): boolean =>
-  isFolder(files, chart) &&
-  (!isFile(files, join(chart, 'values.yaml')) ||
-    [parentOf(chart), parentOf(parentOf(chart))].some((folder) => hasHelmfile(files, folder)))
+  isFolder(files, chart) && (!isFile(files, join(chart, 'values.yaml')) || isForHelmfile(files, chart))
 
 /**
  * Classifies the result of rendering a discovered chart without the values of its deployment. `chart` is its path. If such values are known
