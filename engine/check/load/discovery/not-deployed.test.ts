@@ -8,8 +8,13 @@ const reasonsOf = (repository: Repository) => load({ ...WEB, ...repository }).sk
 
 const validated = (files: Repository, paths?: string[]) => check({ files, ...(paths && { paths }) }, { static: true })
 
+/** The repository is confirmed, so that discovery alone decides what is an error. */
+const CONFIRMED = { 'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [.]' }
+
 const errorsOf = (files: Repository, paths?: string[]) =>
-  validated(files, paths).findings.flatMap(({ severity, message }) => (severity === 'error' ? message : []))
+  validated({ ...CONFIRMED, ...files }, paths).findings.flatMap(({ severity, message }) =>
+    severity === 'error' ? message : [],
+  )
 
 describe('test data', () => {
   test.each([

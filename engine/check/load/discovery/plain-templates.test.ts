@@ -20,7 +20,10 @@ spec:
 `
 const BOOLEAN = 'env:\n            - name: LOG_JSON\n              value: true'
 const BROKEN = deployment({ container: BOOLEAN })
-const OTHER = { 'other/a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n' }
+const OTHER = {
+  'other/a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n',
+  'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [.]\n',
+}
 
 async function outcomeOf(files) {
   const report = await checkFiles({ ...OTHER, ...files }, '.', '--static')
