@@ -315,7 +315,10 @@ describe('without environments', () => {
     ['to a CRD reaches its resources', chart('operator', widgetCrd('string')), ['alone', 'settings', 'web']],
     ['to a ConfigMap reaches its users', chart('settings', configMap('shared-settings', 'a: b')), []],
     ['to plain manifests may need any object', { 'plain/pod.yaml': pod('Plain') }, []],
-  ])('a change %s', (_, edits, outlined) => expect(expectOutlined(FILES, edits, outlined).exit).toBe(1))
+  ])('a change %s', (_, edits, outlined) => {
+    const confirmed = { ...FILES, 'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [.]' }
+    expect(expectOutlined(confirmed, edits, outlined).exit).toBe(1)
+  })
 
   test.each([
     ['a key in upper case', 'Resources: [../extra]', {}, kustomization('extra', pod('Extra'))],
