@@ -14,8 +14,12 @@ export function reasonText({ reasons, leftOut }: OpenQuestion, isComplete = fals
   return `${leftOut ? 'Not checked' : 'Reason'}: ${list}.`
 }
 
+export const toFailLines = ({ toFail }: OpenQuestion): readonly string[] =>
+  toFail ? [`${toFail.condition}: ${toFail.config}`] : []
+
 /** The ways to answer. No punctuation follows a command or a line of YAML, so that it can be copied. */
-export function answerLines({ config, command, remedy }: OpenQuestion): readonly string[] {
+export function answerLines(question: OpenQuestion): readonly string[] {
+  const { config, command, remedy } = question
   const configLines = config?.trimEnd().split('\n') ?? []
   const inConfig =
     configLines.length > 1
@@ -25,15 +29,17 @@ export function answerLines({ config, command, remedy }: OpenQuestion): readonly
     ...inConfig,
     ...(command ? [config ? `Or run: ${command}` : `Answer: run ${command}`] : []),
     ...(remedy ? [`Answer: ${remedy}`] : []),
+    ...toFailLines(question),
   ]
 }
 
 /** The question, its reason and one way to answer it. YAML of several lines does not fit on a line, and needs `--verbose`. */
 export function questionLine(question: OpenQuestion): string {
-  const { config, ...withoutConfig } = question
+  const { toFail: _, ...asked } = question
+  const { config, ...withoutConfig } = asked
   const fitsOnLine = !config?.trimEnd().includes('\n')
   const [answer = config ? 'Answer in kubefold.yaml: --verbose shows the lines.' : ''] = answerLines(
-    fitsOnLine ? question : withoutConfig,
+    fitsOnLine ? asked : withoutConfig,
   )
   return `Question: ${question.text} ${reasonText(question)} ${answer}`.trimEnd()
 }

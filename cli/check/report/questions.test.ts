@@ -196,3 +196,26 @@ test('a finding that awaits an answer is an error once its path is confirmed', a
   const config = 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [b]'
   expect(await check({ 'kubefold.yaml': config })).toMatch(/^Failed: 1 error\.$/m)
 })
+
+const configWith = (line: string) => ({ 'kubefold.yaml': `apiVersion: kubefold/v1\nkind: Config\n${line}` })
+
+test('a question about the cluster shows the answer that removes its finding, and the one that makes it an error', async () => {
+  const pod = '{serviceAccountName: shop-wbe, containers: [{name: web, image: "nginx:1.27"}]}'
+  const files = {
+    'account.yaml': 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: shop-web}',
+    'web.yaml': `apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: ${pod}`,
+  }
+  const check = async (more = {}) => textOf(await checkFiles({ ...files, ...more }, 'account.yaml', 'web.yaml'))
+  const text = await check()
+  expect(text).toContain('Question: Does your cluster have ServiceAccount default/shop-wbe?')
+  const [yes, no] = [...text.matchAll(/: (cluster: \{.*)$/gm)].map(([, line]) => line!)
+  expect(await check(configWith(yes!))).not.toContain('missing-object')
+  expect(await check(configWith(no!))).toMatch(/^Failed: 1 error/m)
+})
+
+test('a question without an answer of its own shows the severity that makes its finding an error', () => {
+  const guess: Doubt = { about: 'content', reason: 'a guess', question: { text: 'Has kubefold read web correctly?' } }
+  const textWith = (one: Doubt) => textOf(reportOf(application('web', [finding('web.yaml', [one])])))
+  expect(textWith(guess)).toContain('errors in kubefold.yaml: severity: {invalid-manifest: error}\n')
+  expect(textWith(doubt('web'))).not.toContain('severity:')
+})

@@ -4,7 +4,7 @@ import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
 import type { OpenQuestion } from '../../../engine/check/report/results/questions.ts'
 import { isWorthALine, listingOf, minorQuestions } from './awaiting.ts'
 import { printable } from './printable.ts'
-import { answerLines, awaitingText, questionLine, reasonText } from './question-wording.ts'
+import { answerLines, awaitingText, questionLine, reasonText, toFailLines } from './question-wording.ts'
 import { capped, oneLine } from './text-compact.ts'
 import { explained, type FindingStyle, indented, type Paragraph } from './text-findings.ts'
 import type { ReadableReport } from './wording.ts'
@@ -49,6 +49,7 @@ export function awaitedQuestionBlocks(
       .slice(fullCount)
       .flatMap(({ question, listed }) => [
         paint('bold', printable(questionLine(question))),
+        ...indented(toFailLines(question).map(printable)),
         ...listed.flatMap(findingLines),
       ]),
     listing.rest ? [paint('dim', printable(`Not shown (--verbose shows all): ${listing.rest}`))] : [],

@@ -15,12 +15,17 @@ export const mayBeMeant = (reason: string): Doubt => ({ about: 'intent', reason 
 export const withEvidence = (doubt: Doubt, hasEvidence = true): Doubt =>
   hasEvidence ? { ...doubt, hasEvidence } : doubt
 
+const ASSUME = 'cluster: {assume: '
+
 /** @param title Such as `Secret shop/db`. */
 export const mayExist = (title: string): Doubt =>
   unseen(`something outside the input may create ${title}`, {
     text: `Does your cluster have ${title}?`,
-    config: `cluster: {assume: [${JSON.stringify(title)}]}`,
+    config: `${ASSUME}[${JSON.stringify(title)}]}`,
   })
+
+/** Whether it is a question of `mayExist`, whose own answer only removes findings. */
+export const asksForObject = ({ config }: Question): boolean => config?.startsWith(ASSUME) === true
 
 export const WHAT_EXISTS: Question = {
   text: 'What does your cluster have besides these files?',

@@ -5,6 +5,7 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
 import { joinWords } from '../../../std/sentences.ts'
+import { asksForObject } from '../../findings/doubts.ts'
 import type { Doubt, Question } from '../../model/doubt.ts'
 import type { Finding } from '../../model/finding.ts'
 import { awaitsAnswer, isUnconfirmed } from '../../model/grade.ts'
@@ -18,6 +19,8 @@ export interface OpenQuestion extends Question {
   readonly reasons: readonly Pick<Doubt, 'reason' | 'place'>[]
   /** How to answer it, in words, if neither a line of the Config nor a command does. */
   readonly remedy?: string
+  /** The line of the Config that turns the awaiting findings into errors, if no other answer does, and when to write it. */
+  readonly toFail?: { readonly condition: string; readonly config: string }
   /** The findings that depend on the answer. `awaitsAnswer` tells which of them may become errors. */
   readonly findings: readonly ReportedFinding[]
   /** What was not checked for lack of the answer. */
@@ -45,9 +48,28 @@ function askingsOf(finding: Finding): readonly Asking[] {
   return doubts.map((doubt) => ({ question: GENERAL_QUESTION, doubt, finding }))
 }
 
+/** A complete list of the cluster's objects decides these rules, but not what Flux deploys. */
+const isDecidedByListing = ({ rule, cause }: Finding): boolean =>
+  rule === 'no-endpoints' || (rule === 'missing-object' && !(cause && 'mistake' in cause))
+
+function answerToFail(question: Asked, askings: readonly Asking[]): Pick<OpenQuestion, 'toFail'> {
+  const awaiting = askings.flatMap(({ finding }) => (finding && awaitsAnswer(finding) ? [finding] : []))
+  const isAboutObject = asksForObject(question)
+  const hasAnswer = Boolean(question.config ?? question.command ?? question.remedy)
+  if (awaiting.length === 0 || (hasAnswer && !isAboutObject)) return {}
+  if (isAboutObject && awaiting.every(isDecidedByListing)) {
+    const condition = 'If it does not, list what it has under cluster.existing, or for an empty cluster'
+    return { toFail: { condition, config: 'cluster: {existing: []}' } }
+  }
+  const severities = unique(awaiting.map(({ rule }) => `${rule}: error`)).join(', ')
+  const condition = `If it ${isAboutObject ? 'does not' : 'has'}, make such findings errors in kubefold.yaml`
+  return { toFail: { condition, config: `severity: {${severities}}` } }
+}
+
 const merged = (askings: readonly Asking[]): readonly OpenQuestion[] =>
   [...groupBy(askings, ({ question }) => question.text).values()].map((same) => ({
     ...same[0]!.question,
+    ...answerToFail(same[0]!.question, same),
     reasons: distinctBy(same, ({ doubt }) => doubt.reason).map(({ doubt: { reason, place } }) => ({
       reason,
       ...(place && { place }),
