@@ -4,6 +4,7 @@
  */
 
 import type { CheckResult } from '../../../engine/check/model/check-result.ts'
+import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
 import { minorText, SIMULATED_MINOR } from '../../../engine/check/model/kubernetes-version.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { isOpenExpectation, type LeftOut } from '../../../engine/check/report/results/coverage.ts'
@@ -86,12 +87,20 @@ export function acceptedText(report: Report): string {
     .join(' ')
 }
 
+export type ShownOutcome = ApplicationOutcome | 'awaiting an answer'
+
+/** A finding that awaits an answer may be an error, so reports for people do not say that its application has passed. */
+export function shownOutcome(application: ApplicationResult): ShownOutcome {
+  const outcome = applicationOutcome(application)
+  return outcome === 'passed' && application.findings.some(awaitsAnswer) ? 'awaiting an answer' : outcome
+}
+
 export const withOutcome = (
   applications: readonly ApplicationResult[],
-  outcome: ApplicationOutcome,
-): readonly ApplicationResult[] => applications.filter((one) => applicationOutcome(one) === outcome)
+  outcome: ShownOutcome,
+): readonly ApplicationResult[] => applications.filter((one) => shownOutcome(one) === outcome)
 
-const OUTCOMES: readonly ApplicationOutcome[] = ['passed', 'failed', 'inconclusive', 'not checked']
+const OUTCOMES: readonly ShownOutcome[] = ['passed', 'failed', 'inconclusive', 'awaiting an answer', 'not checked']
 
 /** `63 applications passed, 2 failed, 12 not checked` */
 export const outcomeCounts = (applications: readonly ApplicationResult[]): string =>

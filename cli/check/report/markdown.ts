@@ -97,7 +97,7 @@ function coverageBlocks(report: Report): readonly string[] {
 function applicationSection(report: Report): readonly string[] {
   if (report.applications.length < 2) return []
   return environmentsByImportance(report).flatMap(({ name, applications }) => {
-    const notPassed = (['failed', 'inconclusive', 'not checked'] as const).flatMap((outcome) =>
+    const notPassed = (['failed', 'inconclusive', 'awaiting an answer', 'not checked'] as const).flatMap((outcome) =>
       withOutcome(applications, outcome),
     )
     const rows = notPassed.slice(0, MAX_ROWS).map((one) => [one.name, one.type, applicationText(one)])

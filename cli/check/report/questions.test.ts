@@ -7,6 +7,7 @@ import type { Report } from '../../../engine/check/model/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
 import { checkFiles } from '../../../tests/check-files.ts'
 import { deployment } from '../../../tests/check-fixtures.ts'
+import { outcomeCounts } from './coverage-wording.ts'
 import { deployedLines } from './deployed-wording.ts'
 import { annotations } from './github.ts'
 import { html } from './html/page.ts'
@@ -218,4 +219,12 @@ test('a question without an answer of its own shows the severity that makes its 
   const textWith = (one: Doubt) => textOf(reportOf(application('web', [finding('web.yaml', [one])])))
   expect(textWith(guess)).toContain('errors in kubefold.yaml: severity: {invalid-manifest: error}\n')
   expect(textWith(doubt('web'))).not.toContain('severity:')
+})
+
+test('an application with a finding that awaits an answer is not said to have passed, except in JSON', () => {
+  const report = reportOf(application('web', [finding('web.yaml', [doubt('web')])]), application('db', []))
+  expect(textOf(report)).toContain('1 application passed: db.')
+  expect(textOf(report, { verbose: true })).toMatch(/^\? web/m)
+  expect(outcomeCounts(report.applications)).toBe('1 application passed, 1 awaiting an answer')
+  expect(reportJson(report, 0).applications).toMatchObject([{ outcome: 'passed' }, { outcome: 'passed' }])
 })

@@ -4,10 +4,9 @@
  */
 
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
-import { applicationOutcome } from '../../../engine/check/report/results/environments.ts'
 import { environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
 import { applicationLabel } from './application-label.ts'
-import { outcomeCounts } from './coverage-wording.ts'
+import { outcomeCounts, shownOutcome } from './coverage-wording.ts'
 import { printable } from './printable.ts'
 import type { Colorize, TextStyle } from './style.ts'
 import type { findingFormatter, Paragraph } from './text-findings.ts'
@@ -21,6 +20,7 @@ const TONES = {
   unchanged: 'note',
   passed: 'passed',
   'not checked': 'inconclusive',
+  'awaiting an answer': 'inconclusive',
   inconclusive: 'inconclusive',
   failed: 'error',
 } as const
@@ -29,14 +29,14 @@ export function applicationHeading(application: ApplicationResult, paint: Colori
   const { name, type, deployedBy } = application
   const origin = [type !== 'manifests' && type, deployedBy !== name && deployedBy].filter(Boolean).join(', ')
   const title = `${paint('bold', printable(applicationLabel(application)))}${origin && ` (${printable(origin)})`}`
-  return `${sign(TONES[applicationOutcome(application)], paint)} ${title}: ${applicationText(application)}`
+  return `${sign(TONES[shownOutcome(application)], paint)} ${title}: ${applicationText(application)}`
 }
 
 type Format = ReturnType<typeof findingFormatter>
 
 /** Applications without findings come first, one line each; those that failed come last, next to the summary. */
 function blocksOf(applications: readonly ApplicationResult[], format: Format, paint: Colorize): readonly Paragraph[] {
-  const rank = (one: ApplicationResult): number => Object.keys(TONES).indexOf(applicationOutcome(one))
+  const rank = (one: ApplicationResult): number => Object.keys(TONES).indexOf(shownOutcome(one))
   const clean = applications.filter(({ findings }) => findings.length === 0)
   const others = applications.filter(({ findings }) => findings.length > 0).sort((a, b) => rank(a) - rank(b))
   return [

@@ -161,6 +161,7 @@ export function capped(lines: Paragraph, max: number, paint: Colorize): Paragrap
 function environmentTone(applications: EnvironmentResult['applications']): 'error' | 'inconclusive' | 'passed' {
   if (withOutcome(applications, 'failed').length > 0) return 'error'
   if (withOutcome(applications, 'inconclusive').length > 0) return 'inconclusive'
+  if (withOutcome(applications, 'awaiting an answer').length > 0) return 'inconclusive'
   return withOutcome(applications, 'passed').length > 0 ? 'passed' : 'inconclusive'
 }
 

@@ -5,12 +5,11 @@
 import type { ComponentChildren } from 'preact'
 import type { GraphNode } from '../../../../engine/check/model/graph-result.ts'
 import type { ApplicationResult, ObjectResult, Report } from '../../../../engine/check/model/report.ts'
-import { type ApplicationOutcome, applicationOutcome } from '../../../../engine/check/report/results/environments.ts'
 import { environmentsByImportance } from '../../../../engine/check/report/results/importance.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import type { Tone } from '../../../ui/object-card.ts'
-import { outcomeCounts } from '../coverage-wording.ts'
+import { outcomeCounts, type ShownOutcome, shownOutcome } from '../coverage-wording.ts'
 import { applicationText } from '../wording.ts'
 import { badge, el, folded, panel, placeOf, type Section, table } from './elements.ts'
 import type { FindingLinks } from './findings.ts'
@@ -19,9 +18,10 @@ import { graphFigure, marksOf } from './graph.ts'
 const MAX_OPEN = 3
 
 /** In the order in which applications are listed. */
-export const OUTCOME_TONES: Readonly<Record<ApplicationOutcome, Tone>> = {
+export const OUTCOME_TONES: Readonly<Record<ShownOutcome, Tone>> = {
   failed: 'bad',
   inconclusive: 'warning',
+  'awaiting an answer': 'warning',
   'not checked': 'neutral',
   passed: 'good',
   unchanged: 'neutral',
@@ -59,7 +59,7 @@ function objectTable({ name, objects, findings, graph }: ApplicationResult, link
 
 function applicationPanel(application: ApplicationResult, isOpen: boolean, links: FindingLinks): ComponentChildren {
   const { name, type, deployedBy, findings, graph } = application
-  const outcome = applicationOutcome(application)
+  const outcome = shownOutcome(application)
   const tone = OUTCOME_TONES[outcome]
   const found = links(findings)
   return panel(
@@ -75,8 +75,7 @@ function applicationPanel(application: ApplicationResult, isOpen: boolean, links
   )
 }
 
-const rankOf = (application: ApplicationResult): number =>
-  Object.keys(OUTCOME_TONES).indexOf(applicationOutcome(application))
+const rankOf = (application: ApplicationResult): number => Object.keys(OUTCOME_TONES).indexOf(shownOutcome(application))
 
 export function applicationsSection(report: Report, links: FindingLinks): Section {
   const environments = environmentsByImportance(report)
