@@ -228,3 +228,25 @@ test('an application with a finding that awaits an answer is not said to have pa
   expect(outcomeCounts(report.applications)).toBe('1 application passed, 1 awaiting an answer')
   expect(reportJson(report, 0).applications).toMatchObject([{ outcome: 'passed' }, { outcome: 'passed' }])
 })
+
+test.each([
+  [{}, 'kubefold check examples/app --values FILE'],
+  [{ 'helmfile.yaml': 'releases: []' }, 'helmfile --file helmfile.yaml template | kubefold check -'],
+])('the question about a chart that gets only its defaults says so, beside %j', async (more, command) => {
+  const broken = deployment({ name: 'api' }).replace('replicas: 2', 'replicas: -1')
+  const chart = 'helmfile.yaml' in more ? 'charts/app' : 'examples/app'
+  const files = {
+    ...more,
+    'deploy.sh': 'kubectl apply -f web',
+    'web/web.yaml': deployment(),
+    'kubernetes/api.yaml': broken,
+    [`${chart}/Chart.yaml`]: 'apiVersion: v2\nname: app\nversion: 1.0.0',
+    [`${chart}/values.yaml`]: '{}',
+    [`${chart}/templates/api.yaml`]: broken,
+  }
+  const { questions } = reportJson(await checkFiles(files, '.', '--static'), 0)
+  expect(questions).toContainEqual(
+    expect.objectContaining({ text: `Is the chart ${chart} deployed with only its default values?`, command }),
+  )
+  expect(questions.map(({ text }) => text).join()).toContain('Is the folder kubernetes deployed')
+})

@@ -24,6 +24,9 @@ const YAML_KEYWORD = /^(?:true|false|null|yes|no|on|off|y|n|\.inf|\.nan|\.\d.*)$
 const yamlString = (text: string): string =>
   PLAIN_SCALAR.test(text) && !YAML_KEYWORD.test(text) ? text : JSON.stringify(text)
 
+const hasOnlyDefaults = ({ deployedBy, ciValues, chartValues }: Application): boolean =>
+  !deployedBy && !ciValues && !chartValues?.files.length && !chartValues?.set.length
+
 export function confirmationsOf(files: FileTree, { config, paths }: AcceptOptions): Confirmations {
   const real = (path: string): string => files.realPath(files.normalize(path))
   const exists = (path: string): boolean => !files.refusal?.(path) && files.stat(path) !== undefined
@@ -38,20 +41,38 @@ export function confirmationsOf(files: FileTree, { config, paths }: AcceptOption
     const folder = folders.find((one) => isWithin(one, real(path))) ?? real(config.directory)
     return yamlString(relative(folder, real(path)) || '.')
   }
+  // A bare path may read as a word: "Is kubernetes deployed?"
+  const subjectOf = (path: string, isChart: boolean): string => {
+    if (path === '.') return isChart ? 'this chart' : 'this folder'
+    if (isChart) return `the chart ${path}`
+    return exists(path) ? `the ${isFolder(files, path) ? 'folder' : 'file'} ${path}` : path
+  }
   return {
     lists: (path) => entries.length > 0 && exists(path) && entries.includes(real(path)),
     covers: (path) => entries.length > 0 && exists(path) && entries.some((entry) => isWithin(entry, real(path))),
     pathOf: ({ path, deployedBy }) => (deployedBy && !exists(path) ? deployedBy.place.file : path),
-    questionFor({ about }, { type, deployedBy, evidence }, path) {
+    questionFor({ about }, application, path) {
+      const { type, deployedBy, evidence } = application
       const answer = { config: `confirm: [${asInConfig(path)}]` }
-      const subject = path === '.' ? 'this folder' : path
+      const isChart = type === 'helm' && path === application.path
+      const subject = subjectOf(path, isChart)
+      const withValues = `kubefold check ${pathArgument(path)} --values FILE`
+      if (about === 'use' && isChart && hasOnlyDefaults(application)) {
+        // A tool that kubefold does not evaluate, such as Helmfile, knows the values.
+        const ofTool = application.doubts?.find(({ question }) => question?.command)?.question?.command
+        return {
+          text: `Is ${subject} deployed with only its default values?`,
+          ...answer,
+          command: ofTool ?? withValues,
+        }
+      }
       if (about === 'use') return { text: `Is ${subject} deployed?`, ...answer }
       if (type !== 'helm' || deployedBy || evidence?.type !== 'chart-defaults')
         return { text: `Is ${subject} deployed as kubefold read it, with no other values or patches?`, ...answer }
       return {
         text: `Must ${subject} work with its default values, or does it get others?`,
         ...answer,
-        command: `kubefold check ${pathArgument(path)} --values FILE`,
+        command: withValues,
       }
     },
   }

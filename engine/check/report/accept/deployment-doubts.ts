@@ -27,7 +27,7 @@ export interface DoubtInput {
 
 type DoubtFinder = (finding: Finding) => readonly Doubt[]
 
-const UNSTATED: Doubt = { about: 'content', reason: 'the repository does not say how it is deployed' }
+const UNSTATED: Doubt = { about: 'content', reason: 'kubefold found nothing that says how it is deployed' }
 
 const isDanglingReference = (finding: Finding): boolean =>
   isAboutLack(finding) || finding.rule === noEndpointsRule.name || finding.rule.startsWith('missing-')
