@@ -108,3 +108,7 @@ export const outcomeCounts = (applications: readonly ApplicationResult[]): strin
     .filter(([count]) => count > 0)
     .map(([count, outcome], index) => `${index === 0 ? counted(count, 'application') : count} ${outcome}`)
     .join(', ')
+
+/** The name of an application of several folders ends as a list that is cut does, so a list rewords it. */
+export const listedName = (name: string): string =>
+  name.replace(/ and (\d+) more$/, (_, count: string) => ` (with ${counted(Number(count), 'other folder')})`)

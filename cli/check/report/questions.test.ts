@@ -250,3 +250,13 @@ test.each([
   )
   expect(questions.map(({ text }) => text).join()).toContain('Is the folder kubernetes deployed')
 })
+
+test('the list of what passed sets its names apart from its own words', () => {
+  const applications = ['a and 1 more', 'b'].map((name) => application(name, [], { environment: 'in-cluster' }))
+  expect(textOf(reportOf(...applications))).toContain('in the environment in-cluster: a (with 1 other folder), b.')
+})
+
+test('a source that does not build and awaits an answer has no fix that only points to itself', () => {
+  const gap = { reason: 'it could not be read or built', remedy: 'correct the error at web.yaml:1:1' }
+  expect(textOf(reportOf(application('web', [finding('web.yaml', [doubt('web')], { gap })])))).not.toContain('Fix:')
+})

@@ -18,7 +18,15 @@ import { counted } from '../../../engine/std/plural.ts'
 import { type AdviceLine, adviceLines, quotingLines, unconfirmedLines } from './advice.ts'
 import { isWorthALine, minorQuestions, withoutAwaiting } from './awaiting.ts'
 import { rankedFindings, ruleCounts } from './causes.ts'
-import { acceptedText, leftOutLine, leftOutText, outcomeCounts, versionText, withOutcome } from './coverage-wording.ts'
+import {
+  acceptedText,
+  leftOutLine,
+  leftOutText,
+  listedName,
+  outcomeCounts,
+  versionText,
+  withOutcome,
+} from './coverage-wording.ts'
 import { deployedLines } from './deployed-wording.ts'
 import { baseText, withoutUnchanged } from './plan-wording.ts'
 import { printable } from './printable.ts'
@@ -49,8 +57,9 @@ function applicationsText({ applications, base }: Report): string {
   const passed = byImportance(withOutcome(applications, 'passed'))
   if (base || passed.length === 0 || applications.length === 1) return ''
   const environments = unique(passed.flatMap(({ environment }) => environment ?? []))
-  const where = environments.length > 0 ? ` in ${shortList(environments, 40)}` : ''
-  return `${outcomeCounts(passed)}${where}: ${shortList(unique(passed.map(({ name }) => (name === '.' ? 'this folder' : name))), 70)}.`
+  const noun = environments.length === 1 ? 'environment' : 'environments'
+  const where = environments.length > 0 ? ` in the ${noun} ${shortList(environments, 40)}` : ''
+  return `${outcomeCounts(passed)}${where}: ${shortList(unique(passed.map(({ name }) => (name === '.' ? 'this folder' : listedName(name)))), 70)}.`
 }
 
 function settingsText(report: Report): string {

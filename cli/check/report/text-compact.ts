@@ -13,7 +13,7 @@ import { environmentsByImportance } from '../../../engine/check/report/results/i
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { type CauseGroup, reachText, ruleCounts, sectionOf } from './causes.ts'
-import { outcomeCounts, withOutcome } from './coverage-wording.ts'
+import { listedName, outcomeCounts, withOutcome } from './coverage-wording.ts'
 import { printable } from './printable.ts'
 import type { Colorize } from './style.ts'
 import { applicationHeading, sign } from './text-applications.ts'
@@ -172,7 +172,7 @@ function environmentLine({ name, applications }: EnvironmentResult, isOnly: bool
   // The line names the applications if all passed, and else those that were not checked, whose count ends it.
   const named = haveAllPassed ? applications : withOutcome(applications, 'not checked')
   const list = shortList(
-    named.map((one) => one.name),
+    named.map((one) => listedName(one.name)),
     80,
   )
   const names = list && `: ${list}`
@@ -198,7 +198,7 @@ export function overviewBlock(report: Report, { lines }: Detail, paint: Colorize
       const own = notPassed(environment)
       const names = printable(
         shortList(
-          own.map(({ name }) => name),
+          own.map(({ name }) => listedName(name)),
           110,
         ),
       )

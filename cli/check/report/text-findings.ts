@@ -1,6 +1,7 @@
 /** Formats findings for the terminal. Each is explained once, and similar ones get one line each. */
 import { evidenceOf, type Finding, placeText, replayHelpOf } from '../../../engine/check/model/finding.ts'
 import { bySeverity, findingKey, levelOf } from '../../../engine/check/model/finding-level.ts'
+import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
 import { isGapNote } from '../../../engine/check/report/results/coverage.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { groupedByCause } from './causes.ts'
@@ -36,7 +37,8 @@ export function headlineLines(finding: Finding, paint: Colorize): Paragraph {
 
 /** The full text of a finding: its headline, source lines, evidence and fix. */
 export function explained(finding: Finding, { paint, sourceLines }: FindingStyle): Paragraph {
-  const { gap, fix = gap?.remedy } = finding
+  // The gap of a finding that awaits an answer only points back to the finding.
+  const { gap, fix = awaitsAnswer(finding) ? undefined : gap?.remedy } = finding
   const excerpt = excerptOf(finding, sourceLines)
   const frame = excerpt ? codeFrame(excerpt, levelOf(finding), paint) : []
   const [first, ...rest] = fix ? printableLines(fix) : []

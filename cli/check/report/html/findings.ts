@@ -2,6 +2,7 @@
  * Renders the Findings and Advice sections of the HTML report. Findings with the same cause share a panel, which shows the source
  * lines, the timeline and the fix. A counterexample leads with its impact on users, and has its timeline in an explorer.
  */
+
 import type { ComponentChildren } from 'preact'
 import { checkBrokenRule, TIMELINE_HEADING } from '../../../../engine/check/findings/checks/check-broken.ts'
 import { userImpactLines } from '../../../../engine/check/findings/checks/traffic-results.ts'
@@ -9,6 +10,7 @@ import { EXPLORER_HINT } from '../../../../engine/check/front-ends/spec/link.ts'
 import type { CheckResult } from '../../../../engine/check/model/check-result.ts'
 import type { Finding } from '../../../../engine/check/model/finding.ts'
 import { bySeverity, findingKey, levelOf } from '../../../../engine/check/model/finding-level.ts'
+import { awaitsAnswer } from '../../../../engine/check/model/grade.ts'
 import { questionsAwaitedBy } from '../../../../engine/check/report/results/questions.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
@@ -94,7 +96,7 @@ export function chartedChecksOf(
 }
 
 function explanation(finding: Finding, context: FindingContext): ComponentChildren {
-  const { message, because = [], gap, fix = gap?.remedy } = finding
+  const { message, because = [], gap, fix = awaitsAnswer(finding) ? undefined : gap?.remedy } = finding
   const excerpt = excerptOf(finding, context.sourceLines)
   const [first, ...rest] = splitLines(fix ?? '')
   const source = excerpt && sourceBlock(excerpt)

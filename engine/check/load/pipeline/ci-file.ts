@@ -13,7 +13,7 @@ import { actionCommands } from './ci-actions.ts'
 import { atNode, entriesOf, isScalar, itemsOf, nodeAt, readDocuments, scalarAt, scalarsAt } from './ci-nodes.ts'
 import { defineVariables, fieldValue, matrixShells, withExpressions } from './ci-variables.ts'
 import { mayAffectDeployment } from './commands.ts'
-import { inNewJob, mayHaveChangedAll, noteUnknownStep } from './jobs.ts'
+import { inNewJob, mayHaveChangedAll, noteNamedStep, noteUnknownStep } from './jobs.ts'
 import {
   type Call,
   copyOf,
@@ -211,7 +211,8 @@ function readFields(call: Call, walk: Walk, node: YamlNode): void {
 
 function readItems(call: Call, walk: Walk, list: YamlNode, { isCode = false, hasSteps = false }): void {
   for (const item of itemsOf(list)) {
-    if (hasSteps && !isUnderstoodStep(item, isCode)) noteUnknownStep(atNode(call, item))
+    if (hasSteps && !isUnderstoodStep(item, isCode))
+      noteNamedStep(atNode(call, item), scalarAt(item, 'uses')?.split('@')[0] ?? '')
     readNode(call, walk, item, { isCode })
   }
 }

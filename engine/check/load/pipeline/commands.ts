@@ -6,7 +6,7 @@ import { baseName } from '../../model/paths.ts'
 import { apply } from './apply.ts'
 import { flagValue, flagValues, parseArguments } from './arguments.ts'
 import { readHelm } from './helm.ts'
-import { noteUnknownStep } from './jobs.ts'
+import { noteNamedStep } from './jobs.ts'
 import { readKubectl } from './kubectl.ts'
 import { readKustomize } from './kustomize.ts'
 import { contentsOf } from './outputs.ts'
@@ -138,7 +138,7 @@ function readShellProgram(call: Call): readonly Output[] {
   const outputs = start > 0 ? readCalledScript(call, call.words.slice(start)) : undefined
   if (outputs) return outputs
   // Without a script or input, it is the `shell: bash` of a CI step.
-  if (start > 0 || call.input.length > 0) noteUnknownStep(call)
+  if (start > 0 || call.input.length > 0) noteNamedStep(call)
   return start > 0 ? [] : readInputAsScript(call)
 }
 
@@ -161,7 +161,7 @@ function readEmbeddedCommand(outer: Call, program: string): readonly Output[] | 
   if (start > 0) return run(call, words.slice(start))
   if (!/^(?:ssh|sshpass|su|gcloud|az|vagrant|multipass|docker|nix-shell)$/.test(program)) return undefined
   const code = words.find((word) => /\s/.test(word) && mentionsTool(word))
-  noteUnknownStep(call)
+  noteNamedStep(call)
   return code === undefined ? readInputAsScript(call) : readInNewShell(call, code.replace(/^--command=/, ''))
 }
 

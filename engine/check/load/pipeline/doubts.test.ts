@@ -100,3 +100,11 @@ test('a doubt has the place of the earlier step, and quotes no value', () => {
   expect(commands[0].doubts.map(({ place }) => place.line)).toEqual([3, 2])
   expect(JSON.stringify(commands)).not.toContain('hunter')
 })
+
+test.each([
+  [`./tools/generate --token hunter2; ${APPLY}`, ', which runs generate,'],
+  [workflow('{uses: acme/render@v1, with: {token: hunter2}}', `run: ${APPLY}`), ', which runs acme/render,'],
+  [`"$TOOL" hunter2; ${APPLY}`, ''],
+])('an earlier step is named without its arguments: %j', (files, clause) =>
+  expect(reasonsOf(files)).toContain(`${EARLIER}${clause} is not known to leave the files alone`),
+)

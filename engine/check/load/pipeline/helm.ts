@@ -6,7 +6,7 @@ import { baseName } from '../../model/paths.ts'
 import { setFlagsOf } from '../../model/set-flags.ts'
 import { type Arguments, flagValue, flagValues, hasFlag, namesWithValue, parseArguments } from './arguments.ts'
 import { objectOutput, recordObjects } from './created-objects.ts'
-import { noteUnknownStep } from './jobs.ts'
+import { noteNamedStep } from './jobs.ts'
 import { namespaceOf } from './kubectl.ts'
 import { contentsOf, isUrl, sourceAt, writeFile } from './outputs.ts'
 import { type Call, doubting, type NamedSource, type Output, placeOf, UNKNOWN_ARGUMENT } from './reading.ts'
@@ -130,7 +130,7 @@ export function readHelm(outer: Call): readonly Output[] {
   const before = parsed.operands.slice(0, start < 0 ? undefined : start)
   if (isHarmlessCommand(['helm', ...before])) return []
   if (start < 0) {
-    noteUnknownStep(outer)
+    noteNamedStep(outer)
     return []
   }
   const [verb = '', ...operands] = parsed.operands.slice(start)

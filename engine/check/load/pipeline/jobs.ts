@@ -4,7 +4,7 @@
  */
 import { spend } from '../../../std/budget.ts'
 import type { Doubt } from '../../model/doubt.ts'
-import { isWithin, join, segmentsOf } from '../../model/paths.ts'
+import { baseName, isWithin, join, segmentsOf } from '../../model/paths.ts'
 import { isChart, kustomizationFile } from '../files/source-folders.ts'
 import { type Call, doubtAt, type NamedSource, withDoubt } from './reading.ts'
 import { CHECKOUT, foldersAbove, isFolderAt, isGlob, treePath } from './repository.ts'
@@ -27,6 +27,14 @@ export function noteChange(call: Call, path: string, doubt: Doubt): void {
 /** Notes a command or a step that is not known to leave the files alone. */
 export function noteUnknownStep(call: Call, reason = 'an earlier step is not known to leave the files alone'): void {
   noteChange(call, CHECKOUT, doubtAt(call, reason))
+}
+
+const PLAIN_NAME = /^[a-z][\w./+-]{0,79}$/i
+
+/** Notes such a step by the name of its program or action. Its arguments may be secret. */
+export function noteNamedStep(call: Call, name = baseName(call.words[0] ?? '')): void {
+  if (!PLAIN_NAME.test(name)) return noteUnknownStep(call)
+  noteUnknownStep(call, `an earlier step, which runs ${name}, is not known to leave the files alone`)
 }
 
 const OUTSIDE_CHECKOUT = /^(?:~|\uE000(?:HOME|KUBECONFIG|TMPDIR|RUNNER_TEMP|runner_temp|GITHUB_[A-Z_]+)\uE001)/

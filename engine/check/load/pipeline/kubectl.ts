@@ -4,7 +4,7 @@ import { GLOBAL_FLAGS } from '../../../kubectl/global-flags.ts'
 import { apply } from './apply.ts'
 import { type Arguments, flagValue, flagValues, hasFlag, namesWithValue, parseArguments } from './arguments.ts'
 import { CREATED_KINDS, objectOutput, recordObjects } from './created-objects.ts'
-import { doubtEarlierCommands, noteUnknownStep } from './jobs.ts'
+import { doubtEarlierCommands, noteNamedStep } from './jobs.ts'
 import { build, buildTo, KUSTOMIZE_FLAGS_WITH_VALUE } from './kustomize.ts'
 import { asEdited, contentsOf } from './outputs.ts'
 import { type Call, doubting, type Output, textOutput, UNKNOWN_ARGUMENT } from './reading.ts'
@@ -91,7 +91,7 @@ export function readKubectl(outer: Call): readonly Output[] {
   // Variables and the values of unknown flags come before the subcommand. If there is nothing but variables, one may be `apply`.
   const start = operands.findIndex((operand) => KNOWN_SUBCOMMAND.test(operand) || CHANGES_OBJECTS.test(operand))
   if (start < 0 && !operands.every(hasUnknown)) {
-    noteUnknownStep(outer)
+    noteNamedStep(outer)
     return []
   }
   const verb = operands[start] ?? 'apply'

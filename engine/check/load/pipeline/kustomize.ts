@@ -2,7 +2,7 @@
 import type { Doubt } from '../../model/doubt.ts'
 import { baseName } from '../../model/paths.ts'
 import { type Arguments, flagValue, flagValues, parseArguments } from './arguments.ts'
-import { noteUnknownStep } from './jobs.ts'
+import { noteNamedStep } from './jobs.ts'
 import { absolutePath, asEdited, contentsOf, editInPlace, mapSources, sourceAt, writeFile } from './outputs.ts'
 import { type Call, doubtAt, type NamedSource, type Output, placeOf, UNKNOWN_ARGUMENT, withDoubt } from './reading.ts'
 import { isFolderAt } from './repository.ts'
@@ -79,7 +79,7 @@ function addResources(call: Call, paths: readonly string[]): void {
 export function readKustomize(call: Call): readonly Output[] {
   const parsed = parseArguments(call.words.slice(1), [...KUSTOMIZE_FLAGS_WITH_VALUE, 'resources', 'namespace'])
   const start = parsed.operands.findIndex((operand) => /^(?:build|edit|create|init|version)$/.test(operand))
-  if (start < 0) noteUnknownStep(call)
+  if (start < 0) noteNamedStep(call)
   const [verb, ...operands] = start < 0 ? [] : parsed.operands.slice(start)
   if (verb === 'build') return buildTo(call, BUILD, operands, parsed)
   if (verb === 'edit') editInPlace(call, 'kustomization.yaml')

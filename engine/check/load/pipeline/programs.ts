@@ -3,7 +3,7 @@
 import { spend } from '../../../std/budget.ts'
 import { baseName, join, parentOf } from '../../model/paths.ts'
 import { flagValue, flagValues, hasFlag, parseArguments } from './arguments.ts'
-import { noteUnknownStep, noteWrite } from './jobs.ts'
+import { noteNamedStep, noteWrite } from './jobs.ts'
 import {
   absolutePath,
   asEdited,
@@ -47,7 +47,7 @@ function edit(call: Call): readonly Output[] {
   const hasScriptFlag = !isYq && flagValues(parsed, 'e', 'expression', 'f').length > 0
   const paths = operands.filter((word, at) => hasScriptFlag || at > 0 || /^[\w./-]+\.ya?ml$/.test(word))
   // Perl without `-e` runs a program of its own.
-  if (baseName(call.words[0]!) === 'perl' && !hasScriptFlag) noteUnknownStep(call)
+  if (baseName(call.words[0]!) === 'perl' && !hasScriptFlag) noteNamedStep(call)
   const isInPlace = hasFlag(parsed, 'i', 'in-place', 'inplace')
   if (!isInPlace) return edited(call, filesOrInput(call, paths))
   for (const path of paths) editInPlace(call, path)
@@ -108,7 +108,7 @@ function move(call: Call): readonly Output[] {
 }
 
 function git(call: Call): readonly Output[] {
-  if (!isHarmlessCommand(call.words)) noteUnknownStep(call)
+  if (!isHarmlessCommand(call.words)) noteNamedStep(call)
   return textOutput(call.words.includes('--show-toplevel') ? CHECKOUT : newUnknown(call.reading))
 }
 
@@ -175,7 +175,7 @@ function printf({ words: [, format = '', ...values] }: Call): readonly Output[] 
 
 /** A program that is not known, such as a template engine, may print an edited form of its input and of the YAML files that it names. */
 export function readUnknownProgram(call: Call): readonly Output[] {
-  if (!isHarmlessCommand(call.words)) noteUnknownStep(call)
+  if (!isHarmlessCommand(call.words)) noteNamedStep(call)
   const paths = call.words.slice(1).filter((word) => /^[^-\s]\S*\.ya?ml(?:\.\w+)?$/.test(word))
   const outputs = [...withSubstitutedOutputs(call, call.input), ...paths.flatMap((path) => contentsOf(call, path))]
   return outputs.length > 0 ? edited(call, outputs) : textOutput(newUnknown(call.reading))

@@ -51,7 +51,7 @@ test.each([
     { isInconclusive: true, rule: 'not-ready', object: 'Pod a' },
     ['1 object (Pod a): its readiness was not decided in time; raise --timeout'],
   ],
-  [{ rule: 'helm-render' }, ['1 source (app.yaml): it could not be read or built; correct its error']],
+  [{ rule: 'helm-render' }, ['1 source (app.yaml): it could not be read or built; correct the error at app.yaml:1:1']],
   [{ rule: 'helm-render', trigger: {} }, []],
   [{ rule: 'helm-render', severity: 'note' }, []],
 ])('a finding leaves something out if it is inconclusive or a build failure (case %#)', (fields, expected) => {

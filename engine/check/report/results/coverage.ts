@@ -102,11 +102,14 @@ export function isBuildFailure({ rule, severity, trigger, predictedBy = [] }: Fi
   return severity === 'error' && !trigger && rules.some((one) => UNBUILT_RULES.includes(one))
 }
 
-const UNBUILT: Gap = { reason: 'it could not be read or built', remedy: 'correct its error' }
+const unbuiltGap = ({ place }: Finding): Gap => ({
+  reason: 'it could not be read or built',
+  remedy: `correct the error at ${placeText(place)}`,
+})
 
 /** The gap that the coverage lists for a finding. */
 export const coverageGapOf = (finding: Finding): Gap | undefined =>
-  gapOf(finding) ?? (isBuildFailure(finding) ? UNBUILT : undefined)
+  gapOf(finding) ?? (isBuildFailure(finding) ? unbuiltGap(finding) : undefined)
 
 /** What the gap of each rule counts. For any other rule, it is a source, such as a chart or a kustomization. */
 const UNIT_BY_RULE = new Map<string, LeftOut['unit']>([

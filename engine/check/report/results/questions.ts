@@ -50,7 +50,7 @@ function askingsOf(finding: Finding): readonly Asking[] {
 
 /** A complete list of the cluster's objects decides these rules, but not what Flux deploys. */
 const isDecidedByListing = ({ rule, cause }: Finding): boolean =>
-  rule === 'no-endpoints' || (rule === 'missing-object' && !(cause && 'mistake' in cause))
+  rule === 'no-endpoints' || (rule === 'missing-object' && cause.type !== 'not-deployed-by-flux')
 
 function answerToFail(question: Asked, askings: readonly Asking[]): Pick<OpenQuestion, 'toFail'> {
   const awaiting = askings.flatMap(({ finding }) => (finding && awaitsAnswer(finding) ? [finding] : []))

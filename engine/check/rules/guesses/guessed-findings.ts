@@ -49,10 +49,10 @@ export function byObject(application: Application): OccursIn {
   }
 }
 
-const NOT_BUILT: Gap = {
+const notBuiltGap = ({ place }: Finding): Gap => ({
   reason: 'an application does not build as kubefold read it',
-  remedy: 'state the facts in kubefold.yaml',
-}
+  remedy: `correct the error at ${placeText(place)}, or answer the question that it awaits`,
+})
 
 const doubtOf = ({ assumption: { subject, message, place }, answer }: Guess): Doubt => ({
   about: 'content',
@@ -71,7 +71,7 @@ export function downgradeIfGuessed(application: Application, finding: Finding, o
   const bySubject = new Map(guesses.filter(isCause).map((guess) => [guess.assumption.subject, guess]))
   const doubts = [...bySubject.values()].map(doubtOf)
   if (doubts.length === 0) return finding
-  return withDoubts({ ...finding, ...(failsToBuild(application) && { gap: NOT_BUILT }) }, doubts)
+  return withDoubts({ ...finding, ...(failsToBuild(application) && { gap: notBuiltGap(finding) }) }, doubts)
 }
 
 /** Lowers an error by one guess alone, which has no other reading to compare with. */
