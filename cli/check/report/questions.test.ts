@@ -260,3 +260,14 @@ test('a source that does not build and awaits an answer has no fix that only poi
   const gap = { reason: 'it could not be read or built', remedy: 'correct the error at web.yaml:1:1' }
   expect(textOf(reportOf(application('web', [finding('web.yaml', [doubt('web')], { gap })])))).not.toContain('Fix:')
 })
+
+test.each([
+  [['.'], true],
+  [['.', '--exclude', 'shop'], false],
+  [['.', 'charts/shop'], false],
+])('a chart that a .gitignore file hides is mentioned: %j, %s', async (args, isMentioned) => {
+  const chart = 'apiVersion: v2\nname: shop\nversion: 1.0.0'
+  const files = { '.gitignore': 'shop', 'web.yaml': deployment(), 'charts/shop/Chart.yaml': chart }
+  const text = textOf(await checkFiles(files, ...args, '--static'))
+  expect(text.includes('a .gitignore file hides its folder')).toBe(isMentioned)
+})

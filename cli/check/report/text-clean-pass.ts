@@ -2,6 +2,7 @@
  * Builds the summary of a clean pass, which is a run that passes and has no finding to explain, apart from those below its questions. It has one line for each topic, and
  * `--verbose` shows the details. The lines that limit what the pass claims are always there; the others take the room that is left.
  */
+import { HIDDEN_BY_GITIGNORE } from '../../../engine/check/model/application.ts'
 import type { AssumptionTopic } from '../../../engine/check/model/assumption.ts'
 import type { Finding } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
@@ -100,7 +101,8 @@ function gapsOf(report: Report): readonly Omission[] {
     const names = unique(same.map(({ file }) => file))
     return { reason, remedy: same[0]!.remedy ?? '', unit: 'file', count: names.length, names, isSkipped: true }
   })
-  return [...gapsToMention(report), ...skipped.sort((one, other) => other.count - one.count)]
+  const rank = ({ reason }: Omission): number => Number(reason === HIDDEN_BY_GITIGNORE)
+  return [...gapsToMention(report), ...skipped.sort((one, other) => rank(other) - rank(one) || other.count - one.count)]
 }
 
 /** `12 objects, 3 files` */

@@ -92,6 +92,9 @@ export interface Application {
   readonly origin?: { readonly unit: symbol; readonly index: number; readonly skipped: readonly Skipped[] } | undefined
 }
 
+/** The reason for which a whole chart or kustomization is skipped, perhaps by accident. */
+export const HIDDEN_BY_GITIGNORE = 'a .gitignore file hides its folder'
+
 /** A file or document that was not checked. */
 export interface Skipped {
   readonly file: string

@@ -42,7 +42,7 @@ import {
 import { type FoundSources, findSources } from './find.ts'
 import { foreignFileGuesses } from './foreign-files.ts'
 import { type ApplicationFiles, groupFiles, type JoinedFolder, joinGuess } from './grouping.ts'
-import { skippedInHiddenFolders } from './hidden-folders.ts'
+import { skippedAsIgnored, skippedInHiddenFolders } from './hidden-folders.ts'
 import { toolGaps } from './other-tools.ts'
 import { asDeployedByPipeline, onlyIncluded } from './pipeline-drafts.ts'
 import { templateGuesses } from './plain-templates.ts'
@@ -245,7 +245,14 @@ function discover(outer: DiscoveryContext, paths: readonly string[], reading: Re
       ...unlistedFiles(files, looseFiles, deployments.filesRead, missingObjectFinder(files, applications, commands)),
       ...toolGaps(found.toolInputs.filter(({ path }) => isNotDeployedByGitOps(path))),
     ],
-    skipped: [...skippedInFiles, ...skippedSources, ...hidden, ...finished.skipped, ...deployments.skipped],
+    skipped: [
+      ...skippedInFiles,
+      ...skippedSources,
+      ...hidden,
+      ...skippedAsIgnored(files, found, applications),
+      ...finished.skipped,
+      ...deployments.skipped,
+    ],
     otherFiles: otherFilesOf(found, read, hidden),
     charts: found.charts,
     fileCount: parts.reduce((sum, part) => sum + part.fileCount, read.filter(({ text }) => text !== '').length),

@@ -118,6 +118,7 @@ export function findSources(context: DiscoveryContext, paths: readonly string[])
     files: [],
     toolInputs: [],
     hiddenFolders: [],
+    ignoredSources: [],
     named: [],
     roots: [],
     visited: new Set(existingPaths(context, paths)),

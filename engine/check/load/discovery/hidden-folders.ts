@@ -2,9 +2,9 @@
  * Finds the charts, kustomizations and manifests in hidden folders, such as `.ci`. Discovery does not check these folders, so the report
  * lists such files as skipped.
  */
-import type { Application, Skipped } from '../../model/application.ts'
+import { type Application, HIDDEN_BY_GITIGNORE, type Skipped } from '../../model/application.ts'
 import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { baseName, join } from '../../model/paths.ts'
+import { baseName, join, parentOf } from '../../model/paths.ts'
 import { fileText } from '../files/text.ts'
 import { resemblesManifest } from './classify.ts'
 import { type FolderContents, MANIFEST_NAME } from './walk.ts'
@@ -60,3 +60,14 @@ export function skippedInHiddenFolders(
     .flatMap((folder) => deployablesIn(files, folder, checked))
     .map((file) => ({ file, reason: 'in a hidden folder', remedy: 'name the folder to check it' }))
 }
+
+/** The charts and kustomizations that a .gitignore file hides, unless they were checked all the same. */
+export const skippedAsIgnored = (
+  files: FileTree,
+  { ignoredSources = [], visited }: FolderContents,
+  applications: readonly Pick<Application, 'path'>[],
+): readonly Skipped[] =>
+  ignoredSources
+    .filter((file) => !visited.has(files.realPath(parentOf(file))))
+    .filter((file) => !applications.some(({ path }) => path === parentOf(file)))
+    .map((file) => ({ file, reason: HIDDEN_BY_GITIGNORE, remedy: 'name the folder to check it' }))

@@ -27,6 +27,8 @@ export interface FolderContents {
   readonly toolInputs: ToolInput[]
   /** The folders that were not visited because their names begin with a dot. */
   readonly hiddenFolders: string[]
+  /** If it is set, it gets the main file of each chart or kustomization whose own folder a .gitignore file hides. */
+  readonly ignoredSources?: string[]
   /** Real paths, so that a symbolic link neither repeats a file nor leads in a circle. */
   readonly visited: Set<string>
 }
@@ -92,6 +94,16 @@ function addIfRefused(walk: Walk, folder: Folder, name: string): void {
     walk.contents.files.push({ path })
 }
 
+/** A pattern for a binary, such as `my-operator`, also hides the chart of that name, which git may track all the same. */
+function addIfIgnoredSource({ files, excludes, contents, isFixture }: Walk, folder: Folder, name: string): void {
+  const realPath = join(folder.realPath, name)
+  const isMatchedBy = (rules: readonly IgnoreRules[]): boolean => matches(rules, realPath, /* isFolder */ true)
+  if (isFixture || !isMatchedBy(folder.gitignores) || excludes.some((rules) => isMatchedBy([rules]))) return
+  const mainFiles = ['Chart.yaml', ...KUSTOMIZATION_FILES].map((main) => join(join(folder.path, name), main))
+  const mainFile = mainFiles.find((path) => isFile(files, path))
+  if (mainFile) contents.ignoredSources?.push(mainFile)
+}
+
 /** Returns the function that visits an entry of the folder, or undefined if the entry is of no interest. */
 function visitorOf(walk: Walk, folder: Folder, name: string): (() => void) | undefined {
   const { files, contents, isFixture } = walk
@@ -101,7 +113,7 @@ function visitorOf(walk: Walk, folder: Folder, name: string): (() => void) | und
   if (!info || info.isSpecial) return undefined
   const isLeftOut = (): boolean => isExcluded(walk, folder, name, info) || isGoVendorFolder(files, path)
   if (info.isFolder) {
-    if (isLeftOut()) return undefined
+    if (isLeftOut()) return () => addIfIgnoredSource(walk, folder, name)
     return () =>
       visitFolder({ ...walk, isFixture: isFixture || isSkippedTestData(walk, path) }, path, gitignores, chart)
   }
