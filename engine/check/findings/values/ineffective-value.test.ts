@@ -35,7 +35,20 @@ const argoRelease = (name, values) =>
 
 const monitorWith = (template) => given(template, 'monitor: {path: /metrics, port: 80}', 'monitor: {path: /custom}')
 
+const modes = (key) =>
+  `{{ if .Values.cleanup.asJob }}\n  job: "{{ .Values.${key} }}"\n{{ else }}\n  sidecar: "{{ .Values.cleanup.memory }}"\n{{ end }}`
+const MEMORIES = 'memory: 1Gi\njob: {size: 1Gi}\ncleanup: {asJob: false, memory: 1Gi}'
+const AS_JOB = 'cleanup: {asJob: true, memory: 2Gi}'
+
 testRule('ineffective-value', [
+  [
+    'a mode that reads the like-named key of another section',
+    given(modes('memory'), MEMORIES, AS_JOB),
+    'warning other-value-is-read at memory',
+  ],
+  ['a mode that reads a key of another name', given(modes('job.size'), MEMORIES, AS_JOB)],
+  ['a mode whose other key is given too', given(modes('memory'), MEMORIES, `${AS_JOB}\nmemory: 3Gi`)],
+  ['a mode that reads the same key', given(modes('cleanup.memory'), MEMORIES, AS_JOB)],
   [
     'a guard on a key that the chart does not define',
     monitorWith(when('.Values.monitor.telemetryPath', '.Values.monitor.path')),

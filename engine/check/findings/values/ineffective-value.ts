@@ -12,6 +12,8 @@ export type Obstacle = { readonly line: string } & (
   { readonly type: 'needs-other-value'; readonly others: readonly ValuePath[]; readonly isDoubtful: boolean }
   /** The default of another value takes precedence. */
   | { readonly type: 'overridden-by-default'; readonly other: ValuePath }
+  /** The user has turned on `mode`, under which the chart reads the like-named `other` of another section. */
+  | { readonly type: 'other-value-is-read'; readonly mode: ValuePath; readonly other: ValuePath }
   /** The value is `false` or 0, which the template takes for "not set". */
   | { readonly type: 'taken-for-unset' }
   | { readonly type: 'only-in-notes' }
@@ -37,6 +39,11 @@ function describeIneffectiveValue(cause: IneffectiveValueCause): FindingText {
         fix: `Remove that default by setting ${other} to null, or give your value under that key.`,
       }
     }
+    case 'other-value-is-read':
+      return {
+        message: `${start} reads ${cause.other.join('.')} in its place if ${cause.mode.join('.')} is on`,
+        fix: 'Correct the key in the template, or give your value under that key.',
+      }
     case 'taken-for-unset':
       return {
         message: `${start} treats false and 0 as not set`,

@@ -129,6 +129,28 @@ function isClosedByUser(values: ReleaseValues, guard: Condition): boolean {
   return 'path' in guard && isChosen(values, guard.path)
 }
 
+/**
+ * The user has chosen the other mode of a section, such as `cleanup.asCronJob`, and given it a value, such as `cleanup.resources`. If that
+ * mode reads `resources` of another section, which the user has not given, its template most likely has the wrong key.
+ */
+function readInItsPlace(values: ReleaseValues, use: ValueUse): Obstacle | undefined {
+  const [guard, ...others] = falseGuardsOf(values, use)
+  if (guard?.type !== 'not' || guard.of.type !== 'truthy' || others.length > 0) return undefined
+  const mode = guard.of.path
+  const section = use.path.slice(0, -1)
+  if (section.length === 0 || !jsonEquals(mode.slice(0, -1), section)) return undefined
+  if (jsonAtPath(values.given, ...mode) !== true) return undefined
+  const takesItsPlace = (other: ValueUse): boolean =>
+    other.path.at(-1) === use.path.at(-1) &&
+    !startsWith(other.path, section) &&
+    jsonAtPath(values.given, ...other.path) === undefined &&
+    falseGuardsOf(values, other).length === 0
+  const other = useIndexOf(values.chart)
+    .byGuard.get(mode.join('\n'))
+    ?.find(({ use }) => takesItsPlace(use))?.use
+  return other && { type: 'other-value-is-read', line: lineOf(other), mode, other: other.path }
+}
+
 /** Fields in which 0 does not mean the same as leaving the field out. */
 const FIELDS_WITH_MEANINGFUL_ZERO: ReadonlySet<unknown> = new Set([
   'backoffLimit',
@@ -174,6 +196,8 @@ export function obstacleTo(values: ReleaseValues, path: ValuePath): Obstacle | u
   const effects = [...uses.filter((use) => !isTest(use)), ...switched].filter((use) => !isInNotes(use))
   const isOpenUnlessClosed = (use: ValueUse): boolean =>
     falseGuardsOf(values, use).every((guard) => isClosedByUser(values, guard))
-  if (effects.some(isOpenUnlessClosed)) return undefined
+  const isClosed = (use: ValueUse): boolean => falseGuardsOf(values, use).length > 0
+  if (effects.some(isOpenUnlessClosed))
+    return effects.every(isClosed) ? effects.map((use) => readInItsPlace(values, use)).find(Boolean) : undefined
   return effects.map((use) => obstacleAt(values, path, use)).find(Boolean)
 }
