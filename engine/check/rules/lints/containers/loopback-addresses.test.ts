@@ -14,7 +14,21 @@ const withSidecar = (main, sidecar, ...others) =>
   manifests(pod({}, { containers: [container(main), container({ name: 'second', ...sidecar })] }), ...others)
 const PROXY = { args: ['--upstream=http://127.0.0.1:8081'], ...serving(4180) }
 
+const withFile = (text) =>
+  manifests(
+    pod(
+      { ...serving(8080), volumeMounts: [{ name: 'files', mountPath: '/etc/shop' }] },
+      { volumes: [{ name: 'files', configMap: { name: 'files' } }] },
+    ),
+    named('files', configMap({ 'shop.conf': text })),
+  )
+
 testRule('unserved-loopback-port', [
+  ['a near miss of the own port in a file', withFile('peerAddress: 127.0.0.1:8480'), 'warning at shop.conf'],
+  ['the own port in a file', withFile('peerAddress: 127.0.0.1:8080')],
+  ['the next port in a file', withFile('peerAddress: 127.0.0.1:8081')],
+  ['a port that the file also opens', withFile('peerPort: 8480\npeerAddress: 127.0.0.1:8480')],
+  ['an address to listen on in a file', withFile('peerListen: 127.0.0.1:8480')],
   ['the default port of a scheme', withContainer(env(DB_URL), DB), 'warning at value'],
   [
     'a host and a port',

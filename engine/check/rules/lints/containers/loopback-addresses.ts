@@ -19,6 +19,7 @@ import {
   type Detector,
   receiversOf,
   type Setting,
+  sourceText,
   variableSettingsOf,
   wordSettingsOf,
   wordsOfName,
@@ -180,13 +181,47 @@ const unservedLoopbackPorts: Detector = (received, context) => {
     .flatMap((address) => problemOf(address, received, context) ?? [])
 }
 
+/** 8480 for 8080. Ports that differ in their first or last digit, such as 9080 and 8081, are usually both in use. */
+function isMistypingOf(port: number, declared: number): boolean {
+  const written = String(port)
+  const meant = String(declared)
+  const differing = [...written].flatMap((digit, index) => (digit === meant[index] ? [] : index))
+  return (
+    written.length === meant.length && differing.length === 1 && differing[0]! > 0 && differing[0]! < meant.length - 1
+  )
+}
+
+/** A mounted file may describe servers of the image itself, so the evidence must be a near miss of a port that the Pod declares. */
+const mistypedPortsInFiles: Detector = (received, context) => {
+  const files = received.mounts.flatMap((mount) => mount.files).flatMap(({ content }) => content ?? [])
+  const withLoopback = files.filter(({ textWithoutSecrets }) => LOOPBACK.test(textWithoutSecrets))
+  if (withLoopback.length === 0 || context.pod.spec.hostNetwork || mayGetSidecar(context)) return []
+  const containers = [received, ...context.siblings.filter(keepsRunning)]
+  if (containers.some((one) => declaredPortsOf(one).length === 0)) return []
+  const declared = containers.flatMap(declaredPortsOf)
+  const mentioned = [...declared, ...numbersIn(containers.flatMap(allTextsOf))]
+  return withLoopback.flatMap((file) =>
+    keyValuePairsIn(file.textWithoutSecrets, '').flatMap(({ key, value }) => {
+      const port = Number(/^(?:\w+:\/\/)?(?:localhost|127\.0\.0\.1):(\d+)(?:\/|$)/.exec(value)?.[1])
+      const meant = declared.find((one) => isMistypingOf(port, one))
+      const isOwnAddress = NOT_A_DEPENDENCY.test(wordsOfName(key)) || /listen|bind/i.test(key)
+      if (meant === undefined || isOwnAddress || mentioned.filter((one) => one === port).length > 1) return []
+      return {
+        at: file,
+        message: `${sourceText(file.source!)} names port ${port} of the loopback address, which nothing else in the Pod mentions`,
+        fix: `Did you mean port ${meant}?`,
+      }
+    }),
+  )
+}
+
 export const LOOPBACK_ADDRESSES: Lints = {
   'unserved-loopback-port': {
     subject: 'Pod',
-    description: 'A variable or an argument names a port of localhost that nothing in the Pod serves.',
+    description: 'A variable, an argument or a mounted file names a port of localhost that nothing in the Pod serves.',
     why: 'In a container, the loopback address reaches only the containers of the same Pod, so the connection is refused.',
     fix: "Use the name of the server's Service, or the port of the container that is meant.",
     field: 'spec',
-    check: checkContainers(unservedLoopbackPorts),
+    check: checkContainers(unservedLoopbackPorts, mistypedPortsInFiles),
   },
 }
