@@ -95,7 +95,7 @@ const linesOfText = memoizeByText((text): readonly string[] => text.split(/\r?\n
 
 /** The lines of the literal block (`key: |`) that starts at a place. */
 function blockAt(files: FileTree, { file, line, column }: Place): readonly string[] {
-  const lines = linesOfText(fileText(files, file))
+  const lines = linesOfText(fileText(files, file, 'scan'))
   const head = lines[line - 1] ?? ''
   // `values: |`, with an optional anchor, indicators such as `|-`, and a comment.
   const startsLiteralBlock = /:\s+(&\S+\s+)?\|[-+\d]*\s*(#.*)?$/.test(head)
