@@ -82,8 +82,8 @@ describe('fields', () => {
   )
 
   test.each([
-    [helmRelease('upgrade: {preserveValues: true}'), ['db']],
-    [helmRelease('upgrade: {preserveValues: false}'), []],
+    [helmRelease('upgrade: {fieldOfNewerVersion: true}'), ['db']],
+    [helmRelease('upgrade: {preserveValues: true}'), []],
     [helmRelease('postRenderers: [{exec: a}]'), ['db']],
     [helmRelease('values: {anything: {at: all}}'), []],
     [argoApplication('db', `sources: [{repoURL: '${CLONE_URL}', path: chart, helm: {postRenderer: a}}]`), ['db']],

@@ -10,7 +10,7 @@ import type { GitOpsObject } from './tool.ts'
 
 /** `all` includes everything below the field. For a list, nested fields are those of its items. */
 interface Fields {
-  readonly [name: string]: 'all' | 'only-if-off' | Fields
+  readonly [name: string]: 'all' | Fields
 }
 
 const fields = (names: string, nested: Fields = {}): Fields => ({
@@ -28,7 +28,7 @@ const KUSTOMIZATION = fields(
 )
 
 const HELM_ACTION = `crds disableHooks disableSchemaValidation disableTakeOwnership disableWait disableWaitForJobs remediation
-  serverSideApply strategy timeout`
+  disableOpenAPIValidation serverSideApply strategy timeout`
 
 const HELM_RELEASE = fields(
   `${FLUX_COMMON} chartRef driftDetection maxHistory persistentClient postRenderStrategy releaseName rollback storageNamespace
@@ -39,11 +39,8 @@ const HELM_RELEASE = fields(
         'chart ignoreMissingValuesFiles interval reconcileStrategy sourceRef valuesFile valuesFiles verify version',
       ),
     }),
-    install: fields(`${HELM_ACTION} createNamespace replace skipCRDs`, { disableOpenAPIValidation: 'only-if-off' }),
-    upgrade: fields(`${HELM_ACTION} chartNameChangeStrategy cleanupOnFail force`, {
-      disableOpenAPIValidation: 'only-if-off',
-      preserveValues: 'only-if-off',
-    }),
+    install: fields(`${HELM_ACTION} createNamespace replace skipCRDs`),
+    upgrade: fields(`${HELM_ACTION} chartNameChangeStrategy cleanupOnFail force preserveValues`),
     postRenderers: { kustomize: fields(FLUX_PATCHES) },
     valuesFrom: fields('kind literal name optional targetPath valuesKey'),
   },
@@ -62,8 +59,8 @@ const ARGO_SOURCE = fields('chart name path plugin ref repoURL tagPrefix targetR
   ),
   kustomize: fields(
     `apiVersions commonAnnotations commonAnnotationsEnvsubst commonLabels components forceCommonAnnotations forceCommonLabels
-     ignoreMissingComponents images kubeVersion labelIncludeTemplates labelWithoutSelector namePrefix nameSuffix namespace patches replicas`,
-    { version: 'only-if-off' },
+     ignoreMissingComponents images kubeVersion labelIncludeTemplates labelWithoutSelector namePrefix nameSuffix namespace patches replicas
+     version`,
   ),
 })
 
@@ -114,7 +111,6 @@ function otherFieldsIn(
 ): readonly FieldPath[] {
   if (understood === 'all' || value === undefined || value === null) return []
   if (understood === undefined) return [path]
-  if (understood === 'only-if-off') return value ? [path] : []
   if (isList(value)) return value.flatMap((item, index) => otherFieldsIn(item, understood, [...path, index]))
   if (!isMap(value)) return []
   return Object.entries(value).flatMap(([name, child]) =>
