@@ -61,9 +61,25 @@ interface Rounds extends Pick<PodRecord, 'layers' | 'volumes'> {
 function mainProcessOf(world: World, timer: Timer) {
   const machine = getSorted(world.machines, timer.machine)
   const record = machine && recordIn(machine, timer.pod)
-  const process = record && processById(record.processes, timer.process)
-  if (!record || process?.purpose.kind !== 'main' || process.wakeAt !== timer.at) return undefined
-  return { record, process, isReady: isPodReady({ status: record.status }) }
+  const main = record && processById(record.processes, timer.process)
+  if (!record || main?.purpose.kind !== 'main' || main.wakeAt !== timer.at) return undefined
+  return { record, main, isReady: isPodReady({ status: record.status }) }
+}
+
+/** Records this round, and tells whether the process has had it before. */
+function repeatsItself(rounds: Map<string, Rounds>, world: World, timer: Timer): boolean {
+  const woken = mainProcessOf(world, timer)
+  // The loop of a Pod that is ready may be what keeps it so.
+  if (!woken || woken.isReady) return false
+  const { main, record } = woken
+  const { layers, volumes } = record
+  const earlier = rounds.get(main.id)
+  const states = earlier?.layers === layers && earlier.volumes === volumes ? earlier.states : new Set<string>()
+  rounds.set(main.id, { layers, volumes, states })
+  const state = roundOf(main.state, timer.at)
+  if (states.has(state)) return true
+  states.add(state)
+  return false
 }
 
 export function createPacer({ skipsLoops }: { readonly skipsLoops: boolean }): Pacer {
@@ -76,21 +92,6 @@ export function createPacer({ skipsLoops }: { readonly skipsLoops: boolean }): P
   let hasSkipped = false
   let revision = -1
   let quietSince: Millis = 0
-
-  function repeatsItself(world: World, timer: Timer): boolean {
-    const woken = mainProcessOf(world, timer)
-    // The loop of a Pod that is ready may be what keeps it so.
-    if (!woken || woken.isReady) return false
-    const { process, record } = woken
-    const { layers, volumes } = record
-    const earlier = rounds.get(process.id)
-    const states = earlier?.layers === layers && earlier.volumes === volumes ? earlier.states : new Set<string>()
-    rounds.set(process.id, { layers, volumes, states })
-    const state = roundOf(process.state, timer.at)
-    if (states.has(state)) return true
-    states.add(state)
-    return false
-  }
 
   function exceedsLimit({ process }: Timer): boolean {
     const count = (wakeUps.get(process) ?? 0) + 1
@@ -111,7 +112,7 @@ export function createPacer({ skipsLoops }: { readonly skipsLoops: boolean }): P
 
   /** Whether the timer is not to fire now. */
   function withholds(world: World, timer: Timer): boolean {
-    if (skipsLoops && timer.at - quietSince >= QUIET_AFTER && repeatsItself(world, timer)) {
+    if (skipsLoops && timer.at - quietSince >= QUIET_AFTER && repeatsItself(rounds, world, timer)) {
       if (held.length === 0) heldSince = world.now
       held.push(timer)
       hasSkipped = true

@@ -94,14 +94,8 @@ const ownRunsOf = ({ faults, runs }: CheckFile, { scheduling }: CheckOptions): n
   scheduling?.isExhaustive && faults && faults.search !== 'exhaustive' ? undefined : runs
 
 function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): CheckOutcome {
-  const {
-    manifest,
-    seed,
-    runs = ownRunsOf(check, options),
-    lints = {},
-    environment = DEFAULT_ENVIRONMENT,
-    onRun,
-  } = options
+  const { manifest, seed, onRun, lints = {}, environment = DEFAULT_ENVIRONMENT } = options
+  const runs = options.runs ?? ownRunsOf(check, options)
   const locate = locatorFor(manifest)
   const { isVerdictsOnly = false } = options
   const deployWith = cachedDeployBySeed(check, inputs, options)

@@ -232,6 +232,7 @@ function discover(outer: DiscoveryContext, paths: readonly string[], reading: Re
     .flatMap(({ skipped }) => skipped)
   const applications = [...finished.applications, ...deployments.applications]
   const hidden = skippedInHiddenFolders(files, found, applications)
+  const ignored = skippedAsIgnored(files, found, applications)
   return {
     applications,
     entryPoints: deployments.entryPoints,
@@ -245,14 +246,7 @@ function discover(outer: DiscoveryContext, paths: readonly string[], reading: Re
       ...unlistedFiles(files, looseFiles, deployments.filesRead, missingObjectFinder(files, applications, commands)),
       ...toolGaps(found.toolInputs.filter(({ path }) => isNotDeployedByGitOps(path))),
     ],
-    skipped: [
-      ...skippedInFiles,
-      ...skippedSources,
-      ...hidden,
-      ...skippedAsIgnored(files, found, applications),
-      ...finished.skipped,
-      ...deployments.skipped,
-    ],
+    skipped: [skippedInFiles, skippedSources, hidden, ignored, finished.skipped, deployments.skipped].flat(),
     otherFiles: otherFilesOf(found, read, hidden),
     charts: found.charts,
     fileCount: parts.reduce((sum, part) => sum + part.fileCount, read.filter(({ text }) => text !== '').length),
