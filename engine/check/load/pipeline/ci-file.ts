@@ -173,7 +173,8 @@ function withConditions(call: Call, node: YamlNode): Call {
 }
 
 /** These fields run before the code beside them, wherever they stand. */
-const runsFirst = ([key]: readonly [string, YamlNode]): number => Number(key === 'before_script' || key === 'deps')
+const runsFirst = ([key]: readonly [string, YamlNode]): number =>
+  Number(['default', 'before_script', 'deps'].includes(key))
 
 function readMapping(call: Call, walk: Walk, node: YamlNode): void {
   const isJob = !walk.isInJob && JOB_FIELDS.some((field) => nodeAt(node, field))

@@ -78,6 +78,9 @@ test.each([
   [`${APPLY} 2>&1 | grep denied`, 'meant to fail'],
   [`if ${APPLY}; then exit 1; fi`, 'meant to fail'],
   [`set +e; ${APPLY}`, 'meant to fail'],
+  [`set +o errexit; ${APPLY}`, 'meant to fail'],
+  [`${APPLY} && { echo accepted; exit 1; }`, 'meant to fail'],
+  [`${APPLY} || exit 0`, 'meant to fail'],
   [{ Makefile: `a:\n\t-${APPLY}` }, 'meant to fail'],
   [{ Makefile: `generate:\n\tgo run .\ndeploy: generate\n\t${APPLY}` }, EARLIER],
   [{ Makefile: `deploy:\nifdef CI\n\t${APPLY}\nendif` }, 'on a branch'],
@@ -89,6 +92,7 @@ test.each([
   [workflow(`{run: ${APPLY}, continue-on-error: true}`), 'meant to fail'],
   [{ ...script(APPLY), ...workflow('run: ./generate', 'run: ./deploy.sh') }, EARLIER],
   [{ '.gitlab-ci.yml': `deploy: {script: [${APPLY}], before_script: [./generate]}` }, EARLIER],
+  [{ '.gitlab-ci.yml': `deploy: {script: [${APPLY}]}\ndefault: {before_script: [./generate]}` }, EARLIER],
   [{ Tiltfile: "k8s_yaml('k8s/web.yaml')" }, 'the code around'],
   [{ 'skaffold.yaml': 'apiVersion: skaffold/v4beta6\nkind: Config\nbuild: {}' }, 'Skaffold'],
 ])('in doubt: %j', (files, reason) => {

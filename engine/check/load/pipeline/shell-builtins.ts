@@ -77,7 +77,7 @@ function shift({ shell: { variables }, words }: Call): void {
 
 function set(call: Call): void {
   const { shell, words } = call
-  if (/^\+[a-z]*e/.test(words[1] ?? '')) noteUnknownStep(call, MAY_BE_MEANT_TO_FAIL)
+  if (/ \+(?:o errexit|[a-z]*e)/.test(words.join(' '))) noteUnknownStep(call, MAY_BE_MEANT_TO_FAIL)
   if (words[1] === '--') shell.variables.set('@', words.slice(2).join(ELEMENT_SEPARATOR))
 }
 

@@ -255,7 +255,14 @@ function runPipeline(outer: Frame, shell: Shell, { commands, negated }: Pipeline
   return [shell]
 }
 
-const exits = ({ commands }: Pipeline): boolean => literalProgram(commands[0]!) === 'exit'
+/** Whether it ends the script or the function with a failure, as `exit 1` and `{ echo failed; return 1; }` do. */
+function exits({ commands }: Pipeline): boolean {
+  const node = commands[0]!
+  if (node.kind === 'group') return node.body.at(-1)?.pipelines.some(({ pipeline }) => exits(pipeline)) ?? false
+  const [code] = node.kind === 'simple' ? (node.words[1] ?? []) : []
+  const isSuccess = code?.kind === 'text' && code.text === '0'
+  return ['exit', 'return'].includes(literalProgram(node) ?? '') && !isSuccess
+}
 
 /** The frame of a command that the rest of a list follows. With `… || true` it may fail, and with `… && exit 1` it must. */
 function followedBy(frame: Frame, rest: Item['pipelines']): Frame {
