@@ -26,6 +26,7 @@ const withFile = (text) =>
 testRule('unserved-loopback-port', [
   ['a near miss of the own port in a file', withFile('peerAddress: 127.0.0.1:8480'), 'warning at shop.conf'],
   ['the own port in a file', withFile('peerAddress: 127.0.0.1:8080')],
+  ['a round port in a file', withFile('peerAddress: 127.0.0.1:8000')],
   ['the next port in a file', withFile('peerAddress: 127.0.0.1:8081')],
   ['a port that the file also opens', withFile('peerPort: 8480\npeerAddress: 127.0.0.1:8480')],
   ['an address to listen on in a file', withFile('peerListen: 127.0.0.1:8480')],

@@ -181,8 +181,9 @@ const unservedLoopbackPorts: Detector = (received, context) => {
     .flatMap((address) => problemOf(address, received, context) ?? [])
 }
 
-/** 8480 for 8080. Ports that differ in their first or last digit, such as 9080 and 8081, are usually both in use. */
+/** 8480 for 8080. Ports that differ in their first or last digit, such as 9080 and 8081, are usually both in use, and 8000 is chosen. */
 function isMistypingOf(port: number, declared: number): boolean {
+  if (port % 100 === 0) return false
   const written = String(port)
   const meant = String(declared)
   const differing = [...written].flatMap((digit, index) => (digit === meant[index] ? [] : index))
@@ -199,7 +200,12 @@ const mistypedPortsInFiles: Detector = (received, context) => {
   const containers = [received, ...context.siblings.filter(keepsRunning)]
   if (containers.some((one) => declaredPortsOf(one).length === 0)) return []
   const declared = containers.flatMap(declaredPortsOf)
-  const mentioned = [...declared, ...numbersIn(containers.flatMap(allTextsOf))]
+  const targetPorts = context.lintInput
+    .servicesOf(context.pod)
+    .flatMap(({ spec }) => spec.ports ?? [])
+    .map(({ targetPort }) => targetPort)
+  const ownPorts = containers.flatMap((one) => possibleOwnPorts(one, []))
+  const mentioned = [...ownPorts, ...targetPorts, ...numbersIn(containers.flatMap(allTextsOf))]
   return withLoopback.flatMap((file) =>
     keyValuePairsIn(file.textWithoutSecrets, '').flatMap(({ key, value }) => {
       const port = Number(/^(?:\w+:\/\/)?(?:localhost|127\.0\.0\.1):(\d+)(?:\/|$)/.exec(value)?.[1])
