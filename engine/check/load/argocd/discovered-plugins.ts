@@ -3,6 +3,7 @@
  * run the plugin, so it does not know what such a source deploys.
  */
 
+import { isLimitError } from '../../../std/budget.ts'
 import { isMap } from '../../../std/json-value.ts'
 import type { Application } from '../../model/application.ts'
 import type { Doubt } from '../../model/doubt.ts'
@@ -53,7 +54,13 @@ function mayMatch(files: FileTree, rule: LocatedField, sources: readonly Located
   if (pattern === '' || deploying.length > 1 || !isFolder(files, folder)) return true
   const matches = pathMatcher(pattern.replaceAll('**/', '{,**/}'))
   const depth = pattern.includes('**') ? undefined : pattern.split('/').length
-  return entriesBelow(files, folder, depth).some(({ path }) => matches(path))
+  try {
+    return entriesBelow(files, folder, depth).some(({ path }) => matches(path))
+  } catch (thrown) {
+    // A folder that is too large to search may hold such a file.
+    if (isLimitError(thrown)) return true
+    throw thrown
+  }
 }
 
 const argoSourcesOf = ({ deployedBy }: Application): readonly LocatedField[] =>
