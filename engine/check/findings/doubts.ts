@@ -25,7 +25,7 @@ export const mayExist = (title: string): Doubt =>
   })
 
 /** Whether it is a question of `mayExist`, whose own answer only removes findings. */
-export const asksForObject = ({ config }: Question): boolean => config?.startsWith(ASSUME) === true
+export const asksForObject = ({ config }: Question): boolean => config?.startsWith(`${ASSUME}["`) === true
 
 export const WHAT_EXISTS: Question = {
   text: 'What does your cluster have besides these files?',

@@ -42,7 +42,7 @@ export const generatorDoubt = ({ title }: ArgoContext, place: Place, reason: str
   place,
   question: {
     text: `Which Applications does ${title} generate?`,
-    command: 'argocd appset generate FILE -o yaml | kubefold check . -',
+    command: 'argocd appset generate FILE -o yaml > generated.yaml && kubefold check .',
   },
 })
 

@@ -1,6 +1,7 @@
 /** The Config's `confirm`, by which the user says that paths are deployed as kubefold reads them, and the questions that it answers. */
 
 import { pathArgument } from '../../../std/shell-word.ts'
+import { isHelmfile } from '../../load/files/helmfiles.ts'
 import type { Application } from '../../model/application.ts'
 import type { Doubt, Question } from '../../model/doubt.ts'
 import { type FileTree, isFolder } from '../../model/file-tree.ts'
@@ -58,8 +59,8 @@ export function confirmationsOf(files: FileTree, { config, paths }: AcceptOption
       const subject = subjectOf(path, isChart)
       const withValues = `kubefold check ${pathArgument(path)} --values FILE`
       if (about === 'use' && isChart && hasOnlyDefaults(application)) {
-        // A tool that kubefold does not evaluate, such as Helmfile, knows the values.
-        const ofTool = application.doubts?.find(({ question }) => question?.command)?.question?.command
+        // If there is a Helmfile, it knows the values.
+        const ofTool = application.doubts?.find(({ place }) => place && isHelmfile(place.file))?.question?.command
         return {
           text: `Is ${subject} deployed with only its default values?`,
           ...answer,
