@@ -185,6 +185,7 @@ export function overviewBlock(report: Report, { lines }: Detail, paint: Colorize
   const notPassed = ({ applications }: EnvironmentResult) => [
     ...withOutcome(applications, 'failed'),
     ...withOutcome(applications, 'inconclusive'),
+    ...withOutcome(applications, 'awaiting an answer'),
   ]
   const all = environmentsByImportance(report).toSorted(
     (a, b) => Number(notPassed(b).length > 0) - Number(notPassed(a).length > 0),
