@@ -9,7 +9,7 @@ import { snapshotSchema } from './schema.ts'
 
 /**
  * Format 2 adds the host ports of nodes, the addresses of Services, the phase of a terminating Namespace and the managers of updated fields.
- * A file of format 1 is read as one in which these were not asked for.
+ * A file of format 1 is read as one in which the ports and addresses were not asked for. The other two are simply absent from it.
  */
 const SNAPSHOT_FORMAT = 2
 
