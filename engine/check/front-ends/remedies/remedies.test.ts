@@ -491,7 +491,8 @@ describe('Checks', () => {
   test('a hook that the grace period cuts short gets the time to run', async () => {
     const container = `${PROBED} lifecycle: {preStop: {exec: {command: [sleep, "20"]}}}`
     const steps = 'runs: 1, duration: 15s, steps: [{name: stop, run: kubectl delete pod -l app=web --wait=false}]'
-    const keepsRunning = 'expect: [{eventually: "pods.exists(p, has(p.metadata.deletionTimestamp))", after: stop, within: 1s, for: 14s}]'
+    const keepsRunning =
+      'expect: [{eventually: "pods.exists(p, has(p.metadata.deletionTimestamp))", after: stop, within: 1s, for: 14s}]'
     const app = web({ container, pod: 'terminationGracePeriodSeconds: 3' })
     const { fix } = await search({ 'check.yaml': documents(checkOf(`${steps}, ${keepsRunning}`), app) })
     expect(fix.remedies).toMatchObject([{ summary: 'set terminationGracePeriodSeconds: 30' }])
