@@ -357,8 +357,9 @@ describe('objects', () => {
       'web/kustomization.yaml': 'resources: [a.yaml]',
       'web/a.yaml': [deploymentOf('new/web')],
     })
-    expect(await errors(filesWith({}), live)).toEqual([])
-    expect(await errors(filesWith(RESTRICTED), live)).toEqual(['not-ready pod-security'])
+    const confirmed = { config: { ...DEFAULT_CONFIG, confirm: ['.'] } }
+    expect(await errors(filesWith({}), live, {}, confirmed)).toEqual([])
+    expect(await errors(filesWith(RESTRICTED), live, {}, confirmed)).toEqual(['not-ready pod-security'])
   })
 
   test('a bound claim and a Service of others work', async () => {
