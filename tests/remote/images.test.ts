@@ -169,7 +169,7 @@ test('threads and shards give the report of one process', () => {
     [`app-${index}/kustomization.yaml`, 'resources: [shop.yaml]\n'],
     [`app-${index}/shop.yaml`, deployment(`shop-${index}`, index % 2 ? 'root' : '1.2.4')],
   ])
-  const { check, kubefold, cache } = project(Object.fromEntries(files.flat()))
+  const { check, kubefold, cache } = project({ ...Object.fromEntries(files.flat()), 'kubefold.yaml': 'confirm: [.]' })
   expect(check('--shard=1/2')).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('kubefold fetch --fetch-images'),
