@@ -20,7 +20,7 @@ export interface Doubt {
    * - `content`: what is done to the file on its way to the cluster, such as values, patches, substitutions and the namespace.
    * - `surroundings`: what the cluster or an image has besides the input.
    * - `intent`: whether the author wants what the finding describes.
-   * - `tried-values`: whether anybody would use the values that `--search-values` made up. Nothing answers this.
+   * - `tried-values`: whether a user would set the values that `--search-values` made up. Nothing answers this.
    */
   readonly about: 'use' | 'content' | 'surroundings' | 'intent' | 'tried-values'
   /** What was not understood, as a clause: `the flag --post-renderer is not understood`. It never quotes a value, which may be secret. */

@@ -5,7 +5,7 @@ import { awaitsAnswer, isSuggestion, isUnconfirmed, withConfiguredSeverity, with
 const OPEN = { about: 'surroundings', reason: 'it may exist', question: { text: 'Does it exist?' } }
 const NEAR_MISS = { ...OPEN, hasEvidence: true }
 const NO_ANSWER = { about: 'intent', reason: 'it may be meant' }
-const TRIED = { about: 'tried-values', reason: 'nobody may set this' }
+const TRIED = { about: 'tried-values', reason: 'users may never set this' }
 
 const summary = (finding) =>
   [

@@ -30,7 +30,7 @@ export const withImpact = (finding: Finding, impact: Severity): Finding => grade
 export const withConfiguredSeverity = (finding: Finding, severity: Severity): Finding =>
   isSuggestion(finding) ? finding : { ...withImpact(finding, severity), severity }
 
-/** Nobody is asked about an intent, nor about what has no known answer and is shown in full anyway. */
+/** A report asks neither about an intent, nor about what has no known answer and is shown in full anyway. */
 const isAsked = ({ about, question, hasEvidence }: Doubt): boolean =>
   question !== undefined || about === 'use' || about === 'content' || (about === 'surroundings' && !hasEvidence)
 

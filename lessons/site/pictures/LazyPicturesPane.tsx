@@ -7,7 +7,7 @@ import type { Language } from '../page/strings.ts'
 import { whenWorkspaceStarted } from '../page/workspace.ts'
 import { PICTURE_STRINGS } from './strings.ts'
 
-/** A lesson's workspace may begin with this tab, but nobody sees it on standby. */
+/** A lesson's workspace may begin with this tab, but it is not visible on standby. */
 const loadPane = () => whenWorkspaceStarted().then(() => import('./PicturesPane.tsx'))
 
 export function LazyPicturesPane({ language }: { readonly language: Language }) {

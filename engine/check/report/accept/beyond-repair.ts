@@ -25,7 +25,7 @@ function hasBrokenSyntax(files: FileTree, { type, doubts = [] }: Application, fi
 
 /**
  * Only the deletion of a key repairs a field that the schema lacks. A chart's values can do that, and so can a program that edits the
- * files, but nobody writes a wrong key for an overlay elsewhere to delete.
+ * files, but an overlay in another repository is unlikely to delete an invalid key.
  */
 const isWrongKey = ({ type, doubts = [] }: Application, finding: Finding): boolean =>
   type !== 'helm' && doubts.length === 0 && finding.isWrongKey === true

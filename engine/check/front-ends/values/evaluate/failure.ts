@@ -88,7 +88,7 @@ const INTERCHANGEABLE = /\b(?:Deployment|StatefulSet|DaemonSet|(?:startup|livene
 
 const MAY_NEED_MORE: Doubt = {
   about: 'tried-values',
-  reason: 'whoever sets these values may also supply what they need',
+  reason: 'a user who sets these values may also supply what they need',
   hasEvidence: true,
 }
 

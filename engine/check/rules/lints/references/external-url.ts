@@ -51,6 +51,6 @@ export function internalExternalUrl(resource: Manifest, { lintInput }: LintConte
   const isFromChart = writtenLabelsOf(resource)['app.kubernetes.io/managed-by'] === 'Helm'
   return {
     ...problem,
-    doubt: isFromChart && mayBeMeant('the address is the default of the chart, and nobody may follow the links'),
+    doubt: isFromChart && mayBeMeant('the address is the default of the chart, and the links may be unused'),
   }
 }
