@@ -31,6 +31,7 @@ export const PROCESSES = [
   'tests/{cache-operator,library-errors}.test.ts',
   'tests/bench/lazy-parts.test.ts',
   'tests/ci/**',
+  'tests/manual/pages.test.ts',
   'tests/compatibility/public-api.test.ts',
   'tests/seeded-bugs/**',
 ]

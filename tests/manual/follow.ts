@@ -1,0 +1,102 @@
+/** Follows the steps of a page in an empty folder, in which only the package and vitest are installed. */
+import { spawn } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { edited, missingPassage, type Step } from './steps.ts'
+
+const ROOT = join(import.meta.dirname, '../..')
+
+const LINKS: Readonly<Record<string, string>> = {
+  kubefold: '.',
+  vitest: 'node_modules/vitest',
+  'fast-check': 'node_modules/fast-check',
+  '.bin/kubefold': 'cli/bin/kubefold.js',
+  '.bin/vitest': 'node_modules/.bin/vitest',
+}
+
+interface Result {
+  readonly printed: string
+  readonly exitCode: number
+  /** The working directory after the command. */
+  readonly folder: string
+}
+
+interface Shell {
+  readonly run: (command: string) => Promise<Result>
+  /** Also ends the commands that run in the background. */
+  readonly close: () => void
+}
+
+function startShell(folder: string, home: string): Shell {
+  const author = { NAME: 'Reader', EMAIL: 'reader@example.com' }
+  const identity = ['AUTHOR', 'COMMITTER'].flatMap((role) =>
+    Object.entries(author).map(([key, value]) => [`GIT_${role}_${key}`, value]),
+  )
+  const PATH = [join(folder, 'node_modules/.bin'), dirname(process.execPath), process.env.PATH].join(':')
+  const env = { ...Object.fromEntries(identity), PATH, HOME: home, NO_COLOR: '1', npm_config_offline: 'true' }
+  const bash = spawn('bash', ['-o', 'pipefail'], {
+    cwd: folder,
+    env,
+    detached: true,
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
+  const lines = createInterface({ input: bash.stdout })[Symbol.asyncIterator]()
+  const end = randomUUID()
+  return {
+    async run(command) {
+      bash.stdin.write(`{ ${command}\n} </dev/null 2>&1\necho "${end} $? $PWD"\n`)
+      let printed = ''
+      for (let next = await lines.next(); !next.done; next = await lines.next()) {
+        const [text, status] = next.value.split(`${end} `)
+        if (status === undefined) printed += `${text}\n`
+        else
+          return { printed: printed + text, exitCode: Number.parseInt(status, 10), folder: status.replace(/^\d+ /, '') }
+      }
+      throw new Error(`the shell ended during "${command}":\n${printed}`)
+    },
+    close: () => void (bash.exitCode === null && process.kill(-bash.pid!, 'SIGKILL')),
+  }
+}
+
+function problemOf(step: Step & { kind: 'command' }, { printed, exitCode }: Result): string | undefined {
+  if (exitCode !== step.exitCode) return `exited with ${exitCode}, not ${step.exitCode}`
+  const passage = missingPassage(step.output, printed)
+  return passage && `did not print:\n${passage}`
+}
+
+export interface Outcome {
+  readonly step: Step
+  readonly printed: string
+  readonly problem: string | undefined
+}
+
+/** Returns the outcome of each command. Throws if a file cannot be edited as the page says. */
+export async function follow(steps: readonly Step[]): Promise<Outcome[]> {
+  const home = mkdtempSync(join(tmpdir(), 'kubefold-manual-'))
+  let folder = join(home, 'work')
+  mkdirSync(join(folder, 'node_modules/.bin'), { recursive: true })
+  for (const [name, target] of Object.entries(LINKS))
+    symlinkSync(join(ROOT, target), join(folder, 'node_modules', name))
+  const shell = startShell(folder, home)
+  const outcomes: Outcome[] = []
+  try {
+    for (const step of steps) {
+      if (step.kind === 'command') {
+        const result = await shell.run(step.command)
+        folder = result.folder
+        outcomes.push({ step, printed: result.printed, problem: problemOf(step, result) })
+        continue
+      }
+      const path = join(folder, step.file)
+      mkdirSync(dirname(path), { recursive: true })
+      writeFileSync(path, step.kind === 'save' ? step.text : edited(readFileSync(path, 'utf8'), step.text))
+    }
+    return outcomes
+  } finally {
+    shell.close()
+    rmSync(home, { recursive: true, force: true, maxRetries: 3 })
+  }
+}

@@ -1,0 +1,22 @@
+/** Follows each page of the manual that has commands, as its reader would. `steps.ts` says how a page is read. */
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { PAGES, README } from '../../lessons/site/manual/files.ts'
+import { follow } from './follow.ts'
+import { stepsOf } from './steps.ts'
+
+const pages = [README, ...PAGES]
+  .map((file) => ({ file, steps: stepsOf(readFileSync(file, 'utf8')) }))
+  .filter(({ steps }) => steps.some(({ kind }) => kind === 'command'))
+
+test('each of the four tutorials has commands', () => {
+  expect(pages.filter(({ file }) => file.startsWith('docs/tutorial-'))).toHaveLength(4)
+})
+
+test.each(pages)('$file', { timeout: 900_000 }, async ({ file, steps }) => {
+  const failures = (await follow(steps)).filter(({ problem }) => problem)
+  const report = failures.map(
+    ({ step, problem, printed }) => `${file}:${step.line}: ${problem}\nIt printed:\n${printed}`,
+  )
+  expect(failures.length, report.join('\n')).toBe(0)
+})
