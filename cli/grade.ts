@@ -127,7 +127,7 @@ export const grade: Subcommand = {
 <kube-fold> element. Each exercise counts from 0 to 1, with the learner's best session. Scores in a file are never read.
 
 Exit codes: 0 everything was graded, whatever the scores; 1 a file or a session was skipped, and the rest was graded;
-2 the command line or an exercise is invalid. docs/teaching-reference.md says what a grade proves.`,
+2 the command line or an exercise is invalid. docs/teaching.md says what a grade proves.`,
   flags: {
     exercises: {
       value: 'DIR',

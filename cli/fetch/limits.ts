@@ -1,4 +1,4 @@
-/** The limits of `kubefold fetch`. docs/remote-sources.md lists them. */
+/** The limits of `kubefold fetch`. docs/sources.md lists them. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FetchFailure, unavailable } from './failure.ts'
 

@@ -15,7 +15,7 @@ const HELP = `usage: npm run differential -- --kubeconfig FILE --seed N   genera
        npm run differential -- --kubeconfig FILE PATH...    confirm and shrink the differences of recordings
        npm run differential -- PATH...                      replay recordings, without a cluster
 
-The cluster must be on loopback, and empty. The exit code is 1 if a history differs. See docs/differential.md.
+The cluster must be on loopback, and empty. The exit code is 1 if a history differs. See scripts/differential/README.md.
 
   --suite NAME    what --seed generates: ${SUITES.map(({ name }) => name).join(', ')} (default: the first)
   --count N       the number of histories (default 50)

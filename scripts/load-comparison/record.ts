@@ -1,6 +1,6 @@
 /**
  * `npm run record-load -- SERIES` measures a real server under load, and writes tests/load/recordings/SERIES.json.
- * It needs root, cgroup v1, and k6 on the PATH. docs/fidelity.md has the tolerances.
+ * It needs root, cgroup v1, and k6 on the PATH. docs/accuracy.md has the tolerances.
  *
  * - Server: one Node.js thread takes requests in order, answers 503 when its queue is full, and finishes requests whose
  *   client has gone. Its cgroup has a CFS quota with a period of 100 ms. Throughput includes the requests that are

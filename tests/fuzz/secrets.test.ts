@@ -1,4 +1,4 @@
-/** A value that reaches a Secret is in no report, whatever is broken or changed near it. docs/secrets.md promises what this tests. */
+/** A value that reaches a Secret is in no report, whatever is broken or changed near it. docs/reports.md promises what this tests. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { configLoader } from '../../cli/check/config.ts'

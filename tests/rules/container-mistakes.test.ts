@@ -1,6 +1,6 @@
 /**
  * Mistakes that break real containers: a loopback listener, a volume above the image's VOLUME, and too little memory.
- * docs/images.md and docs/node-resources.md say which real programs the expectations come from.
+ * docs/images.md and docs/limitations.md say which real programs the expectations come from.
  */
 import { describe, expect, test } from 'vitest'
 import { type Cluster, cluster, clusterFrom } from '../../engine/index.ts'

@@ -1,6 +1,6 @@
 /**
  * The rules for importing a user's files into the workstation, which the page, `kubefold shell --files` and the library
- * share. docs/your-files.md describes them.
+ * share. docs/course.md describes them.
  */
 import { decodeText } from '../../../engine/check/load/files/text.ts'
 import { type ImportedFile, MAX_PATH_LENGTH } from '../../../engine/cluster/terminal/imported-file-type.ts'

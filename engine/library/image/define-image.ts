@@ -32,7 +32,7 @@ const FIELDS = {
 }
 
 /**
- * Models what a container does, as pure functions of its state and one input. See docs/property-testing.md.
+ * Models what a container does, as pure functions of its state and one input. See docs/library.md.
  * @example
  * const counter = defineImage({
  *   match: 'ghcr.io/acme/counter',

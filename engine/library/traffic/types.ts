@@ -1,4 +1,4 @@
-/** The public types of traffic. See docs/library-traffic.md. */
+/** The public types of traffic. See docs/library.md. */
 import type { TrafficCause } from '../../traffic/graph.ts'
 import type { ClientOptions, ImageOptions } from '../config-types.ts'
 import type { Duration } from '../types.ts'

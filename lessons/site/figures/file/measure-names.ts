@@ -1,4 +1,4 @@
-/** The names that a figure's counters, charts, narration and claims can use. docs/figures.md defines them. */
+/** The names that a figure's counters, charts, narration and claims can use. docs/exercise-reference.md defines them. */
 import { parseComparison } from './conditions.ts'
 import type { Client, Conditions, Figure } from './figure.ts'
 

@@ -1,4 +1,4 @@
-/** The schema of `kind: Figure`. docs/figures.md describes each field. */
+/** The schema of `kind: Figure`. docs/exercise-reference.md describes each field. */
 import { z } from 'zod'
 import { imageRule } from '../../../../engine/check/front-ends/config/images-schema.ts'
 import { requestRate } from '../../../../engine/check/front-ends/config/traffic-schema.ts'

@@ -1,4 +1,4 @@
-/** Compares one real run with one simulated run. docs/differential.md gives the reason for each tolerance. */
+/** Compares one real run with one simulated run. scripts/differential/README.md gives the reason for each tolerance. */
 import { type Millis, seconds } from '../../../../engine/std/time.ts'
 import { SLACK } from '../../../../tests/replay/node/compare.ts'
 import type { Difference } from '../../suite.ts'

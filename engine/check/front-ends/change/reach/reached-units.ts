@@ -2,7 +2,7 @@
  * Decides which outlines a change reaches: those whose input differs, those that share an environment with an affected application, and
  * those that may define an object which is looked for beyond an environment. See `model/outline.ts`.
  * Code that looks beyond an application's environment needs a rule in this folder. `tests/shortcuts/outlines.test.ts`
- * compares the report with that of a full render, and `docs/changes-reference.md` lists what may differ.
+ * compares the report with that of a full render, and `docs/changes.md` lists what may differ.
  */
 
 import { groupBy } from '../../../../std/group-by.ts'

@@ -1,6 +1,6 @@
 /**
  * Runs every case of a Check's bound, or an equivalent one, until one fails. It skips only close starts, as
- * close-starts.ts explains. docs/exhaustive-search.md says what a case is. In short, it is a seed, start-up times and a
+ * close-starts.ts explains. docs/traffic.md says what a case is. In short, it is a seed, start-up times and a
  * list of faults within the limits of `spec.faults`. The space divides the cases into numbered items, which threads and
  * shards run. A level holds the cases with the same number of faults.
  */
