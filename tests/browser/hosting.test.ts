@@ -63,6 +63,14 @@ test('every link to an anchor leads to an element', () => {
   expect(broken).toEqual([])
 })
 
+test('the former address of a page of the manual leads to its topic', async () => {
+  const page = await browser.newPage()
+  await page.goto(`${host.address}docs/secrets/`)
+  await page.waitForURL(`${host.address}docs/reports/#secrets-in-reports`)
+  expect(await page.locator('#secrets-in-reports').textContent()).toBe('Secrets in reports')
+  await page.close()
+})
+
 test('a Chinese page leads to the English manual, which is accessible and can be searched', async () => {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
   await page.goto(`${host.address}zh-cn/glossary/`)

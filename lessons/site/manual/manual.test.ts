@@ -5,6 +5,7 @@ import { markdownToHtml } from 'satteri'
 import { expect, test } from 'vitest'
 import { nameOf, PAGES, README, targetOf } from './files.ts'
 import { readGroups } from './groups.ts'
+import { MOVED } from './moved.ts'
 import { hrefOnSite, renderPage } from './render.ts'
 
 const valuesOf = (html: string, attribute: string): string[] =>
@@ -28,6 +29,7 @@ test('every link leads to a file of both the repository and the package, and to 
       return target ? { from, ...target } : []
     }),
   )
+  links.push(...Object.entries(MOVED).map(([from, to]) => ({ from, ...targetOf(README, `docs/${to}`) })))
   const hasAnchor = (file: string, hash: string) =>
     !hash || valuesOf(pages.get(file) ?? '', 'id').includes(decodeURIComponent(hash.slice(1)))
   expect(PAGES.filter((file) => !isPacked(file))).toEqual([])
@@ -41,7 +43,8 @@ test("the README's table lists every page once, and no two pages share an addres
       .flatMap(({ pages }) => pages.map(({ file }) => file))
       .sort(),
   ).toEqual(PAGES.toSorted())
-  expect(new Set(PAGES.map(nameOf)).size).toBe(PAGES.length)
+  const names = [...PAGES.map(nameOf), ...Object.keys(MOVED)]
+  expect(new Set(names).size).toBe(names.length)
 })
 
 test('every page renders under a base path, with the anchors of its table of contents', async () => {
