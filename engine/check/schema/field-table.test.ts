@@ -6,18 +6,19 @@ import { duration } from './scalars.ts'
 test.each([
   ['string | Required. a\\|b c', z.string().describe('a|b\nc')],
   [
-    'integer | Default: `1`.',
+    'integer | Default: `1`. Example: `a: 2` or `a: 3`.',
     z
       .int()
       .default(1)
-      .meta({ examples: [2] }),
+      .meta({ examples: [2, 3] }),
   ],
-  ['duration | Example: `5s`.', duration.meta({ examples: ['5s'] }).nullish()],
+  ['duration | Example: `a: 5s`.', duration.meta({ examples: ['5s'] }).nullish()],
   ['list of `on`, `off` | Required.', z.array(z.enum(['on', 'off']))],
   ['map of string or boolean | Required.', z.record(z.string(), z.union([z.string(), z.boolean()]))],
+  ['name | Required.', z.enum([...'abcdefghijklm'])],
   ['object | Required.', z.strictObject({})],
   [
-    "any | Example: `{a: [null, 'it''s']}`.",
+    'any | Example: `a: {a: [null, "it\'s"]}`.',
     z
       .any()
       .optional()
@@ -38,3 +39,8 @@ test.each([
   const page = withFieldTables(`<!-- ${marker} -->\n| \`old\` |\n`, z.object({ pod: named, pods: z.array(named) }))
   expect(page.match(/(?<=^\| `)[^`]+/gm)).toEqual(paths)
 })
+
+test('the fields below a key that the user chooses are listed', () =>
+  expect(fieldTable(z.object({ paths: z.record(z.string(), z.object({ status: z.int() })) }))).toContain(
+    '`paths.*.status`',
+  ))

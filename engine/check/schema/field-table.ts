@@ -11,11 +11,14 @@ import {
 
 const code = (value: unknown): string => `\`${flowText(value)}\``
 
+/** A longer enumeration would fill its cell, so the description says where its names are listed. */
+const MAX_LISTED_VALUES = 12
+
 /** The name of one of the forms that a value may take, such as `list of string`. */
 function formName(form: JsonSchema): string {
   const values = allowedValues(form)
   if (form.title) return form.title
-  if (values) return values.map(code).join(', ')
+  if (values) return values.length > MAX_LISTED_VALUES ? 'name' : values.map(code).join(', ')
   if (form.items) return `list of ${typeName(form.items)}`
   if (typeof form.additionalProperties === 'object') return `map of ${typeName(form.additionalProperties)}`
   return String(form.type ?? 'any')
@@ -23,32 +26,44 @@ function formName(form: JsonSchema): string {
 
 const typeName = (schema: JsonSchema): string => [...new Set(schemaAlternatives(schema).map(formName))].join(' or ')
 
-function row(path: string, field: JsonSchema, isRequired: boolean): string {
-  const fallback = schemaAnnotation(field, 'default')
-  const examples = schemaAnnotation(field, 'examples')
-  const sentences = [
-    isRequired && 'Required.',
-    schemaAnnotation(field, 'description'),
-    fallback !== undefined && `Default: ${code(fallback)}.`,
-    fallback === undefined && examples && `Example: ${code(examples[0])}.`,
-  ]
-  const cells = [`\`${path}\``, typeName(field), sentences.filter(Boolean).join(' ')]
-  return `| ${cells.map((cell) => cell.replaceAll('|', '\\|').replaceAll('\n', ' ')).join(' | ')} |`
-}
-
-interface Row {
+export interface Field {
+  /** `[]` stands for an item of a list, and `*` for a key that the user chooses: `images[].paths.*.status`. */
   readonly path: string
-  readonly text: string
+  readonly name: string
+  readonly schema: JsonSchema
+  readonly isRequired: boolean
 }
 
-function rows(schema: JsonSchema, prefix: string): readonly Row[] {
-  return schemaAlternatives(schema).flatMap(({ items, properties = {}, required = [] }) => {
-    if (items) return rows(items, `${prefix}[]`)
-    return Object.entries(properties).flatMap(([name, field]) => {
+/** The fields of a schema, each followed by those inside it. */
+export function fieldsOf(parent: JsonSchema, prefix = ''): readonly Field[] {
+  return schemaAlternatives(parent).flatMap(({ items, properties = {}, required = [], additionalProperties }) => {
+    if (items) return fieldsOf(items, `${prefix}[]`)
+    if (typeof additionalProperties === 'object') return fieldsOf(additionalProperties, `${prefix}.*`)
+    return Object.entries(properties).flatMap(([name, schema]) => {
       const path = prefix ? `${prefix}.${name}` : name
-      return [{ path, text: row(path, field, required.includes(name)) }, ...rows(field, path)]
+      return [{ path, name, schema, isRequired: required.includes(name) }, ...fieldsOf(schema, path)]
     })
   })
+}
+
+/** The examples of a field as a user would write them: `count: 3`. */
+export const exampleLines = ({ name, schema }: Field): readonly string[] =>
+  (schemaAnnotation(schema, 'examples') ?? []).map((example) => `${name}: ${flowText(example)}`)
+
+export const tableRow = (cells: readonly string[]): string =>
+  `| ${cells.map((cell) => cell.replaceAll('|', '\\|').replaceAll('\n', ' ')).join(' | ')} |`
+
+function row(field: Field): string {
+  const { path, schema, isRequired } = field
+  const fallback = schemaAnnotation(schema, 'default')
+  const examples = exampleLines(field).map((line) => `\`${line}\``)
+  const sentences = [
+    isRequired && 'Required.',
+    schemaAnnotation(schema, 'description'),
+    fallback !== undefined && `Default: ${code(fallback)}.`,
+    examples.length > 0 && `Example: ${examples.join(' or ')}.`,
+  ]
+  return tableRow([`\`${path}\``, typeName(schema), sentences.filter(Boolean).join(' ')])
 }
 
 const isNestedField = (path: string, parent: string): boolean =>
@@ -59,10 +74,10 @@ const isNestedField = (path: string, parent: string): boolean =>
  * `collapsed` one get no rows, because another page describes them.
  */
 export function fieldTable(schema: z.ZodType, fields?: readonly string[], collapsed: readonly string[] = []): string {
-  const selected = rows(jsonSchemaOf(schema), '')
+  const selected = fieldsOf(jsonSchemaOf(schema))
     .filter(({ path }) => fields?.some((field) => path === field || isNestedField(path, field)) ?? true)
     .filter(({ path }) => !collapsed.some((field) => isNestedField(path, field)))
-  const body = new Set(selected.map(({ text }) => text))
+  const body = new Set(selected.map(row))
   return ['| Field | Type | Description |', '|---|---|---|', ...body].join('\n')
 }
 

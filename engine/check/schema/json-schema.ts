@@ -69,10 +69,15 @@ export function schemaAnnotation<Key extends 'description' | 'examples' | 'defau
 export const allowedValues = (schema: JsonSchema): readonly unknown[] | undefined =>
   schema.enum ?? (schema.const === undefined ? undefined : [schema.const])
 
+function stringText(text: string): string {
+  if (/^\w[\w./=-]*$/.test(text)) return text
+  return /['\n]/.test(text) ? JSON.stringify(text) : `'${text}'`
+}
+
 /** A value in YAML flow style: `{from: 5s, to: 60s}`. */
 export function flowText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flowText).join(', ')}]`
-  if (typeof value === 'string') return /^\w[\w./=-]*$/.test(value) ? value : `'${value.replaceAll("'", "''")}'`
+  if (typeof value === 'string') return stringText(value)
   if (typeof value !== 'object' || value === null) return String(value)
   const fields = Object.entries(value).map(([key, field]) => `${key}: ${flowText(field)}`)
   return `{${fields.join(', ')}}`
