@@ -1,7 +1,8 @@
 import { beforeAll, expect, test } from 'vitest'
+import { drains } from '../../engine/check/front-ends/risks/operations/drains.ts'
 import type { FoundRisks } from '../../engine/check/front-ends/risks/search-risks.ts'
 import { expectSavedCheckToProve, risksIn } from './fixtures.ts'
-import { budget, deployment, filesOf, fixesOfType, object, riskOfType } from './operations-fixtures.ts'
+import { budget, deployment, filesOf, fixesOfType, object, riskOfType, SERVER, service } from './operations-fixtures.ts'
 
 const jobWithLabel = (app: string): object => ({
   template: {
@@ -43,6 +44,24 @@ test('a budget that keeps every replica blocks a drain', () => {
   expect(fixesOfType(found, 'budget-blocks-drain')).toEqual({
     api: 'set maxUnavailable: 1 in PodDisruptionBudget "api"',
   })
+})
+
+const blockedWeb = (replicas: number): Record<string, string> =>
+  filesOf(
+    deployment('web', { replicas, container: { ...SERVER, lifecycle: undefined } }),
+    service('web'),
+    budget('web', { minAvailable: replicas }),
+  )
+
+test('the fix of a blocked drain passes although the evicted Pod lacks a preStop hook', async () => {
+  expect(fixesOfType(await risksIn(blockedWeb(2), { families: [drains] }), 'budget-blocks-drain')).toEqual({
+    web: 'set maxUnavailable: 1 in PodDisruptionBudget "web"',
+  })
+})
+
+test('it does not pass if the drain then takes the only replica down', async () => {
+  const single = await risksIn(blockedWeb(1), { families: [drains], skippedRemedies: ['replicas'] })
+  expect(fixesOfType(single, 'budget-blocks-drain')).toEqual({ web: undefined })
 })
 
 test('overlapping budgets block a drain, and get a suggestion', () => {

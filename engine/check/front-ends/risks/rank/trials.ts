@@ -45,13 +45,21 @@ function candidatesOf({ planned, watch, before }: TrialSubject): readonly Candid
 const failedIn = ({ recorded }: Observed, source: string): number =>
   Math.round(recorded?.traffic.find(({ name }) => name === source)?.failed ?? 0)
 
+/**
+ * A blocked drain or rollout stops no Pod, so it hides that a Pod stops before its endpoint is removed. That race is a risk of its own,
+ * and does not count against the fix that lets the operation finish.
+ */
+const wasHiddenBy = (cured: Harm, revealed: Harm): boolean =>
+  cured.type === 'stuck' && revealed.type === 'outage' && revealed.mayFail === true
+
 /** A fix may not keep the manifests from becoming ready, or violate a watch that held. */
 function cures({ watch, before }: TrialSubject, after: Observed): boolean {
   const { harm, source } = before.harms[watch]!
   const remaining = after.harms[watch]
   if (!after.recorded || (before.recorded!.isReady && !after.recorded.isReady)) return false
   if (after.doubt !== undefined && (!remaining || after.doubt !== before.doubt)) return false
-  if (after.harms.some((other, index) => other && !before.harms[index])) return false
+  const newHarms = after.harms.flatMap((other, index) => (other && !before.harms[index] ? [other.harm] : []))
+  if (!newHarms.every((revealed) => wasHiddenBy(harm, revealed))) return false
   if (!remaining || source === undefined) return !remaining
   return isClearlySmaller(remaining.harm, harm) && failedIn(after, source) + 1 < failedIn(before, source)
 }
