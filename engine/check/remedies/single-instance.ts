@@ -25,7 +25,8 @@ function statedObstacle({ keepsData, needsQuorum, mustBeSingle }: StatedTraits):
 function statefulServerIn({ settings }: Target, container: Container): string | undefined {
   const { stated, product, mustBeSingle, needsQuorum } = traitsOf(container, settings.images)
   const obstacle = statedObstacle(stated)
-  if (obstacle) return `an image rule says that container "${container.name}" ${obstacle}`
+  // The message names no rule, because `kubefold risks` infers rules that the user has never seen.
+  if (obstacle) return `container "${container.name}" ${obstacle}`
   if (!product) return undefined
   const subject = `container "${container.name}" looks like ${product.profile.name}`
   const ofProduct = statedObstacle({ mustBeSingle: mustBeSingle === true, needsQuorum: needsQuorum === true })

@@ -390,11 +390,7 @@ describe('Checks', () => {
 
   test.each([
     ['stays a single instance, because container "main" looks like Redis', STAYS_UP, { image: 'redis:7' }],
-    [
-      'because an image rule says that container "main" keeps data',
-      `${STAYS_UP}, images: [{match: '*', keepsData: true}]`,
-      {},
-    ],
+    ['because container "main" keeps data', `${STAYS_UP}, images: [{match: '*', keepsData: true}]`, {}],
     ['gets no more replicas, because its name or image says "operator"', STAYS_UP, { name: 'backup-operator' }],
     ['gets no more replicas, because no Service', 'runs: 1, duration: 1s, expect: [{always: "pods.size() > 1"}]', {}],
   ])('a declined remedy has its reason: %s', async (reason, spec, shape) => {
