@@ -1,5 +1,5 @@
 /**
- * `npm run generate` writes engine/api/schema*.generated.json and types.generated.ts from published packages;
+ * `npm run generate` writes the generated schemas and types in engine/api from published packages and served-kinds.json;
  * `npm run generate -- --descriptions OUT.json` writes the field descriptions of the installed kubernetes-models
  * package, which are not committed.
  */
@@ -14,6 +14,7 @@ import { groupDirectories } from './names.ts'
 import { CLIENT_NODE, fetchPackage, MACHINERY, MODELS, OPENAPI } from './packages.ts'
 import { servedKinds } from './served.ts'
 import { buildSchema } from './structure.ts'
+import { resourcesText } from './write-resources.ts'
 import { splitSchema } from './write-schema.ts'
 import { typesText } from './write-types.ts'
 
@@ -43,6 +44,7 @@ function writeStructure(): void {
   writeGroups('schema-other-groups.generated.json', additional, true)
   writeGroups('schema-later-groups.generated.json', additional, false)
   writeFileSync(new URL('types.generated.ts', API), typesText(schema))
+  writeFileSync(new URL('resources.generated.ts', API), resourcesText(kinds))
   process.stderr.write(`${Object.keys(schema.types).length} types, ${schema.kinds.length} kinds\n`)
 }
 
