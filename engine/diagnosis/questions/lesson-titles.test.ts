@@ -9,14 +9,16 @@ const LESSONS = join(import.meta.dirname, '../../../lessons')
 
 const titleIn = (path: string) => parseYaml(/^title: (.*)$/m.exec(readFileSync(join(LESSONS, path), 'utf8'))[1]).value
 
-test('the titles are those of the lessons', () => {
+test('the titles are those of the lessons (update them with `vitest run lesson-titles --update`)', async () => {
   const titles = globSync(['[0-9]*/*/en.mdx', 'pages/cheat-sheet/en.mdx'], { cwd: LESSONS })
     .map(dirname)
+    .sort()
     .map((folder) => [
       folder.replaceAll('\\', '/').replace(/(^|\/)\d+-|^pages\//g, '$1'),
       [titleIn(`${folder}/en.mdx`), titleIn(`${folder}/zh-cn.mdx`)],
     ])
-  expect(LESSON_TITLES).toEqual(Object.fromEntries(titles))
+  const text = `${JSON.stringify(Object.fromEntries(titles), null, 2)}\n`
+  await expect(text).toMatchFileSnapshot('lesson-titles.generated.json')
 })
 
 test('every cause names a lesson that exists', () => {
