@@ -1,4 +1,4 @@
-/** How to ask each real program for the names of its options and subcommands. */
+/** How to ask each real program for the names of its options and subcommands. A program that lists all of them with `--help` needs no entry. */
 
 export interface RealTool {
   /** Command lines that print the options. `man PAGE` reads a manual page. */
@@ -14,12 +14,6 @@ export interface RealTool {
 const each = (names: string, tool: (name: string) => RealTool): Record<string, RealTool> =>
   Object.fromEntries(names.split(/\s+/).map((name) => [name, tool(name)]))
 
-const WITH_LONG_HELP = `base64 basename cat chgrp chmod chown chroot cmp column comm conntrack cp cut date df diff dirname dmesg
-  du env envsubst fallocate fold free getent grep gzip head hexdump hostname id journalctl
-  ln ls lsb_release md5sum mkdir mktemp modprobe more mv netstat nl nproc nsenter paste pgrep printenv psql readlink realpath
-  rev rm rmdir rmmod route sed seq sha1sum sha256sum sha512sum sleep sort ss stat strings sudo swapoff sysctl tac tail tar
-  tcpdump tee telnet time timeout touch tr traceroute truncate uname uniq uptime watch wc wget whoami xargs yes arp less`
-
 const BUILTINS = 'jobs mapfile printf read shopt trap type umask unalias unset wait'
 
 const NEWER = [...'aBcm'].flatMap((own) => [...'aBcmt'].map((other) => `-newer${own}${other}`))
@@ -27,7 +21,6 @@ const NEWER = [...'aBcm'].flatMap((own) => [...'aBcmt'].map((other) => `-newer${
 const OPENSSL = 'dgst ecparam genpkey genrsa pkey rand req rsa verify version x509'
 
 export const REAL_TOOLS: Readonly<Record<string, RealTool>> = {
-  ...each(WITH_LONG_HELP, (name) => ({ help: [`${name} --help`] })),
   ...each('iptables-restore iptables-save nc nginx pidof ping scp ssh top', (name) => ({
     help: [`${name} -h`, `man ${name}`],
   })),

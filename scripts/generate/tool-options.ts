@@ -1,10 +1,11 @@
 /**
  * Writes the names of the real tools' options and subcommands: `node scripts/generate/tool-options.ts [TOOL…]` refreshes the
- * given tools, or all. They and busybox must be on the PATH, and their manual pages in the folder that MANPATH names.
+ * given tools, or all that it has written before. They and busybox must be on the PATH, and their manual pages in the folder that MANPATH names.
  */
 import { spawnSync } from 'node:child_process'
 import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
+import recorded from '../../engine/shell/options/real-names.generated.json' with { type: 'json' }
 import { COMMAND_TREES, GO_MODULES, HIDDEN_SUBCOMMANDS, REAL_TOOLS, type RealTool } from './real-tools.ts'
 
 interface Names {
@@ -141,11 +142,24 @@ function write(path: string, { options, subcommands }: Names): void {
 const chosen = <Value>(table: Readonly<Record<string, Value>>): [string, Value][] =>
   Object.entries(table).filter(([name]) => isChosen(name))
 
+const CONTAINER_ENGINES = ['docker', 'podman']
+
+const ASKED_OTHERWISE = new Set(
+  [...Object.keys({ ...REAL_TOOLS, ...GO_MODULES }), ...COMMAND_TREES, ...CONTAINER_ENGINES, 'redis', 'kubectl'].map(
+    toolOf,
+  ),
+)
+
+const withLongHelp = unique([...Object.keys(recorded.options).map(toolOf), ...process.argv.slice(2)]).filter(
+  (name) => isChosen(name) && !ASKED_OTHERWISE.has(name),
+)
+
 const tools: Names = { options: {}, subcommands: {} }
+for (const name of withLongHelp) addTool(tools, name, { help: [`${name} --help`] })
 for (const [name, tool] of chosen(REAL_TOOLS)) addTool(tools, name, tool)
 for (const [name, module] of chosen(GO_MODULES)) addGoModule(tools, name, module)
 for (const name of COMMAND_TREES.filter(isChosen)) addTree(tools, name)
-for (const name of ['docker', 'podman'].filter(isChosen)) tools.subcommands[name] = unique(subcommandsOf(name))
+for (const name of CONTAINER_ENGINES.filter(isChosen)) tools.subcommands[name] = unique(subcommandsOf(name))
 for (const [name, hidden] of chosen(HIDDEN_SUBCOMMANDS))
   tools.subcommands[name] = unique([...tools.subcommands[name]!, ...hidden])
 if (isChosen('redis')) addRedis(tools)
