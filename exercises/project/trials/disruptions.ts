@@ -45,7 +45,7 @@ function survivesDeletion(world: World, pod: Pod): TrialFailure | undefined {
   return webOutage(watch, ['no-replica']) ?? whyNotRecovered(watch)
 }
 
-export function deletedPodTrial(world: World): TrialFailure | undefined {
+function deletedPodTrial(world: World): TrialFailure | undefined {
   const pods = [...podsBehind(world, 'web'), ...podsBehind(world, 'db')]
   const onePerWorkload = new Map(pods.map((pod) => [ownerTitle(world, pod), pod]))
   for (const pod of onePerWorkload.values()) {
@@ -92,7 +92,7 @@ function blockedDrain(watch: ShopWatch, pod: Pod): TrialFailure {
 }
 
 /** All old nodes are drained together, so no placement of the replicas passes by luck. */
-export function drainTrial(world: World): TrialFailure | undefined {
+function drainTrial(world: World): TrialFailure | undefined {
   const watch = watchShop(withNewNodes(world))
   const oldNodes = MACHINES.map(({ name }) => name)
   return drainAndWait(watch, oldNodes) ?? webOutage(watch) ?? whyNotRecovered(watch)
@@ -121,5 +121,11 @@ function survivesLossOf(world: World, zone: string): TrialFailure | undefined {
     : { reason: 'one-zone', values: { zone }, ...trialEvidence(watch, tracks.web) }
 }
 
-export const lostZoneTrial = (world: World): TrialFailure | undefined =>
+const lostZoneTrial = (world: World): TrialFailure | undefined =>
   survivesLossOf(world, 'a') ?? survivesLossOf(world, 'b')
+
+export const DISRUPTION_TRIALS = {
+  'deleted-pod': deletedPodTrial,
+  drain: drainTrial,
+  'lost-zone': lostZoneTrial,
+}

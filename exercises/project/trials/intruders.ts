@@ -35,12 +35,17 @@ function keepsOut(before: World, intruder: ClientPod, reason: ReasonKey): TrialF
 }
 
 /** Anyone can give their Pods the labels of `web`. A new namespace defeats a policy that only lists known neighbours. */
-export function neighbourTrial(world: World): TrialFailure | undefined {
+function neighbourTrial(world: World): TrialFailure | undefined {
   const labels = writtenLabelsText(podsBehind(world, 'web')[0]!)
   const tryFrom = (namespace: string) => keepsOut(world, { pod: 'neighbour', namespace, labels }, 'neighbour-connects')
   return tryFrom('analytics') ?? tryFrom('new-team') ?? extraConnection(world, 'outside')
 }
 
-export const strayPodTrial = (world: World): TrialFailure | undefined =>
+const strayPodTrial = (world: World): TrialFailure | undefined =>
   keepsOut(world, { pod: 'stray', namespace: 'default', labels: 'run=stray' }, 'stray-connects') ??
   extraConnection(world, 'inside')
+
+export const INTRUDER_TRIALS = {
+  neighbour: neighbourTrial,
+  'stray-pod': strayPodTrial,
+}

@@ -61,7 +61,7 @@ const podWithoutOrder = (world: World): string | undefined =>
   podsBehind(world, 'db').find((pod) => !queryAsWeb(world, pod, 'SELECT * FROM trial_orders').out.includes(ITEM))
     ?.metadata.name
 
-export function takesOrdersTrial(before: World): TrialFailure | undefined {
+function takesOrdersTrial(before: World): TrialFailure | undefined {
   // Otherwise the trials would test a database that the shop does not use.
   if (!DATABASE_HOST.test(settingOf(before, 'web', 'WORDPRESS_DB_HOST'))) return { reason: 'no-database' }
   const world = storeOrder(before)
@@ -93,9 +93,15 @@ function keepsOrder(before: World, disrupt: Disruption): TrialFailure | undefine
   return { reason: 'order-lost', ...trialEvidence(watch, watch.tracks.db) }
 }
 
-export const databaseRestartTrial = (world: World): TrialFailure | undefined =>
+const databaseRestartTrial = (world: World): TrialFailure | undefined =>
   keepsOrder(world, (watch, database) => void deleteAndWait(watch, database)) ?? overlapInUpdate(world)
 
 /** The new nodes give the database a place to go in either zone. */
-export const databaseMoveTrial = (world: World): TrialFailure | undefined =>
+const databaseMoveTrial = (world: World): TrialFailure | undefined =>
   keepsOrder(withNewNodes(world), (watch, database) => drainAndWait(watch, [nodeOf(database)]))
+
+export const ORDER_TRIALS = {
+  'takes-orders': takesOrdersTrial,
+  'database-restart': databaseRestartTrial,
+  'database-move': databaseMoveTrial,
+}

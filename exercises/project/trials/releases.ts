@@ -13,7 +13,7 @@ import type { TrialFailure } from '../result.ts'
 import { kubectl, PATIENCE, unreadyPod, whyUnready } from './shop.ts'
 import { noteStep, trialEvidence, watchShop, webOutage, whyNotRecovered } from './watch.ts'
 
-export function rolloutTrial(world: World): TrialFailure | undefined {
+function rolloutTrial(world: World): TrialFailure | undefined {
   const watch = watchShop(world)
   const { monitor, tracks } = watch
   noteStep(watch, 'release')
@@ -30,7 +30,7 @@ export function rolloutTrial(world: World): TrialFailure | undefined {
   }
 }
 
-export function brokenReleaseTrial(world: World): TrialFailure | undefined {
+function brokenReleaseTrial(world: World): TrialFailure | undefined {
   const watch = watchShop(world)
   const { monitor, tracks } = watch
   noteStep(watch, 'broken-release')
@@ -41,4 +41,9 @@ export function brokenReleaseTrial(world: World): TrialFailure | undefined {
   }
   runMonitored(monitor, monitor.world.now + PATIENCE)
   return webOutage(watch)
+}
+
+export const RELEASE_TRIALS = {
+  rollout: rolloutTrial,
+  'broken-release': brokenReleaseTrial,
 }

@@ -4,11 +4,11 @@ import { withCauses } from '../diagnosis/diagnose.ts'
 import type { TrialFailure, TrialResult } from '../result.ts'
 import type { ShopFiles, TrialId } from '../stages.ts'
 import { checkTrial } from './check.ts'
-import { deletedPodTrial, drainTrial, lostZoneTrial } from './disruptions.ts'
-import { neighbourTrial, strayPodTrial } from './intruders.ts'
-import { databaseMoveTrial, databaseRestartTrial, takesOrdersTrial } from './orders.ts'
-import { brokenReleaseTrial, rolloutTrial } from './releases.ts'
-import { afterSaleTrial, hungPodTrial, saleRecording, saleTrial, slowDatabaseTrial } from './sale.ts'
+import { DISRUPTION_TRIALS } from './disruptions.ts'
+import { INTRUDER_TRIALS } from './intruders.ts'
+import { ORDER_TRIALS } from './orders.ts'
+import { RELEASE_TRIALS } from './releases.ts'
+import { SALE_TRIALS, saleRecording } from './sale.ts'
 import { deployShop, whyNotOpened } from './shop.ts'
 
 import '../../../engine/parts/index.ts'
@@ -16,21 +16,12 @@ import '../../../engine/parts/index.ts'
 type Trial = (world: World, files: ShopFiles) => TrialFailure | undefined
 
 const TRIALS: Readonly<Record<Exclude<TrialId, 'opens'>, Trial>> = {
-  'takes-orders': takesOrdersTrial,
-  'deleted-pod': deletedPodTrial,
-  rollout: rolloutTrial,
-  'broken-release': brokenReleaseTrial,
-  drain: drainTrial,
-  'lost-zone': lostZoneTrial,
-  neighbour: neighbourTrial,
-  'stray-pod': strayPodTrial,
-  'database-restart': databaseRestartTrial,
-  'database-move': databaseMoveTrial,
+  ...ORDER_TRIALS,
+  ...DISRUPTION_TRIALS,
+  ...RELEASE_TRIALS,
+  ...INTRUDER_TRIALS,
+  ...SALE_TRIALS,
   check: checkTrial,
-  sale: saleTrial,
-  'after-sale': afterSaleTrial,
-  'hung-pod': hungPodTrial,
-  'slow-database': slowDatabaseTrial,
 }
 
 /** `opens` always runs first. A shop that is closed has nothing to lose, so it gets no other trial. */

@@ -38,7 +38,7 @@ const watchedSale = memoize((files: ShopFiles): ShopWatch | TrialFailure => {
   return failureNow(watch, 'overloaded', (world) => asList(whyOverloaded(world, gainOf)))
 })
 
-export const saleTrial: SaleTrial = (_world, files) => {
+const saleTrial: SaleTrial = (_world, files) => {
   const sale = watchedSale(files)
   return 'reason' in sale ? sale : undefined
 }
@@ -62,7 +62,7 @@ const fromPeak =
     return 'reason' in sale ? { reason: 'sale-first' } : trial(watchShop(sale.monitor.world))
   }
 
-export const afterSaleTrial = fromPeak((watch) => {
+const afterSaleTrial = fromPeak((watch) => {
   noteStep(watch, 'sale-ends', { rate: SALE.usualRate })
   changeRate(watch, SALE.usualRate, 0)
   if (!servesFor(watch, BUDGET.after)) return failureNow(watch, 'fails-after-sale', () => [])
@@ -78,7 +78,7 @@ function setQueryTime({ monitor }: ShopWatch, latency: Millis): void {
   intervene(monitor, act(monitor.world, { type: 'images/configured', settings }))
 }
 
-export const slowDatabaseTrial = fromPeak((watch) => {
+const slowDatabaseTrial = fromPeak((watch) => {
   const peak = watch.monitor.world
   const diagnose = (atFailure: World, later: World) => whyDownWithDatabase(peak, atFailure, later)
   noteStep(watch, 'database-slows')
@@ -91,7 +91,7 @@ export const slowDatabaseTrial = fromPeak((watch) => {
 })
 
 /** A Pod that only leaves the Service is not repaired: the next hang would take the other replica. */
-export const hungPodTrial: SaleTrial = (_world, files) => {
+const hungPodTrial: SaleTrial = (_world, files) => {
   const deployed = shopInSaleCluster(files)
   if ('reason' in deployed) return { reason: 'sale-first' }
   const world = beforeSale(deployed)
@@ -109,4 +109,11 @@ export const hungPodTrial: SaleTrial = (_world, files) => {
   if (!stillHangs && servesFor(watch, HANG.recovery)) return undefined
   if (stillHangs) noteStep(watch, 'still-hangs', { pod: name })
   return { ...failureNow(watch, 'not-repaired', () => whyNotRepaired(container)), values: { pod: name } }
+}
+
+export const SALE_TRIALS = {
+  sale: saleTrial,
+  'after-sale': afterSaleTrial,
+  'hung-pod': hungPodTrial,
+  'slow-database': slowDatabaseTrial,
 }
