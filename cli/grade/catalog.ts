@@ -1,6 +1,7 @@
 /**
  * The exercises that can be graded: those of a built course, drills, and a teacher's folders. A submission only selects one of them by
  * its preset, the name of the cluster that a session starts from. It never supplies a scene, a check or a path.
+ * A built course lists its scenes in `exercises/index.json.gz`.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'

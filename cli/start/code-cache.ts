@@ -3,6 +3,9 @@
  * that were compiled on their first call. A cache that is missing, damaged or cannot be written only makes the start slower.
  *
  * A file has a CRC-32 of the rest, one byte for each chunk that says whether its code is included, and V8's data.
+ *
+ * Node's `module.enableCompileCache` is not used, because it saves the code before any function has run. That costs a small check at least
+ * 40% more CPU time.
  */
 import {
   closeSync,

@@ -1,4 +1,8 @@
-/** Formats names, times and axis ticks for the charts and diagrams of the website and the HTML report. */
+/**
+ * Formats names, times and axis ticks for the charts and diagrams of the website and the HTML report.
+ * `cli/ui/` holds what the course shares with the command, because `cli/` imports nothing from `lessons/`. It has no JSX, because Node runs
+ * the command's sources directly.
+ */
 
 export const shortKey = (key: string): string => key.replace(/^default\//, '')
 

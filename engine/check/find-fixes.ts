@@ -1,4 +1,7 @@
-/** The top level of the search for verified fixes. It takes the report of `run.ts`, and loads the input again for each state of the files. */
+/**
+ * The top level of the search for verified fixes. It takes the report of `run.ts`, and loads the input again for each state of the files.
+ * The cause of a failure orders the remedies, and only a trial accepts one.
+ */
 
 import { otherApplicationsFinder } from './front-ends/plain/other-applications.ts'
 import {

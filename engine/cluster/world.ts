@@ -2,6 +2,9 @@
  * The World is the complete simulation state, as plain data. It can be saved as JSON at any time, and the same seed and
  * facts always give the same bytes. The "host application" is the real process that runs the simulation, such as the
  * CLI or the browser page.
+ *
+ * A world's collections are persistent B+ trees, so a stale cache or an undo is only a reference. The code of a library user's controllers
+ * and images (`userControllers`, `definedImages`) is the one part that is not data. Saving drops it, and `clusterFrom` asks for it again.
  */
 
 import type { Pod } from '../api/types.generated.ts'

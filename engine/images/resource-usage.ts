@@ -1,5 +1,6 @@
 /**
  * Typical CPU and memory usage of each program, when idle and per request. The values approximate the real programs.
+ * The kubelet needs them from the start, so they are not in the profiles of products, which the browser loads on demand.
  */
 import type { Millis } from '../std/time.ts'
 import type { StandInPorts } from './program.ts'

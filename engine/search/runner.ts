@@ -1,6 +1,16 @@
 /**
  * Advances a simulated cluster through timed steps, and lets an observer see each state. All of kubefold's test
  * commands use this runner, and differ only in their observers and in what their steps do.
+ *
+ * Each front end supplies the plans, the observer and the wording of its report:
+ * - A Check (`check/front-ends/spec/`) runs its steps with the required faults, then with faults at each write and target, then with random
+ *   ones. It evaluates its expectations after each fact.
+ * - `kubefold explore` (`properties/`) runs sample workloads, and checks the built-in properties.
+ * - A scenario or an upgrade (`check/rules/scenarios/`, `check/deploy/upgrade/`) performs one operation, and samples availability every 100
+ *   ms.
+ * - `verify` (`library/properties/`) runs the user's plan, and checks the user's properties.
+ * - `explore` (`library/explore/`) runs the user's steps with a fault at each write and watch event. It checks the user's properties, and
+ *   compares the end state with that of the run without faults.
  */
 import type { Fact } from '../cluster/fact.ts'
 import { act, run as runTo, stepWithFact } from '../cluster/run.ts'

@@ -5,6 +5,10 @@
  * results can be cached by reference. With optimisations off, every lookup here is a miss, and the code that writes compact
  * forms or takes fast paths uses its reference path instead.
  * `tests/world/optimizations.test.ts` checks that clients see the same in both modes.
+ *
+ * Each optimisation is described in the file where it lives. Some economies are part of the model, and stay on in both modes: per-Pod names
+ * and Events are stored packed, heartbeats and steady probes are computed when they are read, idle controllers get no watch events, Events
+ * and deleted namespaces expire without a timer, and large clusters batch their steps (`engine/client/time-quantum.ts`).
  */
 
 let isEnabled = true

@@ -7,6 +7,8 @@
  * number. `+` and `typeof` do not: convert an int64 field with `Number()` before adding to it, and call `isLargeInteger`
  * before `typeof value === 'string'` on a value of unknown type.
  *
+ * Write JSON for users with `stringifyJson`, which prints a `LargeInteger` as a number.
+ *
  * Left out: a user's string that consists of two U+FEFF and the digits of such an integer is read as that integer.
  */
 

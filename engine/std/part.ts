@@ -3,6 +3,8 @@
  *
  * The reducer is synchronous and cannot load code. It throws when it needs a part that is not loaded. The caller then loads the part
  * and applies the same fact to the same world again, so the result does not depend on when parts are loaded.
+ *
+ * A fetch of a real URL works in the same way: the caller fetches it, and then applies the fact again.
  */
 
 import { lazy } from './cache.ts'

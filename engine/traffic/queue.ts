@@ -4,6 +4,8 @@
  *
  * Work beyond the capacity is a backlog, which fills and empties like a tank. The random queue on top of it is that of an
  * M/D/c system: Erlang's probability of waiting, and an exponential wait with Kingman's mean.
+ *
+ * Below capacity, the wait is also limited by the number of workers that the server's callers have.
  */
 import { type Millis, seconds } from '../std/time.ts'
 import type { Server, TrafficCause } from './graph.ts'

@@ -1,4 +1,15 @@
-/** Ends one interval of the traffic model and begins the next. */
+/**
+ * Ends one interval of the traffic model and begins the next.
+ *
+ * Requests are flows: a rate and a distribution of responses for an interval, within which everything is constant. Given the call graph and
+ * the CPU that each server can get, the solver finds the load on each server and the responses to each client.
+ *
+ * Responses flow up, and load flows down. An outcome is a short list of shares, each with a time and a cause. Calls add outcomes, routes
+ * mix them, a timeout cuts them, and a retry repeats the failed share. The attempts that this takes are the load of the next servers.
+ *
+ * Only queues, open connections, retries that wait and requests in flight carry over to the next interval. A request gets the outcome of
+ * the interval in which it is sent, unless its server stops first.
+ */
 import { withLast } from '../std/append-list.ts'
 import { unique } from '../std/lists.ts'
 import { type Millis, seconds } from '../std/time.ts'

@@ -1,4 +1,7 @@
-/** The tasks of a drill. They grade effects, so every sound fix passes. */
+/**
+ * The tasks of a drill. They grade effects, so every sound fix passes.
+ * Their checks are functions, so the `Exercise` of a drill cannot be serialized. Pass its code instead.
+ */
 
 import { run } from '../../engine/cluster/run.ts'
 import { storeOf, type World } from '../../engine/cluster/world.ts'

@@ -1,4 +1,7 @@
-/** Turns a seed and causes into the plan of a drill. */
+/**
+ * Turns a seed and causes into the plan of a drill.
+ * It draws the application from the seed, and asks each cause for its incident.
+ */
 
 import { drawForSeed, pick } from '../../engine/std/draw.ts'
 import { type Application, drawFeatures } from './application.ts'

@@ -1,4 +1,6 @@
 // Builds the bundle that the command and the library share. Plain JavaScript, because the command loads it on any supported Node to rebuild itself in a clone.
+// Its chunks are in three ES modules: `start`, which is enough for `kubefold version`, `engine` and `command`. The library imports the
+// first two. The command (cli/start/) reads those that it needs as scripts, and evaluates a subcommand at its `import()`.
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire, isBuiltin } from 'node:module'
 import { basename, join } from 'node:path'

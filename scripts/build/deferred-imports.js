@@ -1,6 +1,7 @@
 // An esbuild plugin that makes the bundle evaluate a few expensive modules when one of their exports is first used.
 // It serves synchronous code, which cannot wait for `import()`. Each becomes an entry point, so that esbuild puts it into chunks
 // of its own. Its importers get a stand-in, whose `$now(FILE)` chunks.js turns into a synchronous call.
+// The parts of the engine (engine/std/part.ts) are evaluated on first use too.
 import { readdirSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { basename, relative, resolve } from 'node:path'

@@ -1,4 +1,5 @@
 // Makes a chunk of the bundle small, and keeps the library's errors readable.
+// The names of the library's functions, and its statements that create errors, are not minified.
 // It uses Vite's minifier, because esbuild can keep the names of functions only by setting them at run time.
 
 /** esbuild indents everything but top-level statements and the text of template literals. */

@@ -5,6 +5,9 @@
  * A fault point is one fault at one moment of a run. A suspect is a failed run that has not been confirmed, and a
  * control is the fault-free run beside its repetitions. The reference is the result of the fault-free runs, with which
  * the others are compared.
+ *
+ * A real process is not deterministic, so a failure is repeated instead of shrunk. The search shares the catalogue of faults and the
+ * timeline with the other searches, and its judges with `engine/library/explore/`.
  */
 import type { FaultPoint, PointResult, ProcessFailure, ProcessReport } from '../../../engine/library/process-types.ts'
 import { CLIENT_FAULT_KINDS } from '../../../engine/search/faults/client-faults.ts'

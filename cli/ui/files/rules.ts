@@ -1,6 +1,7 @@
 /**
  * The rules for importing a user's files into the workstation, which the page, `kubefold shell --files` and the library
  * share. docs/course.md describes them.
+ * An import is one fact, `files/imported`.
  */
 import { decodeText } from '../../../engine/check/load/files/text.ts'
 import { type ImportedFile, MAX_PATH_LENGTH } from '../../../engine/cluster/terminal/imported-file-type.ts'

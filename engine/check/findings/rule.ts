@@ -1,6 +1,9 @@
 /**
  * A rule is one kind of finding. Its definition has its documentation, and writes its text from a typed cause. The stage that detects the
  * problem supplies only the place and the cause, and later stages read the cause, never the text.
+ *
+ * The text is only compared, to tell whether two findings are the same, and searched for the user's own names and values. Text from Helm,
+ * the API server or a parser becomes typed fields in a file whose header names the source of that text. `own-text.test.ts` checks this.
  */
 import type { OptionalDoubt } from '../model/doubt.ts'
 import {

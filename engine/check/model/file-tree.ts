@@ -1,4 +1,8 @@
-/** The read-only file system from which sources are loaded. Paths use forward slashes and may be relative to the working directory. */
+/**
+ * The read-only file system from which sources are loaded. Paths use forward slashes and may be relative to the working directory.
+ * The command backs it with the disk, and with the old revision for `--base`. For a remote source, the checker asks the tree for a local
+ * copy.
+ */
 
 import { strToU8 } from 'fflate'
 import { cleanPath } from '../../kubectl/paths.ts'

@@ -1,6 +1,7 @@
 /**
  * Turns changes of deployed objects into a patch of their source. The patch is one of three types: edits of `files`,
  * `values` for a chart, or, if neither can make the change, a diff of the `rendered` objects for the user to apply.
+ * An edit is proved by reading, building or rendering the source again. `cli/check/fix/` writes it.
  */
 import { isMap, type JsonValue, jsonAtPath, jsonListAt, jsonTextAt } from '../../std/json-value.ts'
 import { kustomizationFile } from '../load/files/source-folders.ts'

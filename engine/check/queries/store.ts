@@ -9,6 +9,9 @@
  *
  * The reads of a query include those of the queries that it asks, because these are repeated through its own inputs. Where one query is
  * given the result of another, as a key or an answer, an equal result stops the change from spreading.
+ *
+ * The design is that of Salsa and rust-analyzer. Results with manifests stay in memory. The cache on the disk (`cli/cache/`) gets only
+ * masked results, the output of a whole run, and the summaries of `../model/summary.ts`.
  */
 import { optimizationsEnabled } from '../../std/cache.ts'
 import type { FileTree } from '../model/file-tree.ts'

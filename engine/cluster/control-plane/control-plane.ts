@@ -1,6 +1,8 @@
 /**
  * A control plane that runs as static Pods. The machines determine which components run, etcd determines whether the
  * API server can respond, and Leases determine the leaders.
+ * Only the kubeadm presets have it, and a request then gets no response without a quorum. In other clusters the control plane runs outside
+ * the machines.
  *
  * Upstream: kubeadm's stacked control plane
  * Left out: stale reads; every API server sees the latest state, even if its etcd member lags. A kubelet whose local

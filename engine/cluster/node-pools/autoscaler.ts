@@ -1,5 +1,6 @@
 /**
  * The main loop of the node autoscaler. Every ten seconds it adds nodes for unschedulable Pods, and removes unneeded nodes.
+ * A scan returns early while no object has changed and no deadline has passed.
  *
  * Upstream: kubernetes/autoscaler, cluster-autoscaler/core/static_autoscaler.go
  * Left out: the status ConfigMap and its Events; ProvisioningRequests.

@@ -1,4 +1,7 @@
-/** The cloud provider's side of a node pool: it starts instances, and replaces those that are deleted or reclaimed. */
+/**
+ * The cloud provider's side of a node pool: it starts instances, and replaces those that are deleted or reclaimed.
+ * A removed machine stays in the world, switched off, so that its name is not used again.
+ */
 import { newInstance } from '../../controllers/cloud/provider.ts'
 import { UNINITIALIZED } from '../../kinds/core/node/node.ts'
 import { ZONE } from '../../kinds/core/node/topology.ts'

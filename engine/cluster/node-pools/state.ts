@@ -1,4 +1,8 @@
-/** The state and the facts of the node autoscaler and of node upgrades. Both run outside the nodes, as in a managed cluster. */
+/**
+ * The state and the facts of the node autoscaler and of node upgrades. Both run outside the nodes, as in a managed cluster.
+ * They write through the API server. Their state is absent from the world until the fact `autoscaler/configured` or
+ * `nodeUpgrade/requested`.
+ */
 import type { MachineSpecification } from '../../node/machine-state.ts'
 import { getSorted, type Sorted } from '../../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'

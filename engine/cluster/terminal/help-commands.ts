@@ -1,4 +1,7 @@
-/** `why`, `hint` and `help`. They remember the last line that was none of them, and count their uses for the host. */
+/**
+ * `why`, `hint` and `help`. They remember the last line that was none of them, and count their uses for the host.
+ * `hint` only raises a counter, because the page or `kubefold drill` holds the hints.
+ */
 import { type Command, type CommandResult, simpleCommand } from '../../shell/command.ts'
 import { lazyPart } from '../../std/part.ts'
 import { wrapText } from '../../std/wrap-text.ts'

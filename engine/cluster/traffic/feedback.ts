@@ -1,4 +1,8 @@
-/** Tells each machine what the traffic of the new interval means for its containers. */
+/**
+ * Tells each machine what the traffic of the new interval means for its containers.
+ * The kubelet and the metrics see the result. Each process gets its CPU use, its memory, and the distribution from which probes and other
+ * single requests draw their response.
+ */
 import { newNodeContext } from '../../node/new-context.ts'
 import { applyTraffic, type ContainerLoad } from '../../node/traffic/apply-traffic.ts'
 import { groupBy } from '../../std/group-by.ts'

@@ -1,4 +1,10 @@
-/** Handles the facts of the traffic model, and decides when an interval ends. */
+/**
+ * Handles the facts of the traffic model, and decides when an interval ends.
+ *
+ * The fact `traffic/due` ends an interval and begins the next. It is scheduled when something that the call graph depends on has changed,
+ * up to ten times a second while a rate or a queue changes, and rarely otherwise. A world has no traffic state until it has a source, or an
+ * image rule that describes a server.
+ */
 
 import { recordIn } from '../../node/kubelet/compact-pod.ts'
 import { latestContainer } from '../../node/runtime/cri.ts'

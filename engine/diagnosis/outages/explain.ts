@@ -1,6 +1,14 @@
 /**
  * Why was it down? Scenarios, upgrades and Checks observe a symptom, and ask here for its cause. The answer is read from the worlds
  * before and after the disruption, and no time is simulated.
+ *
+ * Each answer is a typed cause, with the object and the field to change. The checker finds that field in a file (`locate.ts` in its
+ * `rules/scenarios/` and `rules/upgrade/`), and writes the text. The browser's part `diagnosis` does not import this folder.
+ *
+ * - `explainOutage` takes one workload and a symptom, such as a refused eviction. The lint `stuck-rollout` shares `stallCause` with it.
+ * - `explainAddressOutage` takes a Service port or a route that an upgrade interrupts.
+ * - `explainIncident` takes the stages of a Check's run with traffic. It derives the symptoms from them, and adds the causes that only load
+ *   shows.
  */
 
 import {

@@ -1,4 +1,10 @@
-/** The remedy for a chain: the first proposal that passes its trial. It simulates minutes, so it is computed only on request. */
+/**
+ * The remedy for a chain: the first proposal that passes its trial. It simulates minutes, so it is computed only on request.
+ *
+ * That request is `--fix`. `proposalsFor` turns the chain into lists of `Edit`s and operations. If an edit of a Pod template cures a
+ * failing probe or a container that keeps stopping, a second trial only replaces the Pods, to see whether the edit was needed. The `fix`
+ * sentence of a cause is only a suggestion, for when no trial decides.
+ */
 
 import type { World } from '../../cluster/world.ts'
 import { type Chain, rootOf } from '../model/chain.ts'

@@ -1,4 +1,7 @@
-/** Tries a proposal: runs its commands in a copy of the world, lets time pass, and judges the result. */
+/**
+ * Tries a proposal: runs its commands in a copy of the world, lets time pass, and judges the result.
+ * It diagnoses that copy again at intervals. A proposal also fails if it loses data or widens access (`harms.ts`).
+ */
 
 import { run } from '../../cluster/run.ts'
 import { storeOf, type World } from '../../cluster/world.ts'

@@ -1,4 +1,9 @@
-/** Judges the world after a proposal: is the cause gone, and is each fault that is left one that was there before? */
+/**
+ * Judges the world after a proposal: is the cause gone, and is each fault that is left one that was there before?
+ *
+ * A new fault counts against the proposal, with three exceptions: the old fault could have hidden it, it lies in a ConfigMap or a Secret
+ * that the proposal leaves alone, or a run without the proposal has it too.
+ */
 
 import type { FieldPath } from '../../api/pod-template.ts'
 import type { World } from '../../cluster/world.ts'

@@ -1,6 +1,7 @@
 /**
  * What is known about a product, such as PostgreSQL. Each product has one file in this folder, and `profiles.ts` lists
  * them. A profile is data: it names the program that models the product, and does not import it.
+ * Models, stand-ins, lints, remedies and the diagnosis read the profiles. The browser's first download has no profile.
  */
 import type { Container } from '../../api/types.generated.ts'
 

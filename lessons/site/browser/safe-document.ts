@@ -2,6 +2,7 @@
  * Turns the HTML that a Pod served into a document for the pane's frame. That HTML is untrusted, because a share link can
  * contain any. Three guards overlap: DOMPurify removes all that runs or has a URL, the document's policy forbids every
  * load, and the frame's sandbox forbids scripts, forms, popups and the navigation of the page.
+ * Only this file may turn a response into markup, and only the sandboxed frame of `PageFrame.tsx` may show it.
  */
 import DOMPurify, { type Config } from 'dompurify'
 import { webUrlOf } from './address.ts'

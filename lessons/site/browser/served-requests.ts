@@ -1,4 +1,7 @@
-/** Finds out which Pods serve a request. */
+/**
+ * Finds out which Pods serve a request.
+ * It learns that from the copy of the world in which the request was sent.
+ */
 import type { World } from '../../../engine/cluster/world.ts'
 import type { FetchFailure } from '../../../engine/images/program.ts'
 import type { PodRecord } from '../../../engine/node/kubelet/pod-record.ts'

@@ -1,4 +1,9 @@
-/** Keeps the expensive results of the site's build in dist/site-cache, under a hash of the code and of their inputs. */
+/**
+ * Keeps the expensive results of the site's build in dist/site-cache, under a hash of the code and of their inputs.
+ *
+ * The results are the simulations, the worker's files, the compiled MDX and the preview images. An edit of a lesson or a figure computes
+ * only its own results again, and an edit of code computes all of them.
+ */
 import { createHash, randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,10 @@
-/** Runs the figures of a page in the worker. It has no timer: time passes only when the page sends a tick. */
+/**
+ * Runs the figures of a page in the worker. It has no timer: time passes only when the page sends a tick.
+ *
+ * Each figure has a cluster of its own. `file/` reads its YAML, `run/` is a pure function of ticks and the reader's inputs, and `view/`
+ * draws its frames. The figures of a page share one worker, which is not that of the workspace, and each sends ticks only while it is
+ * visible.
+ */
 import { loadEmptyDescriptionsIfMissing } from '../../../engine/api/descriptions.ts'
 import { sharedFrom } from '../../../engine/cluster/history.ts'
 import { loadPart, withParts } from '../worker/parts.ts'

@@ -1,4 +1,7 @@
-/** Tells whether the page is a lesson that comes before watches and revisions are explained. */
+/**
+ * Tells whether the page is a lesson that comes before watches and revisions are explained.
+ * The timeline uses plainer words on such a page.
+ */
 
 const LIST_AND_WATCH_LESSON = 10
 

@@ -1,6 +1,7 @@
 /**
  * Draws a sitting, the questions of one exam attempt, from the exam's pool. It is a pure function of the seed and of the
  * earlier sittings.
+ * The page fetches only the drawn questions. Each has a preset that names its scene, its version and its variant.
  */
 import { draw, pick } from '../../../engine/std/draw.ts'
 import { sum } from '../../../engine/std/lists.ts'

@@ -1,6 +1,9 @@
 /**
  * Makes a lesson follow its reader. It begins as an essay. Its workspace (the stage) opens when there is something to
  * type and closes at the next figure, unless the reader has chosen. A closed workspace keeps its cluster.
+ *
+ * The cluster is not loaded at first. After the first paint it loads on standby, with its clock stopped, unless the browser saves data.
+ * Code whose result appears in the workspace calls `showPane` or `wantStage`.
  */
 
 import { currentCluster, hasSession, lastCluster } from './clusters.ts'

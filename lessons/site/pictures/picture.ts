@@ -2,6 +2,7 @@
  * The types of a picture, which is a live diagram of the World in a lesson. Each picture has a folder with two modules
  * that are found by file name and loaded on demand: `data.ts` exports `pictureData` and runs in the web worker, and
  * `view.tsx` exports `view` and runs in the page. The view imports only types from the data module.
+ * The data is a pure function of the viewed world and its history. Each view has a twin in text.
  */
 import type { ComponentType } from 'preact'
 import type { History } from '../../../engine/cluster/history.ts'

@@ -1,4 +1,7 @@
-/** Everything that the browser has stored about the learner, read at one moment. All that follows from it is pure. */
+/**
+ * Everything that the browser has stored about the learner, read at one moment. All that follows from it is pure.
+ * That includes the schedule, the skills, the next step and the placement.
+ */
 import { type DrillResult, loadDrillProgress } from '../drills/progress.ts'
 import { loadRun } from '../page/exam.ts'
 import { loadLastLesson } from '../page/last-lesson.ts'

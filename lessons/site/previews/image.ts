@@ -1,4 +1,7 @@
-/** Renders a preview image. Satori turns the text into outlines of a packaged font, so the machine's fonts play no part. */
+/**
+ * Renders a preview image. Satori turns the text into outlines of a packaged font, so the machine's fonts play no part.
+ * The build draws one for each page, from the first frame of a figure. `npm start` builds the site without these images and their tags.
+ */
 import { readFileSync } from 'node:fs'
 import { h, type VNode } from 'preact'
 import satori, { type Font } from 'satori'

@@ -1,4 +1,7 @@
-/** The simulations of the site's build. Each is a pure function of a file's text; the file's path only appears in errors. */
+/**
+ * The simulations of the site's build. Each is a pure function of a file's text; the file's path only appears in errors.
+ * They are the first frames and the openings of figures, the home page's shop, and the gallery's Checks.
+ */
 import type { CheckResult } from '../../../engine/check/model/check-result.ts'
 import { runGalleryCheck } from '../components/gallery/counterexample.ts'
 import type { Figure } from '../figures/file/figure.ts'

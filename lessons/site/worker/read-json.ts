@@ -1,4 +1,7 @@
-/** Reads the site's JSON files, of which the scenes and the field descriptions are compressed with gzip. */
+/**
+ * Reads the site's JSON files, of which the scenes and the field descriptions are compressed with gzip.
+ * That keeps the package small. The browser decompresses them itself, so a host needs no configuration for them.
+ */
 
 /** No JSON text begins with this byte. */
 const GZIP_FIRST_BYTE = 0x1f

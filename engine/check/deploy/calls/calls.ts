@@ -1,6 +1,8 @@
 /**
  * Infers the calls of a workload. A call (`ExpectedConnection`) is a connection that the workload is expected to open, because a
  * variable, an argument or a mounted file has the address.
+ * The other files of this folder find the outcome of each call, and the diagnosis explains a blocked connection or an unknown host. Lints,
+ * the graph and the plan share these results.
  */
 
 import { type ContainerWithPath, containersOf } from '../../../api/pod-template.ts'

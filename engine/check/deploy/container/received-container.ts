@@ -1,4 +1,8 @@
-/** What a container receives from the kubelet, as far as the manifests show it: its variables, its commands and its files. It needs no cluster. */
+/**
+ * What a container receives from the kubelet, as far as the manifests show it: its variables, its commands and its files. It needs no
+ * cluster.
+ * Each text keeps its origin. The expansion of variables and the projection of files are shared with the kubelet.
+ */
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
 import type { Workload } from '../../model/workload.ts'
 import { receivedCommandsOf } from './commands.ts'

@@ -1,6 +1,9 @@
 /**
  * Simulates an upgrade, a removal or a rollback as the deployment tool would perform it, and records what happens. If kubefold's model of
  * an image fails, the operation is repeated with a stand-in. A placeholder is a made-up object in place of one that the input lacks.
+ *
+ * Rejections, outages, stuck rollouts and the rollback are judged from the `SimulatedUpgrade`. Lost data, stale configuration and the plan
+ * are judged from its `AppliedChange`, which is the steady cluster before and after.
  */
 
 import type { Ingress } from '../../../api/types.generated.ts'

@@ -1,4 +1,9 @@
-/** The front end of `kubefold check --base`: checks the applications and Checks that differ between two revisions. */
+/**
+ * The front end of `kubefold check --base`: checks the applications and Checks that differ between two revisions.
+ *
+ * `reach/` decides which entry points, charts and kustomizations must be rendered, and `select/` pairs the applications of the two
+ * revisions. A pair whose objects and environment are the same is not simulated.
+ */
 import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'
 import { inBase } from '../../load/base/in-base.ts'
 import { fileText } from '../../load/files/text.ts'

@@ -1,6 +1,7 @@
 /**
  * Finds the environments that may be other parts of one cluster, as when each folder of a team is a Flux entry point. Two stages of one
  * system, or two clusters, deploy some of the same objects. The parts of one cluster deploy none twice.
+ * Lints accept a reference to an object of such an environment.
  */
 import { lazy, lazyTable } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'

@@ -1,4 +1,15 @@
-/** Finds the risks of one application: it infers the model, performs the experiments, ranks their causes, and tries the fixes. */
+/**
+ * Finds the risks of one application: it infers the model, performs the experiments, ranks their causes, and tries the fixes.
+ *
+ * It has no runner of its own, because each experiment is a generated Check (`../spec/generated-checks.ts`). The stages are:
+ * - `../app-model/` infers the entry points, calls, stores and quorums, and states them as image rules and traffic. A `TraceSummary` from
+ *   `cli/risks/traces/` corrects that model.
+ * - `parts.ts` splits a large application into independent parts.
+ * - `plan.ts` lists the experiments of `operations/`, `state/` and `unknowns/`. Each family of experiments is a pure function of the model
+ *   and the ready cluster.
+ * - `run/` performs them, and returns the harm that each watch saw, with the fields of manifests that it suspects.
+ * - `rank/` makes one risk of each kind of cause, and finds the first fix that passes.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import { sum } from '../../../std/lists.ts'
 import { type Executor, IN_ORDER } from '../../model/executor.ts'

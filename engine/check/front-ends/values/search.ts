@@ -3,6 +3,8 @@
  * Simulation and minimisation then run on one thread with fresh caches, so that the result does not depend on how the
  * work was divided. A trial evaluates one candidate, given as a list of changes. `required` are the changes without
  * which the chart refuses to render, and every candidate starts with them.
+ * `load/template-analysis/` finds what the templates read, `space/` generates the candidates, and `evaluate/` finds and grades their
+ * failures.
  */
 import type { Batch, Executor } from '../../model/executor.ts'
 import type { ValuesSearch } from '../../model/values-result.ts'

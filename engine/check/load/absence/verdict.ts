@@ -1,6 +1,8 @@
 /**
  * Decides what follows from a reference whose target is not in the input. The cluster may have the target all the same, so its absence is
  * an error only with evidence. Every rule that says that something is missing collects that evidence, and asks here.
+ * Evidence is a near miss, a complete list of the target's kind, or a change that removes the target. Without it, the result is a warning
+ * or an assumption.
  */
 
 export interface AbsenceEvidence {

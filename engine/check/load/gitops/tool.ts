@@ -4,6 +4,9 @@
  *
  * An entry point is a set of GitOps objects from which rendering starts, such as those in `clusters/prod`. An outline is a cheaper load
  * for `--base`, in which charts and kustomizations are deferred: they are read, and rendered only if the change may affect them.
+ *
+ * Each thing that the tool deploys becomes an application, and applications are grouped into environments. A step that is not understood is
+ * a doubt, which the children inherit. `tests/gitops/` replays recordings of the real controllers against both tools.
  */
 
 import type { Application, Skipped } from '../../model/application.ts'

@@ -1,4 +1,7 @@
-/** Gives the failures of each application the doubts about how and whether it is deployed, so that only what is known fails a check. */
+/**
+ * Gives the failures of each application the doubts about how and whether it is deployed, so that only what is known fails a check.
+ * A failure that nothing could repair gets no such doubt.
+ */
 
 import { isAboutLack } from '../../findings/cluster/lack.ts'
 import { noEndpointsRule } from '../../findings/cluster/no-endpoints.ts'

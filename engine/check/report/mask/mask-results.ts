@@ -1,6 +1,9 @@
 /**
  * Masks the values of Secrets in the results of `kubefold check`: once before they leave a worker thread or a CI shard, and once in the
  * whole report.
+ *
+ * The secrets of a Check's steps and charts join those of the input first, and a snapshot is masked with the same copies. A masked finding
+ * keeps only the type of its cause. The errors of Helm and kustomize are masked where they enter, and quoted source by its parsed position.
  */
 import { getOwn } from '../../../std/own.ts'
 import { parseWarning } from '../../deploy/apply/parse-api-error.ts'

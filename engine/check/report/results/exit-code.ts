@@ -1,6 +1,7 @@
 /**
  * Computes the overall outcome and the exit code of `kubefold check` from its report. Each expectation of a Check has a
  * verdict, such as `held` or `broken`.
+ * The outcome is settled here once. The exit code and every format read that value.
  */
 
 import { levelOf } from '../../model/finding-level.ts'

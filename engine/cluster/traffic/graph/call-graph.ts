@@ -1,4 +1,7 @@
-/** Reads the call graph from a cluster: the servers, what they do for each path, and where their calls go. */
+/**
+ * Reads the call graph from a cluster: the servers, what they do for each path, and where their calls go.
+ * A stand-in has its paths and calls from its image rule. A modelled program, such as nginx or an Ingress controller, is asked for them.
+ */
 
 import { boundedCache } from '../../../std/cache.ts'
 import type { CallGraph, Handler, Route, Server } from '../../../traffic/graph.ts'

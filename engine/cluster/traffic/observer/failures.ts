@@ -1,6 +1,9 @@
 /**
  * Asks the call graph and the solver which requests to a Pod fail while there is no load. It changes nothing.
  *
+ * An observer that only asks whether requests arrive, such as a scenario, a figure or `answers()`, adds no load. A scenario knows no
+ * client, so it begins at the endpoints that kube-proxy selects at its longest delay (`slowest-proxy.ts`).
+ *
  * Left out: the way from the client to the Pod's node. A modelled program has only to accept the connection, because
  * nothing says which of its paths users request.
  */

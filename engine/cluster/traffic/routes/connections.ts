@@ -1,6 +1,7 @@
 /**
  * Where the new connections of a client go. It follows every choice of DNS, kube-proxy and load balancers, so the
  * result does not depend on chance.
+ * It gives the share of the connections that reaches each Pod through the NetworkPolicies, and the reason why the others fail.
  */
 
 import { keyOf } from '../../../api/object.ts'

@@ -1,6 +1,8 @@
 /**
  * Collects the settings that are not modelled on the routes of the requests that a Check's expectations measure. It follows the first
  * run, because steps may change the routes. Generated faults change no setting.
+ * A setting that is known neither to be modelled nor to be harmless turns the verdict `held` into `undecided`. The builder of the call
+ * graph reports each hop.
  */
 import { imageSettingsOf } from '../../../../cluster/configure-images.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'

@@ -3,6 +3,9 @@
  * close-starts.ts explains. docs/traffic.md says what a case is. In short, it is a seed, start-up times and a
  * list of faults within the limits of `spec.faults`. The space divides the cases into numbered items, which threads and
  * shards run. A level holds the cases with the same number of faults.
+ *
+ * Each run is forked from the previous one. The header of each reduction says why it loses no violation. `Scheduling.isUnreduced` turns the
+ * reductions off, and `tests/exhaustive/soundness.test.ts` compares both modes.
  */
 import type { Limit } from '../../../../../std/budget.ts'
 import { sum, unique } from '../../../../../std/lists.ts'

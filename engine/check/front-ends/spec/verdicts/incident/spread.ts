@@ -2,6 +2,7 @@
  * Puts the causes of failed requests, and what happened to the workloads that serve them, in the order of time. The
  * result is the spread of an incident. Each of its stages is one cause of failed requests, or a group of similar events
  * of one workload, such as lost Pods.
+ * Only the replay of a counterexample records these stages, and asks the diagnosis (`explainIncident`) for their causes.
  */
 
 import { keyOf } from '../../../../../api/object.ts'

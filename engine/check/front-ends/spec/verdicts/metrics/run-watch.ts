@@ -1,4 +1,7 @@
-/** Records what the chart of a run needs, and its last state no longer shows. */
+/**
+ * Records what the chart of a run needs, and its last state no longer shows.
+ * A report measures every run of a Check in this way.
+ */
 import { keyOf } from '../../../../../api/object.ts'
 import { hasDuration } from '../../../../../search/faults/catalogue.ts'
 import type { Millis } from '../../../../../std/time.ts'
