@@ -170,6 +170,14 @@ test('every folder of the checker is a layer, and every layer a folder', () => {
   expect(new Set(sources.filter(isInChecker).map(checkerLayerOf))).toEqual(new Set(CHECKER_LAYERS))
 })
 
+test('the tables of ARCHITECTURE.md have the layers in this order', () => {
+  const rows = readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8').matchAll(/^\| `([a-z][a-z-]*)` \|/gm)
+  const foldersOf = (layers: readonly string[]) => [
+    ...new Set(layers.filter((layer) => !layer.endsWith('.ts')).map((layer) => layer.split('/')[0])),
+  ]
+  expect([...rows].map(([, folder]) => folder)).toEqual([...foldersOf(LAYERS), ...foldersOf(CHECKER_LAYERS)])
+})
+
 test('a layer of the checker imports only from the layers before it', () => {
   const rankOf = (path: string) => CHECKER_LAYERS.indexOf(checkerLayerOf(path))
   expect(checkerImports.length).toBeGreaterThan(2000)
