@@ -1,0 +1,22 @@
+# Flux deploys the Tea Shop to the production cluster, with four web servers.
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
+  name: shop
+  namespace: flux-system
+spec:
+  interval: 10m
+  sourceRef:
+    kind: GitRepository
+    name: flux-system
+  path: ./deploy
+  prune: true
+  targetNamespace: default
+  patches:
+    - target:
+        kind: Deployment
+        name: web
+      patch: |
+        - op: replace
+          path: /spec/replicas
+          value: 4
