@@ -16,6 +16,12 @@ import { groupByMistake, writtenField } from './definition-errors.ts'
 import { parseRejection, parseWarning } from './parse-api-error.ts'
 import { overriddenEntryOf } from './repeated-variables.ts'
 
+/** The line of a Helm template that writes the key of a field, if its value comes from another file. */
+function templateLineOf(manifest: Manifest, path: FieldPath): string | undefined {
+  const { file, line } = locationOfKey(manifest, path).place
+  return file === locationIn(manifest, path).place.file ? undefined : `${file}:${line}`
+}
+
 export function rejectionFindings(manifest: Manifest, served: ServedKind, status: Status): readonly Finding[] {
   const invalidAt = (path: FieldPath, cause: InvalidManifestCause): Finding =>
     createFinding(invalidManifestRule, locationIn(manifest, path), cause)
@@ -24,7 +30,13 @@ export function rejectionFindings(manifest: Manifest, served: ServedKind, status
   const undecodable = undecodableFields(manifest.object, served)
   if (undecodable.length > 0)
     return undecodable.map(({ path, error, type, value }) =>
-      invalidAt(path, { type: 'undecodable', error, expected: type, isCollection: typeof value === 'object' }),
+      invalidAt(path, {
+        type: 'undecodable',
+        error,
+        expected: type,
+        isCollection: typeof value === 'object',
+        printedAt: templateLineOf(manifest, path),
+      }),
     )
 
   const rejection = parseRejection(status)

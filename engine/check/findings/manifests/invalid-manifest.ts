@@ -23,6 +23,8 @@ export type InvalidManifestCause =
       readonly error: ApiError
       readonly expected: FieldType
       readonly isCollection: boolean
+      /** The line of a Helm template that prints the value, as text, if the finding points into a values file. */
+      readonly printedAt?: string | undefined
     }
   /** The decoder rejects a value, and only its error tells the types. */
   | { readonly type: 'wrong-type'; readonly error: ApiError }
@@ -75,12 +77,16 @@ const SCALAR_FIXES: Readonly<Record<string, string>> = {
   bytes: 'Encode the value as base64. In a Secret, plain text belongs in stringData.',
 }
 
-function undecodableFix(expected: FieldType, isCollection: boolean): string {
+/** Helm prints a string without its quotes, so quotes in a values file would not help. */
+const quoteFix = (printedAt: string | undefined): string =>
+  printedAt ? `Add "| quote" where the template prints this value, at ${printedAt}.` : QUOTE_FIX
+
+function undecodableFix(expected: FieldType, isCollection: boolean, printedAt: string | undefined): string {
   if ('list' in expected) return 'Write a list: start each item with "- ".'
   if ('type' in expected && expected.type.endsWith('.EnvVar'))
     return 'Write each variable as "- name: KEY", with "value: VALUE" below the name.'
   if (!('scalar' in expected)) return 'Write a mapping of "key: value" lines.'
-  if (expected.scalar === 'string') return isCollection ? 'Write a single string.' : QUOTE_FIX
+  if (expected.scalar === 'string') return isCollection ? 'Write a single string.' : quoteFix(printedAt)
   return getOwn(SCALAR_FIXES, expected.scalar) ?? 'Write a value of the type that the field expects.'
 }
 
@@ -100,7 +106,7 @@ function describeInvalidManifest(cause: InvalidManifestCause): FindingText {
       }
     }
     case 'undecodable':
-      return { message: cause.error.text, fix: undecodableFix(cause.expected, cause.isCollection) }
+      return { message: cause.error.text, fix: undecodableFix(cause.expected, cause.isCollection, cause.printedAt) }
     case 'wrong-type':
       return { message: cause.error.text, ...(needsQuotes(cause.error) && { fix: QUOTE_FIX }) }
     case 'schema-violation':

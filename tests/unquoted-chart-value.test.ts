@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { checkFiles, findingsText } from './check-files.ts'
+
+const chartWith = (data: string): Record<string, string> => ({
+  'web/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0',
+  'web/values.yaml': 'settings:\n  port: 9090\n',
+  'web/templates/settings.yaml': `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\ndata:\n${data}\n`,
+})
+
+test.each([
+  ['a value that the template prints', '  port: {{ .Values.settings.port }}', 'at web/templates/settings.yaml:5.'],
+  ['a value that toYaml prints', '  {{- toYaml .Values.settings | nindent 2 }}', 'Put the value in quotes.'],
+  ['a number in the template', '  port: 8080', 'Put the value in quotes.'],
+])('the fix for %s names the file in which quotes help', async (_title, data, fix) => {
+  expect(findingsText(await checkFiles(chartWith(data), 'web', '--static'), 'invalid-manifest')).toContain(fix)
+})
