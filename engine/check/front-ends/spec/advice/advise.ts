@@ -1,6 +1,9 @@
 /**
  * Gives a broken Check its advice. The cause of the violation points to remedies of the catalogue, and the counterexample is replayed
  * with them. Only a set with which the replay passes becomes the fix.
+ *
+ * A file that a step applies gets the same change for the replay. If a step gets the object from a chart, a kustomization or a
+ * here-document, the change is only suggested, as is all advice about the program, its clients or the nodes.
  */
 import { distinctBy, unique } from '../../../../std/lists.ts'
 import type { CheckBrokenCause } from '../../../findings/checks/check-broken.ts'
