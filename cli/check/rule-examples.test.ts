@@ -3,7 +3,7 @@
  * `NAME.example.yaml` are pinned in `NAME.example.txt` and in docs/rules.md. `npm run rules` updates both.
  */
 
-import { existsSync, globSync, readFileSync } from 'node:fs'
+import { existsSync, globSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { readConfig } from '../../engine/check/front-ends/config/read.ts'
@@ -12,7 +12,8 @@ import { type Finding, findingText } from '../../engine/check/model/finding.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { type ExampleRun, parseExample } from '../../engine/check/rules/examples/parse.ts'
 import { RULE_GROUPS } from '../../engine/check/rules/rule-groups.ts'
-import type { StoredExample } from '../../scripts/build/rule-examples.js'
+import { FAULT_KINDS } from '../../engine/search/faults/catalogue.ts'
+import { readExample, type StoredExample } from '../../scripts/build/rule-examples.js'
 import { checkFiles } from '../../tests/check-files.ts'
 import { expectFixesToHelp } from '../../tests/follow-fixes.ts'
 import { ruleReference } from '../explain/reference.ts'
@@ -22,8 +23,10 @@ const ROOT = join(import.meta.dirname, '../..')
 const SUFFIX = '.example.yaml'
 const CONFIG_FILE = 'kubefold.yaml'
 
+const FAULT_EXAMPLES = FAULT_KINDS.map((kind) => `engine/check/findings/scenarios/scenario-${kind}${SUFFIX}`)
+
 const EXAMPLE_FILES = new Map(
-  globSync(`engine/check/findings/**/*${SUFFIX}`, { cwd: ROOT })
+  [...globSync(`engine/check/findings/**/*${SUFFIX}`, { cwd: ROOT }), ...FAULT_EXAMPLES]
     .sort()
     .map((path) => [basename(path, SUFFIX), join(ROOT, path)]),
 )
@@ -89,7 +92,7 @@ test('every rule has an example', () => {
 })
 
 test.each([...EXAMPLE_FILES])('%s', async (name, path) => {
-  const example = parseExample(readFileSync(path, 'utf8'))
+  const example = parseExample(readExample(path))
   if ('reason' in example) {
     expect(existsSync(join(ROOT, example.testFile))).toBe(true)
     return
@@ -108,7 +111,7 @@ test.each([...EXAMPLE_FILES])('%s', async (name, path) => {
 })
 
 const RUNNABLE_EXAMPLES = [...EXAMPLE_FILES].flatMap(([name, path]) => {
-  const example = parseExample(readFileSync(path, 'utf8'))
+  const example = parseExample(readExample(path))
   return 'reason' in example ? [] : [[name, example.failing] as const]
 })
 
@@ -124,7 +127,7 @@ test('docs/rules.md is up to date', async () => {
   // The pinned files are not read, because --update writes them only after the last test.
   const examples = new Map<string, StoredExample>()
   for (const [name, path] of EXAMPLE_FILES) {
-    const text = readFileSync(path, 'utf8')
+    const text = readExample(path)
     const example = parseExample(text)
     if ('reason' in example) examples.set(name, { text })
     else examples.set(name, { text, findings: pinnedText(await reportedFindings(name, example.failing)) })

@@ -20,6 +20,7 @@ import type { Millis } from '../std/time.ts'
 import type { TrafficSource } from '../traffic/settings.ts'
 import type { RateChange } from '../traffic/state.ts'
 import type { ControlPlaneFact } from './control-plane/state.ts'
+import type { LazyFaultFact } from './faults/lazy-fault-facts.ts'
 import type { NodePoolFact } from './node-pools/state.ts'
 import type { HelpSettings } from './terminal/help-state.ts'
 import type { ImportedFile } from './terminal/imported-file-type.ts'
@@ -106,44 +107,9 @@ export type StaleApiServerFact =
   /** The API server catches up, and the kubelet learns that the Pods with these UIDs were deleted. */
   | { readonly type: 'apiserver/resumed'; readonly node: string; readonly pods: readonly string[] }
 
-/** The faults that end by themselves after `duration`. A Pod is given by its UID, and a container by its ID. */
-export type TimedFaultFact =
-  | {
-      readonly type: 'container/hung'
-      readonly machine: string
-      readonly pod: string
-      readonly container: string
-      readonly duration: Millis
-    }
-  /** Without `pod`, it applies to the whole machine. */
-  | {
-      readonly type: 'network/delayed'
-      readonly machine: string
-      readonly pod?: string
-      readonly delay: Millis
-      readonly duration: Millis
-    }
-  | { readonly type: 'dns/failed'; readonly duration: Millis }
-  /** Without `registry`, it applies to all of them. */
-  | { readonly type: 'registry/failed'; readonly registry?: string; readonly duration: Millis }
-  /** The duration of one of these faults has passed. */
-  | { readonly type: 'faults/expired' }
-
-export type ReclaimFact =
-  /** A spot node is drained for `notice` and then removed. Its replacement joins `replacedAfter` later. */
-  | {
-      readonly type: 'machine/reclaimed'
-      readonly machine: string
-      readonly notice: Millis
-      readonly replacedAfter: Millis
-    }
-  /** The next step of that is due. */
-  | { readonly type: 'machine/reclaimDue'; readonly machine: string }
-
 /** Injected faults and their recovery. */
 export type FaultFact =
-  | TimedFaultFact
-  | ReclaimFact
+  | LazyFaultFact
   | StaleApiServerFact
   /**
    * Kills a controller, the scheduler or a kubelet. It loses its in-memory state and restarts after `restartAfter`.

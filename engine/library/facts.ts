@@ -1,5 +1,6 @@
 /** Validates a fact from a caller. The reducer trusts its facts, and ignores or trips over malformed ones. */
 import type { Fact } from '../cluster/fact.ts'
+import { type FactField, LAZY_FAULT_FIELDS, type LazyFaultFact } from '../cluster/faults/lazy-fault-facts.ts'
 import { MAX_NODES } from '../cluster/max-nodes.ts'
 import { type LegacyFact, migrateFact } from '../cluster/migrations/format-6/facts.ts'
 import type { AutoscaledPool } from '../cluster/node-pools/state.ts'
@@ -45,6 +46,15 @@ const LINK = {
 }
 const FLAG = optional(BOOLEAN)
 
+function lazyFaultFields(): Readonly<Record<LazyFaultFact['type'], Fields>> {
+  const types: Readonly<Record<FactField, Type>> = { name: NAME, 'optional name': optional(NAME), time: MILLISECONDS }
+  const facts = Object.entries(LAZY_FAULT_FIELDS).map(([fact, fields]) => [
+    fact,
+    Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, types[field]])),
+  ])
+  return Object.fromEntries(facts)
+}
+
 const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
   'machine/crashed': MACHINE,
   'machine/booted': MACHINE,
@@ -71,13 +81,7 @@ const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
   'apiserver/stalled': { node: NAME },
   'apiserver/listed': { node: NAME },
   'apiserver/resumed': { node: NAME, pods: STRINGS },
-  'container/hung': { ...CONTAINER, duration: MILLISECONDS },
-  'network/delayed': { ...MACHINE, pod: optional(NAME), delay: MILLISECONDS, duration: MILLISECONDS },
-  'dns/failed': { duration: MILLISECONDS },
-  'registry/failed': { registry: optional(NAME), duration: MILLISECONDS },
-  'machine/reclaimed': { ...MACHINE, notice: MILLISECONDS, replacedAfter: MILLISECONDS },
-  'machine/reclaimDue': MACHINE,
-  'faults/expired': {},
+  ...lazyFaultFields(),
   'faults/healed': {},
   'traffic/started': { source: OBJECT },
   'traffic/rateChanged': { name: NAME, rate: REQUEST_RATE, over: MILLISECONDS },

@@ -7,8 +7,7 @@ import * as controlPlane from '../cluster/control-plane/control-plane.ts'
 import { reviewImages } from '../cluster/control-plane/image-review.ts'
 import * as queries from '../cluster/control-plane/index.ts'
 import * as staleApiServer from '../cluster/control-plane/stale-api-server.ts'
-import * as spotReclaim from '../cluster/faults/spot-reclaim.ts'
-import * as timedFaults from '../cluster/faults/timed-faults.ts'
+import * as lazyFaults from '../cluster/faults/lazy-faults.ts'
 import { onLeaseRenewalsDue } from '../cluster/lease-renewals.ts'
 import { onNodePoolFact } from '../cluster/node-pools/node-pools.ts'
 import * as presets from '../cluster/presets/kubeadm-presets.ts'
@@ -25,7 +24,6 @@ registerLazyPart('control-plane', () => [
   presets,
   knownFlags,
   staleApiServer,
-  spotReclaim,
-  timedFaults,
+  lazyFaults,
   { loadAdmissionConfig, onNodePoolFact, onLeaseRenewalsDue, reviewImages, validateImagePolicy },
 ])

@@ -5,6 +5,7 @@ import { fromRoot } from './targets.js'
 
 const RULE_FOLDER = fromRoot('engine/check/findings')
 const LINT_FOLDER = fromRoot('engine/check/rules/lints/examples')
+const DEFAULT_FAULT_EXAMPLE = join(RULE_FOLDER, 'scenarios/default-fault-example.yaml')
 const SUFFIX = '.example.yaml'
 
 /**
@@ -16,15 +17,26 @@ const SUFFIX = '.example.yaml'
 /** @param {string} path */
 const read = (path) => readFileSync(path, 'utf8')
 
+/**
+ * The scenario of a fault, `scenario-FAULT`, needs no file of its own if the default example fits it.
+ * @param {string} path
+ */
+export const readExample = (path) =>
+  existsSync(path)
+    ? read(path)
+    : read(DEFAULT_FAULT_EXAMPLE).replace('FAULT', basename(path, SUFFIX).replace('scenario-', ''))
+
 /** @returns {[name: string, StoredExample][]} */
 function examplesOfRules() {
-  const files = readdirSync(RULE_FOLDER, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith(SUFFIX))
-  return files.sort().map((file) => {
+  const files = readdirSync(RULE_FOLDER, { recursive: true, encoding: 'utf8' })
+    .map((file) => file.replace(/\.example\.txt$/, SUFFIX))
+    .filter((file) => file.endsWith(SUFFIX))
+  return [...new Set(files)].sort().map((file) => {
     const path = join(RULE_FOLDER, file)
     const findingsPath = path.replace(/yaml$/, 'txt')
     return [
       basename(file, SUFFIX),
-      { text: read(path), ...(existsSync(findingsPath) && { findings: read(findingsPath) }) },
+      { text: readExample(path), ...(existsSync(findingsPath) && { findings: read(findingsPath) }) },
     ]
   })
 }

@@ -1,6 +1,7 @@
 /** The assumptions for the parameters of a fault that the user has left out. */
 import { parametersOf } from '../../search/faults/catalogue.ts'
-import { FAULT_DEFAULTS, type Fault } from '../../search/faults/fault.ts'
+import type { Fault } from '../../search/faults/definitions.ts'
+import { FAULT_DEFAULTS } from '../../search/faults/fault.ts'
 import { formatDuration } from '../../std/duration.ts'
 import type { Assumption } from './assumption.ts'
 import type { Place } from './finding.ts'

@@ -4,7 +4,7 @@
  * A fault is a failure that a run injects, such as the crash of a node. A "generated" fault is chosen by the search, at random or
  * exhaustively, and is not written in the steps of the Check.
  */
-import type { FaultKind } from '../../search/faults/fault.ts'
+import type { FaultKind } from '../../search/faults/definitions.ts'
 import type { Millis } from '../../std/time.ts'
 
 export type SearchMode = 'random' | 'exhaustive'

@@ -13,7 +13,7 @@ import { lazyPart } from '../../std/part.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys } from '../../std/sorted.ts'
 import { applyCloudOperation } from '../cloud-provider.ts'
 import { onMachineFact } from '../components.ts'
-import type { FaultFact, TimedFaultFact } from '../fact.ts'
+import type { FaultFact } from '../fact.ts'
 import { sendWatchEvents } from '../watch-dispatch.ts'
 import {
   machineOf,
@@ -25,6 +25,7 @@ import {
   withController,
   withSharedInformer,
 } from '../world.ts'
+import type { LazyFaultFact } from './lazy-fault-facts.ts'
 import { boot, cancelPendingCrash, cancelScheduledFacts, withFaults } from './machine-faults.ts'
 
 const controlPlane = lazyPart<typeof import('../control-plane/index.ts')>('control-plane')
@@ -113,7 +114,7 @@ function healAllFaults(world: World): World {
 
 type MachineFault = Extract<FaultFact, { type: `machine/${string}` | `link/${string}` }>
 
-export function onComponentFault(world: World, fact: Exclude<FaultFact, MachineFault | TimedFaultFact>): World {
+export function onComponentFault(world: World, fact: Exclude<FaultFact, MachineFault | LazyFaultFact>): World {
   switch (fact.type) {
     case 'component/crashed':
       return crashComponent(world, fact)

@@ -8,53 +8,55 @@
 import { lazyPart } from '../../std/part.ts'
 import { deleteSorted, setSorted } from '../../std/sorted.ts'
 import type { Fact, FaultFact } from '../fact.ts'
-import { linkName, type World } from '../world.ts'
+import { linkName, NO_FAULTS, type World } from '../world.ts'
 import { onComponentFault } from './component-faults.ts'
+import type { LazyFaultFact } from './lazy-fault-facts.ts'
 import { boot, crash, withFaults } from './machine-faults.ts'
 import { removeMachine } from './remove-machine.ts'
 
-const timedFaults = lazyPart<typeof import('./timed-faults.ts')>('control-plane')
-const spotReclaim = lazyPart<typeof import('./spot-reclaim.ts')>('control-plane')
+const lazyFaults = lazyPart<typeof import('./lazy-faults.ts')>('control-plane')
 
-const FAULT_TYPES: ReadonlySet<string> = new Set(
-  Object.keys({
-    'component/crashed': true,
-    'component/started': true,
-    'watch/stalled': true,
-    'watch/resumed': true,
-    'watch/dropped': true,
-    'requests/lost': true,
-    'machine/crashed': true,
-    'machine/booted': true,
-    'machine/removed': true,
-    'link/cut': true,
-    'link/healed': true,
-    'apiserver/stalled': true,
-    'apiserver/listed': true,
-    'apiserver/resumed': true,
+/** The value says whether the code of the fact is loaded on demand. */
+const FAULT_TYPES: ReadonlyMap<string, boolean> = new Map(
+  Object.entries({
+    'component/crashed': false,
+    'component/started': false,
+    'watch/stalled': false,
+    'watch/resumed': false,
+    'watch/dropped': false,
+    'requests/lost': false,
+    'machine/crashed': false,
+    'machine/booted': false,
+    'machine/removed': false,
+    'link/cut': false,
+    'link/healed': false,
+    'apiserver/stalled': false,
+    'apiserver/listed': false,
+    'apiserver/resumed': false,
+    'cloud/changed': false,
+    'faults/healed': false,
     'container/hung': true,
     'network/delayed': true,
     'dns/failed': true,
     'registry/failed': true,
-    'faults/expired': true,
     'machine/reclaimed': true,
     'machine/reclaimDue': true,
-    'faults/healed': true,
-    'cloud/changed': true,
-  } satisfies Record<FaultFact['type'], true>),
+  } satisfies Record<Exclude<FaultFact['type'], `faults/${string}`> | 'faults/healed', boolean>),
 )
 
-export const isFaultFact = (fact: Fact): fact is FaultFact => FAULT_TYPES.has(fact.type)
+export const isFaultFact = (fact: Fact): fact is FaultFact =>
+  FAULT_TYPES.has(fact.type) || fact.type.startsWith('faults/')
 
+const isLazy = (fact: FaultFact): fact is LazyFaultFact => FAULT_TYPES.get(fact.type) ?? true
+
+/** A fault whose code is loaded on demand keeps its state in an optional field. */
 function healAll(world: World): World {
-  const { hangs, networkDelays, registryOutages, dnsDownUntil, reclaims } = world.faults
-  const hasTimedFaults = (hangs ?? networkDelays ?? registryOutages ?? dnsDownUntil) !== undefined
-  const resumed = hasTimedFaults ? timedFaults().endTimedFaults(world, Number.POSITIVE_INFINITY) : world
-  const replaced = reclaims ? spotReclaim().endReclaims(resumed) : resumed
-  return onComponentFault(replaced, { type: 'faults/healed' })
+  const hasOptionalField = Object.keys(world.faults).some((field) => !(field in NO_FAULTS))
+  return onComponentFault(hasOptionalField ? lazyFaults().endLazyFaults(world) : world, { type: 'faults/healed' })
 }
 
 export function onFault(world: World, fact: FaultFact): World {
+  if (isLazy(fact)) return lazyFaults().onLazyFault(world, fact)
   const { cutLinks } = world.faults
   switch (fact.type) {
     case 'machine/crashed':
@@ -67,15 +69,6 @@ export function onFault(world: World, fact: FaultFact): World {
       return withFaults(world, { cutLinks: setSorted(cutLinks, linkName(fact.between), true as const) })
     case 'link/healed':
       return withFaults(world, { cutLinks: deleteSorted(cutLinks, linkName(fact.between)) })
-    case 'container/hung':
-    case 'network/delayed':
-    case 'dns/failed':
-    case 'registry/failed':
-    case 'faults/expired':
-      return timedFaults().onTimedFault(world, fact)
-    case 'machine/reclaimed':
-    case 'machine/reclaimDue':
-      return spotReclaim().onReclaimFact(world, fact)
     case 'faults/healed':
       return healAll(world)
     default:

@@ -7,7 +7,6 @@
 import { isDeleting } from '../../api/object.ts'
 import { deleteSorted, emptySorted, getSorted, hasSorted, setSorted, sortedEntries } from '../../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
-import type { ReclaimFact } from '../fact.ts'
 import { launchReplacement } from '../node-pools/instances.ts'
 import {
   hasJoined,
@@ -18,6 +17,7 @@ import {
   unfinishedPodsOn,
 } from '../node-pools/requests.ts'
 import { type Reclaim, scheduleFact, type World } from '../world.ts'
+import type { ReclaimFact } from './lazy-fault-facts.ts'
 import { cancelScheduledFacts, isRemoved } from './machine-faults.ts'
 
 const HANDLER = providerIdentity('node-termination-handler')

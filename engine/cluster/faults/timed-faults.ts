@@ -11,10 +11,10 @@ import { type NodeContext, recordOf, storeRecord } from '../../node/node-context
 import { getSorted, hasSorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { applyEffects, machineEnvironment } from '../effects.ts'
-import type { TimedFaultFact } from '../fact.ts'
 import { LAZY_ROUTES } from '../lazy-routes.ts'
 import { newClusterContext } from '../routes.ts'
 import { scheduleFact, type World, withMachine } from '../world.ts'
+import type { TimedFaultFact } from './lazy-fault-facts.ts'
 import { withFaults } from './machine-faults.ts'
 
 /** Nothing happens if the machine is off or no longer has the Pod. */

@@ -5,8 +5,8 @@
 import type { Fact } from '../../cluster/fact.ts'
 import { scheduleFact, type World } from '../../cluster/world.ts'
 import type { Millis } from '../../std/time.ts'
-import { FAULT_DEFINITIONS } from './definitions.ts'
-import { FAULT_DEFAULTS, type Fault, type FaultKind, type FaultParameter, type TargetType } from './fault.ts'
+import { FAULT_DEFINITIONS, type Fault, type FaultKind } from './definitions.ts'
+import { FAULT_DEFAULTS, type FaultParameter, type TargetType } from './fault.ts'
 import { TARGETS } from './targets.ts'
 
 export type { Fault, FaultKind, TargetType }

@@ -3,33 +3,6 @@
  */
 import { type Millis, minutes } from '../../std/time.ts'
 
-/** The name of a fault, which is the same in Checks, exercises, the library and `kubefold ctl`. */
-export type FaultKind =
-  | 'NodeCrash'
-  | 'NodeDrain'
-  | 'PodDeletion'
-  | 'ContainerCrash'
-  | 'NetworkPartition'
-  | 'ControllerCrash'
-  | 'KubeletCrash'
-  | 'WatchDelay'
-  | 'StaleKubeletRestart'
-  | 'WatchDrop'
-  | 'RequestLoss'
-  | 'ResponseLoss'
-  | 'StaleControllerRestart'
-  | 'LeaderCrash'
-  | 'LeaderPartition'
-  | 'CloudApiOutage'
-  | 'LoadBalancerDelay'
-  | 'InstanceDeletion'
-  | 'ContainerHang'
-  | 'NetworkDelay'
-  | 'DnsOutage'
-  | 'RegistryOutage'
-  | 'NodeUpgrade'
-  | 'SpotReclaim'
-
 export type TargetType =
   | 'node'
   | 'set of managed nodes'
@@ -56,8 +29,8 @@ export type FaultParameter = (typeof FAULT_PARAMETERS)[number]
 /** The notice is that of Amazon EC2. */
 export const FAULT_DEFAULTS: Readonly<Record<'delay' | 'notice', Millis>> = { delay: 500, notice: minutes(2) }
 
-export interface Fault {
-  readonly fault: FaultKind
+/** Everything about a fault except its name. */
+export interface FaultSettings {
   /** A name, a Pod as `namespace/name`, or two nodes as `node-1 node-2`. */
   readonly target: string
   /** The time until the fault ends. It is 0 for a fault that has no duration. */

@@ -6,11 +6,11 @@ import { getObject } from '../../etcd/store.ts'
 import { isSidecar } from '../../node/kubelet/kuberuntime/container-kind.ts'
 import { runningContainer } from '../../node/session.ts'
 import { hasSorted } from '../../std/sorted.ts'
-import { FAULT_DEFAULTS, type Fault } from './fault.ts'
+import { FAULT_DEFAULTS, type FaultSettings } from './fault.ts'
 
 const FAULT_USER = 'kubefold-check'
 
-export function deletePod({ target }: Fault): readonly Fact[] {
+export function deletePod({ target }: FaultSettings): readonly Fact[] {
   const [namespace, name] = target.split('/')
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`
   const request = { method: 'DELETE', path, headers: { 'user-agent': 'kubefold-check' }, body: '' }
@@ -46,12 +46,12 @@ export const hasRunningContainer = (world: World, pod: Pod): boolean =>
   !hasSorted(world.faults.down, pod.spec.nodeName ?? '') &&
   containerKillFacts(world, pod, lastingContainers(pod)).length > 0
 
-export function killContainers({ target, container }: Fault, world: World): readonly KillFact[] {
+export function killContainers({ target, container }: FaultSettings, world: World): readonly KillFact[] {
   const pod = getObject(world.server.store, 'pods', target) as Pod | undefined
   return pod ? containerKillFacts(world, pod, container === undefined ? lastingContainers(pod) : [container]) : []
 }
 
-export const hangContainers = (fault: Fault, world: World): readonly Fact[] =>
+export const hangContainers = (fault: FaultSettings, world: World): readonly Fact[] =>
   killContainers(fault, world).map(({ machine, pod, container }) => ({
     type: 'container/hung',
     machine,
@@ -60,7 +60,10 @@ export const hangContainers = (fault: Fault, world: World): readonly Fact[] =>
     duration: fault.duration,
   }))
 
-export function delayNetwork({ target, duration, delay = FAULT_DEFAULTS.delay }: Fault, world: World): readonly Fact[] {
+export function delayNetwork(
+  { target, duration, delay = FAULT_DEFAULTS.delay }: FaultSettings,
+  world: World,
+): readonly Fact[] {
   const pod = getObject(world.server.store, 'pods', target) as Pod | undefined
   const machine = pod?.spec.nodeName ?? target
   if (!hasSorted(world.machines, machine)) return []

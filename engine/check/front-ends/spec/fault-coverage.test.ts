@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { FAULT_KINDS } from '../../../search/faults/catalogue.ts'
 import '../../../parts/index.ts'
 import { deployment } from '../../../../tests/check-fixtures.ts'
 import { faultCoverageLines, kindRows } from '../../findings/checks/fault-coverage-text.ts'
@@ -30,7 +31,7 @@ test('a Check that holds says what was sampled and what was not', () => {
   const check = run(`${FAULTS}, runs: 8, ${HOLDS}`)
   expect(faultCoverageLines(check)).toEqual([
     '4 runs sampled NodeCrash and PodDeletion on all 4 targets, at 0s, for up to 10s, under 1 seed.',
-    'Not tried: 22 other kinds of fault, more than one fault in a run, faults longer than 10s, other moments, other seeds.',
+    `Not tried: ${FAULT_KINDS.length - 2} other kinds of fault, more than one fault in a run, faults longer than 10s, other moments, other seeds.`,
   ])
   expect(kindRows(check)).toEqual([
     ['NodeCrash', '3', '0s', '10s', 'node-1, node-2, node-3'],

@@ -41,7 +41,7 @@ function addedNode(world: World, name: string): readonly Fact[] {
 }
 
 const FAULT_FACTS: Readonly<Record<FaultName, (world: World, target: string) => readonly Fact[]>> = {
-  crash: (world, pod) => killContainers({ fault: 'ContainerCrash', target: qualified(pod), duration: 0 }, world),
+  crash: (world, pod) => killContainers({ target: qualified(pod), duration: 0 }, world),
   powerOff: (world, machine) => (faultOf(world, machine) === 'off' ? [] : [{ type: 'machine/crashed', machine }]),
   powerOn: (world, target) =>
     nodesWithFault(world, target, 'off').map((machine) => ({ type: 'machine/booted', machine })),

@@ -1,4 +1,4 @@
-# kubefold check . --scenarios NodeCrash
+# kubefold check . --scenarios FAULT
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
