@@ -2,6 +2,9 @@
  * Detects from a container's spec that the model of its image (kubefold's built-in simulation of it) cannot run the
  * container, for example because it runs application code or uses a custom configuration. Such a container runs as a
  * stand-in: a generic program that listens on ports and passes probes.
+ *
+ * Left out of all models: files other than an image's best-known ones; the node's devices in a privileged container; a /dev/shm
+ * that the containers of a Pod share; two processes that bind one port at different addresses.
  */
 
 import type { Container } from '../../api/types.generated.ts'

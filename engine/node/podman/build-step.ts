@@ -3,6 +3,12 @@
  *
  * A build fails only for what kubefold knows. It skips a command that it cannot run, such as a compiler. From then on the
  * image is *incomplete*: the real one may have files, programs and users that this one lacks, so their absence proves nothing.
+ *
+ * - A plausible base without a model is a stand-in with a shell.
+ * - RUN fails if it names a program that plain alpine, busybox, debian or ubuntu lacks. If it fails after a skipped command, or for
+ *   lack of a file in a directory such as /etc, it is assumed to succeed, unless it fails in any image, as `exit 1` does.
+ * - COPY of a missing file copies a placeholder if a skipped command or a tool that the user typed, such as `mvn`, may have made the
+ *   file, or if it is a .jar or .war. It fails for a misspelt or ignored name, and for source code or configuration.
  */
 
 import type { Files } from '../../images/file-tree.ts'

@@ -3,6 +3,10 @@
  * container's ports, passes probes, and exits successfully where completion is expected, so that third-party manifests
  * become Ready. Its logs and responses state that it is a stand-in.
  *
+ * Where every plausible image runs, it answers on every port, except with `hostNetwork` or as a later container beside a modelled
+ * one. It runs as root, or as user 1000 with `runAsNonRoot`. It also takes over from a model that exits for lack of a feature, from
+ * `nc -l`, and from an init container whose download from the internet fails.
+ *
  * Left out: the behavior of the real program.
  */
 
