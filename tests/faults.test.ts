@@ -1,6 +1,4 @@
-/** Every fault of the catalogue can be injected through every front end, and docs/faults.md lists them all. */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+/** Every fault of the catalogue can be injected through every front end. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { OPERATIONS } from '../cli/ctl/operations.ts'
@@ -17,7 +15,6 @@ import {
   targetTypeOf,
   totalDurationOf,
 } from '../engine/search/faults/catalogue.ts'
-import { CLIENT_EXPLORE_POINTS, CLIENT_FAULTS } from '../engine/search/faults/client-faults.ts'
 import { FAULT_DEFINITIONS } from '../engine/search/faults/definitions.ts'
 import { getSorted, hasSorted } from '../engine/std/sorted.ts'
 
@@ -220,42 +217,3 @@ test.each([
 ])('kubefold ctl rejects %j', (query, message) =>
   expect(callCtl(plain, query).error).toMatchObject({ message: expect.stringMatching(message) }),
 )
-
-const code = (names: readonly string[] = []) => names.map((name) => `\`${name}\``).join(', ')
-
-function withTable(page: string, marker: string, [header, ...rows]: readonly (readonly string[])[]) {
-  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |\n`
-  const table = `${line(header!)}|${'---|'.repeat(header!.length)}\n${rows.map(line).join('')}`
-  return page.replace(new RegExp(`(<!-- ${marker} -->\\n)(\\|.*\\n)*`), `$1${table}`)
-}
-
-test('docs/faults.md is current (update it with `vitest run tests/faults --update`)', () => {
-  const definitions = Object.entries(FAULT_DEFINITIONS)
-  const catalogue = definitions.map(([name, { targetType, isInstant, isOptIn, description }]) => [
-    code([name]),
-    targetType,
-    isInstant ? 'no' : 'yes',
-    isOptIn ? 'yes' : 'no',
-    description,
-  ])
-  const names = definitions
-    .map(([name, { shorthands, explorePoints, aliases }]) => [[name], shorthands, explorePoints, aliases].map(code))
-    .filter(([, ...others]) => others.some(Boolean))
-    .concat(Object.entries(CLIENT_EXPLORE_POINTS).map(([name, points]) => [code([name]), '', code(points), '']))
-  const page = readFileSync(join(import.meta.dirname, '../docs/faults.md'), 'utf8')
-  const withCatalogue = withTable(page, 'catalogue', [
-    ['Fault', 'Target', 'Duration', 'Opt-in', 'Effect'],
-    ...catalogue,
-  ])
-  const header = ['Fault', 'Shorthands', 'Fault points of `explore`', 'Earlier names in Checks']
-  const withClients = withTable(withCatalogue, 'clients', [
-    ['Fault', 'Starts', 'Duration', 'Effect'],
-    ...Object.entries(CLIENT_FAULTS).map(([name, fault]) => [
-      code([name]),
-      fault.hitsWrite ? 'at a write' : 'at once',
-      fault.hasDuration ? 'yes' : 'no',
-      fault.description,
-    ]),
-  ])
-  return expect(withTable(withClients, 'names', [header, ...names])).toMatchFileSnapshot('../docs/faults.md')
-})

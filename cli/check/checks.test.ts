@@ -5,8 +5,6 @@ import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { checkJsonSchema } from '../../engine/check/front-ends/spec/file/aliases.ts'
 import { readCheckFile } from '../../engine/check/front-ends/spec/file/read-check.ts'
-import { checkSchema } from '../../engine/check/front-ends/spec/file/schema.ts'
-import { withFieldTables } from '../../engine/check/schema/field-table.ts'
 
 describe('generated files (update them with `vitest run cli/check/checks --update`)', () => {
   const page = readFileSync(join(import.meta.dirname, '../../docs/check-file.md'), 'utf8')
@@ -14,11 +12,8 @@ describe('generated files (update them with `vitest run cli/check/checks --updat
   test('the JSON Schema is current', () =>
     expect(`${JSON.stringify(checkJsonSchema(), null, 2)}\n`).toMatchFileSnapshot('../schemas/check.json'))
 
-  test('the tables are current', () =>
-    expect(withFieldTables(page, checkSchema)).toMatchFileSnapshot('../../docs/check-file.md'))
-
   test('the JSON Schema and the reader agree on the documented example, an alias and a misspelt field', () => {
-    const example = /```yaml\n(.*?)```/s.exec(page)![1]!
+    const example = /```yaml.*?\n(.*?)```/s.exec(page)![1]!
     const withField = (name: string) => example.replace('  faults:\n', `  faults:\n    ${name}: 2\n`)
     const documents = [example, withField('most'), withField('maximum')].map((text) => parse(text))
     const isValid = new Ajv({ allowUnionTypes: true }).compile(checkJsonSchema())

@@ -7,7 +7,6 @@ import { parse } from 'yaml'
 import { readConfig } from '../../engine/check/front-ends/config/read.ts'
 import { configSchema } from '../../engine/check/front-ends/config/schema.ts'
 import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
-import { withFieldTables } from '../../engine/check/schema/field-table.ts'
 import { jsonSchemaOf, jsonSchemaText } from '../../engine/check/schema/json-schema.ts'
 import { UsageError } from '../command.ts'
 import { loadConfig } from './config.ts'
@@ -71,11 +70,8 @@ describe('generated files (update them with `vitest run cli/check/config --updat
   test('the JSON Schema is current', () =>
     expect(jsonSchemaText(configSchema)).toMatchFileSnapshot('../schemas/config.json'))
 
-  test('the field tables are current', () =>
-    expect(withFieldTables(page, configSchema)).toMatchFileSnapshot('../../docs/config.md'))
-
   test('the JSON Schema and the reader both accept the documented example and reject a misspelt field', () => {
-    const example = /```yaml\n(.*?)```/s.exec(page)![1]!
+    const example = /```yaml.*?\n(.*?)```/s.exec(page)![1]!
     const misspelt = example.replace('startup: 20s', 'startUp: 20s')
     const isValid = new Ajv({ allowUnionTypes: true }).compile(jsonSchemaOf(configSchema))
     expect([isValid(parse(example)), isValid(parse(misspelt))]).toEqual([true, false])

@@ -33,6 +33,7 @@ test.each([
 test.each([
   ['fields', ['pod', 'pod.name', 'pods', 'pods[].name']],
   ['fields: pod', ['pod', 'pod.name']],
+  ['fields; without: pod', ['pods', 'pods[].name']],
   ['fields: pod, pods; collapsed: pod', ['pod', 'pods', 'pods[].name']],
 ])('<!-- %s --> lists %j', (marker, paths) => {
   const named = z.object({ name: z.string() })

@@ -69,25 +69,34 @@ function row(field: Field): string {
 const isNestedField = (path: string, parent: string): boolean =>
   path.startsWith(`${parent}.`) || path.startsWith(`${parent}[]`)
 
-/**
- * One row for each field, nested ones included. With `fields`, only those at these paths. The fields inside a
- * `collapsed` one get no rows, because another page describes them.
- */
-export function fieldTable(schema: z.ZodType, fields?: readonly string[], collapsed: readonly string[] = []): string {
+const isWithin = (path: string, fields: readonly string[]): boolean =>
+  fields.some((field) => path === field || isNestedField(path, field))
+
+/** Which fields a table has, by their paths. */
+interface Selection {
+  /** Only these, and the fields inside them. */
+  readonly fields?: readonly string[] | undefined
+  /** The fields inside these get no rows, because another page describes them. */
+  readonly collapsed?: readonly string[] | undefined
+  /** These get no rows at all, because they have a table of their own. */
+  readonly without?: readonly string[] | undefined
+}
+
+/** One row for each field, nested ones included. */
+export function fieldTable(schema: z.ZodType, { fields, collapsed = [], without = [] }: Selection = {}): string {
   const selected = fieldsOf(jsonSchemaOf(schema))
-    .filter(({ path }) => fields?.some((field) => path === field || isNestedField(path, field)) ?? true)
+    .filter(({ path }) => (!fields || isWithin(path, fields)) && !isWithin(path, without))
     .filter(({ path }) => !collapsed.some((field) => isNestedField(path, field)))
-  const body = new Set(selected.map(row))
-  return ['| Field | Type | Description |', '|---|---|---|', ...body].join('\n')
+  return ['| Field | Type | Description |', '|---|---|---|', ...new Set(selected.map(row))].join('\n')
 }
 
 /**
- * Regenerates the table after each marker line of a Markdown page: `<!-- fields -->`, `<!-- fields: a, b.c -->` or
- * `<!-- fields: a, b; collapsed: a.d -->`.
+ * Regenerates the table after each marker line of a Markdown page: `<!-- fields -->`, `<!-- fields: a, b.c -->`,
+ * `<!-- fields: a, b; collapsed: a.d -->` or `<!-- fields: a; without: a.d -->`.
  */
 export const withFieldTables = (page: string, schema: z.ZodType): string =>
-  page.replace(
-    /^(<!-- fields(?:: ([^;\n]+))?(?:; collapsed: (.+))? -->\n)(?:\|.*\n)*/gm,
-    (_all, marker: string, fields?: string, collapsed?: string) =>
-      `${marker}${fieldTable(schema, fields?.split(', '), collapsed?.split(', '))}\n`,
-  )
+  page.replace(/^(<!-- (fields\b.*) -->\n)(?:\|.*\n)*/gm, (_all, marker: string, options: string) => {
+    const lists = options.split('; ').map((option) => option.split(': '))
+    const selection: Selection = Object.fromEntries(lists.map(([name, paths]) => [name, paths?.split(', ')]))
+    return `${marker}${fieldTable(schema, selection)}\n`
+  })

@@ -7,19 +7,24 @@ const pattern = z.string().min(1).optional()
 export const ignoreEntry = z
   .strictObject({
     rule: pattern.meta({
-      description: 'The name in brackets after a finding. `*` stands for any text.',
+      description:
+        'The rule whose findings are accepted. A report prints its name in brackets after each finding. `*` matches any text.',
       examples: ['latest-tag'],
     }),
     object: pattern.meta({
       description:
-        'The object as the report names it, or the Flux or Argo CD object that deploys it. `*` stands for any text.',
+        'The object whose findings are accepted, written as the report names it. You can also name the Flux or Argo CD object that deploys it. `*` matches any text.',
       examples: ['Deployment shop/*'],
     }),
     path: pattern.meta({
-      description: 'The file of the finding, or of the object that deploys it, in .gitignore syntax.',
+      description:
+        'The files whose findings are accepted, as a pattern in .gitignore syntax. It is compared with the file of the finding, and with the file of the Flux or Argo CD object that deploys it.',
       examples: ['vendor/'],
     }),
-    reason: z.string().meta({ description: 'Why the findings are accepted.', examples: ['Maintained upstream.'] }),
+    reason: z.string().meta({
+      description: 'Your reason for accepting these findings, for the next person who reads this file.',
+      examples: ['Maintained upstream.'],
+    }),
   })
   .check((context) => {
     const { rule, object, path, reason } = context.value

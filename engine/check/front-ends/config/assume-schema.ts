@@ -33,7 +33,8 @@ function toObjectName(text: string, context: z.core.ParsePayload): ObjectName {
 
 const withContents = z.strictObject({
   path: filePath.meta({
-    description: 'A file or folder with such objects, if their contents matter.',
+    description:
+      'A file or folder with the manifests of objects that exist. Use this form instead of a name if the contents of the objects matter.',
     examples: ['sources.yaml'],
   }),
 })

@@ -15,7 +15,7 @@ function versionField(tool: GitOpsToolName, example: string) {
     )
     .nullish()
     .meta({
-      description: `The version of ${title}, if the repository does not install it. By default, v${newest} is assumed.`,
+      description: `The version of ${title} that your cluster runs. Set it if the repository does not install ${title} itself. Otherwise kubefold assumes v${newest}.`,
       examples: [example],
     })
 }
@@ -26,14 +26,15 @@ export const gitOps = z.strictObject({
     .nullish()
     .meta({
       description:
-        'The URLs by which Flux and Argo CD name this repository, besides the remotes of the clone. Every other URL is then another repository.',
+        'The URLs by which Flux and Argo CD refer to this repository. The remotes of your clone always count. Once you set this field, kubefold treats every other URL as another repository.',
       examples: [['https://git.example.com/shop/deploy.git']],
     }),
   revisions: z
     .array(looseString)
     .nullish()
     .meta({
-      description: 'The branches and tags that the work tree stands for, besides `HEAD`, `main`, `master` and `trunk`.',
+      description:
+        'The branches and tags whose contents are the files that you are checking. `HEAD`, `main`, `master` and `trunk` always count.',
       examples: [['production']],
     }),
   commonValues: z
@@ -41,7 +42,7 @@ export const gitOps = z.strictObject({
     .nullish()
     .meta({
       description:
-        'The values files of app-of-apps charts that apply first in every environment. With an empty list, each values file is installed alone.',
+        'An app-of-apps chart is a Helm chart that renders Argo CD Applications. List the values files of such a chart that every environment uses, before its own file. An empty list says that each values file is installed alone.',
       examples: [['charts/apps/values-common.yaml']],
     }),
   fluxVersion: versionField('flux', 'v2.7'),

@@ -11,8 +11,8 @@ const startup = z.union([
   duration.transform((time) => ({ startup: time })),
   z
     .strictObject({
-      from: duration.meta({ description: 'The shortest start-up time.', examples: ['5s'] }),
-      to: duration.meta({ description: 'The longest start-up time.', examples: ['60s'] }),
+      from: duration.meta({ description: 'The shortest time that the program takes to start.', examples: ['5s'] }),
+      to: duration.meta({ description: 'The longest time that the program takes to start.', examples: ['60s'] }),
     })
     .transform(({ from, to }, context) =>
       from <= to ? { startup: to, minStartup: from } : reject(context, '"from" is longer than "to"', 'Swap them.'),
@@ -23,11 +23,14 @@ const onSigterm = z.union([
   z.enum(['ignore', 'drain']),
   z
     .strictObject({
-      exitAfter: duration
-        .optional()
-        .meta({ description: 'The time from SIGTERM until the process exits.', examples: ['5s'] }),
+      exitAfter: duration.optional().meta({
+        description:
+          'The program keeps serving for this long after SIGTERM, and then exits. Give either this or `drainAfter`.',
+        examples: ['5s'],
+      }),
       drainAfter: duration.optional().meta({
-        description: 'The time for which it keeps serving after SIGTERM, before it drains.',
+        description:
+          'The program keeps serving for this long after SIGTERM. Then it stops listening, finishes its requests and exits.',
         examples: ['5s'],
       }),
     })
@@ -42,8 +45,15 @@ const cpu = z.union([
   milliCpu.transform((usage) => ({ startup: usage, idle: usage })),
   z
     .strictObject({
-      startup: milliCpu.optional().describe('CPU usage during start-up.'),
-      idle: milliCpu.optional().describe('CPU usage after start-up.'),
+      startup: milliCpu.optional().meta({
+        description:
+          'The CPU that the container uses while it starts. If its CPU limit is lower, the start takes longer in proportion.',
+        examples: [2],
+      }),
+      idle: milliCpu.optional().meta({
+        description: 'The CPU that the container uses once it has started, apart from the cost of requests.',
+        examples: ['50m'],
+      }),
     })
     .transform(({ startup, idle }) => ({
       ...(startup !== undefined && { startup }),
@@ -62,12 +72,27 @@ const command = z.strictObject({
     .string()
     .regex(/^\S/, 'must start with the name of a program or with *')
     .meta({
-      description: 'The program and its arguments, separated by spaces. `*` matches any characters.',
+      description:
+        'The command line that this entry answers: the program and its arguments, without quotes and separated by spaces. `*` matches any characters, and `name *` also matches `name` alone.',
       examples: ['rabbitmqctl status *'],
     }),
-  stdout: z.string().optional().describe('What the command writes to standard output. No newline is added.'),
-  stderr: z.string().optional().describe('What the command writes to standard error.'),
-  exitCode: z.int().min(0).max(255).optional().describe('Its exit code. The default is 0.'),
+  stdout: z
+    .string()
+    .optional()
+    .meta({
+      description: 'The text that the command writes to standard output. kubefold does not add a newline.',
+      examples: ['ok\n'],
+    }),
+  stderr: z
+    .string()
+    .optional()
+    .meta({ description: 'The text that the command writes to standard error.', examples: ['not running\n'] }),
+  exitCode: z
+    .int()
+    .min(0)
+    .max(255)
+    .optional()
+    .meta({ description: 'The exit code of the command. Default: `0`.', examples: [69] }),
 })
 
 const dataDirectory = z.string().regex(/^\//, 'must be true, false or an absolute path')
@@ -77,18 +102,30 @@ const traitFields = {
     .union([z.boolean(), dataDirectory])
     .optional()
     .meta({
-      description: 'Whether it has data that must outlive the container, or the directory of that data.',
-      examples: ['/var/lib/ledger'],
+      description:
+        'Says whether the program has data that must outlive its container. Give the directory of the data instead of `true`, and kubefold also checks that the directory is on a volume.',
+      examples: ['/var/lib/ledger', true],
     }),
-  needsQuorum: z.boolean().optional().describe('Its replicas form a cluster that works only while most of them do.'),
-  mustBeSingle: z.boolean().optional().describe('Two copies of it must not run at once.'),
+  needsQuorum: z
+    .boolean()
+    .optional()
+    .meta({
+      description:
+        'Says that the replicas form a cluster that works only while a majority of them is up, as etcd does.',
+      examples: [true],
+    }),
+  mustBeSingle: z
+    .boolean()
+    .optional()
+    .meta({ description: 'Says whether two copies of the program must never run at the same time.', examples: [true] }),
   user: z
     .int()
     .min(0)
     .max(MAX_UID)
     .optional()
     .meta({
-      description: 'The user ID of the image, which lints assume if the Pod sets no `runAsUser`.',
+      description:
+        'The user ID that the image runs as. The lints for file permissions use it if the Pod sets no `runAsUser`.',
       examples: [1000],
     }),
 }
@@ -99,44 +136,70 @@ export const imageRule = z
       .string()
       .min(1)
       .meta({
-        description: 'An image reference in which `*` matches any characters.',
+        description:
+          "The images that this rule describes. `*` matches any characters, and a name without a tag matches every tag. `match: '*'` applies to all of your images, but not to those of the cluster itself, such as CoreDNS.",
         examples: ['ghcr.io/acme/web:*'],
       }),
-    container: z.string().min(1).optional().describe('Restricts the rule to containers with this name.'),
-    pull: z.literal('fails').optional().describe('The image cannot be pulled.'),
+    container: z
+      .string()
+      .min(1)
+      .optional()
+      .meta({
+        description:
+          'Restricts the rule to containers with this name. Use it if one image runs different programs, such as a server and a migration.',
+        examples: ['migrate'],
+      }),
+    pull: z
+      .literal('fails')
+      .optional()
+      .meta({
+        description: 'Makes every pull of the image fail, as for a tag that does not exist.',
+        examples: ['fails'],
+      }),
     startup: startup.optional().meta({
-      description: 'The time until the container listens and its probes pass, or a range that a search varies.',
-      examples: ['20s'],
+      description:
+        'How long the program takes until it listens and passes its probes. For an init container or a Job, it is how long the program runs. If you give a range, a Check tries different times within it.',
+      examples: ['20s', { from: '5s', to: '60s' }],
     }),
     listens: z
       .array(z.int().min(1).max(MAX_PORT))
       .optional()
       .meta({
         description:
-          'The TCP ports that it listens on. By default, those that the Pod, its probes and its Services name.',
+          'The TCP ports on which the program listens. By default, it listens on every port that its Pod, its probes and its Services name, so a wrong `targetPort` goes unnoticed.',
         examples: [[8080]],
       }),
     onSigterm: onSigterm.optional().meta({
       description:
-        'How the process reacts to SIGTERM. With `ignore` it runs until the grace period ends. With `drain` it stops listening, finishes its requests and exits.',
-      examples: [{ exitAfter: '5s' }],
+        'What the program does when it receives SIGTERM. By default, it exits at once, and the requests that it is handling fail. With `drain`, it stops listening, finishes those requests and exits. With `ignore`, it keeps serving until the grace period ends.',
+      examples: [{ exitAfter: '5s' }, 'drain'],
     }),
-    memory: bytes.optional().meta({ description: 'The memory that the container uses.', examples: ['300Mi'] }),
+    memory: bytes.optional().meta({
+      description:
+        'The memory that the container uses. If this is more than its limit, the container is OOM-killed. If it is more than the node can spare, the kubelet evicts a Pod.',
+      examples: ['300Mi'],
+    }),
     cpu: cpu.optional().meta({
-      description: 'The CPU that the container uses: always the same, or during and after start-up.',
-      examples: [{ startup: 2, idle: '50m' }],
+      description:
+        'The CPU that the container uses, which a HorizontalPodAutoscaler sees. Give one amount, or one for the start and one for the time after it.',
+      examples: [{ startup: 2, idle: '50m' }, '100m'],
     }),
     needs: z
       .array(address)
       .optional()
       .meta({
-        description: 'The container is not ready while it cannot reach one of these `host:port` addresses.',
+        description:
+          'The addresses, as `host:port`, that the program cannot work without. The container tries them every 2 seconds. While it cannot reach one, it is not ready and answers requests with status 503.',
         examples: [['db:5432']],
       }),
     commands: z
       .array(command)
       .optional()
-      .describe('The results of commands in exec sessions, exec probes and hooks. The first match applies.'),
+      .meta({
+        description:
+          'The results of commands that run in the container through `kubectl exec`, exec probes and hooks. The first entry that matches a command applies.',
+        examples: [[{ match: 'rabbitmqctl status *', exitCode: 0 }]],
+      }),
     ...traitFields,
     ...serverFields,
   })

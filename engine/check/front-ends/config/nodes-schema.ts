@@ -31,9 +31,13 @@ const taint = z.union([
   z.string().transform(parseTaint),
   z
     .strictObject({
-      key: key.meta({ description: 'The key of the taint.', examples: ['dedicated'] }),
-      value: value.optional().describe('The value of the taint.'),
-      effect: z.enum(EFFECTS).describe('The effect on Pods that do not tolerate the taint.'),
+      key: key.meta({ description: 'The key of the taint, which a toleration must match.', examples: ['dedicated'] }),
+      value: value
+        .optional()
+        .meta({ description: 'The value of the taint. A taint does not need one.', examples: ['gpu'] }),
+      effect: z
+        .enum(EFFECTS)
+        .meta({ description: 'What happens to Pods that do not tolerate the taint.', examples: ['NoSchedule'] }),
     })
     .transform(({ key, value, effect }): NodeTaint => ({ key, ...(value && { value }), effect })),
 ])
@@ -55,13 +59,16 @@ const nodeCpu = milliCpu.check((context) => {
   if (context.value === 0) reject(context, 'must be more than 0', 'Write a quantity such as 2 or 500m.')
 })
 
-const autoscaleDuration = (field: 'startup' | 'unneededTime' | 'delayAfterAdd', description: string) =>
+const autoscaleDuration = (field: 'startup' | 'unneededTime' | 'delayAfterAdd', description: string, example: string) =>
   duration
     .transform((time, context) =>
       time <= hours(24) ? Math.round(time) : reject(context, 'is longer than a day', 'Use at most 24h.'),
     )
     .optional()
-    .describe(`${description} Default: \`${formatDuration(AUTOSCALE_DEFAULTS[field])}\`.`)
+    .meta({
+      description: `${description} Default: \`${formatDuration(AUTOSCALE_DEFAULTS[field])}\`.`,
+      examples: [example],
+    })
 
 const autoscale = z
   .strictObject({
@@ -69,19 +76,38 @@ const autoscale = z
       .int()
       .min(0)
       .max(MAX_NODES)
-      .meta({ description: 'The size below which the pool does not shrink.', examples: [1] }),
+      .meta({ description: 'The smallest number of nodes to which the pool can shrink.', examples: [1] }),
     max: z
       .int()
       .min(1)
       .max(MAX_NODES)
-      .meta({ description: 'The size above which the pool does not grow.', examples: [8] }),
-    startup: autoscaleDuration('startup', 'The time from the request for a node until it joins the cluster.'),
-    unneededTime: autoscaleDuration('unneededTime', 'How long a node is unneeded before it is removed.'),
-    utilizationThreshold: z.number().min(0).max(1).optional().meta({
-      description: 'A node is needed if its Pods request more than this fraction of its CPU or memory.',
-      default: AUTOSCALE_DEFAULTS.utilizationThreshold,
-    }),
-    delayAfterAdd: autoscaleDuration('delayAfterAdd', 'How long no node is removed after the pool has grown.'),
+      .meta({ description: 'The largest number of nodes to which the pool can grow.', examples: [8] }),
+    startup: autoscaleDuration(
+      'startup',
+      'How long a new node takes to join the cluster after the autoscaler has asked for it. The default is a guess, so measure it at your provider.',
+      '3m',
+    ),
+    unneededTime: autoscaleDuration(
+      'unneededTime',
+      'How long a node must be unneeded before the autoscaler removes it.',
+      '5m',
+    ),
+    utilizationThreshold: z
+      .number()
+      .min(0)
+      .max(1)
+      .optional()
+      .meta({
+        description:
+          'The autoscaler keeps a node whose Pods request more than this fraction of its CPU or of its memory.',
+        examples: [0.7],
+        default: AUTOSCALE_DEFAULTS.utilizationThreshold,
+      }),
+    delayAfterAdd: autoscaleDuration(
+      'delayAfterAdd',
+      'How long the autoscaler waits after it has added a node, before it removes any.',
+      '5m',
+    ),
   })
   .transform((fields, context) => {
     const { min, max } = fields
@@ -103,37 +129,64 @@ function initialCount(count: number | undefined, range: NodePool['autoscale'], c
 
 const nodePool = z
   .strictObject({
-    count: z.int().min(0).max(MAX_NODES).optional().meta({
-      description:
-        'The number of nodes in the pool. With `autoscale`, the number at the start, and by default at least `min`.',
-      default: 1,
-    }),
-    cpu: nodeCpu.prefault(4).describe('The CPU of each node.'),
-    memory: bytes.prefault('16Gi').describe('The memory of each node.'),
-    ephemeralStorage: bytes
+    count: z
+      .int()
+      .min(0)
+      .max(MAX_NODES)
       .optional()
-      .meta({ description: 'The ephemeral storage of each node.', examples: ['100Gi'] }),
-    pods: z.int().min(1).optional().describe('The maximum number of Pods on each node.'),
+      .meta({
+        description:
+          'The number of nodes in this pool. With `autoscale`, it is the number at the start. If you leave it out there, the pool starts with at least `min` nodes.',
+        examples: [3],
+        default: 1,
+      }),
+    cpu: nodeCpu.prefault(4).meta({ description: 'The CPU of each node, in cores or millicores.', examples: [8] }),
+    memory: bytes
+      .prefault('16Gi')
+      .meta({ description: 'The amount of memory that each node has.', examples: ['32Gi'] }),
+    ephemeralStorage: bytes.optional().meta({
+      description: 'The local disk space of each node, which Pods request as `ephemeral-storage`.',
+      examples: ['100Gi'],
+    }),
+    pods: z
+      .int()
+      .min(1)
+      .optional()
+      .meta({ description: 'The largest number of Pods that each node can run.', examples: [58] }),
     zones: z
       .array(value)
       .optional()
-      .meta({ description: 'The nodes are spread over these zones in turn.', examples: [['a', 'b', 'c']] }),
+      .meta({
+        description:
+          'The zones of the pool. The first node goes into the first zone, the second node into the second zone, and so on in turn.',
+        examples: [['a', 'b', 'c']],
+      }),
     labels: z
       .record(key, value)
       .optional()
-      .meta({ description: 'The labels of each node.', examples: [{ 'kubernetes.io/arch': 'arm64' }] }),
+      .meta({
+        description: 'Labels that each node has, for node selectors and node affinity.',
+        examples: [{ 'kubernetes.io/arch': 'arm64' }],
+      }),
     taints: z
       .array(taint)
       .optional()
       .meta({
-        description: 'The taints of each node, as objects or as `key=value:Effect`.',
+        description:
+          'Taints that each node has. Write each one as `key=value:Effect`, as for `kubectl taint`, or as a mapping with the fields below.',
         examples: [['dedicated=gpu:NoSchedule']],
       }),
     resources: z
       .record(resourceName, quantity)
       .optional()
-      .meta({ description: 'Extended resources and huge pages of each node.', examples: [{ 'nvidia.com/gpu': 1 }] }),
-    autoscale: autoscale.optional().describe('Adds and removes nodes as Cluster Autoscaler does.'),
+      .meta({
+        description: 'Further resources that each node offers, such as GPUs or huge pages.',
+        examples: [{ 'nvidia.com/gpu': 1 }],
+      }),
+    autoscale: autoscale.optional().meta({
+      description: 'Lets the pool grow and shrink, as it would under Cluster Autoscaler.',
+      examples: [{ min: 1, max: 8 }],
+    }),
   })
   .transform(
     (

@@ -3,7 +3,7 @@
 import * as z from 'zod'
 import { KUBERNETES_SERIES } from '../../../std/kubernetes-version.ts'
 import { parseKubernetesVersion, VERSION_RANGE } from '../../model/kubernetes-version.ts'
-import { SELECTABLE_SCENARIOS, selectScenarios } from '../../model/scenario-result.ts'
+import { SCENARIO_NAMES, SELECTABLE_SCENARIOS, selectScenarios } from '../../model/scenario-result.ts'
 import { choiceProblem, GROUPS, LINTS } from '../../rules/lints/lints.ts'
 import { didYouMean } from '../../schema/did-you-mean.ts'
 import { reject } from '../../schema/problems.ts'
@@ -47,11 +47,12 @@ const kubernetesVersion = z
 
 const cluster = z.strictObject({
   version: kubernetesVersion.nullish().meta({
-    description: `The Kubernetes version, from ${VERSION_RANGE}, against whose API the manifests are checked and charts are rendered. Behavior is always that of v${KUBERNETES_SERIES}.`,
+    description: `The Kubernetes version of your cluster, from ${VERSION_RANGE}. kubefold validates manifests against the API of this version, and renders charts for it. The simulated cluster always behaves like v${KUBERNETES_SERIES}.`,
     examples: ['v1.32'],
   }),
   nodes: nodePools.nullish().meta({
-    description: 'The node pools. By default, nodes are inferred so that the manifests fit.',
+    description:
+      'The nodes of your cluster, as a list of pools of identical nodes. Without this field, kubefold makes up nodes on which your Pods fit, so it cannot tell you that your cluster is too small.',
     examples: [[{ count: 3, cpu: 8, memory: '32Gi' }]],
   }),
   assume: z
@@ -59,7 +60,7 @@ const cluster = z.strictObject({
     .nullish()
     .meta({
       description:
-        'Objects that the cluster has, named as in reports. It says nothing about others. `*` stands for any text, and `Endpoints NAMESPACE/NAME` for the Pods of a Service.',
+        'Objects that exist in your cluster although they are not in your files. Write each as `KIND NAMESPACE/NAME` or `KIND NAME`, in which `*` matches any text. `Endpoints NAMESPACE/NAME` says that a Service has Pods. The list does not have to be complete.',
       examples: [['ConfigMap shop/runtime', 'Secret */pull-*']],
     }),
   existing: z
@@ -67,11 +68,12 @@ const cluster = z.strictObject({
     .nullish()
     .meta({
       description:
-        'Files and folders with all that the cluster has: manifests, CRDs or `kubectl get -o yaml` output. Unless it holds only CRDs, any other object is missing.',
+        'Files and folders that hold everything else that your cluster has, as manifests, CRDs or the output of `kubectl get -o yaml`. kubefold takes this list to be complete, so it reports a reference to any other object. That does not apply if the files hold only CRDs.',
       examples: [['platform/', 'dump.yaml']],
     }),
   snapshot: filePath.nullish().meta({
-    description: 'The file that `kubefold snapshot` wrote. `version`, `nodes` and `existing` override its facts.',
+    description:
+      'A description of your real cluster, as `kubefold snapshot` wrote it. If you also set `version`, `nodes` or `existing`, they override what the snapshot says.',
     examples: ['cluster.json'],
   }),
   crds: z
@@ -79,7 +81,7 @@ const cluster = z.strictObject({
     .nullish()
     .meta({
       description:
-        'Schemas for custom resources whose CRDs are not in the input: files, folders and URLs with CRDs, or the template of a JSON Schema catalog.',
+        'Where to find the schemas of custom resources whose CRDs are not in your files. An entry is a file, a folder or a URL with CRDs. It can also be a template for the paths in a catalog of JSON Schemas. URLs need `--fetch`.',
       examples: [['platform/crds/', 'schemas/{{.Group}}/{{.ResourceKind}}_{{.ResourceAPIVersion}}.json']],
     }),
 })
@@ -87,43 +89,59 @@ const cluster = z.strictObject({
 /** A section may be null, which is how YAML reads one whose entries are all commented out. */
 export const configSchema = z
   .strictObject({
-    apiVersion: z.literal('kubefold/v1').optional().describe('The version of this format.'),
-    kind: z.literal('Config').optional().describe('The kind of this document.'),
+    apiVersion: z
+      .literal('kubefold/v1')
+      .optional()
+      .meta({ description: 'The version of this file format. You can leave it out.', examples: ['kubefold/v1'] }),
+    kind: z
+      .literal('Config')
+      .optional()
+      .meta({ description: 'Marks the file as a Config. You can leave it out.', examples: ['Config'] }),
     sources: z
       .array(source)
       .min(1)
       .nullish()
       .meta({
         description:
-          'The applications to check, each in a cluster of its own. A string is short for `{path: …}`. By default, they are discovered in the paths given.',
+          'The applications to check. Each one is deployed to a simulated cluster of its own. A plain string is short for `{path: …}`. Without this field, kubefold looks for applications in the paths that you give it.',
         examples: [[{ path: 'deploy/overlays/prod' }]],
       }),
     exclude: z
       .array(z.string().min(1))
       .nullish()
-      .meta({ description: 'Files and folders to skip, in .gitignore syntax.', examples: [['**/testdata/**']] }),
+      .meta({
+        description: 'Files and folders that kubefold does not read, as patterns in .gitignore syntax.',
+        examples: [['**/testdata/**']],
+      }),
     confirm: z
       .array(z.string().min(1))
       .nullish()
       .meta({
         description:
-          'Files and folders that are deployed as kubefold reads them, so that their faults are errors and not questions. `.` confirms the whole repository, except what it evidently does not deploy.',
+          'If kubefold is not sure that you deploy a file as it has read it, it asks a question instead of reporting an error. List files and folders here to answer yes, so that their mistakes become errors. `.` confirms the whole repository, except for what it clearly does not deploy.',
         examples: [['deploy/prod', 'charts/web']],
       }),
     variables: z
       .record(variableName, looseString)
       .nullish()
       .meta({
-        description: 'Values for `${NAME}` placeholders in manifests.',
+        description:
+          'The values of `${NAME}` placeholders in your manifests, which a tool such as `envsubst` fills in when you deploy.',
         examples: [{ CLUSTER_DOMAIN: 'example.com' }],
       }),
-    gitops: gitOps.nullish().describe('Facts about what Flux and Argo CD deploy, which are otherwise guessed.'),
-    cluster: cluster.nullish().describe('The cluster that the applications are deployed to.'),
+    gitops: gitOps.nullish().meta({
+      description: 'Facts about your Flux or Argo CD setup that kubefold would otherwise have to guess.',
+      examples: [{ revisions: ['production'] }],
+    }),
+    cluster: cluster
+      .nullish()
+      .meta({ description: 'Describes the cluster that you deploy to.', examples: [{ version: 'v1.32' }] }),
     images: z
       .array(imageRule)
       .nullish()
       .meta({
-        description: 'How containers behave. The first rule that matches an image applies.',
+        description:
+          'Image rules, which describe how your programs behave. Rules are not merged: the first rule that matches an image decides how its containers run.',
         examples: [[{ match: 'ghcr.io/acme/web:*', startup: '20s' }]],
       }),
     traffic: z
@@ -136,7 +154,7 @@ export const configSchema = z
       .nullish()
       .meta({
         description:
-          'The requests that users send, as in a Check. They replace the sources that `kubefold risks` and `kubefold init --check` infer.',
+          'The requests that your users send, with the same fields as in a Check. `kubefold risks` and `kubefold init --check` use this list instead of the traffic that they infer from your manifests.',
         examples: [[{ name: 'shop', url: 'http://shop.example/', rate: '200/s' }]],
       }),
     unbuiltImages: z
@@ -144,27 +162,34 @@ export const configSchema = z
       .nullish()
       .meta({
         description:
-          'The images that the same pipeline has yet to build, as patterns like `images[].match`. They run as stand-ins, and `--fetch-images` does not ask about them.',
+          'Images that do not exist yet, because the same pipeline builds them later. Write patterns as for `images[].match`. `--fetch-images` does not look them up, and they run as stand-ins, which are generic programs that start and pass their probes.',
         examples: [['ghcr.io/acme/*']],
       }),
     lints: lintChoice.nullish().meta({
-      description: 'Turns lints on or off, by name, by group or with `all`.',
+      description:
+        'Turns lints, which are checks for good practice, on or off. A key is the name of a lint, the name of a group of lints, or `all`.',
       examples: [{ 'latest-tag': 'off' }],
     }),
     ignore: z
       .array(ignoreEntry)
       .nullish()
       .meta({
-        description: 'Findings to accept. An entry covers those that match all of its `rule`, `object` and `path`.',
+        description:
+          'Findings that you accept, so that they do not fail the check. An entry needs at least one of `rule`, `object` and `path`, and covers the findings that match all of those that it has.',
         examples: [[{ rule: 'latest-tag', path: 'dev/', reason: 'Follows the main branch.' }]],
       }),
     severity: severities.nullish().meta({
-      description: 'Changes the severity of a rule. A lint that is given one is turned on.',
+      description:
+        'Changes the severity of a rule or a lint everywhere. Giving a lint a severity other than `off` also turns it on.',
       examples: [{ 'latest-tag': 'error' }],
     }),
     scenarios: scenarios.nullish().meta({
-      description: 'The built-in scenarios and the faults to run, by name. `all` includes no fault.',
+      description: `The scenarios to run after the deployment, as for \`--scenarios\`. A scenario is a disruption such as a node drain, and the name of a fault is a scenario too. \`all\` selects ${SCENARIO_NAMES.map((name) => `\`${name}\``).join(', ')}, but no fault.`,
       examples: [['drain', 'rollout']],
     }),
   })
-  .meta({ title: 'kubefold Config', description: 'The sources, the target cluster and the behavior of images.' })
+  .meta({
+    title: 'kubefold Config',
+    description:
+      'Tells kubefold what your manifests do not say: what you deploy, to which cluster, and how your programs behave.',
+  })

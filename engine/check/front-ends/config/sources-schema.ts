@@ -14,23 +14,50 @@ const assignment = z.string().check((context) => {
 
 const fields = z.strictObject({
   path: filePath.optional().meta({
-    description: 'A manifest, a folder of manifests or a kustomization. Set either this or `chart`.',
+    description:
+      'A manifest file, a folder of manifests, or a folder with a kustomization. An entry has either `path` or `chart`.',
     examples: ['deploy/overlays/prod'],
   }),
-  chart: filePath.optional().meta({ description: 'The folder of a Helm chart.', examples: ['charts/web'] }),
+  chart: filePath
+    .optional()
+    .meta({ description: 'The folder of a Helm chart, which kubefold renders itself.', examples: ['charts/web'] }),
   values: z
     .array(filePath)
     .optional()
-    .meta({ description: 'Values files for the chart. Later files take precedence.', examples: [['prod.yaml']] }),
+    .meta({
+      description:
+        'The values files for the chart, as for `helm --values`. If two files set the same value, the later one wins.',
+      examples: [['prod.yaml']],
+    }),
   set: z
     .array(assignment)
     .optional()
-    .meta({ description: 'Values for the chart, as for `helm --set`.', examples: [['replicaCount=3']] }),
-  release: z.string().min(1).optional().describe('The release name of the chart.'),
+    .meta({
+      description: 'Single values for the chart, as for `helm --set`. They override the values files.',
+      examples: [['replicaCount=3']],
+    }),
+  release: z
+    .string()
+    .min(1)
+    .optional()
+    .meta({
+      description: 'The name of the Helm release, which templates read as `.Release.Name`.',
+      examples: ['shop'],
+    }),
   namespace: formatted(dnsLabel, 'a namespace', 'Use at most 63 lowercase letters, digits and "-".')
     .optional()
-    .describe('The namespace of objects that do not specify one.'),
-  name: z.string().min(1).optional().describe('The name of the application in reports. By default, its path.'),
+    .meta({
+      description: 'The namespace for objects that do not specify one, as for `kubectl apply --namespace`.',
+      examples: ['shop'],
+    }),
+  name: z
+    .string()
+    .min(1)
+    .optional()
+    .meta({
+      description: 'The name under which reports show this application. By default, they show its path.',
+      examples: ['shop-prod'],
+    }),
 })
 
 const CHART_ONLY_FIELDS = ['values', 'set', 'release'] as const

@@ -20,8 +20,8 @@ type Defined<Fields> = { [Name in keyof Fields]: Exclude<Fields[Name], undefined
 export const definedFields = <Fields extends object>(fields: Fields): Defined<Fields> =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Defined<Fields>
 
-const setting = <Schema extends z.ZodType>(schema: Schema, description: string, example?: unknown) =>
-  schema.optional().meta({ description, ...(example !== undefined && { examples: [example] }) })
+const setting = <Schema extends z.ZodType>(schema: Schema, description: string, example: unknown) =>
+  schema.optional().meta({ description, examples: [example] })
 
 const SECONDS_IN = { s: 1, m: 60, min: 60, h: 3600 } as const
 
@@ -106,25 +106,40 @@ const keepAlive = z.union([
     .strictObject({
       connections: setting(
         connectionCount,
-        'The number of connections of each client. By default, so many that they spread evenly.',
+        'The number of connections that each client keeps open. Use `1` for gRPC or HTTP/2. By default, there are so many that they spread evenly over the Pods.',
+        25,
       ),
-      maxAge: setting(positiveTime, 'The age at which a connection is replaced. By default, never.', '1m'),
+      maxAge: setting(
+        positiveTime,
+        'The age at which the client closes a connection and opens a new one. By default, it never does.',
+        '1m',
+      ),
     })
     .transform((fields): KeepAlive => definedFields(fields)),
 ])
 
 const clientFields = (defaultTimeout: number) => ({
   url: requestUrl.meta({
-    description: 'An HTTP or HTTPS URL, or `host:port` for another protocol.',
+    description:
+      'Where the requests go. Write an HTTP or HTTPS URL, or `host:port` for another protocol. The host can be a Service, as `NAME` or `NAME.NAMESPACE`, or a host of an Ingress or an HTTPRoute.',
     examples: ['http://web/'],
   }),
-  timeout: setting(positiveTime, `The time limit of each attempt. Default: \`${defaultTimeout / 1000}s\`.`),
+  timeout: setting(
+    positiveTime,
+    `How long the client waits for each attempt before it gives up. Default: \`${defaultTimeout / 1000}s\`.`,
+    '2s',
+  ),
   retries: setting(
     z.int().min(0).max(TRAFFIC_LIMITS.retries),
-    'The number of further attempts after any failure. Default: `0`.',
+    'How often the client tries again after a failure of any kind. Default: `0`.',
+    1,
   ),
-  backoff: setting(requestTime, 'The wait before each retry. Default: `0s`.'),
-  keepAlive: setting(keepAlive, 'Connections stay open, and therefore stay on their Pod. Default: `false`.'),
+  backoff: setting(requestTime, 'How long the client waits before each retry. Default: `0s`.', '200ms'),
+  keepAlive: setting(
+    keepAlive,
+    'Makes the client keep its connections open. A connection stays with its Pod, even if that Pod is no longer ready. Default: `false`.',
+    true,
+  ),
 })
 
 const call = z.union([
@@ -134,17 +149,30 @@ const call = z.union([
       ...clientFields(TRAFFIC_DEFAULTS.callTimeout),
       perRequest: setting(
         z.number().min(0).max(TRAFFIC_LIMITS.perRequest),
-        'The average number of calls for each request: 0.1 behind a cache, or 20 for a query in a loop. Default: `1`.',
+        'The average number of these calls for each request. For example, write 0.1 if a cache answers nine in ten, or 20 for a query in a loop. Default: `1`.',
+        0.1,
       ),
-      optional: setting(z.boolean(), 'The server waits for the call, but answers even if it fails.'),
+      optional: setting(
+        z.boolean(),
+        'The server still waits for this call, but it answers its own request even if the call fails.',
+        true,
+      ),
     })
     .transform((fields): CallSettings => definedFields(fields)),
 ])
 
 const costFields = {
-  cpu: setting(cpuTime, 'The CPU time of one request.', '4ms'),
-  latency: setting(requestTime, 'The time for which it waits without using CPU, apart from its calls.', '20ms'),
-  memory: setting(smallBytes, 'The memory that it holds while it is queued or handled.', '1Mi'),
+  cpu: setting(
+    cpuTime,
+    'The CPU time that one request uses. With `4ms`, a container with a CPU limit of `500m` can serve 125 requests a second.',
+    '4ms',
+  ),
+  latency: setting(
+    requestTime,
+    'How long one request waits without using CPU, for example for a disk. The time of its calls is added to this.',
+    '20ms',
+  ),
+  memory: setting(smallBytes, 'The memory that one request holds while it is queued or handled.', '1Mi'),
 }
 
 export const requestCost = z
@@ -159,9 +187,21 @@ const pathPattern = z.string().check((context) => {
 const pathSettings = z
   .strictObject({
     ...costFields,
-    status: setting(z.int().min(200).max(599), 'The status code of the response. Default: `200`.'),
-    bypassesQueue: setting(z.boolean(), 'It does not wait behind other requests, as on a separate management port.'),
-    calls: setting(z.array(call), 'The requests that it sends, in turn. The first that fails ends it.', ['db:5432']),
+    status: setting(
+      z.int().min(200).max(599),
+      'The HTTP status code of the response. With 400 or above, the request counts as failed. Default: `200`.',
+      503,
+    ),
+    bypassesQueue: setting(
+      z.boolean(),
+      'Requests for this path do not wait behind other requests, as if they had a management port of their own.',
+      true,
+    ),
+    calls: setting(
+      z.array(call),
+      'The requests that the server sends in order to answer this path. It sends them one after another, and fails as soon as one fails. Write each as an address, or as a mapping with the fields below.',
+      ['db:5432'],
+    ),
   })
   .meta({ examples: [{}] })
   .transform(({ memory, ...fields }): PathSettings => definedFields({ ...fields, memoryBytes: memory }))
@@ -169,37 +209,56 @@ const pathSettings = z
 export const serverPaths = z.record(pathPattern, pathSettings)
 
 export const serverFields = {
-  request: setting(requestCost, 'What one request costs, unless its path says otherwise.', {
-    cpu: '4ms',
-    latency: '20ms',
-  }),
-  paths: setting(serverPaths, 'What each path costs, calls and answers. `*` matches any characters.', {
-    '/': { calls: ['db:5432'] },
-  }),
+  request: setting(
+    requestCost,
+    `What it costs the server to handle one request. An entry of \`paths\` can override these costs. By default, a request uses ${TRAFFIC_DEFAULTS.requestCpu}ms of CPU.`,
+    {
+      cpu: '4ms',
+      latency: '20ms',
+    },
+  ),
+  paths: setting(
+    serverPaths,
+    'What the server does for each path. A key is a path or a pattern such as `/api/*`, and the longest match applies. List every path that is requested, including those of probes. A protocol other than HTTP has the path `/`.',
+    {
+      '/': { calls: ['db:5432'] },
+    },
+  ),
   concurrency: setting(
     z.int().min(1).max(TRAFFIC_LIMITS.requestsInServer),
-    'The requests that it handles at once: its threads or workers. By default, there is no limit.',
+    'The number of requests that the server handles at the same time, such as its number of threads or workers. By default, there is no limit.',
+    20,
   ),
   queue: setting(
     z.int().min(0).max(TRAFFIC_LIMITS.requestsInServer),
-    `The requests that may wait. Further ones are rejected. Default: \`${TRAFFIC_DEFAULTS.queue}\`.`,
+    `The number of requests that can wait until the server is free. The server rejects any further ones. Default: \`${TRAFFIC_DEFAULTS.queue}\`.`,
+    100,
   ),
   maxConnections: setting(
     z.int().min(1).max(TRAFFIC_LIMITS.requestsInServer),
-    'Once its clients keep this many `connections` open, it refuses further ones.',
+    'The number of open connections above which the server refuses new ones, like `max_connections` of a database. Only clients that set `keepAlive.connections` count towards it.',
+    100,
   ),
   warmup: setting(
     z.strictObject({
-      duration: positiveTime.meta({ description: 'The time in which the factor falls to 1.', examples: ['1m'] }),
+      duration: positiveTime.meta({
+        description: 'How long the warm-up lasts. During this time, the factor falls evenly to 1.',
+        examples: ['1m'],
+      }),
       factor: z
         .number()
         .min(1)
         .max(TRAFFIC_LIMITS.warmupFactor)
-        .meta({ description: 'The multiple of their CPU time that the first requests use.', examples: [5] }),
+        .meta({ description: 'How many times their usual CPU time the first requests use.', examples: [5] }),
     }),
-    'Requests cost more CPU after the container starts to listen.',
+    'Makes requests use more CPU in a container that has just started, as in a JVM that is still compiling. The Pods that exist at the start of a run are already warm.',
+    { duration: '1m', factor: 5 },
   ),
-  meshProxy: setting(z.boolean(), "All connections of the Pod's other containers pass through this one."),
+  meshProxy: setting(
+    z.boolean(),
+    "Says that this container is the sidecar proxy of a service mesh. All connections of the Pod's other containers pass through it, so they fail while it is not running.",
+    true,
+  ),
 }
 
 const podSelector = z
@@ -215,14 +274,25 @@ export const trafficSource = z
     name: z
       .string()
       .regex(/^[a-zA-Z\d][\w.-]*$/, 'must start with a letter or a digit, and have only those, "-", "_" and "."')
-      .meta({ description: 'The name that steps and conditions refer to.', examples: ['shop'] }),
-    rate: requestRate.meta({ description: 'Requests per second, minute or hour.', examples: ['200/s'] }),
+      .meta({
+        description: 'The name of this source of traffic. Steps and conditions refer to it by this name.',
+        examples: ['shop'],
+      }),
+    rate: requestRate.meta({
+      description:
+        'How many requests are sent. Write a number per second, minute or hour, as in `200/s`, `30/m` or `5/h`.',
+      examples: ['200/s'],
+    }),
     ...clientFields(TRAFFIC_DEFAULTS.sourceTimeout),
     endpointDelay: setting(
       positiveTime,
-      'The time that the load balancer of an Ingress, a Gateway or a Service takes to add or remove an endpoint.',
+      'How long the load balancer in front of an Ingress, a Gateway or a Service takes to add or remove an endpoint. Set it for a cloud load balancer, which keeps sending requests to a Pod that is stopping.',
       '15s',
     ),
-    from: setting(podSelector, 'A label selector of the Pods that send the requests.', 'app=client'),
+    from: setting(
+      podSelector,
+      'A label selector for the Pods that send the requests. By default, requests come from outside the cluster or from the nodes. While none of the selected Pods runs, nothing is sent.',
+      'app=client',
+    ),
   })
   .transform((fields): TrafficSource => definedFields(fields))

@@ -57,8 +57,12 @@ const faultKind = z.enum(FAULT_KINDS)
 export const field = <Schema extends z.ZodType>(schema: Schema, description: string, example?: unknown) =>
   schema.optional().meta({ description, ...(example !== undefined && { examples: [example] }) })
 
-const defaulted = <Schema extends z.ZodType>(schema: Schema, description: string, value: unknown) =>
-  field(schema, `${description} Default: \`${value}\`.`)
+const defaulted = <Schema extends z.ZodType>(
+  schema: Schema,
+  description: string,
+  example: unknown,
+  fallback: unknown,
+) => field(schema, `${description} Default: \`${fallback}\`.`, example)
 
 const MAX_RAMP_TIME = minutes(24 * 60)
 
@@ -68,72 +72,135 @@ const rampTime = duration.transform(Math.round).check((context) => {
 
 const faultDelay = defaulted(
   wholeDuration,
-  'For `NetworkDelay`: the time that is added to each request.',
+  'The time that a `NetworkDelay` adds to each request.',
+  '2s',
   formatDuration(FAULT_DEFAULTS.delay),
 )
 
 const faultNotice = defaulted(
   wholeDuration,
-  'For `SpotReclaim`: the time for which the node is drained before it is removed.',
+  'How long a `SpotReclaim` drains the node before it removes it.',
+  '30s',
   formatDuration(FAULT_DEFAULTS.notice),
 )
 
 const step = z.strictObject({
-  name: field(text, 'A name that the `after` of an expectation can refer to.', 'upgrade'),
+  name: field(
+    text,
+    'A name for the step. An expectation can give this name as its `after`, and then applies from the end of the step.',
+    'upgrade',
+  ),
   after: field(
     wholeDuration,
-    `The time since the start of the previous step, the end of a previous \`wait\`, or the start of the run. Default: \`${CHECK_DEFAULTS.stepDelay}\`, and \`0s\` for \`wait\`.`,
+    `How long after the start of the previous step this one starts. If the previous step is a \`wait\`, the time counts from its end. For the first step, it counts from the start of the run. Default: \`${CHECK_DEFAULTS.stepDelay}\`, or \`0s\` if this step is a \`wait\`.`,
+    '30s',
   ),
   at: field(
     wholeDuration,
-    'Instead of `after`: the time since the start of the run. Such a step is not delayed by a `wait`, and does not delay others.',
+    'Starts the step at a fixed time after the start of the run. Use it instead of `after`. A `wait` does not delay such a step, and the step does not delay others.',
+    '2m',
   ),
-  run: field(text, 'A shell script. It stops at the first command that fails.', 'kubectl rollout restart deploy/web'),
-  wait: field(condition, 'A condition that must become true before the next step.', 'rolledOut()'),
-  within: defaulted(wholeDuration, 'For `wait`: its deadline.', CHECK_DEFAULTS.within),
-  mayFail: field(z.boolean(), 'A non-zero exit code, a missing `target` or a `wait` that times out is not an error.'),
-  fault: field(faultKind, 'A fault to inject.'),
+  run: field(
+    text,
+    'A script for the simulated shell, which has `kubectl` and `helm`. The script stops at the first command that fails.',
+    'kubectl rollout restart deploy/web',
+  ),
+  wait: field(condition, 'Holds back the following steps until this condition is true.', 'rolledOut()'),
+  within: defaulted(
+    wholeDuration,
+    'How long a `wait` may take before it counts as broken.',
+    '10m',
+    CHECK_DEFAULTS.within,
+  ),
+  mayFail: field(
+    z.boolean(),
+    'Lets the run go on without an error if the command fails, the `target` of the fault does not exist, or the `wait` times out.',
+    true,
+  ),
+  fault: field(faultKind, 'The name of a fault to inject at this point of every run.', 'NodeCrash'),
   target: field(
     text,
-    'For `fault`: a Pod, a node, two nodes, a controller or a registry. A label selector hits only the first Pod or node that matches. If it matches no node, a node fault hits the node of the matching Pod.',
+    'What the fault hits: a Pod, a node, two nodes, a controller or a registry, depending on the fault. A label selector hits only the first Pod or node that matches. If a fault needs a node and the selector matches only Pods, it hits the node of the first one.',
     'node-1',
   ),
-  all: field(z.boolean(), 'For `fault`: a label selector hits every Pod or node that matches.'),
-  container: field(text, 'For `ContainerCrash` and `ContainerHang`: the only container that is hit.'),
+  all: field(
+    z.boolean(),
+    'Makes the fault hit every Pod or node that the label selector in `target` matches, and not only the first.',
+    true,
+  ),
+  container: field(text, 'Restricts a `ContainerCrash` or a `ContainerHang` to the container with this name.', 'web'),
   delay: faultDelay,
   notice: faultNotice,
-  duration: defaulted(wholeDuration, 'For `fault`: the time until it is repaired.', CHECK_DEFAULTS.faultDuration),
-  image: field(text, 'The `match` of an image rule, which this step changes.'),
-  startup: field(wholeDuration, 'For `image`: the start-up time of containers that start from now on.', '20s'),
-  request: field(requestCost, 'For `image`: the costs that change, also in running containers.', { latency: '3s' }),
-  paths: field(serverPaths, 'For `image`: the fields of paths that change, also in running containers.', {
-    '/': { status: 500 },
-  }),
-  traffic: field(text, 'The name of a source of traffic, whose rate this step changes.', 'shop'),
-  rate: field(requestRate, 'For `traffic`: the new rate.', '900/s'),
-  over: defaulted(rampTime, 'For `traffic`: the time in which the rate changes evenly.', '0s'),
+  duration: defaulted(
+    wholeDuration,
+    'How long the fault lasts. Faults that happen once, such as `PodDeletion`, have no duration.',
+    '1m',
+    CHECK_DEFAULTS.faultDuration,
+  ),
+  image: field(
+    text,
+    'Changes how a program behaves during the run. Give the `match` of its image rule here, and the change in `startup`, `request` or `paths`. The change lasts until another step undoes it.',
+    'ghcr.io/acme/web:*',
+  ),
+  startup: field(
+    wholeDuration,
+    'The new start-up time of the `image`. It applies to containers that start after this step.',
+    '20s',
+  ),
+  request: field(
+    requestCost,
+    'The new costs of a request to the `image`, written as in an image rule. They also apply to running containers. Costs that you leave out stay as they were.',
+    { latency: '3s' },
+  ),
+  paths: field(
+    serverPaths,
+    'The new behavior of paths of the `image`, written as in an image rule. It also applies to running containers. Fields that you leave out stay as they were, but `calls` replaces the whole list.',
+    {
+      '/': { status: 500 },
+    },
+  ),
+  traffic: field(
+    text,
+    'Changes the rate of the source of traffic that has this name. Give the new rate in `rate`.',
+    'shop',
+  ),
+  rate: field(requestRate, 'The new rate of the source that `traffic` names.', '900/s'),
+  over: defaulted(rampTime, 'The time over which the rate rises or falls evenly to the new `rate`.', '1m', '0s'),
 })
 
 const faults = z.strictObject({
-  kinds: field(z.array(faultKind), 'The kinds of fault. By default, all that are not opt-in.', [
-    'NodeCrash',
-    'PodDeletion',
-  ]),
-  max: defaulted(z.int().min(1).max(MAX_FAULTS), 'The maximum number of faults in one run.', CHECK_DEFAULTS.maxFaults),
+  kinds: field(
+    z.array(faultKind),
+    'The kinds of fault that the search injects. By default, it uses all kinds that are not opt-in.',
+    ['NodeCrash', 'PodDeletion'],
+  ),
+  max: defaulted(
+    z.int().min(1).max(MAX_FAULTS),
+    'The largest number of faults that the search adds to one run.',
+    2,
+    CHECK_DEFAULTS.maxFaults,
+  ),
   minInterval: defaulted(
     wholeDuration,
-    'The minimum time from the end of one fault to the next.',
+    'The shortest time between the end of one fault and the start of the next.',
+    '10s',
     CHECK_DEFAULTS.minInterval,
   ),
-  maxDuration: defaulted(wholeDuration, 'The maximum duration of a fault.', CHECK_DEFAULTS.maxDuration),
+  maxDuration: defaulted(
+    wholeDuration,
+    'The longest time for which a fault lasts. To test a failover, make this longer than the failover may take. Otherwise the fault ends first, and hides a failover that never happens.',
+    '6m',
+    CHECK_DEFAULTS.maxDuration,
+  ),
   search: defaulted(
     z.enum(['random', 'exhaustive']),
-    'Whether the search tries a sample of the cases within these limits, or all of them.',
+    'With `random`, the search tries a sample of the cases within these limits. With `exhaustive`, it goes through all of them.',
+    'exhaustive',
     'random',
   ),
   durations: field(
     z.array(wholeDuration).min(1).max(MAX_DURATIONS),
-    'For `search: exhaustive`: the durations that are tried, in place of `1s` and `maxDuration`.',
+    'The durations that an exhaustive search tries for each fault. By default, it tries `1s` and `maxDuration`. You cannot set both this field and `maxDuration`.',
     ['5s', '1m', '6m'],
   ),
   delay: faultDelay,
@@ -145,106 +212,211 @@ const overload = z.strictObject({
     .number()
     .positive()
     .max(100)
-    .meta({ description: 'The share of the CPU of a node at which it is overloaded.', examples: [95] }),
-  for: defaulted(wholeDuration, 'How long a node survives the overload.', CHECK_DEFAULTS.overloadFor),
-  downtime: defaulted(wholeDuration, 'The time until it boots again.', CHECK_DEFAULTS.downtime),
+    .meta({ description: 'The percentage of its CPU at which a node counts as overloaded.', examples: [95] }),
+  for: defaulted(
+    wholeDuration,
+    'How long a node can be overloaded before it crashes.',
+    '1m',
+    CHECK_DEFAULTS.overloadFor,
+  ),
+  downtime: defaulted(
+    wholeDuration,
+    'How long the crashed node stays down before it boots again.',
+    '5m',
+    CHECK_DEFAULTS.downtime,
+  ),
 })
 
 export const expectation = z.strictObject({
-  name: field(text, 'A name for reports.', 'capacity'),
-  because: field(text, 'Why it matters. It is printed when the expectation is broken.'),
-  always: field(condition, 'A condition that is true in every state.', "answers('web:80')"),
-  never: field(condition, 'A condition that is true in no state.'),
-  sometimes: field(condition, 'A condition that is true in some state of some run.'),
-  eventually: field(condition, 'A condition that becomes true `within` a time.', 'ready'),
-  stable: field(condition, 'A condition that becomes true `within` a time and stays true `for` a time.'),
-  when: field(condition, 'Whenever this condition is true, `then` becomes true `within` a time.'),
+  name: field(text, 'A name for the expectation, which reports show.', 'capacity'),
+  because: field(
+    text,
+    'Says why the expectation matters. The report prints this text if the expectation is broken.',
+    'Customers cannot order without a web server.',
+  ),
+  always: field(condition, 'A condition that must be true at every moment of every run.', "answers('web:80')"),
+  never: field(
+    condition,
+    'A condition that must not be true at any moment of any run.',
+    "pods.labelled('app=web').ready().size() == 0",
+  ),
+  sometimes: field(
+    condition,
+    'A condition that must be true at some moment of at least one run. Use it to confirm that the Check reaches the situation that you want to test.',
+    "pods.labelled('app=web').size() > 2",
+  ),
+  eventually: field(
+    condition,
+    'A condition that must become true before the deadline in `within`. It may become false again afterwards.',
+    'ready',
+  ),
+  stable: field(
+    condition,
+    'A condition that must become true before the deadline in `within`, and then stay true for the time in `for`.',
+    'ready',
+  ),
+  when: field(
+    condition,
+    'Each time that this condition is true, the condition in `then` must become true before the deadline in `within`. Use the pair to limit how long an outage may last.',
+    "!answers('web:80')",
+  ),
   // biome-ignore lint/suspicious/noThenProperty: it is a field of the file format
-  then: field(condition, 'The condition that follows `when`.', 'ready'),
-  converges: field(z.literal(true), 'Objects stop changing `within` a time and stay unchanged `for` a time.'),
-  steady: field(text, 'An integer expression whose value does not oscillate.', 'pods.size()'),
+  then: field(condition, 'The condition that must become true after the one in `when`.', 'ready'),
+  converges: field(
+    z.literal(true),
+    'The objects in the cluster must stop changing before the deadline in `within`, and then stay unchanged for the time in `for`. Routine writes do not count, such as Events, Leases and the Jobs of CronJobs.',
+    true,
+  ),
+  steady: field(
+    text,
+    'An integer expression whose value must not go up and down, such as the number of replicas under an autoscaler.',
+    'pods.size()',
+  ),
   maxReversals: defaulted(
     z.int().min(0),
-    'For `steady`: how often the value may change direction.',
+    'How often the value of `steady` may change direction. A value that goes 1, 2, 6, 3 has changed direction once.',
+    1,
     CHECK_DEFAULTS.maxReversals,
   ),
   within: defaulted(
     wholeDuration,
-    'The deadline of `eventually`, `stable`, `when` and `converges`.',
+    'The deadline for `eventually`, `stable`, `converges`, or the `then` of a `when`.',
+    '90s',
     CHECK_DEFAULTS.within,
   ),
   for: field(
     wholeDuration,
-    `How long the state must last. Default: \`0s\` for \`eventually\`, \`${CHECK_DEFAULTS.stableFor}\` for \`stable\`, \`${CHECK_DEFAULTS.convergesFor}\` for \`converges\`.`,
+    `How long the expected state must last once it is reached. Default: \`0s\` for \`eventually\`, \`${CHECK_DEFAULTS.stableFor}\` for \`stable\`, and \`${CHECK_DEFAULTS.convergesFor}\` for \`converges\`.`,
+    '5m',
   ),
-  after: field(text, 'When the expectation starts to apply: `deployed`, `lastFault` or the name of a step.'),
+  after: field(
+    text,
+    'The moment from which the expectation applies. `deployed` is the moment at which the manifests are ready, `lastFault` is the end of the last fault, and the name of a step means the end of that step.',
+    'lastFault',
+  ),
 })
 
 const spec = z.strictObject({
   manifests: field(
     z.array(unnamedSource),
-    'Files, folders, kustomizations and charts, relative to this file. By default, the other documents of this file.',
+    'What to deploy before each run: files, folders, kustomizations and charts. Paths are relative to this file. Without this field, kubefold deploys the other YAML documents in this file.',
     ['deploy/'],
   ),
-  cluster: defaulted(z.enum(CHECK_PRESETS), 'The cluster preset.', DEFAULT_PRESET),
-  addOns: field(z.array(z.enum(ADD_ON_NAMES)), 'Add-ons that are installed before the manifests.'),
+  cluster: defaulted(
+    z.enum(CHECK_PRESETS),
+    'The simulated cluster to start from, by the name of a preset. Faults of the cloud provider need `cloud`. Faults of control plane components need `control-plane` or `three-control-planes`.',
+    'cloud',
+    DEFAULT_PRESET,
+  ),
+  addOns: field(
+    z.array(z.enum(ADD_ON_NAMES)),
+    'Simulated add-ons to install before the manifests. You do not have to list `metrics-server` for a HorizontalPodAutoscaler if the Check has `traffic`, or if an image rule gives `cpu` or `memory`.',
+    ['ingress-controller'],
+  ),
   controllers: field(
     z.array(z.string()),
-    'Controllers to run: descheduler, or those of the module that --controllers names.',
+    'Further controllers to run in the simulated cluster. `descheduler` is built in. Any other name must come from the module that you pass with `--controllers`.',
     ['descheduler'],
   ),
-  nodes: field(nodePools, 'The node pools. They replace those of the Config and of the preset.', [
-    { count: 3, cpu: 4 },
-  ]),
-  images: field(z.array(imageRule), 'How containers behave. These rules come before those of the Config.', [
-    { match: 'ghcr.io/acme/web:*', startup: '20s' },
-  ]),
-  traffic: field(z.array(trafficSource), 'Sources of requests. They start when the manifests are ready.', [
-    { name: 'shop', url: 'http://web/', rate: '200/s' },
-  ]),
-  overload: field(overload, 'Makes nodes crash when their containers use too much CPU.'),
+  nodes: field(
+    nodePools,
+    'The nodes of the cluster, written like `cluster.nodes` in the Config. They replace the nodes of the Config and of the preset.',
+    [{ count: 3, cpu: 4 }],
+  ),
+  images: field(
+    z.array(imageRule),
+    'Image rules, which describe how your programs behave. They are written like `images` in the Config, and are tried before the rules there.',
+    [{ match: 'ghcr.io/acme/web:*', startup: '20s' }],
+  ),
+  traffic: field(
+    z.array(trafficSource),
+    'The requests that users send during each run. Each entry is called a source. It starts to send when the manifests are ready.',
+    [{ name: 'shop', url: 'http://web/', rate: '200/s' }],
+  ),
+  overload: field(
+    overload,
+    'Makes a node crash if its containers use too much CPU. Without this field, a node survives any load. These crashes do not count towards `faults.max`, and do not move `lastFault`.',
+    { cpuPercent: 95 },
+  ),
   steps: field(
     z.array(step),
-    'What happens in every run. A step has one of `run`, `wait`, `fault`, `image` and `traffic`.',
+    'What happens in every run, in order. Each step does one thing: it has one of the fields `run`, `wait`, `fault`, `image` and `traffic`.',
+    [{ run: 'kubectl rollout restart deploy/web' }],
   ),
-  faults: field(faults, 'Faults whose kind, target, time and duration the search varies.'),
-  vary: field(variation, 'One number to try over a range, to find the values at which the Check holds.', {
-    replicas: 'deployment/web',
-    from: 1,
-    to: 10,
-  }),
+  faults: field(
+    faults,
+    'Asks kubefold to search for a failure. It repeats the run with added faults, and varies their kind, target, start and duration. Without this field, only the steps are tried.',
+    { kinds: ['NodeCrash', 'PodDeletion'] },
+  ),
+  vary: field(
+    variation,
+    'Repeats the Check with different values of one number, to find the values at which it holds. Say which number with one of `replicas`, `value`, `startup`, `rate` and `object`.',
+    {
+      replicas: 'deployment/web',
+      from: 1,
+      to: 10,
+    },
+  ),
   expect: z
     .array(expectation)
     .min(1)
-    .meta({ description: 'The expectations.', examples: [[{ eventually: 'ready' }]] }),
+    .meta({
+      description:
+        'What must hold. Each expectation has exactly one of the fields `always`, `never`, `sometimes`, `eventually`, `stable`, `when`, `converges` and `steady`.',
+      examples: [[{ eventually: 'ready' }]],
+    }),
   duration: field(
     wholeDuration,
-    `How long a run lasts at least, and the period in which faults start. By default, until ${CHECK_DEFAULTS.afterSteps} after the last step. With \`traffic\`, that counts from the end of its fault or ramp, and the run covers the longest window.`,
+    `The shortest time that a run lasts, and the period in which the search starts faults. By default, it ends ${CHECK_DEFAULTS.afterSteps} after the last step. Set it if the damage comes later, or to cover the schedule of a CronJob.`,
+    '10m',
   ),
   runs: defaulted(
     z.int().min(1).max(MAX_RUNS),
-    'The maximum number of runs, before shrinking. The default grows until every workload gets every kind of fault.',
+    'The largest number of runs in which the search looks for a violation. If you do not set it, a random search makes more runs than the default where it needs them to give every workload every kind of fault.',
+    200,
     CHECK_DEFAULTS.runs,
   ),
-  lints: field(lintChoice, 'Turns lints on or off for these manifests.', { 'latest-tag': 'off' }),
+  lints: field(
+    lintChoice,
+    'Turns lints, which are checks for good practice, on or off for the manifests of this Check. It is written like `lints` in the Config.',
+    { 'latest-tag': 'off' },
+  ),
 })
 
 const strings = z.record(z.string(), z.string())
 
 export const checkSchema = z
   .strictObject({
-    apiVersion: z.literal(CHECK_VERSION).describe('The version of this format.'),
-    kind: z.literal('Check').describe('The kind of this document.'),
+    apiVersion: z
+      .literal(CHECK_VERSION)
+      .meta({ description: 'The version of this file format.', examples: [CHECK_VERSION] }),
+    kind: z
+      .literal('Check')
+      .meta({ description: 'Marks the document as a Check, so that `kubefold check` runs it.', examples: ['Check'] }),
     metadata: z
       .strictObject({
-        name: text.meta({ description: 'The name of the Check in reports.', examples: ['web-survives'] }),
-        labels: field(strings, 'For other tools. kubefold does not read them.'),
-        annotations: field(strings, 'kubefold reads only `ignore.kubefold/RULE`.'),
+        name: text.meta({ description: 'The name under which reports show the Check.', examples: ['web-survives'] }),
+        labels: field(strings, 'Labels for your own tools. kubefold does not read them.', { team: 'shop' }),
+        annotations: field(
+          strings,
+          'kubefold reads only annotations of the form `ignore.kubefold/RULE`. Such an annotation accepts the findings of that rule for this Check, and its value is your reason.',
+          { 'ignore.kubefold/check-inconclusive': 'The rate limit is never reached.' },
+        ),
       })
-      .meta({ description: 'Identifies the Check.', examples: [{ name: 'web-survives' }] }),
-    spec: spec.describe('The manifests, what happens to them, and what must hold.'),
+      .meta({
+        description: 'The name of the Check, and optional labels and annotations.',
+        examples: [{ name: 'web-survives' }],
+      }),
+    spec: spec.meta({
+      description: 'Says what to deploy, what happens to it, and what must hold.',
+      examples: [{ manifests: ['deploy/'], expect: [{ eventually: 'ready' }] }],
+    }),
   })
-  .meta({ title: 'kubefold Check', description: 'Expectations that must hold while steps run and faults occur.' })
+  .meta({
+    title: 'kubefold Check',
+    description:
+      'A test of your manifests in a simulated cluster. It states what must hold while steps run and faults occur.',
+  })
 
 export type SpecFields = z.output<typeof spec>
 export type StepFields = z.output<typeof step>

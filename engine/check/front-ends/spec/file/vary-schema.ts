@@ -18,19 +18,23 @@ const amount = z.union([z.string(), z.number()]).meta({ title: 'integer, duratio
 
 const fields = z.strictObject({
   replicas: subjectField(
-    'The workload whose replicas vary, as `KIND/NAME` or `NAMESPACE/KIND/NAME`.',
+    'Varies the number of replicas of this workload. Write it as `KIND/NAME` or `NAMESPACE/KIND/NAME`.',
     'deployment/web',
   ),
-  value: subjectField('The Helm value that varies, as for `helm --set`.', 'replicaCount'),
-  startup: subjectField('The `match` of the image rule whose start-up time varies.', 'ghcr.io/acme/web:*'),
-  rate: subjectField('The source of traffic, or the named step, whose rate varies.', 'shop'),
-  object: subjectField('The object whose `field` varies, written as for `replicas`.', 'hpa/web'),
-  field: subjectField('For `object`: the path of an integer field.', 'spec.maxReplicas'),
-  from: amount.meta({ description: 'The lowest value.', examples: [1] }),
-  to: amount.meta({ description: 'The highest value.', examples: [10] }),
+  value: subjectField('Varies this Helm value. Write its key as for `helm --set`.', 'replicaCount'),
+  startup: subjectField('Varies the start-up time in the image rule that has this `match`.', 'ghcr.io/acme/web:*'),
+  rate: subjectField('Varies the rate of the source of traffic, or of the step, that has this name.', 'shop'),
+  object: subjectField(
+    'Varies an integer field of this object. Write the object as `KIND/NAME` or `NAMESPACE/KIND/NAME`, and name the field in `field`.',
+    'hpa/web',
+  ),
+  field: subjectField('The path of the integer field that varies in `object`.', 'spec.maxReplicas'),
+  from: amount.meta({ description: 'The lowest value to try.', examples: [1] }),
+  to: amount.meta({ description: 'The highest value to try.', examples: [10] }),
   step: amount.optional().meta({
     description:
-      'The distance between two values. By default, 1 for integers, and otherwise the largest power of ten that divides the range into at least 20 parts.',
+      'The distance between two neighboring values. For integers, the default is 1. For durations and rates, it is the largest power of ten that divides the range into at least 20 parts.',
+    examples: [2],
   }),
 })
 
