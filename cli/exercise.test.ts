@@ -37,6 +37,11 @@ test('a new exercise passes its tests, also with Windows line endings', () => {
   expect(prove()).toEqual({ code: 0, out: expect.stringContaining('6 of 6 tests passed') })
 })
 
+test('a scene that is not as described gets the cause', () => {
+  edit('scene/web.yaml', 'nginx:1.27', 'registry.example/shop/web:1')
+  expect(prove().out).toMatch(/scene\.verify: .* but must be 1\. .*registry\.example/)
+})
+
 test('a failing command is a warning, and fails the test with --strict unless it is marked', () => {
   const problem = 'solution.sh: kubectl get pod db | cat: stage 1 of it exits with 1.'
   edit('solution.sh', 'kubectl scale', 'kubectl get pod db | cat\nkubectl scale')

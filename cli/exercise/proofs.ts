@@ -11,7 +11,7 @@ import { commandsOf, listedFilesOf } from '../../engine/grading/prose.ts'
 import { errorsIn, typeScript } from '../../engine/grading/scripts.ts'
 import { gradeWhenSettled } from '../../engine/grading/settle.ts'
 import { beginExercise } from '../../engine/grading/setup.ts'
-import { causeOfUnmetTask } from '../../engine/grading/task-cause.ts'
+import { causeOfFailedScene, causeOfUnmetTask } from '../../engine/grading/task-cause.ts'
 import { DATA_FIELDS, variantCount } from '../../engine/grading/variants.ts'
 import { counted } from '../../engine/std/plural.ts'
 import { unknownName } from '../suggest.ts'
@@ -62,9 +62,10 @@ const feedbackOf = ({ prose }: ExerciseFolder, failure: TaskResult['unmet']): st
 
 function startProblems(folder: ExerciseFolder): readonly string[] {
   const failure = verifyScene(folder.exercise, initialWorld(folder))
+  const cause = failure && causeOfFailedScene(initialWorld(folder), folder.exercise.verify, failure)
   const met = play(folder, '').tasks.filter(({ state }) => state === 'met')
   return [
-    ...(failure ? [`exercise.yaml: scene.verify: ${feedbackOf(folder, failure)}`] : []),
+    ...(failure ? [`exercise.yaml: scene.verify: ${feedbackOf(folder, failure)}${cause ? ` ${cause}` : ''}`] : []),
     ...met.map(
       ({ id }) => `exercise.yaml: tasks.${id}: met before the learner starts. Tighten its check, or add "needs".`,
     ),

@@ -108,3 +108,16 @@ export function causeOfUnmetTask(
   }
   return undefined
 }
+
+/** For the author of an exercise: the root cause, in English, of a failed check of `scene.verify`. */
+export function causeOfFailedScene(
+  initial: World,
+  checks: readonly Check[],
+  failure: CheckFailure,
+): string | undefined {
+  const [root] = checks
+    .flatMap(singleChecks)
+    .flatMap((check) => questionsFor(initial, check, failure.facts))
+    .flatMap((question) => rootsIn(initial, question))
+  return root && diagnosisPart().answerOf([root], 'en').cause
+}
