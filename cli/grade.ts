@@ -123,8 +123,8 @@ export const grade: Subcommand = {
   name: 'grade',
   usage: 'FILE|DIR... [flags]',
   summary: 'Replays the sessions that learners have handed in, grades them again, and writes a gradebook.',
-  details: `A learner downloads one file with "Hand in your solutions", in the course's Progress menu or below the tasks of a
-<kube-fold> element. Each exercise counts from 0 to 1, with the learner's best session. Scores in a file are never read.
+  details: `A learner downloads one file with "Hand in your solutions", in the course's menu "Export or import" or below the tasks
+of a <kube-fold> element. Each exercise counts from 0 to 1, with the learner's best session. Scores in a file are never read.
 
 Exit codes: 0 everything was graded, whatever the scores; 1 a file or a session was skipped, and the rest was graded;
 2 the command line or an exercise is invalid. docs/teaching.md says what a grade proves.`,
