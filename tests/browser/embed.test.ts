@@ -122,8 +122,8 @@ test('an element says which file or attribute is wrong', async () => {
 })
 
 test("a page embeds a figure of the course and a teacher's own, and each takes its height", async () => {
-  const manual = readFileSync(join(import.meta.dirname, '../../docs/figures.md'), 'utf8')
-  const example = /```yaml\n([\s\S]*?)```/.exec(manual)![1]!
+  const manual = readFileSync(join(import.meta.dirname, '../../docs/exercise-reference.md'), 'utf8')
+  const example = /```yaml\n(apiVersion: kubefold\/v1\nkind: Figure\n[\s\S]*?)```/.exec(manual)![1]!
   writeFileSync(join(folder, 'own.yaml'), example.replace('title: Replicas', 'title: <b>Replicas</b>'))
   writeFileSync(join(folder, 'wrong.yaml'), example.replace('Deployment/web', 'Deployment/shop'))
   const page = await openPage(`<kube-fold id="own" figure="own.yaml"></kube-fold>
