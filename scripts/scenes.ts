@@ -1,4 +1,4 @@
-/** Keeps the versions of the course's scenes in exercises/versions. See "Scenes and their versions" in CONTRIBUTING.md. */
+/** Keeps the versions of the course's scenes in exercises/versions. The README.md of that folder says when to run it. */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,4 @@
-/** The schema of a lesson's review tasks: `exercises/review/CHAPTER/LESSON.yaml`. CONTRIBUTING.md describes the fields. */
+/** The schema of a lesson's review tasks: `exercises/review/CHAPTER/LESSON.yaml`. README.md in this folder describes the fields. */
 import { z } from 'zod'
 
 const text = z.strictObject({ en: z.string().min(1), 'zh-cn': z.string().min(1) })

@@ -1,4 +1,4 @@
-/** Draws mutants from folders of source code, and reports those that no test catches. CONTRIBUTING.md describes the options. */
+/** Draws mutants from folders of source code, and reports those that no test catches. README.md in this folder describes the options. */
 import { globSync, mkdirSync, readFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
 import { dirname, join, normalize } from 'node:path'
