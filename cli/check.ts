@@ -40,7 +40,7 @@ import {
   stopAfterOf,
   timeoutOf,
 } from './check/flags.ts'
-import { ABOUT, DETAILS } from './check/help.ts'
+import { CHECK_HELP } from './check/help.ts'
 import { lintChoiceOf, listOfLints } from './check/lints.ts'
 import {
   annotations,
@@ -473,8 +473,7 @@ async function run(args: ParsedArgs): Promise<number> {
 export const check: Subcommand = {
   name: 'check',
   usage: 'PATH… [flags]',
-  summary: ABOUT,
-  details: DETAILS,
+  ...CHECK_HELP,
   flags: CHECK_FLAGS,
   maxPositionals: Number.POSITIVE_INFINITY,
   completion: 'file',

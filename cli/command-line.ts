@@ -1,84 +1,94 @@
 /** The `kubefold` command: selects a subcommand and turns its errors into exit codes. */
 import { errorText } from './check/report/printable.ts'
-import { EXIT, helpText, parseFlags, UsageError } from './command.ts'
-import { type CommandTable, helpCommand, loadCommand, overview } from './help.ts'
+import { EXIT, UsageError } from './command.ts'
+import {
+  type CommandGroups,
+  type CommandTable,
+  helpCommand,
+  loadCommand,
+  parseCommandLine,
+  printHelp,
+  printOverview,
+  tableOf,
+} from './help.ts'
 
-export const COMMANDS: CommandTable = {
-  check: [
-    'Deploy manifests to a simulated cluster and report what fails, and why.',
-    async () => (await import('./check.ts')).check,
-  ],
-  risks: [
-    'Try operations, faults and load on an application, and list its worst outages.',
-    async () => (await import('./risks.ts')).risks,
-  ],
-  init: [
-    'Write a kubefold.yaml that describes the applications in a folder.',
-    async () => (await import('./init.ts')).init,
-  ],
-  fetch: [
-    'Download the remote charts, bases and URLs that check needs into a cache.',
-    async () => (await import('./fetch.ts')).fetchCommand,
-  ],
-  snapshot: [
-    'Write the facts of your cluster to a file, to check against them in CI.',
-    async () => (await import('./snapshot.ts')).snapshotCommand,
-  ],
-  render: ['Print the objects that check would deploy, as YAML.', async () => (await import('./render.ts')).render],
-  explain: [
-    'Explain a rule of check, with an example and its fix, or list the rules.',
-    async () => (await import('./explain.ts')).explain,
-  ],
-  explore: [
-    'Search a cluster, a controller or a real operator for failures under faults.',
-    async () => (await import('./explore.ts')).explore,
-  ],
-  merge: [
-    'Combine the results of check, risks or explore with --shard into one report.',
-    async () => (await import('./merge.ts')).merge,
-  ],
-  serve: [
-    'Serve the API of a simulated cluster on localhost, for kubectl and other clients.',
-    async () => (await import('./serve.ts')).serve,
-  ],
-  ctl: [
-    'Control a served cluster: advance or pause its clock, crash nodes, save and restore it.',
-    async () => (await import('./ctl.ts')).ctl,
-  ],
-  envtest: [
-    "Print a folder for KUBEBUILDER_ASSETS, to run controller-runtime's envtest on kubefold.",
-    async () => (await import('./envtest/envtest.ts')).envtest,
-  ],
-  shell: [
-    'Open a shell with kubectl and helm on a simulated cluster, or run a script in it.',
-    async () => (await import('./shell.ts')).shell,
-  ],
-  drill: [
-    'Troubleshoot a generated incident in that shell, with hints and a post-mortem.',
-    async () => (await import('./drill.ts')).drill,
-  ],
-  course: [
-    'Serve the Kubernetes course on 127.0.0.1, to open in a browser.',
-    async () => (await import('./course.ts')).course,
-  ],
-  exercise: [
-    'Create a graded exercise for your own pages, or test one.',
-    async () => (await import('./exercise.ts')).exercise,
-  ],
-  grade: [
-    'Replay the solutions that learners have handed in, and write a gradebook.',
-    async () => (await import('./grade.ts')).grade,
-  ],
-  completion: [
-    'Print a completion script for bash, zsh or fish.',
-    async () => (await import('./completion.ts')).completionCommand(COMMANDS),
-  ],
-  version: [
-    'Print the versions of kubefold and of the simulated Kubernetes.',
-    async () => (await import('./version.ts')).version,
-  ],
-  help: ['Show the help of a command.', async () => helpCommand(COMMANDS)],
+/** @internal Exported for the test that generates docs/commands.md. */
+export const GROUPS: CommandGroups = {
+  'Find out what fails before you deploy': {
+    check: [
+      'Deploy manifests to a simulated cluster, and report what fails.',
+      async () => (await import('./check.ts')).check,
+    ],
+    risks: [
+      'List the worst outages that operations, faults and load can cause.',
+      async () => (await import('./risks.ts')).risks,
+    ],
+    init: [
+      'Write a kubefold.yaml, or a first Check, for your manifests.',
+      async () => (await import('./init.ts')).init,
+    ],
+    explain: [
+      'Explain a rule that a report names, with an example and its fix.',
+      async () => (await import('./explain.ts')).explain,
+    ],
+    render: ['Print the objects that check would deploy, as YAML.', async () => (await import('./render.ts')).render],
+  },
+  'Run those checks in CI': {
+    fetch: [
+      'Download remote charts and bases, so that check can run offline.',
+      async () => (await import('./fetch.ts')).fetchCommand,
+    ],
+    snapshot: [
+      'Save the facts of your cluster to a file, to check against them.',
+      async () => (await import('./snapshot.ts')).snapshotCommand,
+    ],
+    merge: ['Combine the results of several machines into one report.', async () => (await import('./merge.ts')).merge],
+  },
+  'Test a controller or another client of Kubernetes': {
+    explore: [
+      'Search for faults that break a controller or an operator.',
+      async () => (await import('./explore.ts')).explore,
+    ],
+    serve: [
+      'Serve a simulated cluster on localhost, for kubectl and others.',
+      async () => (await import('./serve.ts')).serve,
+    ],
+    ctl: ['Move the clock of a served cluster, inject faults, or save it.', async () => (await import('./ctl.ts')).ctl],
+    envtest: [
+      "Run the tests of controller-runtime's envtest on kubefold.",
+      async () => (await import('./envtest/envtest.ts')).envtest,
+    ],
+  },
+  'Learn or teach Kubernetes': {
+    course: ['Serve the Kubernetes course, to open in a browser.', async () => (await import('./course.ts')).course],
+    shell: [
+      'Open a shell with kubectl and helm on a simulated cluster.',
+      async () => (await import('./shell.ts')).shell,
+    ],
+    drill: [
+      'Troubleshoot a generated incident, with hints and a post-mortem.',
+      async () => (await import('./drill.ts')).drill,
+    ],
+    exercise: [
+      'Create a graded exercise of your own, or test one.',
+      async () => (await import('./exercise.ts')).exercise,
+    ],
+    grade: ['Grade the solutions that learners have handed in.', async () => (await import('./grade.ts')).grade],
+  },
+  'Get help with kubefold itself': {
+    help: ['Show the examples and flags of a command.', async () => helpCommand(GROUPS)],
+    version: [
+      'Print the versions of kubefold and of the simulated Kubernetes.',
+      async () => (await import('./version.ts')).version,
+    ],
+    completion: [
+      'Print a completion script for bash, zsh or fish.',
+      async () => (await import('./completion.ts')).completionCommand(COMMANDS),
+    ],
+  },
 }
+
+const COMMANDS: CommandTable = tableOf(GROUPS)
 
 const ALIASES: ReadonlyMap<string, string> = new Map([
   ['--help', 'help'],
@@ -89,15 +99,13 @@ const ALIASES: ReadonlyMap<string, string> = new Map([
 
 async function runCommand(name: string, argv: readonly string[]): Promise<number> {
   const command = await loadCommand(COMMANDS, name)
-  const args = parseFlags(command, argv)
-  if (!args.isSet('help')) return command.run(args)
-  console.log(helpText(command))
-  return EXIT.ok
+  const args = parseCommandLine(command, argv)
+  return args.isSet('help') ? printHelp(command, args) : command.run(args)
 }
 
 async function main([first, ...argv]: readonly string[]): Promise<number> {
   if (first === undefined) {
-    console.log(overview(COMMANDS))
+    printOverview(GROUPS)
     return EXIT.usage
   }
   const name = ALIASES.get(first) ?? first

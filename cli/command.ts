@@ -21,6 +21,9 @@ export interface Flag {
   /** The value is a comma-separated list. */
   readonly isList?: true
   readonly completion?: Completion
+  /** A typical value, for the manual. */
+  readonly example?: string
+  /** Full sentences. The first also stands alone, in the short help and in a shell's completion. */
   readonly help: string
 }
 
@@ -44,13 +47,35 @@ export interface NumberRange {
   readonly isInteger?: boolean
 }
 
-export interface Subcommand {
+export type Rows = readonly (readonly [string, string])[]
+
+/** A paragraph, a table with two columns, or lines that must not be wrapped. */
+export type Block =
+  | string
+  | { readonly title: string; readonly rows: Rows }
+  | { readonly title?: string; readonly code: string }
+
+/** What `kubefold help` and docs/commands.md say about a command, apart from its flags. */
+export interface CommandHelp {
+  readonly summary: string
+  readonly details?: readonly Block[]
+  /** The short help shows the first three. */
+  readonly examples?: readonly (readonly [purpose: string, commandLine: string])[]
+  /** The flags that the short help shows. Default: all. */
+  readonly commonFlags?: readonly string[]
+  /** The names of the flags, by a task that completes "Flags to …". */
+  readonly tasks?: Readonly<Record<string, readonly string[]>>
+  /** Follows the flags. docs/commands.md leaves it out, because the manual has a page for each of its topics. */
+  readonly appendix?: readonly Block[]
+  readonly exitCodes?: Readonly<Record<number, string>>
+  /** The pages in docs/ to read next. */
+  readonly pages?: readonly string[]
+}
+
+export interface Subcommand extends CommandHelp {
   readonly name: string
   /** The synopsis after the name, such as `PATH… [flags]`. */
   readonly usage: string
-  readonly summary: string
-  /** Further paragraphs for `--help`. */
-  readonly details?: string
   readonly flags: Readonly<Record<string, Flag>>
   /** Default: 0. */
   readonly maxPositionals?: number
@@ -77,21 +102,12 @@ export const flagsOf = (command: Syntax): Readonly<Record<string, Flag>> => ({
   help: { help: 'Show this help.' },
 })
 
-const flagRow = ([name, flag]: readonly [string, Flag]): readonly [string, string] => [
-  `${flag.short ? `-${flag.short}, ` : ''}--${name}${flag.value ? ` ${flag.value}` : ''}`,
-  flag.default ? `${flag.help} [default: ${flag.default}]` : flag.help,
-]
+export const firstSentenceOf = ({ help }: Flag): string => help.replace(/(?<=\.) .*/s, '')
 
 /** Formats rows as two aligned, indented columns. */
-export function columns(rows: readonly (readonly [string, string])[]): string {
+export function columns(rows: Rows): string {
   const width = Math.max(...rows.map(([left]) => left.length))
   return rows.map(([left, right]) => `  ${left.padEnd(width)}  ${right}`).join('\n')
-}
-
-export function helpText(command: Subcommand): string {
-  const { name, usage, summary, details } = command
-  const flags = `Flags:\n${columns(Object.entries(flagsOf(command)).map(flagRow))}`
-  return [`Usage: kubefold ${name} ${usage}`, summary, ...(details ? [details] : []), flags].join('\n\n')
 }
 
 function parseNumber(flag: string, text: string, range: NumberRange): number {

@@ -1,13 +1,17 @@
-/** `docs/commands.md` is generated from the commands' flag tables. Update it with `vitest run commands-doc --update`. */
+/** `docs/commands.md` is generated from the definitions of the commands. Update it with `vitest run commands-doc --update`. */
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 import { getOwn } from '../engine/std/own.ts'
-import type { Flag, Subcommand } from './command.ts'
-import { COMMANDS } from './command-line.ts'
-import { loadCommand } from './help.ts'
+import { shellWord } from '../engine/std/shell-word.ts'
+import type { Block, Flag, Subcommand } from './command.ts'
+import { GROUPS } from './command-line.ts'
+import { examplesText, flagDescription, flagGroupsOf, flagSyntax } from './help/text.ts'
+import { tableOf } from './help.ts'
 
-const commands = await Promise.all(Object.keys(COMMANDS).map((name) => loadCommand(COMMANDS, name)))
+type NamedFlag = readonly [name: string, flag: Flag]
+
+const commands = await Promise.all(Object.values(tableOf(GROUPS)).map(([, load]) => load()))
 
 const MARKER = '<!-- commands -->\n'
 
@@ -21,42 +25,75 @@ const toMarkdown = (help: string): string =>
     return match.startsWith('--') ? `\`${match}\`` : `\\${match}`
   })
 
-function flagItem([name, flag]: readonly [string, Flag]): string {
-  const syntax = flag.value ? `--${name} ${flag.value}` : `--${name}`
-  const sentences = [flag.help]
-  if (flag.default) sentences.push(`Default: \`${flag.default}\`.`)
-  if (flag.isRepeatable && !flag.help.includes('Repeatable')) sentences.push('Repeatable.')
-  return `- \`${syntax}\`: ${toMarkdown(sentences.join(' '))}`
+/** Breaks lines at 160 characters, but not inside a code span. */
+const wrapped = (text: string, indent = ''): string =>
+  text
+    .replace(/`[^`]*`/g, (span) => span.replaceAll(' ', '\0'))
+    .match(/\S.{0,156}(?= |$)/g)!
+    .join(`\n${indent}`)
+    .replaceAll('\0', ' ')
+
+const fenced = (language: string, code: string): string => `\`\`\`${language}\n${code}\n\`\`\``
+
+const item = (term: string, text: string): string => wrapped(`- \`${term}\`: ${text}`, '  ')
+
+const linkTo = (name: string): string => `[\`kubefold ${name}\`](#kubefold-${name})`
+
+function blockText(block: Block): string {
+  if (typeof block === 'string') return wrapped(toMarkdown(block))
+  if ('code' in block) return fenced('text', block.code)
+  return `${toMarkdown(block.title)}:\n\n${block.rows.map(([term, text]) => item(term, toMarkdown(text))).join('\n')}`
 }
+
+function flagItem([name, flag]: NamedFlag): string {
+  const sentences = [toMarkdown(flagDescription(flag))]
+  if (flag.default) sentences.push(`The default is \`${flag.default}\`.`)
+  if (flag.example) sentences.push(`Example: \`--${name} ${shellWord(flag.example)}\`.`)
+  return item(flagSyntax(name, flag), sentences.join(' '))
+}
+
+const ownerOf = ([name, flag]: NamedFlag): Subcommand =>
+  commands.find((command) => isDeepStrictEqual(getOwn(command.flags, name), flag))!
+
+const referenceTo = (owner: Subcommand, flags: readonly NamedFlag[]): string =>
+  `${flags.map(([name]) => `\`--${name}\``).join(', ')} ${flags.length > 1 ? 'work' : 'works'} as in ${linkTo(owner.name)}.`
 
 /** A flag that several commands define alike is described under the first of them, and the others link to that. */
 function flagParagraphs(command: Subcommand): string[] {
-  const byOwner = Map.groupBy(
-    Object.entries(command.flags),
-    ([name, flag]) => commands.find((other) => isDeepStrictEqual(getOwn(other.flags, name), flag))!,
-  )
-  const ownItems = byOwner.get(command)?.map(flagItem)
-  const list = ownItems ? [ownItems.join('\n')] : []
-  const shared = [...byOwner]
-    .filter(([owner]) => owner !== command)
-    .map(([owner, flags]) => {
-      const names = flags.map(([name]) => `\`--${name}\``).join(', ')
-      return `As for [${owner.name}](#kubefold-${owner.name}): ${names}.`
-    })
-  return [...list, ...shared]
+  return flagGroupsOf(command).flatMap(({ task, flags }) => {
+    const byOwner = Map.groupBy(
+      flags.filter(([name]) => name !== 'help'),
+      ownerOf,
+    )
+    const items = byOwner.get(command)?.map(flagItem) ?? []
+    for (const [owner, shared] of byOwner)
+      if (owner !== command) items.push(wrapped(`- ${referenceTo(owner, shared)}`, '  '))
+    return items.length === 0 ? [] : [task ? `### Flags to ${task}` : 'Flags:', items.join('\n')]
+  })
 }
 
 function section(command: Subcommand): string {
-  const { name, usage, summary, details, actions } = command
-  const synopsis = [`kubefold ${name} ${usage}`]
-  // The details of a command with actions start with the list of them.
-  if (actions && details) synopsis.push(details.split('\n\n')[0]!)
-  const fenced = ['```text', synopsis.join('\n\n'), '```'].join('\n')
-  return [`## kubefold ${name}`, toMarkdown(summary), fenced, ...flagParagraphs(command)].join('\n\n')
+  const { name, usage, summary, details = [], examples, exitCodes, pages } = command
+  return [
+    `## kubefold ${name}`,
+    fenced('text', `kubefold ${name} ${usage}`),
+    ...[summary, ...details].map(blockText),
+    ...(examples ? [fenced('sh', examplesText(examples))] : []),
+    ...(exitCodes ? [blockText({ title: 'Exit codes', rows: Object.entries(exitCodes) })] : []),
+    ...(pages ? [wrapped(`Read more in ${pages.map((page) => `[${page}](${page})`).join(', ')}.`)] : []),
+    ...flagParagraphs(command),
+  ].join('\n\n')
 }
+
+const contents = Object.entries(GROUPS).flatMap(([title, table]) => [
+  `**${title}**`,
+  Object.entries(table)
+    .map(([name, [summary]]) => `- ${linkTo(name)}: ${summary}`)
+    .join('\n'),
+])
 
 test('docs/commands.md is current', async () => {
   const [introduction] = readFileSync(new URL('../docs/commands.md', import.meta.url), 'utf8').split(MARKER)
-  const sections = commands.map(section)
-  await expect(`${introduction}${MARKER}\n${sections.join('\n\n')}\n`).toMatchFileSnapshot('../docs/commands.md')
+  const parts = [...contents, ...commands.map(section)]
+  await expect(`${introduction}${MARKER}\n${parts.join('\n\n')}\n`).toMatchFileSnapshot('../docs/commands.md')
 })

@@ -27,13 +27,15 @@ async function completionScript(table: CommandTable, shell: string | undefined):
 export const completionCommand = (table: CommandTable): Subcommand => ({
   name: 'completion',
   usage: SHELLS.join('|'),
-  summary: 'Prints a script that completes the commands, flags and flag values of kubefold.',
-  details: `To enable it:
-  bash  add to ~/.bashrc:                 eval "$(kubefold completion bash)"
-  zsh   add to ~/.zshrc, after compinit:  eval "$(kubefold completion zsh)"
-  fish  run once:                         kubefold completion fish > ~/.config/fish/completions/kubefold.fish
-
-A shell starts faster if you save the script to a file and source that. Save it again after an upgrade.`,
+  summary: 'Prints a script that completes the commands, flags and flag values of kubefold when you press Tab.',
+  details: [
+    'Your shell starts faster if you save the script to a file and source that. Save it again after you upgrade kubefold.',
+  ],
+  examples: [
+    ['For bash, add this line to ~/.bashrc.', 'eval "$(kubefold completion bash)"'],
+    ['For zsh, add this line to ~/.zshrc, after compinit.', 'eval "$(kubefold completion zsh)"'],
+    ['For fish, run this once.', 'kubefold completion fish > ~/.config/fish/completions/kubefold.fish'],
+  ],
   flags: {},
   maxPositionals: 1,
   completion: SHELLS,

@@ -27,9 +27,17 @@ async function run(args: ParsedArgs): Promise<number> {
 export const course: Subcommand = {
   name: 'course',
   usage: '[flags]',
-  summary: 'Serve the Kubernetes course on 127.0.0.1, to open in a browser.',
+  summary:
+    'Serves the Kubernetes course on 127.0.0.1, to open in a browser. The site also has the playground and this manual.',
+  examples: [['Print the address of the course, and serve it until you press Ctrl-C.', 'kubefold course']],
+  pages: ['course.md'],
   flags: {
-    port: { value: 'N', default: '4321', help: 'The first port to try; 0 picks any free port.' },
+    port: {
+      value: 'N',
+      default: '4321',
+      example: '8080',
+      help: 'Listen on this port, or on a later one if it is in use. With 0, the system chooses a free port.',
+    },
   },
   run,
 }

@@ -4,7 +4,7 @@
  */
 import { describeFault, FAULT_KINDS, isFaultKind, targetTypeOf } from '../engine/search/faults/catalogue.ts'
 import { CLIENT_FAULT_KINDS, CLIENT_FAULTS } from '../engine/search/faults/client-faults.ts'
-import { columns, EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
+import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { ControlError, type ControlRequest, callServer } from './ctl/client.ts'
 import { faultTable, rejectSelectorFlags, SELECTOR_FLAGS, selectorOf, USER_PREFIX } from './ctl/client-faults.ts'
 import { findConnection } from './ctl/connection.ts'
@@ -98,7 +98,7 @@ const ACTIONS: ReadonlyMap<string, Action> = new Map(
     },
     why: {
       parameters: ['[SUBJECT...]'],
-      help: 'Explains what is wrong in the cluster, or with pod/NAME, a URL or the like.',
+      help: 'Explains what is wrong in the cluster, or with one subject, such as pod/NAME or a URL.',
       run: async (call, _values, args) => whyOutput(await call(whyRequest(args))),
     },
     advance: {
@@ -124,7 +124,7 @@ const ACTIONS: ReadonlyMap<string, Action> = new Map(
     snapshot: { parameters: ['FILE'], help: 'Saves the whole cluster, including its Secrets.', run: snapshot },
     restore: {
       parameters: ['FILE'],
-      help: 'Returns the cluster and its clock to a snapshot. Watches expire.',
+      help: 'Returns the cluster and its clock to a snapshot. Open watches expire, so clients list again.',
       run: restore,
     },
   }),
@@ -166,24 +166,55 @@ async function run(args: ParsedArgs): Promise<number> {
 export const ctl: Subcommand = {
   name: 'ctl',
   usage: 'ACTION [ARGUMENT...] [flags]',
-  summary: 'Controls the cluster of a running `kubefold serve`, which it finds through the kubeconfig.',
-  details: `${columns([...ACTIONS].map(([name, { parameters = [], help }]) => [`${name} ${parameters.join(' ')}`, help]))}
-
-Faults:
-${columns(FAULT_KINDS.map((kind) => [kind, describeFault(kind)]))}
-
-Faults of a real client, whose TARGET is user/NAME:
-${columns(CLIENT_FAULT_KINDS.map((kind) => [kind, CLIENT_FAULTS[kind].description]))}
-
-The user must be a cluster administrator.
-Exit codes: 0 done, 1 the server is unreachable or refused the action, 2 the command line or the kubeconfig is invalid.`,
+  summary: 'Controls the cluster of a running `kubefold serve`.',
+  details: [
+    "The command finds the server through your kubeconfig, as kubectl does. The kubeconfig's user must be a cluster administrator.",
+    {
+      title: 'Actions',
+      rows: [...ACTIONS].map(([name, { parameters = [], help }]) => [[name, ...parameters].join(' '), help]),
+    },
+    'The TARGET of a fault is a part of the cluster, such as a node. It can also be `user/NAME`, which stands for a real client that connects as that user, such as your controller.',
+  ],
+  examples: [
+    ['Cut the power of a node.', 'kubefold ctl crash-node node-2'],
+    ['Skip ten minutes, to see its Pods replaced.', 'kubefold ctl advance 10m'],
+    [
+      'Fail the next write to a Pod by the user "operator".',
+      'kubefold ctl inject ServerError user/operator --resource pods',
+    ],
+    ['Find out what is wrong in the cluster, and how to fix it.', 'kubefold ctl why --fix'],
+  ],
+  commonFlags: ['kubeconfig', 'context'],
+  tasks: {
+    'find the server': ['kubeconfig', 'context'],
+    'aim a fault at a real client': Object.keys(SELECTOR_FLAGS),
+    'ask why': Object.keys(WHY_FLAGS),
+  },
+  appendix: [
+    { title: 'Faults of the cluster', rows: FAULT_KINDS.map((kind) => [kind, describeFault(kind)]) },
+    {
+      title: 'Faults of a real client, whose TARGET is user/NAME',
+      rows: CLIENT_FAULT_KINDS.map((kind) => [kind, CLIENT_FAULTS[kind].description]),
+    },
+  ],
+  exitCodes: {
+    0: 'The action was done.',
+    1: 'The server cannot be reached, or it refused the action.',
+    2: 'The command line or the kubeconfig is invalid.',
+  },
+  pages: ['serve.md', 'faults.md'],
   flags: {
     kubeconfig: {
       value: 'FILE',
       completion: 'file',
-      help: 'The kubeconfig, instead of $KUBECONFIG or ~/.kube/config.',
+      example: 'kubeconfig.yaml',
+      help: 'Find the server through this kubeconfig. The default is the variable KUBECONFIG, or else `~/.kube/config`.',
     },
-    context: { value: 'NAME', help: 'The context to use, instead of the current one.' },
+    context: {
+      value: 'NAME',
+      example: 'kubernetes-admin@kubefold',
+      help: 'Use this context instead of the current one.',
+    },
     ...SELECTOR_FLAGS,
     ...WHY_FLAGS,
   },

@@ -6,10 +6,11 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { World } from '../engine/cluster/world.ts'
 import { drillWorld } from '../exercises/drills/index.ts'
-import { helpText, parseFlags } from './command.ts'
+import { parseFlags } from './command.ts'
 import { newAttempt } from './drill/attempt.ts'
 import { recentDrills, rememberDrill } from './drill/history.ts'
 import { drill as command, drillOf } from './drill.ts'
+import { helpText } from './help/text.ts'
 import { playScript } from './shell/play-script.ts'
 import { readScript } from './shell/script.ts'
 
@@ -59,7 +60,7 @@ test.each([
 })
 
 test('the help lists the commands of a drill and its exit codes', () => {
-  expect(helpText(command)).toMatch(/drill give-up.*exit code is 0 if the incident is resolved/s)
+  expect(helpText(command)).toMatch(/drill give-up.*Exit codes:\n +0 +The incident is resolved/s)
 })
 
 describe('a script', () => {

@@ -1,8 +1,10 @@
 /** `kubefold drill`: a generated incident to troubleshoot, in the terminal of `kubefold shell`. */
+
 import { randomInt } from 'node:crypto'
 import { withInternet } from '../engine/cluster/internet.ts'
 import type { World } from '../engine/cluster/world.ts'
 import type { Locale } from '../engine/grading/messages.ts'
+import { BUG } from './help/shared.ts'
 import '../engine/parts/index.ts'
 import { buildDrill, chooseDrill, type Drill, drillWorld } from '../exercises/drills/index.ts'
 import { APPLICATIONS, LEVELS, type Level, TOPICS } from '../exercises/drills/topics.ts'
@@ -10,7 +12,7 @@ import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts
 import { loadInstalledDescriptions } from './descriptions.ts'
 import { type Attempt, newAttempt } from './drill/attempt.ts'
 import { recentDrills, rememberDrill } from './drill/history.ts'
-import { briefingText, commandList } from './drill/report.ts'
+import { briefingText, commandRows } from './drill/report.ts'
 import { type Guard, newGuard } from './guard.ts'
 import { liveWorld } from './live-world.ts'
 import { runInteractive } from './shell/interactive.ts'
@@ -92,26 +94,55 @@ export const drill: Subcommand = {
   name: 'drill',
   usage: '[CODE] [flags]',
   summary: 'Generates an incident on a simulated cluster, and opens a shell in which you find and fix its causes.',
-  details: `A CODE opens a drill that was shared with you. Besides those of \`kubefold shell\`, the shell has these commands:
-${commandList('en')}
-Ctrl-D ends the drill. Piped input runs as a script, as in \`kubefold shell\`.
-
-Topics: ${TOPICS.join(', ')}
-
-The exit code is 0 if the incident is resolved, 1 if it is not or you gave up, 2 for a usage error, and 3 after an internal error.`,
+  details: [
+    'Each drill has a CODE, with which you can repeat or share it. Ctrl-D ends the drill. Piped input runs as a script, as in `kubefold shell`.',
+    { title: 'Besides the commands of `kubefold shell`, you can type', rows: commandRows('en') },
+  ],
+  examples: [
+    ['Start a random drill.', 'kubefold drill'],
+    ['Practice Services, in an incident with two causes.', 'kubefold drill --topic services --level 2'],
+    ['Open a drill that was shared with you.', 'kubefold drill 11-qcno'],
+  ],
+  commonFlags: ['topic', 'app', 'level', 'lang'],
+  exitCodes: {
+    0: 'The incident is resolved.',
+    1: 'It is not resolved, or you gave up.',
+    2: 'The command line is invalid.',
+    3: BUG,
+  },
+  pages: ['course.md'],
   flags: {
-    topic: { value: 'TOPIC', completion: TOPICS, help: 'The topic of at least one cause. By default, any topic.' },
+    topic: {
+      value: 'TOPIC',
+      completion: TOPICS,
+      example: 'services',
+      help: `Practice this topic, such as services or storage. At least one cause of the incident belongs to it. The topics are ${TOPICS.join(', ')}.`,
+    },
     app: {
       value: 'NAME',
       completion: APPLICATIONS,
-      help: `The application: ${APPLICATIONS.join(', ')}. By default they take turns, and with --seed it is web.`,
+      example: 'queue',
+      help: `Break this application: ${APPLICATIONS.join(', ')}. By default, the applications take turns. With --seed, the default is web.`,
     },
-    level: { value: 'N', default: '1', completion: LEVELS.map(String), help: 'The number of causes, from 1 to 3.' },
+    level: {
+      value: 'N',
+      default: '1',
+      completion: LEVELS.map(String),
+      example: '2',
+      help: 'Give the incident N causes, from 1 to 3.',
+    },
     seed: {
       value: 'N',
-      help: 'The seed from which the drill is drawn. By default, a random drill without the causes of your last ones.',
+      example: '7',
+      help: 'Choose the drill with this seed, so that everyone gets the same one. By default, the drill is random, and avoids the causes of your last drills.',
     },
-    lang: { value: 'LANG', default: 'en', completion: LANGUAGES, help: 'The language of the drill: en or zh-cn.' },
+    lang: {
+      value: 'LANG',
+      default: 'en',
+      completion: LANGUAGES,
+      example: 'zh-cn',
+      help: 'Show the drill in this language: en or zh-cn.',
+    },
     speed: SPEED_FLAG,
   },
   maxPositionals: 1,

@@ -87,27 +87,44 @@ function run(args: ParsedArgs): number {
 export const exercise: Subcommand = {
   name: 'exercise',
   usage: 'new|test|show DIR... [flags]',
-  summary: 'Creates a graded exercise for the <kube-fold> element, or tests one.',
-  details: `  new DIR   Writes a working example to DIR, which must be empty or not exist yet.
-  test DIR  Proves that no task is met at the start, that solution.sh and each script in alternatives/ meet every task,
-            and that each script in mistakes/ gets the feedback that it names.
-            Warns about each command of a solution that fails without a comment such as "# exit 1", and about a
-            solution that ends with "sleep". Each script is graded after its cluster has settled.
-            With --mutate, it instead derives wrong solutions from solution.sh, and reports each that meets every task.
-            It also reports equal spellings, such as 2048Mi for 2Gi, that are rejected. It accepts several folders.
-  show DIR  Prints the texts and the solution, with the values of the variant that --variant names.
-
-Exit codes: 0 all tests passed, 1 a test failed, 2 the command line or a file is invalid.
-The format is described in docs/exercise-reference.md.`,
+  summary: 'Creates a graded exercise that you can put on your own web page, or tests one.',
+  details: [
+    {
+      title: 'Actions',
+      rows: [
+        ['new DIR', 'Writes a working example to DIR, which must be new or empty.'],
+        ['test DIR...', 'Tests that each exercise is graded correctly.'],
+        ['show DIR...', 'Prints the texts and the solution, with the values of one variant filled in.'],
+      ],
+    },
+    '`test` proves three things. No task is met at the start. solution.sh and each script in alternatives/ meet every task. Each script in mistakes/ gets the feedback that it names. A script is graded after its cluster has settled.',
+  ],
+  examples: [
+    ['Start an exercise from a working example.', 'kubefold exercise new scale-up'],
+    ['Test that it is graded correctly.', 'kubefold exercise test scale-up'],
+    ['Look for wrong solutions that it accepts.', 'kubefold exercise test scale-up --mutate'],
+  ],
+  exitCodes: { 0: 'All tests passed.', 1: 'A test failed.', 2: 'The command line or a file is invalid.' },
+  pages: ['teaching.md', 'exercise-reference.md'],
   flags: {
     seeds: {
       value: 'N',
       default: '5',
-      help: 'Test the solution with this many seeds. Each further seed takes the next variant.',
+      example: '20',
+      help: 'Test the solution with N random seeds. If the exercise has variants, each further seed also takes the next variant.',
     },
-    variant: { value: 'N', default: '0', help: 'Show or test this variant of an exercise that has "vary".' },
-    strict: { help: 'Fail instead of warning about an unexpected exit code or a final "sleep".' },
-    mutate: { help: 'Test the checks with wrong versions and equal spellings of solution.sh.' },
+    variant: {
+      value: 'N',
+      default: '0',
+      example: '3',
+      help: 'Show or test the variant with this number. An exercise has variants if it has the field `vary`.',
+    },
+    strict: {
+      help: 'Fail on warnings too. `test` warns if a command of a solution fails without a comment such as `# exit 1`, or if a solution ends with `sleep`.',
+    },
+    mutate: {
+      help: 'Look for wrong solutions that the exercise accepts. kubefold makes small changes to solution.sh, and reports each changed script that still meets every task. It also reports equal spellings, such as 2048Mi for 2Gi, that the exercise rejects.',
+    },
   },
   maxPositionals: Number.POSITIVE_INFINITY,
   actions: [...ACTIONS.keys()],

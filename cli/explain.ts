@@ -69,13 +69,15 @@ function run({ positionals: [typed] }: ParsedArgs): number {
 export const explain: Subcommand = {
   name: 'explain',
   usage: '[RULE]',
-  summary: 'Explains a rule of `kubefold check`, with a failing example and its fix. Without RULE, lists all rules.',
-  details: `RULE is the name that a report shows in brackets after a finding. The name of a group lists its rules.
-
-Examples:
-  kubefold explain missing-object
-  kubefold explain scenario-drain
-  kubefold explain security`,
+  summary: 'Explains a rule of `kubefold check`, with a failing example and its fix.',
+  details: [
+    'RULE is the name that a report shows in brackets after a finding. Without RULE, the command lists all rules.',
+  ],
+  examples: [
+    ['Explain a finding that ends with [missing-object].', 'kubefold explain missing-object'],
+    ['List the rules of one group.', 'kubefold explain security'],
+  ],
+  pages: ['rules.md', 'lints.md'],
   flags: {},
   maxPositionals: 1,
   completion: RULE_NAMES,

@@ -2,8 +2,10 @@
  * `kubefold explore`: searches for a run that violates a cluster property. Each run injects random faults and user actions, then repairs
  * the faults and waits for recovery. A counterexample is shrunk and printed so that it can be replayed.
  */
+
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { EXPLORATION_FLAGS, EXPLORE_FLAGS, isExploration, rangeOf } from './explore/flags.ts'
+import { EXPLORE_HELP } from './explore/help.ts'
 import { jobManifest } from './explore/job.ts'
 import { presetTarget } from './explore/preset.ts'
 import { listProperties } from './explore/properties.ts'
@@ -47,28 +49,7 @@ export const explore: Subcommand = {
   usage: '[FILE] [flags]',
   maxPositionals: 1,
   completion: 'file',
-  summary:
-    'Injects random faults into a simulated cluster, searches for a violated property, and shrinks the counterexample.',
-  details: `FILE is a JavaScript or TypeScript module that default-exports the options of the library's explore(). Its controllers
-are tested at each crash point, with stale caches and with missed events. --runs then adds runs with random faults.
-
-FILE may instead be an Exploration (.yaml, .yml or .json), which names a real program such as an operator. kubefold starts
-it, and crashes it, fails its writes and delays its watches. The program may dial the addresses of simulated Pods on your
-network, unless you pass --loopback. --jobs is then the number of runs at a time.
-
-Examples:
-  kubefold explore exploration.yaml                    test an operator in any language
-  kubefold explore operator.mjs                        test your own controller
-  kubefold explore --time 10m                          search on all cores for ten minutes
-  kubefold explore --runs 20000 --shard 1/4 > 1.json   do a quarter of the runs, for \`kubefold merge\`
-  kubefold explore --runs 20000 --emit-job --shards 8  print a Kubernetes Job that runs the shards
-
-Exit codes:
-  0  no violation was found
-  1  a violation was found, or --require-coverage is not met
-  2  the command line is invalid
-  3  internal error
-  4  an Exploration is inconclusive: an expectation was never tested, or no fault was injected`,
+  ...EXPLORE_HELP,
   flags: EXPLORE_FLAGS,
   run,
 }

@@ -1,9 +1,11 @@
 /** `kubefold fetch`: downloads the remote sources of a repository into the cache. */
+
 import { filesAfterFetch } from './check/access.ts'
 import { CHECK_FLAGS, SOURCE_FLAGS } from './check/flags.ts'
 import { check, optionsOf } from './check.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand } from './command.ts'
 import { CACHE_FLAG, NETWORK_FLAGS } from './fetch/flags.ts'
+import { BUG, INPUT_TASKS } from './help/shared.ts'
 import { flagWords } from './parallel/flags.ts'
 
 async function run(args: ParsedArgs): Promise<number> {
@@ -25,31 +27,35 @@ export const fetchCommand: Subcommand = {
   name: 'fetch',
   usage: '[PATH…] [flags]',
   summary: 'Downloads the charts, OCI artifacts, git repositories and URLs that the manifests in PATH refer to.',
-  details: `Later runs of \`kubefold check\` find them in the cache, and use no network. \`kubefold check --fetch\` does both steps.
-Ranges, tags and branches are resolved again each time. Without a PATH, the sources of the Config are used, or else the
-current folder.
-
-Only HTTPS and SSH to public addresses are allowed, unless --allow-host or --mirror names the host. The logins of Helm,
-Docker and git are used, and so are HTTPS_PROXY and NO_PROXY.
-
-Examples:
-  kubefold fetch .
-  kubefold fetch . --base origin/main
-  kubefold fetch . --cache .cache/kubefold --allow-host charts.corp.example
-  kubefold fetch . --mirror ghcr.io=registry.corp.example/ghcr
-
-Exit codes:
-  0  every source is in the cache
-  1  a source does not exist, or could not be fetched
-  2  the command line or the Config is wrong, or the cache cannot be written
-  3  internal error`,
+  details: [
+    'The downloads are stored in a cache, so later runs of `kubefold check` need no network. `kubefold check --fetch` does both steps at once. Version ranges, tags and branches are resolved again each time that you fetch. Without a PATH, the command uses the sources that kubefold.yaml lists, or else the current folder.',
+    'A pull request can name any address, so kubefold allows only HTTPS and SSH to public addresses, unless --allow-host or --mirror names the host. It uses your logins of Helm, Docker and git, and the variables HTTPS_PROXY and NO_PROXY.',
+  ],
+  examples: [
+    ['Download everything that the repository needs.', 'kubefold fetch .'],
+    ['Also download what the main branch needs, to check a change.', 'kubefold fetch . --base origin/main'],
+    ['Allow a chart repository on a private network.', 'kubefold fetch . --allow-host charts.corp.example'],
+    ['Download from a mirror of ghcr.io.', 'kubefold fetch . --mirror ghcr.io=registry.corp.example/ghcr'],
+  ],
+  commonFlags: ['base', 'fetch-images', 'values', 'mirror'],
+  tasks: { 'choose what is downloaded': ['base', 'fetch-images'], ...INPUT_TASKS },
+  exitCodes: {
+    0: 'Every source is in the cache.',
+    1: 'A source does not exist, or could not be downloaded.',
+    2: 'The command line or kubefold.yaml is invalid, or the cache cannot be written.',
+    3: BUG,
+  },
+  pages: ['sources.md'],
   flags: {
     'fetch-images': {
-      help: 'Also ask the registries about images, and store the answers for `check --fetch-images --shard`.',
+      help: 'Also ask the registries about the images. The answers are stored for `kubefold check --fetch-images --shard`, because a shard does not use the network.',
     },
     cache: CACHE_FLAG,
     ...NETWORK_FLAGS,
-    base: CHECK_FLAGS.base!,
+    base: {
+      ...CHECK_FLAGS.base!,
+      help: 'Also download what the files at this git ref need. Use it before `kubefold check --base`.',
+    },
     ...SOURCE_FLAGS,
   },
   maxPositionals: Number.POSITIVE_INFINITY,

@@ -123,36 +123,59 @@ export const grade: Subcommand = {
   name: 'grade',
   usage: 'FILE|DIR... [flags]',
   summary: 'Replays the sessions that learners have handed in, grades them again, and writes a gradebook.',
-  details: `A learner downloads one file with "Hand in your solutions", in the course's menu "Export or import" or below the tasks
-of a <kube-fold> element. Each exercise counts from 0 to 1, with the learner's best session. Scores in a file are never read.
-
-Exit codes: 0 everything was graded, whatever the scores; 1 a file or a session was skipped, and the rest was graded;
-2 the command line or an exercise is invalid. docs/teaching.md says what a grade proves.`,
+  details: [
+    'A session is the record of what a learner did in one exercise. Each learner downloads their sessions as one file, with "Hand in your solutions". That button is in the menu "Export or import" of the course, and below the tasks of an exercise on your own page.',
+    "Each exercise counts from 0 to 1, and the learner's best session counts. kubefold computes every score itself, and never reads one from a file.",
+  ],
+  examples: [
+    [
+      'Grade every file in a folder, and write a table for a spreadsheet.',
+      'kubefold grade submissions/ --csv grades.csv',
+    ],
+    ['Grade your own exercises too.', 'kubefold grade submissions/ --exercises exercises/'],
+    ['Grade only the exercises about Pods.', "kubefold grade submissions/ --only 'pods/*'"],
+  ],
+  commonFlags: ['exercises', 'only', 'csv', 'json'],
+  exitCodes: {
+    0: 'Everything was graded, whatever the scores are.',
+    1: 'A file or a session was skipped. The rest was graded.',
+    2: 'The command line or an exercise is invalid.',
+  },
+  pages: ['teaching.md'],
   flags: {
     exercises: {
       value: 'DIR',
       isRepeatable: true,
       completion: 'folder',
-      help: 'Your own exercise, or a folder of them. Repeatable.',
+      example: 'exercises',
+      help: 'Also grade your own exercises. DIR is one exercise, or a folder of them.',
     },
     only: {
       value: 'GLOB',
       isRepeatable: true,
-      help: "Grade only the exercises whose id matches, such as 'pods/*' or drill/CODE. Repeatable.",
+      example: 'pods/*',
+      help: 'Grade only the exercises whose id matches this pattern. The id of a drill is `drill/CODE`.',
     },
-    current: { help: 'Skip sessions from an earlier version of an exercise.' },
-    csv: { value: 'FILE', completion: 'file', help: 'Also write the gradebook to this file, for a spreadsheet.' },
-    json: { help: 'Print JSON, with the result of each task, instead of the table.' },
-    jobs: { ...JOBS_FLAG, help: 'The number of sessions to replay at once. By default, one for each core.' },
+    current: { help: 'Skip the sessions that were recorded with an earlier version of their exercise.' },
+    csv: {
+      value: 'FILE',
+      completion: 'file',
+      example: 'grades.csv',
+      help: 'Also write the gradebook to this file, for a spreadsheet.',
+    },
+    json: { help: 'Print JSON instead of the table. It has the result of each task.' },
+    jobs: { ...JOBS_FLAG, help: 'Replay N sessions at a time. The default is one for each core.' },
     timeout: {
       value: 'SECONDS',
       default: '120',
-      help: `Skip a session whose replay takes longer, and the rest of a file after ${TIMEOUTS_PER_FILE} times as long.`,
+      example: '300',
+      help: `Skip a session if its replay takes longer than this. If one file takes ${TIMEOUTS_PER_FILE} times as long, skip the rest of that file.`,
     },
     course: {
       value: 'DIR',
       completion: 'folder',
-      help: 'The built course that the learners used. By default, the installed one.',
+      example: 'site',
+      help: 'Grade against the built course in this folder. Use it if the learners had another version than the installed one.',
     },
   },
   maxPositionals: Number.POSITIVE_INFINITY,

@@ -59,14 +59,21 @@ function run(args: ParsedArgs): number | Promise<number> {
 export const init: Subcommand = {
   name: 'init',
   usage: '[DIR] [flags]',
-  summary: 'Writes a kubefold.yaml, or a first Check, for the manifests in DIR (default: the current folder).',
-  details: `The file lists the applications, the images that run as stand-ins, the inferred nodes and the objects that are assumed to exist.
-Its entries are commented out, so \`kubefold check\` gives the same result until you enable some.
-With --check, it writes checks/NAME.yaml instead: a Check with traffic, a rollout and faults for the largest application in DIR, which may also be a file.`,
+  summary: 'Writes a kubefold.yaml, or a first Check, for the manifests in DIR. The default is the current folder.',
+  details: [
+    'Manifests do not say everything, so `kubefold check` has to assume some things, such as the nodes of your cluster. kubefold.yaml is the file in which you state the facts instead. The file that this command writes lists your applications, the images that kubefold has no model of, the nodes that it chose, and the objects that it assumed to exist. The entries are commented out, so the result stays the same until you enable some.',
+    'With --check, the command writes `checks/NAME.yaml` instead. That is a Check, a test which sends traffic to the largest application in DIR during a rollout and faults. DIR can then also be a file.',
+  ],
+  examples: [
+    ['Write a kubefold.yaml for the repository.', 'kubefold init'],
+    ['Write a first Check for the manifests in deploy/.', 'kubefold init deploy/ --check'],
+  ],
+  commonFlags: ['check', 'force', 'stdout'],
+  pages: ['config.md', 'traffic.md'],
   flags: {
     cache: CACHE_FLAG,
-    check: { help: 'Write a Check instead of a kubefold.yaml.' },
-    force: { help: 'Overwrite an existing file.' },
+    check: { help: 'Write a first Check instead of a kubefold.yaml.' },
+    force: { help: 'Overwrite the file if it exists.' },
     stdout: { help: 'Print the file instead of writing it.' },
   },
   maxPositionals: 1,

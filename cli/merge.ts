@@ -44,26 +44,31 @@ export const merge: Subcommand = {
   name: 'merge',
   usage: 'FILE… [flags]',
   summary:
-    'Combines the results of `kubefold check`, `kubefold risks` or `kubefold explore` with --shard into the report of the whole search.',
-  details: `A FILE is the output of one or more shards, or - for standard input. Other lines in it are ignored, so it may be a log.
-Shards of \`kubefold check\` and \`kubefold risks\` are merged in a folder that has the same files as the shards had.
-
-Examples:
-  kubefold merge shard-*.json
-  kubectl logs -l job-name=kubefold-explore --tail=-1 --ignore-errors | kubefold merge -
-
-The exit code is that of the whole search. It is 2 if a shard is missing, given twice, or part of another search.
-One log may repeat a result or have a cut-off copy of it, because a Job may run a shard more than once.`,
+    'Combines the results of check, risks or explore with --shard into one report, as if one machine had done all the work.',
+  details: [
+    'Each FILE holds the output of one or more shards, and `-` reads standard input. Other lines are ignored, so a FILE can be a log. A log may repeat a result or have a cut-off copy of it, because a Job can run a shard more than once.',
+    'For shards of `kubefold check` and `kubefold risks`, run this command in a folder with the same manifests that the shards read.',
+    'The exit code is that of the whole search. It is 2 if a shard is missing, is given twice, or belongs to another search.',
+  ],
+  examples: [
+    ['Combine the files to which the shards wrote their output.', 'kubefold merge shard-*.json'],
+    [
+      'Combine the logs of the Job that --emit-job printed.',
+      'kubectl logs -l job-name=kubefold-explore --tail=-1 | kubefold merge -',
+    ],
+  ],
+  pages: ['ci.md'],
   flags: {
-    json: { help: 'Print the report as JSON.' },
+    json: { help: 'Print the report as JSON instead of text.' },
     report: {
       value: 'FILES',
       isRepeatable: true,
       isList: true,
       completion: 'file',
-      help: 'For check: also write reports, separated by commas: .sarif, .xml (JUnit), .md, .html or .json. For risks: the same except .xml. For an Exploration: .xml or .json.',
+      example: 'report.html,report.sarif',
+      help: 'Also write the report to files, such as report.html. The formats are those of --report in the command that the shards ran. Separate the files with commas.',
     },
-    verbose: { help: 'For check: print every warning, assumption and skipped file in full.' },
+    verbose: { help: 'Print everything in full. This applies only to the shards of `kubefold check`.' },
   },
   maxPositionals: Number.POSITIVE_INFINITY,
   completion: 'file',

@@ -1,4 +1,5 @@
 /** `kubefold render`: prints the objects that `kubefold check` would deploy. */
+
 import { findingText, placeText } from '../engine/check/model/finding.ts'
 import { type Rendering, renderSources } from '../engine/check/render.ts'
 import { unique } from '../engine/std/lists.ts'
@@ -7,6 +8,7 @@ import { errorText } from './check/report/printable.ts'
 import { check, optionsOf, withFetched } from './check.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand } from './command.ts'
 import { CACHE_FLAG, NETWORK_FLAGS } from './fetch/flags.ts'
+import { BUG, INPUT_TASKS } from './help/shared.ts'
 import { flagWords } from './parallel/flags.ts'
 import { requireEmptyFolder, writeFolder, yamlStream } from './render/output.ts'
 
@@ -14,14 +16,18 @@ import { requireEmptyFolder, writeFolder, yamlStream } from './render/output.ts'
 const RENDER_FLAGS: Subcommand['flags'] = {
   application: {
     value: 'NAME',
-    help: 'Print only this application, as check names it. The last part of the name is enough.',
+    example: 'web',
+    help: 'Print only this application. Give its name as `kubefold check` shows it, or the last part of that name.',
   },
   output: {
     value: 'DIR',
     completion: 'file',
-    help: 'Write ENVIRONMENT/APPLICATION.yaml files to this new or empty folder.',
+    example: '../rendered',
+    help: 'Write files to this folder instead of printing. Each application becomes ENVIRONMENT/APPLICATION.yaml. The folder must be new or empty.',
   },
-  'show-secrets': { help: 'Print the data of Secrets, and its copies, instead of ***.' },
+  'show-secrets': {
+    help: 'Print the values of Secrets. By default, these values and their copies in other objects are replaced with `***`.',
+  },
 }
 
 function printProblems({ findings, standIns }: Rendering): void {
@@ -52,26 +58,42 @@ export const render: Subcommand = {
   name: 'render',
   usage: '[PATH…] [flags]',
   summary: 'Prints the objects that `kubefold check` would deploy, as YAML.',
-  details: `Charts and kustomizations are built, and the objects of Flux and Argo CD are followed to what they deploy. Nothing is validated or
-simulated. A comment above each object names its application and environment, and problems go to standard error.
-
-Examples:
-  kubefold render . --fetch
-  kubefold render . --environment prod | conftest test -
-  kubefold render . --environment prod --application web --show-secrets | kubectl diff --filename -
-  kubefold render . --output ../rendered
-
-Exit codes:
-  0  everything was rendered
-  1  an application has an error; the others are printed
-  2  the command line or the Config is wrong, a file cannot be read or written, or there is nothing to render
-  3  internal error
-  4  something was left out, such as a chart that has not been fetched`,
+  details: [
+    'The command builds charts and kustomizations, and follows Flux and Argo CD objects to what they deploy. It does not validate or simulate anything. A comment above each object names its application and its environment. Problems are printed to standard error, so you can pipe the YAML into another tool.',
+  ],
+  examples: [
+    ['Print everything, after downloading remote charts.', 'kubefold render . --fetch'],
+    [
+      'Test what is deployed to production with your own policies.',
+      'kubefold render . --environment prod | conftest test -',
+    ],
+    ['Write one file for each application.', 'kubefold render . --output ../rendered'],
+    [
+      'Compare one application with what your cluster runs.',
+      'kubefold render . --application web --show-secrets | kubectl diff -f -',
+    ],
+  ],
+  commonFlags: ['environment', 'application', 'output', 'show-secrets', 'values', 'fetch'],
+  tasks: { 'choose what is printed': ['environment', 'application', 'output', 'show-secrets'], ...INPUT_TASKS },
+  exitCodes: {
+    0: 'Everything was rendered.',
+    1: 'An application has an error. The other applications are printed.',
+    2: 'The command line or kubefold.yaml is invalid, a file cannot be read or written, or there is nothing to render.',
+    3: BUG,
+    4: 'Something was left out, such as a chart that has not been downloaded.',
+  },
+  pages: ['check.md'],
   flags: {
-    environment: { value: 'NAME', help: 'Print only what Flux or Argo CD deploys to this cluster.' },
+    environment: {
+      value: 'NAME',
+      example: 'prod',
+      help: 'Print what Flux or Argo CD deploys to one cluster. Give its name as `kubefold check` shows it, or the last part of that name.',
+    },
     ...RENDER_FLAGS,
     ...SOURCE_FLAGS,
-    'no-ci-values': { help: 'Do not render a chart with each of its files ci/*-values.yaml.' },
+    'no-ci-values': {
+      help: 'Ignore the test values of charts. By default, a chart is also rendered with each of its files `ci/*-values.yaml`.',
+    },
     fetch: CHECK_FLAGS.fetch!,
     cache: CACHE_FLAG,
     ...NETWORK_FLAGS,

@@ -1,11 +1,13 @@
 /** The command `kubefold risks`. It finds the outages of an application that no Check describes, and prints the worst. */
+
 import { printable, withoutWorkflowCommand } from './check/report/printable.ts'
 import type { ParsedArgs, Subcommand } from './command.ts'
 import { shardOf } from './parallel/flags.ts'
 import { withPool } from './parallel/pool.ts'
 import { workerThreadData } from './parallel/worker-thread.ts'
 import { fixRisks } from './risks/fix.ts'
-import { RISKS_DETAILS, RISKS_FLAGS, requireCompatible, thresholdOf } from './risks/flags.ts'
+import { RISKS_FLAGS, requireCompatible, thresholdOf } from './risks/flags.ts'
+import { RISKS_HELP } from './risks/help.ts'
 import { openRisksInput, readsAnyPipe, risksPoolOptions, searchWithProgress } from './risks/input.ts'
 import { printRisks, reportFilesOf } from './risks/output.ts'
 import { saveChecks } from './risks/save.ts'
@@ -40,9 +42,7 @@ async function run(args: ParsedArgs): Promise<number> {
 export const risks: Subcommand = {
   name: 'risks',
   usage: 'PATH… [flags]',
-  summary:
-    'Tries routine operations, faults and load on an application, and lists the outages that its manifests allow.',
-  details: RISKS_DETAILS,
+  ...RISKS_HELP,
   flags: RISKS_FLAGS,
   maxPositionals: Number.POSITIVE_INFINITY,
   completion: 'file',

@@ -71,26 +71,56 @@ export const serve: Subcommand = {
   usage: '[flags]',
   summary:
     'Serves the API of a simulated cluster over HTTPS on localhost, in real time, for kubectl and other clients.',
-  details: `The kubeconfig that it writes contains the cluster's CA certificate and an administrator's client certificate.
-With a --speed other than 1, the ages in \`kubectl describe\` are wrong, because kubectl computes them from its own clock.`,
+  details: [
+    "The command writes a kubeconfig, and prints how to use it. The kubeconfig contains the cluster's CA certificate and the client certificate of an administrator. The server runs until you press Ctrl-C. In another terminal, `kubefold ctl` moves its clock and injects faults.",
+  ],
+  examples: [
+    ['Serve a cluster with three nodes, in which your own images run.', 'kubefold serve --unknown-images stand-in'],
+    [
+      'Serve only the API, on a free port, for a test.',
+      'kubefold serve --api-only --port 0 --write-kubeconfig kubeconfig.yaml',
+    ],
+    ['Keep the cluster when the server stops.', 'kubefold serve --data cluster-data'],
+  ],
+  commonFlags: ['port', 'write-kubeconfig', 'data', 'nodes', 'add-ons', 'unknown-images', 'api-only'],
+  tasks: {
+    'connect clients': ['port', 'write-kubeconfig', 'token-auth-file', 'allow-remote-webhooks'],
+    'describe the cluster': ['preset', 'nodes', 'config', 'add-ons', 'unknown-images'],
+    'choose the parts of the control plane': ['api-only', 'controllers', 'no-scheduler', 'enable-admission-plugins'],
+    'control the simulation': ['data', 'speed', 'seed'],
+  },
+  pages: ['serve.md'],
   flags: {
-    port: { value: 'N', default: '6443', help: 'The port to listen on. 0 selects a free port.' },
+    port: {
+      value: 'N',
+      default: '6443',
+      example: '0',
+      help: 'Listen on this port. With 0, the system chooses a free port.',
+    },
     'write-kubeconfig': {
       value: 'FILE',
       completion: 'file',
-      help: 'The kubeconfig to create or merge into, instead of one in the temporary directory.',
+      example: 'kubeconfig.yaml',
+      help: 'Write the kubeconfig to this file. If the file exists, kubefold adds its context to it. By default, the kubeconfig is in the temporary directory.',
     },
     'token-auth-file': {
       value: 'FILE',
       completion: 'file',
-      help: 'A static token file with further users, one per line: token,user,uid,"group1,group2".',
+      example: 'tokens.csv',
+      help: 'Add the users of this static token file. As for kube-apiserver, each line has the form `token,user,uid,"group1,group2"`.',
     },
     data: {
       value: 'DIR',
       completion: 'folder',
-      help: 'Keep the cluster, its keys, its tokens and its port in this folder, and continue from it at the next start.',
+      example: 'cluster-data',
+      help: 'Keep the cluster in this folder between starts. Its keys, tokens and port are kept too, so the same kubeconfig works again.',
     },
-    speed: { value: 'X', default: '1', help: 'Simulated seconds per real second.' },
+    speed: {
+      value: 'X',
+      default: '1',
+      example: '10',
+      help: 'Simulate X seconds in each real second. With another speed than 1, kubectl can show wrong ages, because it computes some from its own clock.',
+    },
     ...WEBHOOK_FLAGS,
     ...CLUSTER_FLAGS,
   },

@@ -38,7 +38,8 @@ export const writeOutput = (text: string): void => void process.stdout.write(asB
 export const SPEED_FLAG: Flag = {
   value: 'X',
   default: '1',
-  help: 'Simulated seconds per real second, in an interactive shell.',
+  example: '10',
+  help: 'Simulate X seconds in each real second. This applies only to an interactive shell.',
 }
 
 export const speedOf = (args: ParsedArgs): number => args.number('speed', { min: 0.01, max: 1000, isInteger: false })
@@ -115,31 +116,44 @@ export const shell: Subcommand = {
   name: 'shell',
   usage: '[SCRIPT] [flags]',
   summary:
-    'Opens a shell on a simulated cluster. With a SCRIPT file or piped input, runs it and prints the transcript.',
-  details: `Each line of a script is a shell command, except for:
-  +30s     advance the simulated time
-  ^C  ^D   press Ctrl-C or Ctrl-D; the command before it is not waited for
-  # …      a comment
-A transcript is also a valid script: its commands run again, and its old output is ignored.
-The exit code is that of the last command, or 3 after an internal error.
-
-The shell sees your computer's files only with --files, and works on a copy of them:
-  kubefold shell --files .`,
+    'Opens a shell with kubectl and helm on a simulated cluster. With a SCRIPT file or piped input, it runs the commands and prints a transcript.',
+  details: [
+    'The shell does not see the files of your computer, unless you copy them in with --files.',
+    {
+      title: 'Besides shell commands, a script can have these lines',
+      rows: [
+        ['+30s', 'Advances the simulated time by this much.'],
+        ['^C', 'Presses Ctrl-C. The script does not wait for the command before this line to end.'],
+        ['^D', 'Presses Ctrl-D in the same way.'],
+        ['# TEXT', 'Is a comment.'],
+      ],
+    },
+    'A transcript is also a valid script. Its commands run again, and its old output is ignored. The exit code is that of the last command, or 3 if kubefold itself has failed.',
+  ],
+  examples: [
+    ['Try kubectl on a cluster with three nodes.', 'kubefold shell'],
+    ['Work on a copy of the files in the current folder.', 'kubefold shell --files .'],
+    ['Run a script on a cluster with one node.', 'kubefold shell demo.sh --preset one-node'],
+  ],
+  commonFlags: ['files', 'preset', 'speed', 'lang'],
+  pages: ['course.md'],
   flags: {
     speed: SPEED_FLAG,
     ...WORLD_FLAGS,
     files: {
       value: 'DIR',
       completion: 'file',
-      help: 'Copy the files of this folder, or a zip archive, into the home directory. The originals are never changed.',
+      example: 'deploy',
+      help: 'Copy a folder or a zip archive into the home directory. The shell works on the copy, and never changes the originals.',
     },
     lang: {
       value: 'LANG',
       default: 'en',
       completion: LANGUAGES,
-      help: 'The language of why, hint and help: en or zh-cn.',
+      example: 'zh-cn',
+      help: 'Use this language for why, hint and help: en or zh-cn.',
     },
-    'no-notes': { help: 'Do not print notes about what kubefold does not model.' },
+    'no-notes': { help: 'Do not print notes about what kubefold does not simulate.' },
   },
   maxPositionals: 1,
   completion: 'file',

@@ -1,4 +1,5 @@
 /** `kubefold snapshot`: writes what `kubefold check --context` would read from a cluster to a file. */
+
 import { snapshotText } from '../engine/check/load/snapshot/file.ts'
 import { subjectOf } from '../engine/check/load/snapshot/gaps.ts'
 import { CHECK_FLAGS, SOURCE_FLAGS } from './check/flags.ts'
@@ -8,6 +9,7 @@ import { check, optionsOf, withFetched } from './check.ts'
 import { readContext, snapshotSummary } from './cluster/read-context.ts'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from './command.ts'
 import { CACHE_FLAG, NETWORK_FLAGS } from './fetch/flags.ts'
+import { BUG, INPUT_TASKS } from './help/shared.ts'
 import { flagWords } from './parallel/flags.ts'
 
 async function run(args: ParsedArgs): Promise<number> {
@@ -31,24 +33,45 @@ export const snapshotCommand: Subcommand = {
   name: 'snapshot',
   usage: '[PATH…] --context NAME [flags]',
   summary:
-    'Writes the facts of a cluster that the manifests in PATH depend on to a file, for `kubefold check --snapshot`.',
-  details: `It reads what \`kubefold check --context\` reads, with your kubectl, and changes nothing. The file has no value of a Secret. It has
-the ConfigMaps and other objects that the manifests name, every Namespace, and the Services and claims of their namespaces, all with
-their annotations, so read it before you publish it. Without a PATH, the sources of the Config are used, or else the current folder.
-
-Examples:
-  kubefold snapshot deploy/ --context prod -o cluster.json
-  kubefold check deploy/ --snapshot cluster.json
-
-Exit codes:
-  0  everything was read
-  2  the command line or the Config is wrong, the cluster cannot be reached, or the file cannot be written
-  3  internal error
-  4  the file was written, but a request failed or was denied`,
+    'Saves the facts of a real cluster that the manifests in PATH depend on, so that `kubefold check --snapshot` needs no access to the cluster.',
+  details: [
+    'The command reads the cluster with your kubectl, as `kubefold check --context` does, and changes nothing. Without a PATH, it uses the sources that kubefold.yaml lists, or else the current folder.',
+    'The file has no value of a Secret. It does have the ConfigMaps and other objects that the manifests name, every Namespace, and the Services and PersistentVolumeClaims in the namespaces of the manifests. All of them keep their annotations, so read the file before you publish it.',
+  ],
+  examples: [
+    [
+      'Save what the manifests in deploy/ need to know about production.',
+      'kubefold snapshot deploy/ --context prod -o cluster.json',
+    ],
+    ['Check against that file, for example in CI.', 'kubefold check deploy/ --snapshot cluster.json'],
+  ],
+  commonFlags: ['context', 'output', 'environment', 'values', 'fetch'],
+  tasks: { 'choose the cluster and the file': ['context', 'output', 'environment'], ...INPUT_TASKS },
+  exitCodes: {
+    0: 'Everything was read.',
+    2: 'The command line or kubefold.yaml is invalid, the cluster cannot be reached, or the file cannot be written.',
+    3: BUG,
+    4: 'The file was written, but it is incomplete, because a request failed or was denied.',
+  },
+  pages: ['cluster.md'],
   flags: {
-    context: { value: 'NAME', help: 'The context of your kubeconfig whose cluster is read.' },
-    output: { value: 'FILE', short: 'o', completion: 'file', help: 'Write to this file, and not to standard output.' },
-    environment: { value: 'NAME', help: 'Read only for what Flux or Argo CD deploys to this cluster.' },
+    context: {
+      value: 'NAME',
+      example: 'prod',
+      help: 'Read the cluster of this kubeconfig context. This flag is required.',
+    },
+    output: {
+      value: 'FILE',
+      short: 'o',
+      completion: 'file',
+      example: 'cluster.json',
+      help: 'Write to this file instead of standard output.',
+    },
+    environment: {
+      value: 'NAME',
+      example: 'prod',
+      help: 'Read only what one environment needs. An environment is what Flux or Argo CD deploys to one of your clusters.',
+    },
     ...SOURCE_FLAGS,
     fetch: CHECK_FLAGS.fetch!,
     cache: CACHE_FLAG,

@@ -14,15 +14,22 @@ export const WORLD_FLAGS: Readonly<Record<'preset' | 'seed', Flag>> = {
     value: 'NAME',
     default: DEFAULT_PRESET,
     completion: Object.keys(PRESETS),
-    help: `The initial cluster: ${Object.keys(PRESETS).join(', ')}.`,
+    example: 'six-nodes',
+    help: `Start with this ready-made cluster. The presets are ${Object.keys(PRESETS).join(', ')}.`,
   },
-  seed: { value: 'N', default: '1', help: 'The random seed. The same seed and input give the same result.' },
+  seed: {
+    value: 'N',
+    default: '1',
+    example: '7',
+    help: 'Use this seed for the random choices of the simulation. The same seed and the same input always give the same result.',
+  },
 }
 
 export const PAGE_FLAG: Flag = {
   value: 'URL',
   default: 'http://127.0.0.1:4321/playground/',
-  help: 'The playground URL to use in links to counterexamples.',
+  example: 'http://127.0.0.1:8080/playground/',
+  help: 'Use this address of the playground in the links that replay a failure. `kubefold course` serves the playground at the default address.',
 }
 
 export const seedOf = (args: ParsedArgs): number => args.number('seed', { min: 0, max: 2 ** 32 - 1 })

@@ -7,18 +7,23 @@ import { unknownName } from '../suggest.ts'
 
 export const FIX_FLAGS: Readonly<Record<string, Flag>> = {
   'find-fixes': {
-    help: 'Search for changes with which the failed scenarios and Checks pass, and print them as a diff.',
+    help: 'Search for changes to the manifests that make the failed scenarios and Checks pass, and print them as a diff. No file is changed.',
   },
-  'no-find-fixes': { help: 'Do not search for fixes, even for a small input.' },
-  fix: { help: 'Search for such changes, write them to the files, and check those again.' },
+  'no-find-fixes': {
+    help: 'Do not search for fixes. By default, kubefold searches when a scenario fails in a small application.',
+  },
+  fix: { help: 'Search as --find-fixes does, write the changes to your files, and check the files again.' },
   'skip-remedy': {
     value: 'NAMES',
     isList: true,
     isRepeatable: true,
     completion: REMEDY_NAMES,
-    help: `Remedies that a fix must not use, separated by commas: ${REMEDY_NAMES.join(', ')}.`,
+    example: 'replicas,budget',
+    help: `Do not use these kinds of change in a fix. Separate them with commas. The kinds are ${REMEDY_NAMES.join(', ')}.`,
   },
-  'allow-dirty': { help: 'With --fix, also edit files that have uncommitted changes or are not in git.' },
+  'allow-dirty': {
+    help: 'Let --fix also edit files that have uncommitted changes or are not in git. By default, it edits only files that git can restore.',
+  },
 }
 
 export function skippedRemediesOf(args: ParsedArgs): readonly RemedyName[] {

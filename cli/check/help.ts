@@ -1,57 +1,85 @@
-/** The text of `kubefold check --help`. */
+/** The help of `kubefold check`. Each flag is described where it is defined. */
 import { describeFault, FAULT_KINDS } from '../../engine/search/faults/catalogue.ts'
-import { columns } from '../command.ts'
+import type { CommandHelp } from '../command.ts'
+import { BUG, INPUT_TASKS, SCALING_TASK } from '../help/shared.ts'
 
-export const ABOUT =
-  'Deploys manifests, kustomize overlays and Helm charts to a simulated cluster and reports what fails, and why.'
+const SAMPLE_CHECK = `apiVersion: kubefold/v1
+kind: Check
+metadata: {name: web-survives}
+spec:
+  faults: {kinds: [NodeDrain, PodDeletion]}
+  expect:
+  - always: pods.labelled('app=web').ready().size() >= 2
+  - eventually: ready`
 
-export const DETAILS = `A PATH is a file, a folder, or - for standard input. In a folder, each top-level kustomization, chart and set of plain
-manifests is an application, and gets a cluster of its own. Images that kubefold has no model of run as stand-ins, and the
-nodes are inferred from the manifests. The report lists every such assumption; kubefold.yaml replaces them with facts
-(\`kubefold init\` writes one).
-
-Examples:
-  kubefold check .                                    check everything in a repository
-  kubefold check . --base origin/main                 check what this branch would do to the running applications
-  kubefold check deploy/ --context prod               check that it is admitted, fits and rolls out in your cluster
-  kubefold check . --fetch                            also download remote charts and bases (see kubefold fetch --help)
-  kubefold check . --fetch-images                     also check each image against its registry, without pulling layers
-  kubefold check deploy/prod --scenarios all          also drain nodes, roll out, lose a node and a zone, and re-apply
-  kubefold check charts/web --values prod.yaml        render a chart with values
-  kubefold check charts/web --search-values           find the values with which a chart fails
-  kubefold check checks/ --time 10m                   search for counterexamples on all cores for ten minutes
-  kubectl get all -o yaml | kubefold check -          check what a cluster runs today
-
-With --base, the old revision is deployed first and the new one is applied as its tool would. Only what changed is simulated,
-and findings that the base has too do not fail the run. A git ref stands for its merge base with HEAD.
-
-With --search-values, each chart is also rendered with its switches turned over and its empty values filled, alone and in
-combinations. Each failure is shrunk to the fewest settings, and printed with the helm command that shows it.
-
-A document of kind Check states what must hold for the other documents of its file, or for the manifests that it names.
-kubefold searches for faults that violate it and shrinks the counterexample:
-
-  apiVersion: kubefold/v1
-  kind: Check
-  metadata: {name: web-survives}
-  spec:
-    faults: {kinds: [NodeDrain, PodDeletion]}
-    expect:
-    - always: pods.labelled('app=web').ready().size() >= 2
-    - eventually: ready
-
-Faults:
-${columns(FAULT_KINDS.map((kind) => [kind, describeFault(kind)]))}
-
-The report shows the rule of each finding in brackets, and \`kubefold explain RULE\` describes it.
-Advice (general good practice) takes one line for each rule. --verbose shows it in full, and --lint NAME does so for one lint.
-To accept a finding, annotate its object with the rule and the reason:
-  ignore.kubefold/host-path: collects the node's logs
-For many findings, use ignore and severity in kubefold.yaml, or --write-baseline and --baseline.
-
-Exit codes:
-  0  passed
-  1  failed: an object was rejected or did not become ready, a scenario failed, or an expectation was violated
-  2  the command line or the Config is wrong, a file cannot be read, or there is nothing to check
-  3  internal error
-  4  inconclusive: nothing failed, but something could not be decided, or nothing was judged`
+export const CHECK_HELP: CommandHelp = {
+  summary:
+    'Deploys manifests, kustomize overlays and Helm charts to a simulated cluster, and reports what fails and why.',
+  details: [
+    'A PATH is a file, a folder, or `-` for standard input. In a folder, each top-level kustomization, chart and set of plain manifests is an application. Each application is deployed to a simulated cluster of its own.',
+    'Your images are not run. If kubefold has no model of an image, it uses a stand-in, which starts at once, listens on its ports and passes its probes. It also chooses nodes that suit the manifests. The report lists such assumptions. To state the facts instead, edit the kubefold.yaml that `kubefold init` writes.',
+    'The input can also contain Checks. A Check is a test that you write in YAML: it names faults, and what must stay true during them. kubefold simulates it many times, and reports the simplest run that it finds to break it.',
+  ],
+  examples: [
+    ['Check everything in a repository.', 'kubefold check .'],
+    ['Check what this branch would do to the running applications.', 'kubefold check . --base origin/main'],
+    ['Also drain nodes, roll out, and lose a node and a zone.', 'kubefold check deploy/ --scenarios all'],
+    [
+      'Check that your cluster would admit the manifests, and has room for them.',
+      'kubefold check deploy/ --context prod',
+    ],
+    [
+      'Download remote charts first, and look up each image in its registry.',
+      'kubefold check . --fetch --fetch-images',
+    ],
+    ['Check a chart with your values.', 'kubefold check charts/web --values prod.yaml'],
+    ['Find the values with which a chart fails.', 'kubefold check charts/web --search-values'],
+    ['Try to break your Checks for ten minutes, on all cores.', 'kubefold check checks/ --time 10m'],
+    ['Check what a cluster runs today.', 'kubectl get all -o yaml | kubefold check -'],
+  ],
+  commonFlags: ['base', 'scenarios', 'values', 'fetch', 'watch', 'report', 'verbose'],
+  tasks: {
+    'choose what is tested': [
+      'scenarios',
+      'static',
+      'lint',
+      'list-lints',
+      'search-values',
+      'fetch-images',
+      'environment',
+      'watch',
+    ],
+    'compare with an older revision or a real cluster': ['base', 'render-all', 'context', 'snapshot'],
+    ...INPUT_TASKS,
+    'control the simulation': ['nodes', 'timeout', 'seed', 'no-cache'],
+    'find and write fixes': ['find-fixes', 'fix', 'no-find-fixes', 'skip-remedy', 'allow-dirty'],
+    'decide what fails the run': [
+      'strict',
+      'baseline',
+      'write-baseline',
+      'require-coverage',
+      'no-assumptions',
+      'allow-inconclusive',
+      'allow-empty',
+    ],
+    'choose the form of the report': ['verbose', 'json', 'report', 'page', 'link-secrets'],
+    'run Checks': ['runs', 'time', 'stop-after', 'exhaustive', 'each', 'controllers'],
+    ...SCALING_TASK,
+  },
+  appendix: [
+    'Each finding ends with its rule in brackets, and `kubefold explain RULE` describes that rule. To accept one finding, annotate its object with the rule and your reason:',
+    { code: "ignore.kubefold/host-path: collects the node's logs" },
+    'To accept many findings, use --write-baseline and --baseline, or `ignore` and `severity` in kubefold.yaml.',
+    'A Check applies to the other documents of its file, or to the manifests that it names. This one requires two ready Pods while nodes are drained and Pods are deleted:',
+    { code: SAMPLE_CHECK },
+    { title: 'Faults, for a Check or for --scenarios', rows: FAULT_KINDS.map((kind) => [kind, describeFault(kind)]) },
+  ],
+  exitCodes: {
+    0: 'The check passed. There may be warnings.',
+    1: 'The check failed. An object was rejected or did not become ready, a scenario failed, or a Check was broken.',
+    2: 'The command line or kubefold.yaml is invalid, a file cannot be read, or there is nothing to check.',
+    3: BUG,
+    4: 'The result is inconclusive. Nothing failed, but something could not be decided, or nothing was tested.',
+  },
+  pages: ['check.md', 'reports.md', 'changes.md', 'charts.md', 'traffic.md', 'ci.md'],
+}

@@ -4,12 +4,14 @@ import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 export const CLUSTER_FLAGS = {
   context: {
     value: 'NAME',
-    help: 'Check against the cluster of this kubeconfig context, and print the plan. It only reads, with your kubectl.',
+    example: 'prod',
+    help: 'Check against the real cluster of this kubeconfig context, and print what applying the manifests would change. kubefold reads the cluster with your kubectl, and never writes to it.',
   },
   snapshot: {
     value: 'FILE',
     completion: 'file',
-    help: 'The same, against a file that `kubefold snapshot` has written.',
+    example: 'cluster.json',
+    help: 'Check against a cluster as --context does, but read it from a file that `kubefold snapshot` wrote. This needs no access to the cluster.',
   },
 } satisfies Record<string, Flag>
 

@@ -1,5 +1,5 @@
 /** The input of the completion script generators, derived from the flag tables. */
-import { type Completion, type Flag, flagsOf, type Subcommand } from '../command.ts'
+import { type Completion, type Flag, firstSentenceOf, flagsOf, type Subcommand } from '../command.ts'
 
 export interface CommandModel {
   readonly name: string
@@ -12,7 +12,7 @@ export interface CommandModel {
 export const modelOf = (command: Subcommand, summary: string): CommandModel => ({
   name: command.name,
   summary,
-  flags: Object.entries(flagsOf(command)).map(([name, flag]) => ({ ...flag, name })),
+  flags: Object.entries(flagsOf(command)).map(([name, flag]) => ({ ...flag, name, help: firstSentenceOf(flag) })),
   actions: command.actions,
   completion: command.completion,
 })

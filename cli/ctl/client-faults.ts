@@ -6,11 +6,30 @@ import { WRITE_VERBS } from '../serve/client-faults/read-fault.ts'
 export const USER_PREFIX = 'user/'
 
 export const SELECTOR_FLAGS: Readonly<Record<string, Flag>> = {
-  verb: { value: 'VERB', completion: WRITE_VERBS, help: 'For a client fault: only writes with this verb.' },
-  resource: { value: 'RESOURCE', help: 'For a client fault: only this resource, such as pods or deployments/status.' },
-  name: { value: 'NAME', help: 'For a client fault: only writes of this object, as NAME or NAMESPACE/NAME.' },
-  occurrence: { value: 'N', help: 'For a client fault: hits the Nth matching write, instead of the first.' },
-  merge: { help: "For a client's WatchDelay: sends only the latest state of each object at the end." },
+  verb: {
+    value: 'VERB',
+    completion: WRITE_VERBS,
+    example: 'update',
+    help: `Apply the fault only to writes with this verb. The verbs are ${WRITE_VERBS.join(', ')}.`,
+  },
+  resource: {
+    value: 'RESOURCE',
+    example: 'deployments/status',
+    help: 'Apply the fault only to this resource, such as pods or deployments/status.',
+  },
+  name: {
+    value: 'NAME',
+    example: 'shop/web',
+    help: 'Apply the fault only to writes of this object. Write NAME or NAMESPACE/NAME.',
+  },
+  occurrence: {
+    value: 'N',
+    example: '2',
+    help: 'Apply the fault to the Nth write that matches, instead of the first.',
+  },
+  merge: {
+    help: 'When a WatchDelay ends, send only the latest state of each object, so that the client misses the states in between.',
+  },
 }
 
 export function rejectSelectorFlags({ given }: ParsedArgs): void {

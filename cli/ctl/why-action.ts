@@ -4,9 +4,17 @@ import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 import type { ControlRequest } from './client.ts'
 
 export const WHY_FLAGS: Readonly<Record<string, Flag>> = {
-  namespace: { value: 'NAME', help: 'For why: the namespace. By default `default`, or all if there is no SUBJECT.' },
-  from: { value: 'POD', help: 'For why with a URL: the Pod that sends the request, or node/NAME.' },
-  fix: { help: 'For why: also prints the fix.' },
+  namespace: {
+    value: 'NAME',
+    example: 'shop',
+    help: 'Look in this namespace. Without this flag, a SUBJECT is in `default`, and `why` alone looks in all namespaces.',
+  },
+  from: {
+    value: 'POD',
+    example: 'web-0',
+    help: 'If the SUBJECT is a URL, send the request from this Pod, or from `node/NAME`.',
+  },
+  fix: { help: 'Print the fix as well as the cause.' },
 }
 
 export function rejectWhyFlags({ given, positionals }: ParsedArgs): void {

@@ -9,7 +9,7 @@ import type { GradeResult } from '../../engine/grading/grade.ts'
 import { formatCheckMessage, type Locale } from '../../engine/grading/messages.ts'
 import { alertDetail, type Drill } from '../../exercises/drills/index.ts'
 import { TOPIC_NAMES } from '../../exercises/drills/topics.ts'
-import { columns } from '../command.ts'
+import { columns, type Rows } from '../command.ts'
 import { STRINGS } from './strings.ts'
 
 const indent = (text: string, by = '  '): string => text.replace(/^(?=.)/gm, by)
@@ -19,8 +19,10 @@ const section = (heading: string, lines: readonly string[]): string =>
 
 const bullets = (lines: readonly string[]): readonly string[] => lines.map((line) => `- ${line}`)
 
-export const commandList = (locale: Locale): string =>
-  columns(Object.entries(STRINGS[locale].commands).map(([name, help]) => [`drill ${name}`, help]))
+export const commandRows = (locale: Locale): Rows =>
+  Object.entries(STRINGS[locale].commands).map(([name, help]) => [`drill ${name}`, help])
+
+export const commandList = (locale: Locale): string => columns(commandRows(locale))
 
 export function briefingText(drill: Drill, initial: World, locale: Locale): string {
   const strings = STRINGS[locale]

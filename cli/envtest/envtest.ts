@@ -40,21 +40,27 @@ function run(args: ParsedArgs): Promise<number> | number {
 export const envtest: Subcommand = {
   name: 'envtest',
   usage: '[flags]',
-  summary: "Prints a folder whose etcd and kube-apiserver start kubefold, for controller-runtime's envtest.",
-  details: `  KUBEBUILDER_ASSETS=$(kubefold envtest) go test ./...
-
-As with the real binaries, only the API server runs. To turn on controllers and nodes, set KUBEFOLD_ENVTEST
-for the tests to the flags of \`kubefold serve\` that describe a cluster:
-
-  KUBEFOLD_ENVTEST='--nodes 3'
-  KUBEFOLD_ENVTEST='--nodes 0 --controllers garbagecollector,namespace'
-
-envtest hides the API server's errors unless KUBEBUILDER_ATTACH_CONTROL_PLANE_OUTPUT=true is set.`,
+  summary:
+    "Prints a folder to use as KUBEBUILDER_ASSETS, so that controller-runtime's envtest starts kubefold instead of etcd and kube-apiserver.",
+  details: [
+    'As with the real binaries, only the API server runs. To add controllers and nodes, set the variable KUBEFOLD_ENVTEST for the tests. It takes the flags of `kubefold serve` that describe a cluster:',
+    { code: "KUBEFOLD_ENVTEST='--nodes 0 --controllers garbagecollector,namespace'" },
+    "envtest hides the API server's errors. To see them, set KUBEBUILDER_ATTACH_CONTROL_PLANE_OUTPUT=true.",
+  ],
+  examples: [
+    ['Run an existing suite on kubefold.', 'KUBEBUILDER_ASSETS=$(kubefold envtest) go test ./...'],
+    [
+      'Run it with controllers and three nodes, so that Pods start.',
+      "KUBEFOLD_ENVTEST='--nodes 3' KUBEBUILDER_ASSETS=$(kubefold envtest) go test",
+    ],
+  ],
+  pages: ['serve.md'],
   flags: {
     'bin-dir': {
       value: 'DIR',
       completion: 'folder',
-      help: "Where to write the executables, instead of the user's cache directory.",
+      example: 'bin/envtest',
+      help: 'Write the executables to this folder. By default, they are in your cache directory.',
     },
   },
   maxPositionals: Number.POSITIVE_INFINITY,

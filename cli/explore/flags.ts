@@ -10,41 +10,56 @@ const MAX_RUNS = 10_000_000
 export const EXPLORE_FLAGS: Readonly<Record<string, Flag>> = {
   runs: {
     value: 'N',
-    help: `The number of runs: ${DEFAULT_RUNS}, or with --time as many as fit. The search stops at the first violation.`,
+    example: '2000',
+    help: `Do N runs with random faults. The search stops at the first violation. Without a FILE, the default is ${DEFAULT_RUNS} runs, or with --time as many as fit.`,
   },
   'first-run': {
     value: 'N',
     default: '0',
-    help: 'The number of the first run. A run depends only on the seed and its number.',
+    example: '2000',
+    help: 'Start with the run that has this number. A run depends only on the seed and its number, so you can continue or repeat a search.',
   },
-  time: { value: 'TIME', help: 'A budget of real time, such as 10m. No run starts after it.' },
+  time: { value: 'TIME', example: '10m', help: 'Start no further run after this long, in real time.' },
   jobs: JOBS_FLAG,
   shard: SHARD_FLAG,
   ...JOB_FLAGS,
-  only: { value: 'TEXT', help: 'Check only the properties whose description contains this text.' },
-  'require-coverage': {
-    help: 'Fail if a property had nothing to judge in any run, or a type of fault never had an effect.',
+  only: {
+    value: 'TEXT',
+    example: 'Service',
+    help: 'Check only the properties whose description contains this text. --list prints the descriptions.',
   },
-  replay: { value: 'PLAN', completion: 'file', help: 'With FILE, run only this plan of a failure: JSON, or a file.' },
-  'no-faults': { help: 'With an Exploration, do only the fault-free runs.' },
-  loopback: { help: 'With an Exploration, run the process without any network but loopback. It needs Linux.' },
+  'require-coverage': {
+    help: 'Fail if the search left something untested. That is the case if a property had nothing to judge in any run, or if a type of fault never had an effect.',
+  },
+  replay: {
+    value: 'PLAN',
+    completion: 'file',
+    example: 'failure.json',
+    help: 'Repeat one failure, to debug it or test a fix. PLAN is the JSON that the report of the failure shows, or a file that holds it. This flag needs a FILE.',
+  },
+  'no-faults': { help: 'Do only the runs without faults. Use it to test the setup of an Exploration.' },
+  loopback: {
+    help: "Cut off an Exploration's program from the network. The program can then reach only loopback addresses. This needs Linux.",
+  },
   logs: {
     value: 'DIR',
     completion: 'file',
-    help: 'With an Exploration, keep the log of each run under this folder. By default, only those of failures are kept.',
+    example: 'logs',
+    help: 'Keep the log of every run of an Exploration in this folder. By default, only the logs of failures are kept.',
   },
   report: {
     value: 'FILES',
     isRepeatable: true,
     isList: true,
     completion: 'file',
-    help: 'With an Exploration, also write reports, separated by commas: .xml (JUnit) or .json.',
+    example: 'explore.xml',
+    help: 'Also write the report of an Exploration to these files. The extension selects the format: .xml (JUnit) or .json. Separate the files with commas.',
   },
-  list: { help: 'List the properties and exit.' },
+  list: { help: 'List the properties that the search checks, and exit.' },
   page: PAGE_FLAG,
-  json: { help: 'Print the result as JSON.' },
+  json: { help: 'Print the result as JSON instead of text.' },
   preset: WORLD_FLAGS.preset,
-  seed: { ...WORLD_FLAGS.seed, help: 'The random seed. The same seed gives the same runs.' },
+  seed: { ...WORLD_FLAGS.seed, help: 'Use this seed to generate the runs. The same seed gives the same runs.' },
 }
 
 /** The flags that only an Exploration accepts. */

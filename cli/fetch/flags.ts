@@ -8,26 +8,35 @@ import { parseMirrors } from './mirrors.ts'
 export const CACHE_FLAG: Flag = {
   value: 'DIR',
   completion: 'folder',
-  help: "The cache of remote sources and results. By default, KUBEFOLD_CACHE or a folder in the user's cache directory.",
+  example: '/var/cache/kubefold',
+  help: 'Keep downloaded sources and the results of earlier runs in this folder. The default is the variable KUBEFOLD_CACHE, or else a folder in your cache directory, such as `~/.cache/kubefold`.',
 }
 
 export const NETWORK_FLAGS: Readonly<Record<string, Flag>> = {
   mirror: {
     value: 'FROM=TO',
     isRepeatable: true,
-    help: 'Fetch addresses that start with FROM from TO instead, such as ghcr.io=http://127.0.0.1:5000.',
+    example: 'ghcr.io=registry.corp.example/ghcr',
+    help: 'Download from a mirror. If an address starts with FROM, that part is replaced with TO. Start TO with `http://` if the mirror has no TLS.',
   },
   'allow-host': {
     value: 'HOST',
     isRepeatable: true,
-    help: 'Also fetch from this HOST, HOST:PORT or *.DOMAIN if its address is private or it uses plain HTTP.',
+    example: 'charts.corp.example',
+    help: 'Allow downloads from this host even if it has a private address or uses plain HTTP. By default, both are refused. Write HOST, HOST:PORT or *.DOMAIN.',
   },
   'token-host': {
     value: 'REGISTRY=HOST',
     isRepeatable: true,
-    help: "Send a registry's login to this other host, which issues its tokens.",
+    example: 'registry.corp.example=gitlab.corp.example',
+    help: 'Allow your login for REGISTRY to be sent to HOST. You need this if the registry lets another host issue its tokens.',
   },
-  'fetch-timeout': { value: 'TIME', default: '5m', help: 'The longest that one download may take, in real time.' },
+  'fetch-timeout': {
+    value: 'TIME',
+    default: '5m',
+    example: '30s',
+    help: 'Give up on a download after this long, in real time.',
+  },
 }
 
 const MAX_TIMEOUT_MILLIS = 24 * 60 * 60 * 1000

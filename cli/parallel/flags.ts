@@ -6,21 +6,30 @@ import { type Flag, type ParsedArgs, type Syntax, UsageError } from '../command.
 
 export const JOBS_FLAG: Flag = {
   value: 'N',
-  help: 'The number of threads. It does not change the result. By default, a long search uses all cores.',
+  example: '4',
+  help: 'Use N threads. The result is the same with any number. By default, a long search uses all cores.',
 }
 
 export const SHARD_FLAG: Flag = {
   value: 'I/N',
-  help: 'Do only part I of N (from 1), and print a result for `kubefold merge`.',
+  example: '1/4',
+  help: 'Divide the work into N parts, called shards, and do only part I. The first part is 1. Save the output of each shard, and combine them with `kubefold merge`.',
 }
 
 export const JOB_FLAGS = {
-  'emit-job': { help: 'Print a Kubernetes Indexed Job that runs this search in shards, and exit.' },
+  'emit-job': {
+    help: 'Instead of searching, print a Kubernetes Indexed Job that runs this command with one Pod for each shard.',
+  },
   shards: {
     value: 'N',
-    help: 'The number of shards of the Job (default 4). Without --emit-job, run the one that JOB_COMPLETION_INDEX names.',
+    example: '8',
+    help: 'Give the Job of --emit-job N shards instead of 4. Without --emit-job, run the one of N shards that the variable JOB_COMPLETION_INDEX selects, as the Pods of that Job do.',
   },
-  image: { value: 'IMAGE', help: 'The image of the Job. It must have kubefold on its PATH.' },
+  image: {
+    value: 'IMAGE',
+    example: 'registry.example/kubefold:1',
+    help: 'Use this image in the Job of --emit-job. It must have kubefold on its PATH.',
+  },
 } satisfies Readonly<Record<string, Flag>>
 
 export const MAX_JOBS = 256
@@ -80,7 +89,7 @@ export function shardOf(args: ParsedArgs): Shard | undefined {
   throw new UsageError(`JOB_COMPLETION_INDEX must be from 0 to ${count - 1} with --shards ${count}, not "${index}"`)
 }
 
-/** The flags that differ from their defaults, as arguments in the order of `--help`. */
+/** The flags that differ from their defaults, as arguments in the order of the flag table. */
 export function flagWords({ flags }: Syntax, args: ParsedArgs, omitted: readonly string[] = []): readonly string[] {
   return Object.entries(flags).flatMap(([name, flag]) => {
     if (omitted.includes(name)) return []

@@ -1,4 +1,4 @@
-/** The flags and the help of `kubefold risks`. */
+/** The flags of `kubefold risks`, and how their values are read. */
 
 import { HARM_TYPES } from '../../engine/check/model/risk-report.ts'
 import { parseThreshold, THRESHOLD_SYNTAX, type Threshold } from '../../engine/check/report/risks/verdict.ts'
@@ -14,23 +14,44 @@ const ofCheck = (...names: readonly string[]): Flags =>
   Object.fromEntries(names.map((name) => [name, CHECK_FLAGS[name]!]))
 
 const OWN_FLAGS: Flags = {
-  application: { value: 'NAME', help: 'The application to examine, if there are several. By default, the largest.' },
+  application: {
+    value: 'NAME',
+    example: 'shop',
+    help: 'Examine this application, if PATH has several. By default, kubefold examines the largest.',
+  },
   traces: {
     value: 'FILE',
     isRepeatable: true,
     completion: 'file',
-    help: 'Take calls, rates and latencies from traces: OTLP JSON, or the JSON export of Jaeger.',
+    example: 'traces.json',
+    help: 'Learn from recorded traces which workload calls which, how often and how fast. The file is OTLP JSON, or the JSON export of Jaeger.',
   },
   all: { help: 'Show every risk, instead of the worst seven.' },
-  fix: { help: 'Write the tried fixes of the risks that have no condition and need no decision.' },
-  save: { value: 'DIR', completion: 'folder', help: 'Write each risk that is shown as a Check in this folder.' },
+  fix: {
+    help: 'Write the fixes that passed a trial to your files. It leaves out a fix that needs your decision, and the fix of a risk that depends on something kubefold does not know.',
+  },
+  save: {
+    value: 'DIR',
+    completion: 'folder',
+    example: 'checks',
+    help: 'Save each listed risk as a Check in this folder. A Check is a test that `kubefold check` runs, and it fails until the risk is fixed.',
+  },
   'fail-on': {
     value: 'HARM',
     completion: HARM_TYPES,
-    help: `Exit with 1 if a risk without a condition does this harm or a worse one: ${THRESHOLD_SYNTAX}.`,
+    example: '30s',
+    help: `Exit with 1 if a risk does this much harm, or more. HARM is ${THRESHOLD_SYNTAX}. A risk that depends on something kubefold does not know never fails the run.`,
   },
-  report: { ...CHECK_FLAGS.report!, help: 'Also write reports, separated by commas: .html, .md, .json or .sarif.' },
-  time: { value: 'TIME', help: 'A budget of real time, such as 2m. The report counts what was not tried.' },
+  report: {
+    ...CHECK_FLAGS.report!,
+    example: 'risks.html',
+    help: 'Also write the report to files, such as risks.html. The extension selects the format: .html, .md, .json or .sarif. Separate the files with commas.',
+  },
+  time: {
+    value: 'TIME',
+    example: '2m',
+    help: 'Stop searching after this long, in real time. The report counts what was not tried.',
+  },
 }
 
 export const RISKS_FLAGS: Flags = {
@@ -41,23 +62,6 @@ export const RISKS_FLAGS: Flags = {
   ...NETWORK_FLAGS,
   ...ofCheck('seed', 'jobs', 'shard'),
 }
-
-export const RISKS_DETAILS = `It infers from the manifests where requests enter, which workload calls which, and what keeps data. It then simulates
-routine operations, faults and growing load, and lists the worst harm first, each with its cause and a fix that it has tried.
-A PATH is a file, a folder, or - for standard input, as for \`kubefold check\`.
-
-Examples:
-  kubefold risks deploy/                        list the risks
-  kubefold risks deploy/ --report risks.html    also write a page that plays each fault
-  kubefold risks deploy/ --save checks          keep them as Checks, which fail until they are fixed
-  kubefold risks deploy/ --fail-on 30s          fail on lost data, on what never recovers, and on outages of 30s or more
-
-Exit codes:
-  0  the search ran, whatever it found
-  1  a risk reaches --fail-on
-  2  the command line or the Config is wrong, a file cannot be read, or there is no Kubernetes object
-  3  internal error
-  4  inconclusive: nothing could be tried or, with --fail-on, the time ran out or a part did not load or start`
 
 /** The command line after `kubefold risks`, without the flags in `omitted`. */
 export const argvOf = (args: ParsedArgs, omitted?: readonly string[]): readonly string[] => [

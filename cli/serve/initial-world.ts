@@ -23,37 +23,46 @@ export const CLUSTER_FLAGS: Readonly<Record<string, Flag>> = {
   config: {
     value: 'FILE',
     completion: 'file',
-    help: 'A Config, as for `kubefold check`. Its nodes, images and existing objects apply.',
+    example: 'kubefold.yaml',
+    help: 'Take the nodes, the image rules and the existing objects from this file, which is a kubefold.yaml as for `kubefold check`.',
   },
-  nodes: { value: 'N', help: `The number of nodes, from 0 to ${MAX_NODES}. Each has 2 CPUs and 4 GiB.` },
+  nodes: {
+    value: 'N',
+    example: '10',
+    help: `Simulate N nodes, from 0 to ${MAX_NODES}. Each has 2 CPUs and 4 GiB of memory.`,
+  },
   controllers: {
     value: 'LIST',
     isList: true,
     isRepeatable: true,
     completion: CONTROLLER_NAMES,
-    help: "The controllers to run, as for kube-controller-manager: '*' for the default ones, 'foo' to add one, '-foo' to remove one.",
+    example: 'garbagecollector,namespace',
+    help: 'Run only these controllers, separated by commas. As for kube-controller-manager, `*` stands for the default ones, `foo` adds one, and `-foo` removes one.',
   },
   'add-ons': {
     value: 'LIST',
     isList: true,
     isRepeatable: true,
     completion: ADD_ON_NAMES,
-    help: `Add-ons to install: ${ADD_ON_NAMES.join(', ')}. The first storage add-on provides the default StorageClass.`,
+    example: 'local-path-storage,metrics-server',
+    help: `Install add-ons, such as metrics-server. Separate them with commas. The add-ons are ${ADD_ON_NAMES.join(', ')}. The first one that provides storage becomes the default StorageClass.`,
   },
   'enable-admission-plugins': {
     value: 'LIST',
     isList: true,
     isRepeatable: true,
     completion: OPTIONAL_PLUGINS,
-    help: `Admission plugins to add: ${OPTIONAL_PLUGINS.join(', ')}.`,
+    example: 'AlwaysPullImages',
+    help: `Turn on admission plugins that are off by default. Separate them with commas. You can choose from ${OPTIONAL_PLUGINS.join(', ')}.`,
   },
   'unknown-images': {
     value: 'MODE',
     completion: ['stand-in', 'fail'],
-    help: 'What an image without a model does: run as a `stand-in`, the default with --config, or `fail` to pull.',
+    example: 'stand-in',
+    help: 'Use `stand-in` to let your own images run. An image that kubefold has no model of then runs as a placeholder that listens on its ports and passes its probes. With `fail`, pulling such an image fails. The default is `fail`, or `stand-in` with --config.',
   },
   'no-scheduler': { help: 'Do not run the scheduler. Pods stay Pending until a client binds them.' },
-  'api-only': { help: 'Run only the API server, without controllers, scheduler or nodes.' },
+  'api-only': { help: 'Run only the API server. There are no controllers, no scheduler and no nodes.' },
 }
 
 /** With one of these, the cluster is built from the flags instead of from a preset. */

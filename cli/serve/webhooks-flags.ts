@@ -3,7 +3,9 @@ import type { Flag, ParsedArgs } from '../command.ts'
 import type { WebhookOptions } from './webhooks-client.ts'
 
 export const WEBHOOK_FLAGS: Readonly<Record<string, Flag>> = {
-  'allow-remote-webhooks': { help: 'Also call webhooks whose URL is not on a loopback address.' },
+  'allow-remote-webhooks': {
+    help: 'Also call admission and conversion webhooks on other machines. By default, the server calls only loopback addresses.',
+  },
 }
 
 export const webhookOptionsOf = (args: ParsedArgs): WebhookOptions => ({

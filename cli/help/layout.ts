@@ -1,0 +1,43 @@
+/** Lays out the paragraphs and tables of the help, for a terminal of some width or, if that is undefined, for a pipe. */
+import { type Block, columns, type Rows } from '../command.ts'
+
+/** Longer lines are hard to read, however wide the terminal is. */
+const MAX_WIDTH = 120
+
+/** A word that is longer than `width`, such as a path, stays whole. */
+function wrapLines(text: string, width: number): readonly string[] {
+  const lines: string[] = []
+  for (const word of text.split(' ')) {
+    const last = lines.at(-1)
+    if (last !== undefined && last.length + 1 + word.length <= width) lines[lines.length - 1] = `${last} ${word}`
+    else lines.push(word)
+  }
+  return lines
+}
+
+/** A term that would take more than a third of the width gets a line of its own. */
+function wrappedColumns(rows: Rows, width: number): string {
+  const termWidth = Math.max(1, ...rows.map(([term]) => term.length).filter((length) => length <= width / 3))
+  const margin = ' '.repeat(termWidth + 4)
+  const linesOf = ([term, text]: Rows[number]): readonly string[] => {
+    const lines = wrapLines(text, width - margin.length).map((line) => margin + line)
+    if (term.length > termWidth) return [`  ${term}`, ...lines]
+    return [`  ${term.padEnd(termWidth)}  ${lines[0]!.trimStart()}`, ...lines.slice(1)]
+  }
+  return rows.flatMap(linesOf).join('\n')
+}
+
+export function layOut(blocks: readonly Block[], terminalWidth: number | undefined): string {
+  const width = Math.min(terminalWidth ?? MAX_WIDTH, MAX_WIDTH)
+  const paragraph = (text: string): string => wrapLines(text, width).join('\n')
+  const textOf = (block: Block): string => {
+    if (typeof block === 'string') return paragraph(block)
+    if ('code' in block) {
+      const code = block.code.replace(/^/gm, '  ')
+      return block.title ? `${paragraph(`${block.title}:`)}\n${code}` : code
+    }
+    const table = terminalWidth === undefined ? columns(block.rows) : wrappedColumns(block.rows, width)
+    return `${paragraph(`${block.title}:`)}\n${table}`
+  }
+  return blocks.map(textOf).join('\n\n')
+}
