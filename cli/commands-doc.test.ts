@@ -45,10 +45,13 @@ function blockText(block: Block): string {
   return `${toMarkdown(block.title)}:\n\n${block.rows.map(([term, text]) => item(term, toMarkdown(text))).join('\n')}`
 }
 
+/** A list needs no quotes. */
+const quoted = (value: string): string => (/^[\w,.=-]+$/.test(value) ? value : shellWord(value))
+
 function flagItem([name, flag]: NamedFlag): string {
   const sentences = [toMarkdown(flagDescription(flag))]
   if (flag.default) sentences.push(`The default is \`${flag.default}\`.`)
-  if (flag.example) sentences.push(`Example: \`--${name} ${shellWord(flag.example)}\`.`)
+  if (flag.example) sentences.push(`Example: \`--${name} ${quoted(flag.example)}\`.`)
   return item(flagSyntax(name, flag), sentences.join(' '))
 }
 

@@ -31,19 +31,21 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
     value: 'REF',
     completion: 'file',
     example: 'origin/main',
-    help: 'Check the change from a git ref, and print its plan. kubefold deploys the old revision, and then applies the new one. Findings that the old revision has too do not fail the run. A git ref stands for its merge base with HEAD. REF can also be a folder with the old files, or a file with the output of `kubectl get -o yaml`.',
+    help: 'Check what changed since a git ref, such as origin/main. kubefold deploys the old revision, applies the new one, and prints a plan of what is created, updated and deleted. Findings that the old revision has too do not fail the run. For a git ref, the old revision is its merge base with HEAD. REF can also be a folder with the old files, or a file with the output of `kubectl get -o yaml`.',
   },
   ...CLUSTER_FLAGS,
   'render-all': {
     help: 'With --base, also render the applications that the change does not affect. The report then includes their old findings too.',
   },
-  watch: { help: 'Check again whenever a file is saved. Each run prints only the findings that are new or fixed.' },
+  watch: {
+    help: 'Check again whenever a file is saved. After the first report, kubefold prints only the findings that are new or fixed.',
+  },
   scenarios: {
     value: 'NAMES',
     isList: true,
     completion: ['all', 'none', ...SELECTABLE_SCENARIOS],
     example: 'drain,rollout',
-    help: `Also test operations such as drain and rollout, or all. Each scenario measures whether the workloads stay available. Separate the names with commas. \`all\` stands for ${SCENARIO_NAMES.join(', ')}. You can also name node-upgrade, or a fault such as PodDeletion. \`none\` turns off the scenarios that kubefold.yaml selects.`,
+    help: `Also test operations, such as a node drain or a rollout. Each of these scenarios measures whether the workloads stay available. Separate the names with commas. \`all\` selects the standard ones: ${SCENARIO_NAMES.join(', ')}. You can also name node-upgrade, or a fault such as PodDeletion. \`none\` turns off the scenarios that kubefold.yaml selects.`,
   },
   ...FIX_FLAGS,
   environment: {
