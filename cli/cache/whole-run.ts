@@ -1,6 +1,8 @@
 /**
  * Reuses the output of a whole check, without loading anything, if all that it read is the same. The output is stored and not the report,
  * because code frames can only be masked while the secrets are known.
+ * What it read is every file, folder listing, missing path and fetched source, and the commit of `--base`. Checks, `--search-values`,
+ * and an application that has both an error and a guess are reused only here, and not one by one.
  * A read that bypasses the `FileTree` and the `Base` is not recorded, so the checker must make none. `cache.test.ts`
  * compares the output with that of a check without the cache.
  */

@@ -20,8 +20,8 @@ interface Workflow {
 const PAGE = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8')
 const HOOKS: readonly Hook[] = parse(readFileSync(join(ROOT, '.pre-commit-hooks.yaml'), 'utf8'))
 
-/** Each example starts with a comment that names its file. */
-const EXAMPLES = [...PAGE.matchAll(/^```\w*\n(.*?)^```/gms)].map(([, text = '']) => ({
+/** Each example starts with a comment that names its file. tests/manual/pages.test.ts follows the blocks that have a title. */
+const EXAMPLES = [...PAGE.matchAll(/^```yaml\n(.*?)^```/gms)].map(([, text = '']) => ({
   file: /^# (\S+)/.exec(text)?.[1] ?? '',
   text,
 }))
@@ -39,7 +39,7 @@ const runHook = ({ entry, args }: Hook, folder: string) => runLine([entry, ...ar
 
 test('every example is one that this file runs', () => {
   const others = EXAMPLES.filter((one) => !WORKFLOWS.includes(one)).map(({ file }) => file)
-  expect(others).toEqual(['.pre-commit-config.yaml', '.gitlab-ci.yml'])
+  expect(others).toEqual(['.gitlab-ci.yml', '.pre-commit-config.yaml'])
 })
 
 describe('GitHub Actions', () => {
