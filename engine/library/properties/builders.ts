@@ -25,6 +25,7 @@ import {
   type,
 } from '../arguments.ts'
 import type { KubernetesObject } from '../resource-types.ts'
+import { measuredBy } from './measured.ts'
 import type { ClusterView, Property, PropertyBuilder, WritePropertyBuilder } from './types.ts'
 import { memoizeByReads, servedCopy, sourceOf, viewOf } from './view.ts'
 
@@ -68,17 +69,30 @@ function isTrue(predicate: Callback, args: readonly unknown[]): boolean {
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
-/** Undefined if the precondition is false, and '' if the predicate is as expected. An exception is a violation. */
-function judge(definition: Definition, expected: boolean, args: readonly unknown[]): string | undefined {
+/** Describes a violation. It is called on demand, because `eventually` is false in many states that are never reported. */
+type Describe = () => string
+
+/** Undefined if the precondition is false, and true if the predicate is as expected. An exception is a violation. */
+function judge(definition: Definition, expected: boolean, args: readonly unknown[]): Describe | true | undefined {
   const { when, predicate, message } = definition
   try {
     if (when && !isTrue(when, args)) return undefined
-    if (isTrue(predicate, args) === expected) return ''
-    return String(message?.(...args) || (expected ? 'the property does not hold' : 'the forbidden state was reached'))
+    if (isTrue(predicate, args) === expected) return true
+    const own = message?.(...args)
+    if (own) return () => String(own)
+    const verdict = expected ? 'the property does not hold' : 'the forbidden state was reached'
+    return () => [verdict, measuredBy(predicate, args)].filter(Boolean).join(': ')
   } catch (error) {
-    return `the property threw: ${messageOf(error)}`
+    return () => `the property threw: ${messageOf(error)}`
   }
 }
+
+const violationOf = (object: string, describe: Describe): Violation => ({
+  object,
+  get message() {
+    return describe()
+  },
+})
 
 /** What the predicates are called with, and its name. */
 type Subject = readonly [name: string, args: readonly unknown[]]
@@ -97,10 +111,11 @@ const judgeState = (definition: Definition, expected: boolean): ((world: World) 
   memoizeByReads((view, world) => {
     if (definition.of) sourceOf(definition.call, world, definition.of)
     const verdicts = subjectsOf(definition, view).flatMap(([object, args]) => {
-      const message = judge(definition, expected, args)
-      return message === undefined ? [] : [{ object, message }]
+      const verdict = judge(definition, expected, args)
+      return verdict === undefined ? [] : [{ object, verdict }]
     })
-    return { isExercised: verdicts.length > 0, violations: verdicts.filter(({ message }) => message !== '') }
+    const violations = verdicts.flatMap(({ object, verdict }) => (verdict === true ? [] : violationOf(object, verdict)))
+    return { isExercised: verdicts.length > 0, violations }
   })
 
 /** A predicate may read any resource, so the state is judged after every write. */
@@ -199,7 +214,7 @@ export const sometimes: PropertyBuilder<'sometimes'> = (description: string, opt
 export const eachWrite: WritePropertyBuilder = (description: string, options: unknown) => {
   const definition = definitionOf('eachWrite', description, options, 'holds', { ...JUDGING, of: NAME })
   const sourceIn = memoizeByReads((_view, world) => sourceOf(definition.call, world, definition.of!))
-  const verdictOf = ({ resource, before, after }: LoggedChange, world: World): string | undefined => {
+  const verdictOf = ({ resource, before, after }: LoggedChange, world: World): Describe | true | undefined => {
     const source = sourceIn(world)
     if (source.stored === 'events') fail(`${definition.call}: writes of Events are not observed. Use "never" instead.`)
     if (resource !== source.stored) return undefined
@@ -210,7 +225,10 @@ export const eachWrite: WritePropertyBuilder = (description: string, options: un
   return {
     ...{ description, eachStep: description, because: definition.because },
     exercised: (change: LoggedChange, world: World) => verdictOf(change, world) !== undefined,
-    check: (change: LoggedChange, world: World) => verdictOf(change, world) || undefined,
+    check: (change: LoggedChange, world: World) => {
+      const verdict = verdictOf(change, world)
+      return verdict === true ? undefined : verdict?.()
+    },
   }
 }
 
