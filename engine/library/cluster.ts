@@ -20,7 +20,7 @@ import { deleteObject, getObject, listEvents, listObjects } from './objects.ts'
 import { resolveTarget } from './resources.ts'
 import { initialWorld, planOf } from './start.ts'
 import { type Listen, newState } from './state.ts'
-import { runLine, STILL_RUNNING } from './terminal.ts'
+import { runLoggingFailures } from './terminal.ts'
 import { trafficMethodsOf } from './traffic/methods.ts'
 import type { Cluster, ClusterOptions, ListOptions, LogOptions } from './types.ts'
 import { waitFor } from './wait.ts'
@@ -71,9 +71,9 @@ function bind(world: World, protect: () => void, listen: Listen): Cluster {
     events: (resource, key) => listEvents(state.world, resource, key),
     run: (line) => {
       requireType('run: the command line', line, STRING)
-      const answer = commit(runLine(withAddOnFiles(state.world, [line]), line))
-      if (answer.code !== STILL_RUNNING) noteCommand(failedCalls, line, answer.code, answer.err)
-      return answer
+      const result = commit(runLoggingFailures(withAddOnFiles(state.world, [line]), line))
+      noteCommand(failedCalls, line, result)
+      return result.answer
     },
     waitFor: (predicate, options) => waitFor(state, failedCalls, predicate, self, options),
     why: (question, options) => explain(state.world, question, options),

@@ -3,9 +3,10 @@ import { act, run } from '../cluster/run.ts'
 import { hasReached, nextStop } from '../cluster/terminal/next-stop.ts'
 import { isAtPrompt, isReadyForLine, newTerminal } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../cluster/world.ts'
+import type { FailedCommand } from '../shell/failed-commands.ts'
 import { type Limit, newBudget, spend } from '../std/budget.ts'
 import { shellQuote } from '../std/shell-word.ts'
-import { hasSorted, lastKey, sortedEntries } from '../std/sorted.ts'
+import { emptySorted, hasSorted, lastKey, sortedEntries, sortedValues } from '../std/sorted.ts'
 import { hours, type Millis } from '../std/time.ts'
 import { fail } from './arguments.ts'
 import type { Answer } from './types.ts'
@@ -45,6 +46,28 @@ export function runLine(
   const last = terminalOf(world, terminal)
   const code = isAtPrompt(last, world.now) ? last.shell.tasks[0]!.scope.lastCode : STILL_RUNNING
   return [world, { out: output.stdout, err: output.stderr, code }]
+}
+
+export const withFailureLog = (world: World): World =>
+  withTerminal(world, MAIN, { ...terminalOf(world, MAIN), failedCommands: emptySorted() })
+
+export function withoutFailureLog(world: World): World {
+  const { failedCommands: _, ...terminal } = terminalOf(world, MAIN)
+  return withTerminal(world, MAIN, terminal)
+}
+
+export interface LoggedAnswer {
+  readonly answer: Answer
+  /** Also the commands that failed in the middle of a script or a pipeline, which the exit code hides. */
+  readonly failures: readonly FailedCommand[]
+}
+
+export function runLoggingFailures(before: World, line: string): readonly [World, LoggedAnswer] {
+  const [world, answer] = runLine(withFailureLog(before), line)
+  const logged = sortedValues(terminalOf(world, MAIN).failedCommands ?? emptySorted<FailedCommand, number>())
+  // The shell logs nothing for a syntax error or an `exit`.
+  const isUnlogged = answer.code !== 0 && answer.code !== STILL_RUNNING && logged.every((one) => one.hasFallback)
+  return [withoutFailureLog(world), { answer, failures: isUnlogged ? [{ text: line, code: answer.code }] : logged }]
 }
 
 /** With kubeadm, the credentials are in the caller's kubeconfig. Otherwise a new terminal has the administrator's. */

@@ -42,3 +42,36 @@ test.each([
 ])('%s does not explain a timeout', (_title, prepare) => {
   expect(timeoutAfter(prepare, ({ get }) => get('node', 'node-1').spec.unschedulable)).toContain(BLAME)
 })
+
+test.each([
+  [
+    'a script',
+    'kubectl create ns a\nkubectl apply -f x.yaml\nkubectl get ns',
+    '`kubectl apply -f x.yaml` exited with 1: error',
+  ],
+  ['a list', 'helm install web ./chart; echo done', '`helm install web ./chart` exited with 1: Error'],
+  ['a pipeline', 'helm template ./chart | tee out.yaml', 'exited with 1 in part 1 of the pipeline: Error'],
+  ['a line with a syntax error', 'echo )', '`echo )` exited with 2'],
+])('a timeout names a command that failed in %s', (_title, line, text) => {
+  expect(timeoutAfter(({ run }) => run(line))).toContain(text)
+})
+
+test.each(['kubectl get cm a || true', 'if kubectl get cm a; then echo found; fi', 'yes | head -1'])(
+  'the expected failure in `%s` does not explain a timeout',
+  (line) => expect(timeoutAfter(({ run }) => run(line))).toContain(BLAME),
+)
+
+const CLAIM = `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
+  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`
+
+test.each([
+  ['kubectl apply -f deploy/', 'files'],
+  ['helm install web ./chart', 'files'],
+  ['kubectl run web --image=registry.example/web:1; sleep 20', 'unknownImages'],
+  [`echo '${CLAIM}' | kubectl apply -f -`, 'addOns'],
+  ['kubectl get cm a', undefined],
+  ['kubectl run web --image=nginx; sleep 20', undefined],
+])('after `%s`, a timeout suggests the option %s', (line, option) => {
+  const hints = [...timeoutAfter(({ run }) => run(line)).matchAll(/^Hint: .*?cluster\(\{ (\w+)/gm)]
+  expect(hints.map(([, name]) => name)).toEqual(option ? [option] : [])
+})

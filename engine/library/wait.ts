@@ -10,6 +10,7 @@ import { type Millis, seconds } from '../std/time.ts'
 import { DURATION, fail, millisOf, requireOptions, requireType, type, valueText } from './arguments.ts'
 import { reconcileErrors } from './controller/install.ts'
 import { type FailedCalls, failedCallLines } from './failed-calls.ts'
+import { optionHints } from './option-hints.ts'
 import type { State } from './state.ts'
 import type { WaitOptions } from './types.ts'
 import { explain } from './why.ts'
@@ -66,6 +67,7 @@ function timeoutMessage(world: World, timeout: Millis, value: unknown, failedCal
     ...unready.slice(0, MAX_REPORTED),
     ...more,
     ...causeLines(world),
+    ...optionHints(world, failedCalls),
   ].join('\n')
 }
 

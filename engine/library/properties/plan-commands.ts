@@ -1,10 +1,10 @@
 /** Makes sure that the commands in the plan of `verify` ran and succeeded, because otherwise the run did not test the plan. */
 import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
-import { terminalOf, type World, withTerminal } from '../../cluster/world.ts'
+import { terminalOf, type World } from '../../cluster/world.ts'
 import { advance, type Run } from '../../search/runner.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { formatDuration } from '../../std/duration.ts'
-import { emptySorted, lastKey, sortedEntries, sortedValues } from '../../std/sorted.ts'
+import { lastKey, sortedEntries, sortedValues } from '../../std/sorted.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import type { VerifyStep } from './fault-types.ts'
 
@@ -23,14 +23,6 @@ interface PlanCommand {
 
 const commandsIn = (plan: readonly VerifyStep[]): readonly PlanCommand[] =>
   plan.flatMap((step, position) => ('run' in step ? { title: `plan[${position}]`, line: step.run } : []))
-
-export const withFailureLog = (world: World): World =>
-  withTerminal(world, TERMINAL, { ...terminalOf(world, TERMINAL), failedCommands: emptySorted() })
-
-export function withoutFailureLog(world: World): World {
-  const { failedCommands: _, ...terminal } = terminalOf(world, TERMINAL)
-  return withTerminal(world, TERMINAL, terminal)
-}
 
 /** Advances until the last command has ended, and returns the problem if it does not. */
 export function awaitPlanCommands(run: Run, plan: readonly VerifyStep[]): string | undefined {

@@ -8,11 +8,12 @@ import { isRecord } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
 import { ARRAY, DURATION, fail, millisOf, optional, requireFields, requireType, type } from '../arguments.ts'
 import { clusterFrom } from '../cluster.ts'
+import { withFailureLog, withoutFailureLog } from '../terminal.ts'
 import type { Cluster, Duration } from '../types.ts'
 import { indexUserProperties, judgementOf } from './builders.ts'
 import type { VerifyStep } from './fault-types.ts'
 import { followSteps } from './follow-steps.ts'
-import { awaitPlanCommands, failedPlanCommand, withFailureLog, withoutFailureLog } from './plan-commands.ts'
+import { awaitPlanCommands, failedPlanCommand } from './plan-commands.ts'
 import type { Property } from './types.ts'
 
 export interface VerifyOptions {
