@@ -1,7 +1,16 @@
 /** Follows the steps of a page in an empty folder, in which only the package and vitest are installed. */
 import { spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -10,11 +19,20 @@ import { edited, missingPassage, type Step } from './steps.ts'
 const ROOT = join(import.meta.dirname, '../..')
 
 const LINKS: Readonly<Record<string, string>> = {
-  kubefold: '.',
   vitest: 'node_modules/vitest',
   'fast-check': 'node_modules/fast-check',
   '.bin/kubefold': 'cli/bin/kubefold.js',
   '.bin/vitest': 'node_modules/.bin/vitest',
+}
+
+/** The library's entry point is a copy, because vitest would spend many seconds to transform a bundle whose real path is outside node_modules. */
+function linkPackage(destination: string, folder = ''): void {
+  mkdirSync(join(destination, folder))
+  for (const path of readdirSync(join(ROOT, folder)).map((name) => join(folder, name))) {
+    if (path === 'dist') linkPackage(destination, path)
+    else if (path === join('dist', 'kubefold.js')) copyFileSync(join(ROOT, path), join(destination, path))
+    else symlinkSync(join(ROOT, path), join(destination, path))
+  }
 }
 
 interface Result {
@@ -80,6 +98,7 @@ export async function follow(steps: readonly Step[]): Promise<Outcome[]> {
   mkdirSync(join(folder, 'node_modules/.bin'), { recursive: true })
   for (const [name, target] of Object.entries(LINKS))
     symlinkSync(join(ROOT, target), join(folder, 'node_modules', name))
+  linkPackage(join(folder, 'node_modules/kubefold'))
   const shell = startShell(folder, home)
   const outcomes: Outcome[] = []
   try {
