@@ -1,8 +1,15 @@
-/** Runs every TypeScript example of the library's manuals against the source of the library. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+/**
+ * Keeps the library's reference complete and up to date, and runs its programs against the source of the library. The package's test
+ * checks the types of all examples, and tests/manual follows the guide.
+ */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
+import { ENTRIES, FILES } from './library-reference/contents.ts'
+import { declarationsIn, exportedNames } from './library-reference/declarations.ts'
+import { PROGRAMS } from './library-reference/examples.ts'
+import { referencePage } from './library-reference/page.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const folder = mkdtempSync(join(tmpdir(), 'kubefold-docs-'))
@@ -14,27 +21,40 @@ const withSources = (code: string): string =>
     .replace("'kubefold'", JSON.stringify(join(ROOT, 'engine/index.ts')))
     .replace("'fast-check'", JSON.stringify(join(ROOT, 'node_modules/fast-check/lib/cjs/fast-check.js')))
 
-/** The fewest examples that each page must have, so that shortening a page does not silently drop a test. */
-const MINIMUM_EXAMPLES = {
-  'library.md': 1,
-  'library-reference.md': 6,
-  'library-traffic.md': 2,
-  'property-testing.md': 6,
-}
+test('docs/library-reference.md is up to date', async () => {
+  await expect(referencePage()).toMatchFileSnapshot('../docs/library-reference.md')
+})
 
-for (const [name, minimum] of Object.entries(MINIMUM_EXAMPLES)) {
-  const page = readFileSync(join(ROOT, 'docs', name), 'utf8')
-  const examples = [...page.matchAll(/^```ts\r?\n(.*?)^```/gms)]
+test('the reference has every export, and every interface that it mentions', () => {
+  const types = ENTRIES.flatMap(({ type, bases, members }) => [type, ...bases, ...members.map((one) => one.type)])
+  const mentioned = new Set(types.join(' ').match(/\w+/g))
+  const interfaces = FILES.filter((file) => file.startsWith('library/'))
+    .flatMap(declarationsIn)
+    .filter(({ kind, name }) => kind === 'interface' && mentioned.has(name))
+  const required = [...exportedNames(), ...interfaces.map(({ name }) => name)]
+  expect(required.length).toBeGreaterThan(100)
+  expect(required.filter((name) => !ENTRIES.some((entry) => entry.name === name))).toEqual([])
+})
 
-  test(`docs/${name} has its examples`, () => expect(examples.length).toBeGreaterThanOrEqual(minimum))
+test('every entry has a description, and every function, method and option has an example', () => {
+  const all = ENTRIES.flatMap((entry) => [
+    { ...entry, needsExample: entry.kind === 'value' },
+    ...entry.members.map((member) => ({
+      ...member,
+      name: `${entry.name}.${member.name}`,
+      needsExample: entry.style !== 'result' || member.isFunction,
+    })),
+  ])
+  const incomplete = all.filter(({ description, needsExample, example }) => !description || (needsExample && !example))
+  expect(incomplete.map(({ name }) => name)).toEqual([])
+})
 
-  for (const { 1: code = '', index } of examples) {
-    const line = page.slice(0, index).split('\n').length
-    const file = join(folder, `${name}-${line}.ts`)
-    writeFileSync(file, withSources(code))
-    const load = async (): Promise<void> => void (await import(file))
-    // An example either declares tests, or asserts while it is imported.
-    if (code.includes("from 'vitest'")) describe(`docs/${name}:${line}`, load)
-    else test(`docs/${name}:${line}`, load)
-  }
+test('the reference keeps its programs', () => expect(PROGRAMS.length).toBeGreaterThanOrEqual(15))
+
+for (const { title, code } of PROGRAMS) {
+  const file = join(folder, `${title}.ts`)
+  writeFileSync(file, withSources(code))
+  const load = async (): Promise<void> => void (await import(file))
+  if (code.includes("from 'vitest'")) describe(`the example of ${title}`, load)
+  else test(`the example of ${title}`, load)
 }

@@ -32,5 +32,9 @@ const nodeDigest: (node: Node) => string = memoize((node: Node): string => {
   )
 })
 
-/** A structural hash, independent of how objects are shared. Like saving, it treats an undefined field as absent. */
+/**
+ * Returns a digest of the state of a cluster, with which you can tell whether two runs ended in the same state. It does not depend
+ * on how objects are shared in memory, and it treats an undefined field as absent, as `saveWorld` does.
+ * @example expect(hashWorld(fork().world())).toBe(hashWorld(world()))
+ */
 export const hashWorld = (world: World): string => nodeDigest(world)

@@ -84,7 +84,10 @@ export function collect(root: Node, numbers: NodeNumbers = new Map(), first = 0)
   return nodes
 }
 
-/** Returns the world as text, which `loadWorld` reads. */
+/**
+ * Returns the state of a cluster as text, which `loadWorld` reads. The text includes the cluster's Secrets.
+ * @example writeFileSync('cluster.json', saveWorld(world()))
+ */
 export function saveWorld(world: World): string {
   const nodes = collect(world)
   return JSON.stringify({ format: FORMAT, checksum: checksumOf(JSON.stringify(nodes)), nodes } satisfies Saved)
@@ -138,7 +141,13 @@ function parseEnvelope(text: string): Partial<Saved> {
 const NOT_A_WORLD = 'This is not a saved world, or it was cut short.'
 const CHANGED = 'This saved world was changed after it was saved. Export it again from where it came.'
 
-/** Returns the world, or an error message. */
+/**
+ * Reads a text that `saveWorld` has returned. The result is the state, for `clusterFrom`. If the text cannot be read, the result
+ * is a string that says why.
+ * @example
+ * const saved = loadWorld(readFileSync('cluster.json', 'utf8'))
+ * if (typeof saved === 'string') throw new Error(saved)
+ */
 export function loadWorld(text: string): World | string {
   const { format, nodes, checksum } = parseEnvelope(text)
   if (typeof format !== 'string' || !Array.isArray(nodes)) return NOT_A_WORLD

@@ -103,6 +103,7 @@ export interface UserControllers {
   readonly onChanges?: ((world: World, changes: readonly LoggedChange[]) => World) | undefined
 }
 
+/** The whole state of a simulated cluster at one moment. For users of the library, its fields are internal. */
 export interface World {
   readonly seed: number
   /** Replaces the seed's random number source, to reproduce the generated names in a recording. It is not saved. */

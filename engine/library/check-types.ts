@@ -5,88 +5,191 @@ import type { ConfigInput, LintOptions, ScenarioOptions } from './config-types.t
 import type { ControllerDefinition } from './controller/types.ts'
 import type { Duration, Manifests } from './types.ts'
 
-/** Files to check, as `kubefold check` finds them: manifests, kustomizations, Helm charts, Checks and `kubefold.yaml`. */
+/** The files to check. As for `kubefold check`, they may be manifests, kustomizations, Helm charts, Checks and a `kubefold.yaml`. */
 export interface CheckFiles {
-  /** The contents of files by relative path. Without it, `paths` are read from the disk, which needs Node 20.16 or later. */
+  /**
+   * The contents of files, by relative path. Without this field, `paths` are read from the disk, which needs Node 20.16 or later.
+   * @example files: { 'web.yaml': readFileSync('web.yaml', 'utf8') }
+   */
   readonly files?: Readonly<Record<string, string | Uint8Array>>
-  /** Files and folders. By default, all of `files`. */
+  /**
+   * The files and folders to check. By default, all of `files` are checked.
+   * @example paths: ['deploy/']
+   */
   readonly paths?: readonly string[]
 }
 
+/** What `check` and `findRisks` examine: files, or manifests as text or objects. Only files are searched for a `kubefold.yaml`. */
 export type CheckInput = CheckFiles | Manifests
 
-/** The flags of `kubefold check`. */
+/** The options of `check`. Most flags of `kubefold check` are here, in camel case. */
 export interface CheckOptions {
   /**
-   * Checks the change from this revision: a git ref, or the path of a folder, a file or a `kubectl get -o yaml` dump. For input in
-   * memory, a path among its `files`.
+   * Checks the change from this revision, which is a git ref, or the path of a folder, a file or a dump from `kubectl get -o yaml`.
+   * For input in memory, it is a path among its `files`.
+   * @example base: 'origin/main'
    */
   readonly base?: string | undefined
-  /** With `base`, also renders the applications that the change does not reach. */
+  /**
+   * With `base`, also renders the applications that the change does not reach.
+   * @example renderAll: true
+   */
   readonly renderAll?: boolean | undefined
-  /** A Config as an object or as YAML text. By default, the `kubefold.yaml` nearest to `paths`. */
+  /**
+   * The contents of a `kubefold.yaml`, as an object or as YAML text. By default, the `kubefold.yaml` nearest to `paths` is read.
+   * @example config: { cluster: { nodes: [{ count: 3 }] } }
+   */
   readonly config?: ConfigInput | string | undefined
-  /** Results of `defineController`, which a Check may name in its field `controllers`. */
+  /**
+   * Results of `defineController`, which a Check may name in its field `controllers`.
+   * @example controllers: [operator]
+   */
   readonly controllers?: readonly ControllerDefinition[] | undefined
-  /** By default, those of the Config. */
+  /**
+   * The scenarios to run, such as a drain of each node. By default, they are those that `config` names.
+   * @example scenarios: ['drain']
+   */
   readonly scenarios?: ScenarioOptions | undefined
+  /**
+   * Turns lints on or off.
+   * @example lints: { all: 'off' }
+   */
   readonly lints?: LintOptions | undefined
-  /** Uses this many nodes with 2 CPUs and 4 GiB each. By default, the nodes come from the Config or are inferred. */
+  /**
+   * Uses this many nodes with 2 CPUs and 4 GiB each. By default, the nodes come from `config`, or are inferred from the manifests.
+   * @example nodes: 3
+   */
   readonly nodes?: number | undefined
   /**
-   * How long to wait for readiness.
+   * The simulated time that the objects have to become ready.
    * @defaultValue '15m'
+   * @example timeout: '30m'
    */
   readonly timeout?: Duration | undefined
-  /** @defaultValue 1 */
+  /**
+   * Decides everything that is random. The same seed and the same input give the same report.
+   * @defaultValue 1
+   * @example seed: 7
+   */
   readonly seed?: number | undefined
-  /** The number of runs of each Check, instead of its `spec.runs`, and of candidates for each chart. */
+  /**
+   * The number of runs of each Check, instead of its `spec.runs`. With `searchValues`, it is also the number of sets of values for
+   * each chart.
+   * @example runs: 50
+   */
   readonly runs?: number | undefined
-  /** Also checks each chart with generated values. */
+  /**
+   * Also checks each chart with generated values.
+   * @example searchValues: true
+   */
   readonly searchValues?: boolean | undefined
-  /** Only validates and lints. */
+  /**
+   * Only validates and lints, without a simulation.
+   * @example static: true
+   */
   readonly static?: boolean | undefined
-  /** Warnings fail the check. */
+  /**
+   * Makes warnings fail the check.
+   * @example strict: true
+   */
   readonly strict?: boolean | undefined
-  /** Every assumption is an error. */
+  /**
+   * Makes it an error whenever kubefold has to assume something that your files do not say.
+   * @example noAssumptions: true
+   */
   readonly noAssumptions?: boolean | undefined
-  /** An inconclusive result has `exit` 0 instead of 4. */
+  /**
+   * Gives an inconclusive result the `exit` 0 instead of 4. A result is inconclusive if kubefold could not decide something.
+   * @example allowInconclusive: true
+   */
   readonly allowInconclusive?: boolean | undefined
-  /** Anything that was left out makes the result inconclusive. */
+  /**
+   * Makes the result inconclusive if anything was left out of the check.
+   * @example requireCoverage: true
+   */
   readonly requireCoverage?: boolean | undefined
-  /** The path of a baseline, whose findings are accepted. */
+  /**
+   * The path of a baseline, which is a file that lists the findings that you accept.
+   * @example baseline: 'kubefold-baseline.json'
+   */
   readonly baseline?: string | undefined
-  /** Accepts all findings, and returns the text of a baseline in the report's field `baseline`. */
+  /**
+   * Accepts all findings, and returns the text of a baseline in the report's field `baseline`.
+   * @example writeBaseline: true
+   */
   readonly writeBaseline?: boolean | undefined
-  /** The namespace of Helm releases and of objects that specify none. */
+  /**
+   * The namespace of Helm releases and of objects that specify none.
+   * @example namespace: 'shop'
+   */
   readonly namespace?: string | undefined
-  /** Checks only what Flux or Argo CD deploys to this cluster. */
+  /**
+   * Checks only what Flux or Argo CD deploys to this cluster.
+   * @example environment: 'production'
+   */
   readonly environment?: string | undefined
-  /** Checks against the API of this version, such as `'1.32'`, instead of `cluster.version`. Behavior stays that of v1.36. */
+  /**
+   * Checks against the API of this version, instead of `cluster.version` in `config`. The cluster still behaves as v1.36 does.
+   * @example kubernetesVersion: '1.32'
+   */
   readonly kubernetesVersion?: string | number | undefined
-  /** Paths of values files for Helm charts. */
+  /**
+   * Paths of values files for Helm charts.
+   * @example values: ['production.yaml']
+   */
   readonly values?: readonly string[] | undefined
-  /** Values for Helm charts, as for `helm --set`. */
+  /**
+   * Values for Helm charts, as for `helm --set`.
+   * @example set: ['replicas=3']
+   */
   readonly set?: readonly string[] | undefined
-  /** As for `helm --set-string`. */
+  /**
+   * Values for Helm charts that are always strings, as for `helm --set-string`.
+   * @example setString: ['image.tag=1.4']
+   */
   readonly setString?: readonly string[] | undefined
-  /** As for `helm --set-json`. */
+  /**
+   * Values for Helm charts in JSON, as for `helm --set-json`.
+   * @example setJson: ['ports=[80,443]']
+   */
   readonly setJson?: readonly string[] | undefined
-  /** Charts are not checked with each of their files `ci/*-values.yaml`. */
+  /**
+   * Does not check a chart with each of its files `ci/*-values.yaml`.
+   * @example noCiValues: true
+   */
   readonly noCiValues?: boolean | undefined
-  /** The name of Helm releases. By default, the name of the chart. */
+  /**
+   * The name of Helm releases. By default, it is the name of the chart.
+   * @example release: 'shop'
+   */
   readonly release?: string | undefined
-  /** Further APIs that charts find in `.Capabilities`. */
+  /**
+   * Further APIs that charts find in `.Capabilities`.
+   * @example apiVersions: ['monitoring.coreos.com/v1']
+   */
   readonly apiVersions?: readonly string[] | undefined
-  /** Files and folders to skip, in .gitignore syntax. */
+  /**
+   * Files and folders to skip, in .gitignore syntax.
+   * @example exclude: ['examples/']
+   */
   readonly exclude?: readonly string[] | undefined
-  /** Further files and folders that the sources may read. By default, they can read only their git work tree. */
+  /**
+   * Further files and folders that charts and kustomizations may read. By default, they can read only their git work tree.
+   * @example allowPaths: ['../shared']
+   */
   readonly allowPaths?: readonly string[] | undefined
-  /** The cache of `kubefold fetch`, for input on disk. By default, the one that the command uses. Nothing is downloaded. */
+  /**
+   * For input on disk, the folder into which `kubefold fetch` has downloaded remote sources. By default, it is the one that the
+   * command uses. The library itself downloads nothing.
+   * @example cache: '.cache/kubefold'
+   */
   readonly cache?: string | undefined
-  /** The playground page that links to counterexamples open. */
+  /**
+   * The address of the playground page that the report's replay links open.
+   * @example page: 'http://127.0.0.1:4321/playground/'
+   */
   readonly page?: string | undefined
 }
 
-/** What `kubefold check --json` prints. */
+/** What `check` returns, and what `kubefold check --json` prints. See docs/reports.md#json. */
 export type CheckReport = ReportJson

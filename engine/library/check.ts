@@ -111,9 +111,14 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
 }
 
 /**
- * Validates, simulates and lints manifests, runs scenarios and Checks, and returns what `kubefold check --json` prints.
- * Problems in the manifests are findings. It throws only if it is called incorrectly or finds nothing to check.
+ * Does what `kubefold check` does, and returns what `kubefold check --json` prints. It validates, simulates and lints manifests,
+ * and runs scenarios and Checks. A problem in the manifests is a finding in the report. The call throws only if its arguments are
+ * wrong, or if it finds nothing to check.
  * @example
- * const { outcome, findings } = check({ paths: ['deploy/'] }, { scenarios: ['drain'] })
+ * import assert from 'node:assert/strict'
+ * import { check } from 'kubefold'
+ *
+ * const report = check({ files: { 'web.yaml': '{apiVersion: v1, kind: Service, metadata: {name: web}}' } })
+ * assert.equal(report.outcome, 'failed') // The Service has no ports.
  */
 export const check = (input: CheckInput, options?: CheckOptions): CheckReport => checkOn(undefined, input, options)

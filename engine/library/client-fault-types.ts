@@ -1,43 +1,77 @@
 /** The types of the faults that a served cluster injects into its real clients. */
 import type { ClientFaultKind } from '../search/faults/client-faults.ts'
 
+/** A fault that hits the requests of a real client, for `injectFault`. */
 export interface ClientFault {
+  /**
+   * The name of a fault of a real client, from docs/faults.md.
+   * @example fault: 'ResponseLoss'
+   */
   readonly fault: ClientFaultKind
-  /** The authenticated user, such as `system:serviceaccount:default:operator`. */
+  /**
+   * The authenticated user whose requests are hit.
+   * @example user: 'system:serviceaccount:default:operator'
+   */
   readonly user: string
-  /** Only writes with this verb. */
+  /**
+   * Hits only writes with this verb.
+   * @example verb: 'create'
+   */
   readonly verb?: 'create' | 'update' | 'patch' | 'delete' | 'deletecollection' | undefined
-  /** Only this resource, such as `pods` or `deployments/status`. Writes of Events and Leases match only if it names them. */
+  /**
+   * Hits only this resource. Writes of Events and Leases are hit only if you name them here.
+   * @example resource: 'deployments/status'
+   */
   readonly resource?: string | undefined
-  /** Only writes of this object, as `name` or `namespace/name`. */
+  /**
+   * Hits only writes of this object, given as `name` or `namespace/name`.
+   * @example name: 'shop/web'
+   */
   readonly name?: string | undefined
   /**
-   * Which of the matching writes is hit.
+   * Which of the matching writes is hit, counted from 1.
    * @defaultValue 1
+   * @example occurrence: 2
    */
   readonly occurrence?: number | undefined
   /**
-   * The simulated time until a fault that lasts ends, in milliseconds or as text.
+   * For a fault that lasts, the simulated time until it ends.
    * @defaultValue '10s'
+   * @example duration: '1m'
    */
   readonly duration?: number | string | undefined
-  /** For `WatchDelay`: sends only the latest state of each object when the fault ends. */
+  /**
+   * When a `WatchDelay` ends, sends only the latest state of each object instead of every event.
+   * @example merge: true
+   */
   readonly merge?: boolean | undefined
 }
 
+/** A fault that was injected into a client, as `listFaults` returns it. */
 export interface InjectedFault extends ClientFault {
+  /** The number by which `clearFaults` refers to it. */
   readonly id: number
   /** A fault is `waiting` until its write arrives. */
   readonly state: 'waiting' | 'active' | 'done'
-  /** The matching writes so far, or the stale answers. */
+  /** The number of matching writes so far, or of stale answers. */
   readonly matches: number
 }
 
+/** The methods of a server that inject faults into its real clients. */
 export interface ClientFaults {
-  /** Injects a fault into the real clients that authenticate as one user, and returns its id. */
+  /**
+   * Injects a fault into the real clients that authenticate as one user, and returns its id.
+   * @example server.injectFault({ fault: 'ServerError', user: 'ci', verb: 'create' })
+   */
   readonly injectFault: (fault: ClientFault) => number
-  /** The faults that were injected into clients and not cleared. */
+  /**
+   * Returns the faults that were injected into clients and not cleared.
+   * @example server.listFaults().every((fault) => fault.state === 'done')
+   */
   readonly listFaults: () => InjectedFault[]
-  /** Ends and removes one fault, or all. */
+  /**
+   * Ends and removes the fault with this id. Without an id, it removes all faults.
+   * @example server.clearFaults()
+   */
   readonly clearFaults: (id?: number) => void
 }

@@ -108,9 +108,20 @@ export function continueCluster(listen: Listen, world: World, options: UserCode 
 }
 
 /**
- * Returns a cluster that continues from a state: one from `world()`, or from `loadWorld`. A loaded world needs its
- * `controllers` and defined `images` again, because code is not saved.
- * @example const copy = clusterFrom(original.world())
+ * Returns a cluster that continues from a state, which comes from `world()` or from `loadWorld`. A saved state contains no code.
+ * If the cluster had your own controllers, or images from `defineImage`, pass them again in the options `controllers` and
+ * `images`.
+ * @example
+ * import assert from 'node:assert/strict'
+ * import { cluster, clusterFrom, loadWorld, saveWorld } from 'kubefold'
+ *
+ * const original = cluster()
+ * original.apply('{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}')
+ * original.fork().delete('configmap', 'settings') // This changes only the fork.
+ *
+ * const world = loadWorld(saveWorld(original.world()))
+ * if (typeof world === 'string') throw new Error(world)
+ * assert.ok(clusterFrom(world).get('configmap', 'settings'))
  */
 export const clusterFrom = (world: World, options: UserCode = {}): Cluster =>
   continueCluster(cannotListen, world, options)
@@ -152,10 +163,22 @@ export function clusterFactory(
 }
 
 /**
- * Starts a cluster whose nodes are ready. By default it has three nodes.
+ * Starts a simulated cluster whose nodes are ready. By default, it has three nodes. Each call returns an independent cluster,
+ * which needs no cleanup.
  * @example
- * const { run, waitFor, get } = cluster({ nodes: 2 })
- * run('kubectl create deployment web --image=nginx --replicas=3')
- * waitFor(() => get('deployment', 'web')?.status.readyReplicas === 3)
+ * import assert from 'node:assert/strict'
+ * import { cluster } from 'kubefold'
+ *
+ * const { run, get, waitFor, now } = cluster({
+ *   nodes: [{ count: 3, cpu: 8, memory: '32Gi', zones: ['a', 'b', 'c'] }],
+ *   images: [{ match: 'ghcr.io/acme/web:*', startup: '20s', listens: [8080] }],
+ * })
+ * assert.equal(get('node', 'node-2')?.metadata.labels?.['topology.kubernetes.io/zone'], 'b')
+ *
+ * const start = now()
+ * run('kubectl run web --image=ghcr.io/acme/web:1.0')
+ * const address = waitFor(() => get('pod', 'web')?.status.podIP)
+ * waitFor(() => run(`ssh node-1 curl -s http://${address}:8080`).code === 0)
+ * assert.ok(now() - start >= 20_000)
  */
 export const cluster: (options?: ClusterOptions) => Cluster = clusterFactory()

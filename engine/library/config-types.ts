@@ -7,167 +7,381 @@ type Quantity = number | string
 /** In a Config, a duration has a unit: `'500ms'`, `'20s'`. */
 type DurationText = string
 
+/** A group of identical nodes, for the option `nodes`. */
 export interface NodePoolOptions {
-  /** @defaultValue 1 */
+  /**
+   * The number of nodes.
+   * @defaultValue 1
+   * @example count: 3
+   */
   readonly count?: number
-  /** @defaultValue 4 */
+  /**
+   * The CPUs of each node.
+   * @defaultValue 4
+   * @example cpu: 8
+   */
   readonly cpu?: Quantity
-  /** @defaultValue '16Gi' */
+  /**
+   * The memory of each node.
+   * @defaultValue '16Gi'
+   * @example memory: '32Gi'
+   */
   readonly memory?: Quantity
+  /**
+   * The ephemeral storage of each node.
+   * @example ephemeralStorage: '100Gi'
+   */
   readonly ephemeralStorage?: Quantity
-  /** The maximum number of Pods on each node. */
+  /**
+   * The maximum number of Pods on each node.
+   * @example pods: 30
+   */
   readonly pods?: number
-  /** The nodes are spread over these zones in turn. */
+  /**
+   * The nodes are spread over these zones in turn.
+   * @example zones: ['a', 'b', 'c']
+   */
   readonly zones?: readonly string[]
+  /**
+   * The labels of each node.
+   * @example labels: { disk: 'ssd' }
+   */
   readonly labels?: Readonly<Record<string, string>>
-  /** Objects, or strings such as `dedicated=gpu:NoSchedule`. */
+  /**
+   * The taints of each node, as objects or as `kubectl taint` takes them.
+   * @example taints: ['dedicated=gpu:NoSchedule']
+   */
   readonly taints?: readonly (string | { readonly key: string; readonly value?: string; readonly effect: string })[]
-  /** Extended resources: `{ 'nvidia.com/gpu': 1 }`. */
+  /**
+   * The extended resources of each node.
+   * @example resources: { 'nvidia.com/gpu': 1 }
+   */
   readonly resources?: Readonly<Record<string, Quantity>>
-  /** Adds and removes nodes as Cluster Autoscaler does. `count` is then the size at the start. */
+  /**
+   * Adds and removes nodes as Cluster Autoscaler does, within the sizes `min` and `max`. `count` is then the size at the start.
+   * @example autoscale: { min: 1, max: 5 }
+   */
   readonly autoscale?: {
     readonly min: number
     readonly max: number
-    /** The time until a new node joins the cluster. @defaultValue '90s' */
+    /**
+     * The time until a new node joins the cluster.
+     * @defaultValue '90s'
+     */
     readonly startup?: DurationText
-    /** How long a node is unneeded before it is removed. @defaultValue '10m' */
+    /**
+     * How long a node is unneeded before it is removed.
+     * @defaultValue '10m'
+     */
     readonly unneededTime?: DurationText
-    /** A node is needed if its Pods request more than this fraction of it. @defaultValue 0.5 */
+    /**
+     * A node is needed if its Pods request more than this fraction of it.
+     * @defaultValue 0.5
+     */
     readonly utilizationThreshold?: number
-    /** How long no node is removed after the pool has grown. @defaultValue '10m' */
+    /**
+     * How long no node is removed after the pool has grown.
+     * @defaultValue '10m'
+     */
     readonly delayAfterAdd?: DurationText
   }
 }
 
-/** How a source of traffic, or a server that calls another, sends a request. */
+/** How a client sends its requests. The client is a source of traffic, or a server that calls another server. */
 export interface ClientOptions<Time = DurationText> {
-  /** An HTTP or HTTPS URL, or `host:port` for another protocol. */
+  /**
+   * Where the requests go: an HTTP or HTTPS URL, or `host:port` for another protocol.
+   * @example url: 'http://web/'
+   */
   readonly url: string
-  /** The time limit of each attempt. By default, 30s for a source and 120s for a call. */
+  /**
+   * The time limit of each attempt. By default, it is 30 seconds for a source of traffic, and 120 seconds for a call between
+   * servers.
+   * @example timeout: '2s'
+   */
   readonly timeout?: Time | undefined
   /**
    * The number of further attempts after any failure.
    * @defaultValue 0
+   * @example retries: 2
    */
   readonly retries?: number | undefined
-  /** The wait before each retry. By default, none. */
+  /**
+   * The wait before each retry. By default, the client retries at once.
+   * @example backoff: '100ms'
+   */
   readonly backoff?: Time | undefined
-  /** Connections stay open, and therefore stay on their Pod. By default, they are many and are never replaced. */
+  /**
+   * Keeps connections open, so that each stays with the Pod that it first reached. `connections` is their number, and `maxAge` is
+   * the time after which one is replaced. Without these two, there are many connections, and none is replaced.
+   * @example keepAlive: { connections: 10, maxAge: '1m' }
+   */
   readonly keepAlive?: boolean | { readonly connections?: number; readonly maxAge?: Time } | undefined
 }
 
+/** A request that a server sends to another server while it handles its own request. */
 interface CallOptions extends ClientOptions {
   /**
-   * The average number of calls for each request: 0.1 behind a cache, or 20 for a query in a loop.
+   * The average number of calls for each request, such as 0.1 behind a cache, or 20 for a query in a loop.
    * @defaultValue 1
+   * @example perRequest: 0.1
    */
   readonly perRequest?: number
-  /** The server waits for the call, but answers even if it fails. */
+  /**
+   * The server waits for the call, but answers its own request even if the call fails.
+   * @example optional: true
+   */
   readonly optional?: boolean
 }
 
+/** What it costs a server to handle one request. */
 interface RequestCostOptions {
   /**
-   * CPU time.
+   * The CPU time that the request uses.
    * @defaultValue '0.2ms'
+   * @example cpu: '4ms'
    */
   readonly cpu?: DurationText
-  /** The time for which it waits without using CPU, apart from its calls. */
+  /**
+   * The time for which the request waits without using CPU, apart from its calls to other servers.
+   * @example latency: '20ms'
+   */
   readonly latency?: DurationText
-  /** The memory that it holds while it is queued or handled. */
+  /**
+   * The memory that the request holds while it is queued or handled.
+   * @example memory: '2Mi'
+   */
   readonly memory?: Quantity
 }
 
+/** How a server handles the requests for one path. */
 interface PathOptions extends RequestCostOptions {
-  /** They are sent one after another, and the first that fails ends the request. A string is a `url`. */
+  /**
+   * The servers that it calls, one after another. The first call that fails ends the request. A string stands for a `url`.
+   * @example calls: ['db:5432']
+   */
   readonly calls?: readonly (string | CallOptions)[]
-  /** @defaultValue 200 */
+  /**
+   * The HTTP status of the answer.
+   * @defaultValue 200
+   * @example status: 503
+   */
   readonly status?: number
-  /** It does not wait behind other requests, like a health check that has its own thread. */
+  /**
+   * The request does not wait behind other requests, like a health check that has its own thread.
+   * @example bypassesQueue: true
+   */
   readonly bypassesQueue?: boolean
 }
 
+/**
+ * An image rule, which describes how the containers of an image behave. It has the same fields as a rule in `kubefold.yaml`. See
+ * docs/images.md.
+ */
 export interface ImageOptions {
-  /** An image reference in which `*` matches any characters. The first rule that matches applies. */
+  /**
+   * The images to which the rule applies, where `*` matches any characters. If several rules match an image, the first applies.
+   * @example match: 'ghcr.io/acme/web:*'
+   */
   readonly match: string
-  /** Restricts the rule to containers with this name. */
+  /**
+   * Restricts the rule to containers with this name.
+   * @example container: 'worker'
+   */
   readonly container?: string
+  /**
+   * Makes every pull of the image fail.
+   * @example pull: 'fails'
+   */
   readonly pull?: 'fails'
-  /** The time until the container listens and its probes pass. */
+  /**
+   * The time until the container listens and its probes pass, as one duration or as a range.
+   * @example startup: '20s'
+   */
   readonly startup?: DurationText | { readonly from: DurationText; readonly to: DurationText }
-  /** By default, the ports that the Pod, its probes and its Services name. */
+  /**
+   * The ports on which the container listens. By default, they are the ports that the Pod, its probes and its Services name.
+   * @example listens: [8080]
+   */
   readonly listens?: readonly number[]
-  /** With `drain`, it stops listening, finishes the requests in flight and exits. With `drainAfter`, it does so later. */
+  /**
+   * What the container does when it receives SIGTERM. With `'drain'`, it stops listening, finishes the requests in flight and exits.
+   * With `drainAfter`, it first goes on serving for that time. With `exitAfter`, it exits after that time. With `'ignore'`, it runs
+   * until it is killed.
+   * @example onSigterm: { drainAfter: '5s' }
+   */
   readonly onSigterm?: 'ignore' | 'drain' | { readonly exitAfter: DurationText } | { readonly drainAfter: DurationText }
+  /**
+   * The memory that the container uses. Above its limit, it is OOM-killed.
+   * @example memory: '300Mi'
+   */
   readonly memory?: Quantity
+  /**
+   * The CPU that the container uses apart from requests. You can give separate values for its startup and for the time after it.
+   * @example cpu: { startup: '1', idle: '50m' }
+   */
   readonly cpu?: Quantity | { readonly startup?: Quantity; readonly idle?: Quantity }
-  /** The container is not ready while it cannot reach these `host:port` addresses. */
+  /**
+   * The container is not ready while it cannot reach these `host:port` addresses.
+   * @example needs: ['db:5432']
+   */
   readonly needs?: readonly string[]
-  /** Whether it has data that must outlive the container, or the directory of that data. */
+  /**
+   * Says that the container has data that must outlive it. Give `true`, or the directory of that data.
+   * @example keepsData: '/var/lib/shop'
+   */
   readonly keepsData?: boolean | string
-  /** Its replicas form a cluster that works only while most of them do. */
+  /**
+   * Says that the replicas form a cluster that works only while most of them do.
+   * @example needsQuorum: true
+   */
   readonly needsQuorum?: boolean
-  /** Two copies of it must not run at once. */
+  /**
+   * Says that two copies of the container must not run at once.
+   * @example mustBeSingle: true
+   */
   readonly mustBeSingle?: boolean
-  /** The user ID of the image, which lints assume if the Pod sets no `runAsUser`. */
+  /**
+   * The user ID of the image, which lints assume if the Pod sets no `runAsUser`.
+   * @example user: 1000
+   */
   readonly user?: number
-  /** What one request costs, unless its path says otherwise. */
+  /**
+   * What one request costs, unless its entry in `paths` says otherwise.
+   * @example request: { cpu: '4ms', latency: '20ms' }
+   */
   readonly request?: RequestCostOptions
-  /** What each path costs, calls and answers. `*` matches any characters. A protocol other than HTTP has the path `/`. */
+  /**
+   * For each path, what a request costs, which servers it calls, and what it answers. In a path, `*` matches any characters. A
+   * protocol other than HTTP has the single path `/`.
+   * @example paths: { '/orders/*': { calls: ['db:5432'] } }
+   */
   readonly paths?: Readonly<Record<string, PathOptions>>
-  /** The requests that it handles at once: its threads, workers or connections. By default, there is no limit. */
+  /**
+   * The number of requests that the container handles at once, such as its threads or workers. By default, there is no limit.
+   * @example concurrency: 16
+   */
   readonly concurrency?: number
-  /** Once its clients keep this many `connections` open, it refuses further ones. */
+  /**
+   * Once its clients keep this many connections open, the container refuses further ones.
+   * @example maxConnections: 100
+   */
   readonly maxConnections?: number
   /**
-   * The requests that may wait. Further ones are rejected.
+   * The number of requests that may wait. Further ones are rejected.
    * @defaultValue 1000
+   * @example queue: 50
    */
   readonly queue?: number
-  /** When it starts to listen, requests use `factor` times their CPU. The factor falls evenly to 1. */
+  /**
+   * Makes a new container slow. When it starts to listen, requests use `factor` times their usual CPU. Over `duration`, the factor
+   * falls evenly to 1.
+   * @example warmup: { duration: '1m', factor: 5 }
+   */
   readonly warmup?: { readonly duration: DurationText; readonly factor: number }
-  /** All connections of the Pod's other containers pass through this one, as in a service mesh. */
+  /**
+   * All connections of the Pod's other containers pass through this container, as in a service mesh.
+   * @example meshProxy: true
+   */
   readonly meshProxy?: boolean
-  /** The results of commands in exec sessions, exec probes and hooks. The first one that matches applies. */
+  /**
+   * The `stdout`, `stderr` and `exitCode` of commands in `kubectl exec`, exec probes and hooks. The first entry that matches
+   * applies.
+   * @example commands: [{ match: 'shop version', stdout: '1.4' }]
+   */
   readonly commands?: readonly {
     /** The program and its arguments, separated by spaces. `*` matches any characters. */
     readonly match: string
     readonly stdout?: string
     readonly stderr?: string
-    /** @defaultValue 0 */
+    /**
+     * The exit code of the command.
+     * @defaultValue 0
+     */
     readonly exitCode?: number
   }[]
 }
 
-/** Turns lints on or off, by name, by group or with `all`. */
+/** Turns lints on or off. A key is the name of a lint, the name of a group, or `all`. */
 export type LintOptions = Readonly<Record<string, boolean | 'on' | 'off'>>
 
+/** The name of a scenario, a list of names, or `'all'`. See docs/risks.md#scenarios. */
 export type ScenarioOptions = ScenarioName | 'all' | readonly (ScenarioName | 'all')[]
 
-/** The fields of `kubefold.yaml`. `cluster()` uses `cluster.nodes` and `images`; the others are for `check()`. */
+/**
+ * The fields of `kubefold.yaml`, for the option `config`. `cluster()` uses `cluster.nodes` and `images`, and the other fields are
+ * for `check` and `findRisks`. See docs/config.md.
+ */
 export interface ConfigInput {
+  /**
+   * The version of the format, which you may leave out in code.
+   * @example apiVersion: 'kubefold/v1'
+   */
   readonly apiVersion?: string
+  /**
+   * The kind of the document, which you may leave out in code.
+   * @example kind: 'Config'
+   */
   readonly kind?: string
+  /**
+   * The node pools of the cluster, and the paths of manifests whose objects already exist in it.
+   * @example cluster: { nodes: [{ count: 3 }] }
+   */
   readonly cluster?: { readonly nodes?: readonly NodePoolOptions[]; readonly existing?: readonly string[] }
+  /**
+   * The image rules, which describe how your containers behave.
+   * @example images: [{ match: 'ghcr.io/acme/web:*', startup: '20s' }]
+   */
   readonly images?: readonly ImageOptions[]
-  /** The requests that users send. They replace the sources that a search for risks infers. */
+  /**
+   * The requests that your users send. They replace the traffic that a search for risks would infer.
+   * @example traffic: [{ name: 'shop', url: 'http://web/', rate: '200/s' }]
+   */
   readonly traffic?: readonly (ClientOptions & {
     readonly name: string
-    /** Such as `200/s`. */
+    /** The number of requests, such as `200/s`. */
     readonly rate: string
     readonly from?: string
     readonly endpointDelay?: DurationText
   })[]
+  /**
+   * The manifests, charts and kustomizations to check.
+   * @example sources: ['deploy/']
+   */
   readonly sources?: readonly (string | Readonly<Record<string, unknown>>)[]
+  /**
+   * Files and folders to skip, in the syntax of `.gitignore`.
+   * @example exclude: ['examples/']
+   */
   readonly exclude?: readonly string[]
+  /**
+   * Values for the placeholders in your manifests, such as `${DOMAIN}`.
+   * @example variables: { DOMAIN: 'shop.example' }
+   */
   readonly variables?: Readonly<Record<string, string | number | boolean>>
+  /**
+   * Turns lints on or off.
+   * @example lints: { all: 'off' }
+   */
   readonly lints?: LintOptions
+  /**
+   * Findings that you accept, each with a reason.
+   * @example ignore: [{ path: 'legacy/*', reason: 'It is being replaced.' }]
+   */
   readonly ignore?: readonly {
     readonly rule?: string
     readonly object?: string
     readonly path?: string
     readonly reason: string
   }[]
+  /**
+   * Changes the severity of rules, by their names.
+   * @example severity: { 'unknown-field': 'warning' }
+   */
   readonly severity?: Readonly<Record<string, 'error' | 'warning' | 'note' | 'off'>>
+  /**
+   * The scenarios that every check runs.
+   * @example scenarios: ['drain']
+   */
   readonly scenarios?: ScenarioOptions
 }

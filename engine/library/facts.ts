@@ -33,7 +33,10 @@ import {
 } from './arguments.ts'
 import { REQUEST_RATE, requireServerSettings, requireTrafficSource } from './traffic-facts.ts'
 
-/** One input of the simulation, under its current or its former name. */
+/**
+ * One low-level input of the simulation, for `act`. It is an object whose `type` says what happens. Former names of types are
+ * accepted too.
+ */
 export type AnyFact = Fact | LegacyFact
 
 const CLIENT = { client: NAME }

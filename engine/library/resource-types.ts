@@ -8,7 +8,10 @@ type Mutable<T> = T extends object ? { -readonly [Field in keyof T]: Mutable<T[F
 /** The API server returns `spec` and `status` of a built-in kind even if they are empty. */
 type Returned<T> = Mutable<T & Required<Pick<T, keyof T & ('spec' | 'status')>>>
 
-/** An object whose kind is not known at compile time, such as a custom resource. */
+/**
+ * An object whose kind is not known at compile time, such as a custom resource. Its `metadata` is typed, and its other fields are
+ * `any`.
+ */
 export interface KubernetesObject extends Mutable<KubeObject> {
   // biome-ignore lint/suspicious/noExplicitAny: the fields depend on a CRD, which the compiler cannot see.
   [field: string]: any

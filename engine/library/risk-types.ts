@@ -18,18 +18,28 @@ type SharedOption =
   | 'allowPaths'
   | 'cache'
 
-/** The flags of `kubefold risks`. */
+/**
+ * The options of `findRisks`. It also takes these options of `check`: `config`, `seed`, `namespace`, `kubernetesVersion`,
+ * `values`, `set`, `setString`, `setJson`, `release`, `apiVersions`, `exclude`, `allowPaths` and `cache`.
+ */
 export interface FindRisksOptions extends Pick<CheckOptions, SharedOption> {
-  /** The application to examine, if there are several. By default, the largest. */
+  /**
+   * The application to examine, if the input has several. By default, the largest is examined.
+   * @example application: 'shop'
+   */
   readonly application?: string | undefined
-  /** Tries a fix for every risk, instead of the worst seven. */
+  /**
+   * Tries a fix for every risk, instead of the worst seven.
+   * @example all: true
+   */
   readonly all?: boolean | undefined
   /**
-   * The report's `exitCode` is 1 if a risk without a condition does this harm or a worse one: `'data-loss'`, `'stuck'`, `'outage'`,
-   * `'minor'`, or the length of an outage such as `'30s'`.
+   * Sets the report's `exitCode` to 1 if a risk does this harm or a worse one. A risk that depends on a condition does not count.
+   * The harms are `'data-loss'`, `'stuck'`, `'outage'` and `'minor'`. You can also give the length of an outage, such as `'30s'`.
+   * @example failOn: 'stuck'
    */
   readonly failOn?: string | undefined
 }
 
-/** What `kubefold risks --json` prints. */
+/** What `findRisks` returns, and what `kubefold risks --json` prints. See docs/risks.md. */
 export type RisksReport = ReturnType<typeof risksJson>

@@ -53,8 +53,9 @@ export function findRisksOn(disk: Disk | undefined, input: CheckInput, options: 
 }
 
 /**
- * Tries routine operations, faults and load on an application, and returns what `kubefold risks --json` prints.
- * It throws only if it is called incorrectly or finds no Kubernetes object.
+ * Does what `kubefold risks` does, and returns what `kubefold risks --json` prints. It tries routine operations, faults and load
+ * on an application. It changes no file, and it cannot read traces as the command can. The call throws only if its arguments are
+ * wrong, or if it finds no Kubernetes object.
  * @example
  * const { exitCode, risks } = findRisks({ paths: ['deploy/'] }, { failOn: 'stuck' })
  */

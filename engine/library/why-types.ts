@@ -1,32 +1,50 @@
 /** The public types of `why`. */
 
+/** The options of `why`. */
 export interface WhyOptions {
-  /** The namespace of the object or the sender, by default `default`. Without a question, only this namespace is examined. */
+  /**
+   * The namespace of the object or of the sender, which is `default` unless you set it. Without a question, this option limits the
+   * search to one namespace.
+   * @example namespace: 'shop'
+   */
   readonly namespace?: string | undefined
-  /** Who sends the request: `POD`, `NAMESPACE/POD` or `node/NODE`. By default, a workstation outside the cluster. */
+  /**
+   * For a question about a URL, the sender of the request: `POD`, `NAMESPACE/POD` or `node/NODE`. By default, it is a workstation
+   * outside the cluster.
+   * @example from: 'shop/client'
+   */
   readonly from?: string | undefined
-  /** @defaultValue 'en' */
+  /**
+   * The language of the explanations.
+   * @defaultValue 'en'
+   * @example language: 'zh-cn'
+   */
   readonly language?: 'en' | 'zh-cn' | undefined
   /**
-   * Tries fixes for the first three problems in a copy of the cluster, as `why --fix` does. Your controllers and images run there too.
+   * Tries fixes for the first three problems in a copy of the cluster, where your controllers and images run too. A fix that works
+   * adds `commands` to the explanation, and one that fails removes `fix`.
    * @defaultValue false
+   * @example tryFixes: true
    */
   readonly tryFixes?: boolean | undefined
 }
 
-/** One problem, or one event in the history of a Pod. Its sentences are for people, and may change in any release. */
+/**
+ * One result of `why`: a problem, or an event in the history of a Pod. Its sentences are for people, and may change in any
+ * release.
+ */
 export interface Explanation {
   /** The root cause, in one sentence. */
   readonly cause: string
   /** False if something is wrong and kubefold cannot tell why. */
   readonly isKnown: boolean
-  /** True if this is no fault, and passes by itself: something is only starting or ending. */
+  /** True if the state will pass by itself, because something is only starting or ending. */
   readonly isTransient: boolean
-  /** The object in which the cause lies: the Deployment, and not its Pod. */
+  /** The object in which the cause lies. For a wrong image, this is the Deployment, and not its Pod. */
   readonly object?: { readonly kind: string; readonly name: string; readonly namespace?: string }
-  /** The field of `object`, such as `['spec', 'template', 'spec', 'containers', 0, 'image']`. */
+  /** The path of the field in `object` that is the cause, such as `['spec', 'template', 'spec', 'containers', 0, 'image']`. */
   readonly field?: readonly (string | number)[]
-  /** From the symptom to the root cause, which is the last step. */
+  /** The reasoning, from the symptom to the root cause, which is the last step. Each step has a `statement` and its `evidence`. */
   readonly steps: readonly {
     readonly statement: string
     /** Read-only commands that work on a real cluster too, each with a part of its output. */
@@ -34,6 +52,6 @@ export interface Explanation {
   }[]
   /** What to change. It is an untested suggestion, unless there are `commands`. */
   readonly fix?: string
-  /** With `tryFixes`: the command lines that removed the cause in a copy of the cluster, in order. */
+  /** With `tryFixes`, these are the command lines that removed the cause in a copy of the cluster, in order. */
   readonly commands?: readonly string[]
 }

@@ -9,6 +9,10 @@ export type Millis = number
 /** 2026-01-05T09:00:00Z, a Monday. */
 export const EPOCH: Millis = 1_767_603_600_000
 
+/**
+ * Converts seconds to milliseconds.
+ * @example advance(seconds(30))
+ */
 export const seconds = (count: number): Millis => count * 1000
 
 /** The most whole seconds that Go's time.Duration holds: about 292 years. */
@@ -20,7 +24,15 @@ export const wrappedSeconds = (count: number): Millis =>
     ? count * 1000
     : Number(BigInt.asIntN(64, BigInt(count) * 1_000_000_000n) / 1_000_000n)
 
+/**
+ * Converts minutes to milliseconds.
+ * @example expect(now()).toBeLessThan(minutes(5))
+ */
 export const minutes = (count: number): Millis => count * 60_000
+/**
+ * Converts hours to milliseconds.
+ * @example advance(hours(2))
+ */
 export const hours = (count: number): Millis => count * 3_600_000
 
 const DAY: Millis = 86_400_000

@@ -44,15 +44,20 @@ export type TrafficReason =
 
 export type TrafficPolicyField = 'internalTrafficPolicy' | 'externalTrafficPolicy'
 
+/** One reason why requests failed. */
 export interface TrafficCause {
+  /** What went wrong, such as `no-endpoints`, `refused`, `unreachable`, `unknown-host`, `denied` or `cpu-saturated`. */
   readonly reason: TrafficReason
-  /** The workload or destination at which it begins: `Deployment shop/db`, `Service shop/db` or a host name. */
+  /** The workload or destination at which the failure begins: `Deployment shop/db`, `Service shop/db` or a host name. */
   readonly subject: string
-  /** For the reason `status`. */
+  /** For the reason `status`, the HTTP status with which the server answered. */
   readonly status?: number
-  /** The field of the Service that is `Local`, if only that keeps the connection from the ready endpoints on other nodes. */
+  /**
+   * The traffic policy of the Service that is `Local`, if only that policy keeps the connection from the ready endpoints on other
+   * nodes.
+   */
   readonly localPolicy?: TrafficPolicyField
-  /** The workloads through which it spread, from the first that the client calls. */
+  /** The workloads through which the failure spread, starting with the one that the client calls. */
   readonly via?: readonly string[]
 }
 

@@ -6,6 +6,8 @@ import { runInNewContext } from 'node:vm'
 import { build } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { FRAGMENTS, PROGRAMS } from '../library-reference/examples.ts'
+import { edited, stepsOf } from '../manual/steps.ts'
 import { installedFiles, installPackage, kubefold, PROJECT, ROOT, succeed, withServer, write } from './consumer.ts'
 import { checkExample, SOURCE_EXAMPLES } from './sources.ts'
 
@@ -191,18 +193,26 @@ function typeCheck(include: readonly string[], options: object): string {
   return tool('tsc', [])
 }
 
-/** The `ts` blocks of the library's pages. One that declares no test becomes a test that passes if it does not throw. */
-function writeExamples(): number {
-  const pages = ['library.md', 'library-reference.md'].map((name) => readFileSync(join(ROOT, 'docs', name), 'utf8'))
-  const blocks = [...pages.join('\n').matchAll(/^```ts\r?\n(.*?)^```/gms)]
-  for (const [index, [, code]] of blocks.entries()) {
-    write(`examples/${index}.ts`, `${code}\nexport {}\n`)
+/** The examples of the library's reference. A program that declares no test becomes a test that passes if it does not throw. */
+function writeReferenceExamples(): void {
+  write('examples/fragments.ts', FRAGMENTS)
+  for (const [index, { code }] of PROGRAMS.entries()) {
+    write(`examples/${index}.ts`, `${code}\n`)
     const load = `import('./${index}.js')`
-    const hasTests = /^\s*(test|it)[.(]/m.test(code!)
     const wrapper = `import { test } from 'vitest'\ntest('example ${index}', async () => void (await ${load}))\n`
-    write(`examples/${index}.test.ts`, hasTests ? `await ${load}\nexport {}\n` : wrapper)
+    write(`examples/${index}.test.ts`, code.includes("from 'vitest'") ? `await ${load}\nexport {}\n` : wrapper)
   }
-  return blocks.length
+}
+
+/** Leaves the files as the reader of the guide has them at its end, with the code in `guide/`. Returns the number of test files. */
+function writeGuideExamples(): number {
+  cpSync(join(PROJECT, 'node_modules/kubefold/docs/examples/tea-shop'), PROJECT, { recursive: true })
+  const steps = stepsOf(readFileSync(join(ROOT, 'docs/library.md'), 'utf8')).filter((step) => step.kind !== 'command')
+  for (const { kind, file, text } of steps) {
+    const path = /\.(ts|mjs)$/.test(file) ? `guide/${file}` : file
+    write(path, kind === 'save' ? text : edited(readFileSync(join(PROJECT, path), 'utf8'), text))
+  }
+  return steps.filter(({ kind, file }) => kind === 'save' && file.endsWith('.test.ts')).length
 }
 
 function runTests(folder: string): { readonly numPassedTests: number } {
@@ -296,10 +306,21 @@ describe('the library', () => {
     expect(loader).toMatch(/import\(\s*\/\* @vite-ignore \*\/\s*\/\* webpackIgnore: true \*\//)
   })
 
-  test('runs the examples of the library guide and reference', () => {
-    const count = writeExamples()
-    expect(count).toBeGreaterThan(0)
-    typeCheck(['examples'], { skipLibCheck: true, types: ['node'] })
-    expect(runTests('examples').numPassedTests).toBeGreaterThanOrEqual(count)
+  // These come last, because the declarations must be self-contained while fast-check is not installed.
+  describe('with fast-check', () => {
+    beforeAll(() => void succeed('npm', ['install', '--no-audit', '--no-fund', '--save-dev', 'fast-check@4.10.2']))
+
+    test('compiles and runs the examples of the reference', () => {
+      writeReferenceExamples()
+      typeCheck(['examples'], { skipLibCheck: true, types: ['node'] })
+      expect(runTests('examples').numPassedTests).toBeGreaterThanOrEqual(PROGRAMS.length)
+    })
+
+    test('compiles and runs the examples of the guide', () => {
+      const count = writeGuideExamples()
+      expect(count).toBeGreaterThan(0)
+      typeCheck(['guide'], { skipLibCheck: true, types: ['node'] })
+      expect(runTests('guide').numPassedTests).toBeGreaterThanOrEqual(count)
+    })
   })
 })

@@ -41,16 +41,32 @@ function requireSource(call: string, source: WatchSource, fields: Fields): void 
 export const SYNCHRONOUS = 'Remove "async" and "await": the calls of the client return their results directly.'
 
 /**
- * Defines a controller, for `cluster({ controllers })` and `explore`. Throws if the definition is malformed.
+ * Defines a controller in the style of controller-runtime, for the option `controllers` of `cluster` and `explore`. It throws if
+ * the definition is malformed.
  * @example
- * const labeller = defineController({
- *   name: 'labeller',
- *   for: 'configmaps',
+ * import assert from 'node:assert/strict'
+ * import { cluster, defineController, setControllerReference } from 'kubefold'
+ *
+ * const budgets = defineController({
+ *   name: 'budgets',
+ *   for: 'deployments',
+ *   owns: ['poddisruptionbudgets'],
  *   reconcile(request, { client }) {
- *     const found = client.get('configmaps', request)
- *     if (found) client.patch(found, { metadata: { labels: { seen: 'true' } } })
+ *     const deployment = client.get('deployments', request)
+ *     if (!deployment) return
+ *     const budget = {
+ *       apiVersion: 'policy/v1',
+ *       kind: 'PodDisruptionBudget',
+ *       metadata: { namespace: request.namespace, name: request.name },
+ *       spec: { maxUnavailable: 1, selector: deployment.spec.selector },
+ *     }
+ *     client.patch(budget, setControllerReference(deployment, budget), 'apply')
  *   },
  * })
+ *
+ * const { run, waitFor, get } = cluster({ controllers: [budgets] })
+ * run('kubectl create deployment web --image=nginx')
+ * assert.equal(waitFor(() => get('pdb', 'web')).spec.maxUnavailable, 1)
  */
 export function defineController(definition: ControllerDefinition): ControllerDefinition {
   requireFields('defineController', 'field', definition, FIELDS)

@@ -13,7 +13,11 @@ interface Metadata {
   finalizers?: string[]
 }
 
-/** Makes `owner` the controller of `object`, for `owns` and garbage collection. Changes and returns `object`. */
+/**
+ * Makes `owner` the controller of `object`, by adding an owner reference. The option `owns` and the garbage collector both follow
+ * this reference. It changes `object` and returns it.
+ * @example client.create(setControllerReference(deployment, configMap))
+ */
 export function setControllerReference<T extends WritableObject>(owner: WritableObject, object: T): T {
   const reference = controllerReference(owner as KubeObject)
   const metadata: Metadata = object.metadata
@@ -31,7 +35,10 @@ export function setControllerReference<T extends WritableObject>(owner: Writable
   return object
 }
 
-/** Adds a finalizer to the object, and returns whether it changed. Call `client.update` to store it. */
+/**
+ * Adds a finalizer to the object, and returns whether it changed. Call `client.update` to store it.
+ * @example if (addFinalizer(deployment, 'example.com/cleanup')) client.update(deployment)
+ */
 export function addFinalizer(object: WritableObject, finalizer: string): boolean {
   const metadata: Metadata = object.metadata
   if (metadata.finalizers?.includes(finalizer)) return false
@@ -39,7 +46,10 @@ export function addFinalizer(object: WritableObject, finalizer: string): boolean
   return true
 }
 
-/** Removes a finalizer from the object, and returns whether it changed. Call `client.update` to store it. */
+/**
+ * Removes a finalizer from the object, and returns whether it changed. Call `client.update` to store it.
+ * @example if (removeFinalizer(deployment, 'example.com/cleanup')) client.update(deployment)
+ */
 export function removeFinalizer(object: WritableObject, finalizer: string): boolean {
   const metadata: Metadata = object.metadata
   if (!metadata.finalizers?.includes(finalizer)) return false

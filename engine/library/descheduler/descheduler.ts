@@ -55,7 +55,43 @@ function runCycle(client: Client, policy: Policy): void {
   }
 }
 
-/** For `cluster({ controllers: [descheduler] })`, and for `controllers: [descheduler]` in a Check. */
+/**
+ * A model of the Kubernetes descheduler, for the option `controllers`. A Check can name it too. It does nothing until the
+ * ConfigMap `kube-system/descheduler` exists. It then applies the ConfigMap's `policy.yaml` once in each `interval`, which is 5
+ * minutes by default.
+ *
+ * The policy may set `maxNoOfPodsToEvictPerNode`, `maxNoOfPodsToEvictTotal` and these plugins. Anything else is an error.
+ *
+ * - `DefaultEvictor` takes `nodeFit`, `evictLocalStoragePods` and `ignorePvcPods`. Its `nodeFit` ignores inter-Pod anti-affinity.
+ * - `RemoveDuplicates` takes `namespaces` and `excludeOwnerKinds`.
+ * - `RemovePodsViolatingTopologySpreadConstraint` takes `namespaces`, `constraints` and `topologyBalanceNodeFit`. It ignores a
+ *   constraint's `nodeAffinityPolicy` and `nodeTaintsPolicy`.
+ * @example
+ * import assert from 'node:assert/strict'
+ * import { cluster, descheduler } from 'kubefold'
+ *
+ * const { run, apply, list, settle } = cluster({ nodes: 2, controllers: [descheduler] })
+ * run('kubectl cordon node-2 && kubectl create deployment web --image=nginx --replicas=2')
+ * settle()
+ * run('kubectl uncordon node-2')
+ * settle()
+ *
+ * apply(`
+ * apiVersion: v1
+ * kind: ConfigMap
+ * metadata: {name: descheduler, namespace: kube-system}
+ * data:
+ *   interval: 1m
+ *   policy.yaml: |
+ *     apiVersion: descheduler/v1alpha2
+ *     kind: DeschedulerPolicy
+ *     profiles:
+ *     - name: default
+ *       plugins: {balance: {enabled: [RemoveDuplicates]}}
+ * `)
+ * settle()
+ * assert.deepEqual(list('pods', 'default').map((pod) => pod.spec.nodeName).sort(), ['node-1', 'node-2'])
+ */
 export const descheduler: ControllerDefinition = defineController({
   name: 'descheduler',
   for: {

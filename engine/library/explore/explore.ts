@@ -235,15 +235,35 @@ export function exploreWith(
 }
 
 /**
- * Tests controllers against crashes between their writes, failed writes, stale caches and missed events.
- * A failure is part of the report; only invalid options and a failing `setup` throw.
+ * Tests controllers against crashes between their writes, failed writes, stale caches and missed events. It runs your steps
+ * without faults, and then once for each point at which a fault can occur. After each step, the cluster must match the run without
+ * faults. A failure is part of the report. Only invalid options and a failing `setup` make it throw.
+ *
+ * The comparison ignores Events, Leases, most of the status of built-in kinds, and the objects that built-in controllers derive.
+ * It also ignores what the cluster assigns, such as UIDs and nodes. A run that differs gets 20 simulated minutes to catch up. A
+ * run also fails if a controller deletes an object more often than it does without the fault, or if a reconcile keeps failing.
  * @example
- * const report = explore({
- *   controllers: [operator],
- *   setup: ({ apply }) => apply(crd),
- *   steps: { 'create a database': ({ apply }) => apply(database) },
+ * import assert from 'node:assert/strict'
+ * import { defineController, explore } from 'kubefold'
+ *
+ * const mirror = defineController({
+ *   name: 'mirror',
+ *   for: 'secrets',
+ *   reconcile(request, { client }) {
+ *     const marker = { apiVersion: 'v1', kind: 'ConfigMap', metadata: request }
+ *     if (client.get('secrets', request)) client.patch(marker, marker, 'apply')
+ *     else client.delete(marker, { ignoreNotFound: true })
+ *   },
  * })
- * expect(report.ok, report.text).toBe(true)
+ *
+ * const report = explore({
+ *   controllers: [mirror],
+ *   steps: {
+ *     create: ({ run }) => run('kubectl create secret generic token'),
+ *     delete: ({ run }) => run('kubectl delete secret token'),
+ *   },
+ * })
+ * assert.deepEqual(report.failures[0]?.problems, ['ConfigMap default/token exists, but not in the fault-free run'])
  */
 export function explore(options: ExploreOptions): ExploreReport {
   return exploreWith(options, { executor: IN_ORDER, countsBaseline: true }).report

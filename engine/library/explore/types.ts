@@ -8,77 +8,122 @@ import type { Property } from '../properties/types.ts'
 import type { KubernetesObject } from '../resource-types.ts'
 import type { Cluster, ClusterOptions, Duration } from '../types.ts'
 
-/** A user action. It is called once in every run, and must do the same each time. */
+/** Something that a user does to the cluster. It is called once in every run, and must do the same each time. */
 export type Step = (cluster: Cluster) => unknown
 
-/** The judgements of a run by itself. Each is on unless it is false. */
+/** What every run of `explore` must satisfy, even without faults. Each check is on unless you set it to false. */
 export interface HealthChecks {
-  /** No hot loop, no endless creation of objects, and no controllers that fight over a field. */
+  /**
+   * The writes must stop. This finds hot loops, endless creation of objects, and controllers that fight over a field. If you turn it
+   * off, each write of a hot loop is a fault point, so lower `maxRuns`.
+   * @example writesStop: false
+   */
   readonly writesStop?: boolean | undefined
-  /** Nothing stays Terminating after the last step. */
+  /**
+   * No object may stay Terminating after the last step.
+   * @example deletionsFinish: false
+   */
   readonly deletionsFinish?: boolean | undefined
   /**
-   * The Pods that the controllers create, directly or through a workload, start. Unless it is set to true, a Pod may
-   * wait for an image that kubefold has no model of.
+   * The Pods that the controllers create, directly or through a workload, must start. A Pod that waits for an image that kubefold
+   * has no model of fails this check only if you set it to true.
+   * @example podsStart: true
    */
   readonly podsStart?: boolean | undefined
 }
 
+/** The options of `explore`. They are also the default export of a module for `kubefold explore FILE`. */
 export interface ExploreOptions {
-  /** The controllers under test, from `defineController`. */
+  /**
+   * The controllers under test, from `defineController`.
+   * @example controllers: [operator]
+   */
   readonly controllers: readonly ControllerDefinition[]
-  /** The options of `cluster()`. */
+  /**
+   * The options of `cluster()`, for the cluster in which the runs start.
+   * @example cluster: { nodes: 1 }
+   */
   readonly cluster?: Omit<ClusterOptions, 'controllers'> | undefined
   /**
-   * Runs before the steps, without faults: apply CRDs, RBAC and namespaces here. The controllers start when it first
+   * Prepares the cluster before the steps, without faults. Apply CRDs, RBAC and namespaces here. The controllers start when it first
    * waits, or else when it ends.
+   * @example setup: ({ apply }) => apply(readFileSync('crd.yaml', 'utf8'))
    */
   readonly setup?: Step | undefined
   /**
    * Starts the controllers only when `setup` ends, even if it waits.
    * @defaultValue false
+   * @example startAfterSetup: true
    */
   readonly startAfterSetup?: boolean | undefined
-  /** The scenario: user actions by name, in order. The cluster settles after each. */
+  /**
+   * What the user does, as named steps in order. The cluster settles after each step.
+   * @example steps: { create: ({ run }) => run('kubectl create secret generic token') }
+   */
   readonly steps: Readonly<Record<string, Step>>
-  /** Properties that every run must satisfy. */
+  /**
+   * Properties that every run must satisfy.
+   * @example invariants: [never('two Jobs exist', ({ list }) => list('jobs').length > 1)]
+   */
   readonly invariants?: readonly Property[] | undefined
   /**
-   * Hides legitimate differences between runs. Delete fields from the copy that it receives, or return false to leave
-   * the object out of the comparison.
+   * Hides legitimate differences between runs. It receives a copy of each object. Delete fields from that copy, or return false to
+   * leave the whole object out of the comparison.
+   * @example mask: (object) => { delete object.status?.lastBackup }
    */
   readonly mask?: ((object: KubernetesObject) => unknown) | undefined
-  /** What even the fault-free run must satisfy. Set a check to false to turn it off. */
+  /**
+   * Turns off checks that even the run without faults must pass. No fault is tried if that run fails one of them.
+   * @example health: { podsStart: false }
+   */
   readonly health?: HealthChecks | undefined
   /**
    * Also compares the storage that Kubernetes keeps by design, such as the claims of a deleted StatefulSet.
    * @defaultValue false
+   * @example compareRetained: true
    */
   readonly compareRetained?: boolean | undefined
-  /** The faults to inject. By default, every type of `ControllerFault`. */
+  /**
+   * The faults to inject. By default, every type of `ControllerFault` is tried.
+   * @example faultTypes: ['crash', 'staleCache']
+   */
   readonly faultTypes?: readonly (FaultKind | ClientFaultKind | ControllerFault['type'])[] | undefined
   /**
    * The number of further runs, each with two or three faults chosen at random.
    * @defaultValue 0
+   * @example randomRuns: 50
    */
   readonly randomRuns?: number | undefined
-  /** A fast-check arbitrary such as `faults()`. Each random run also gets one or two of its faults. */
+  /**
+   * A fast-check arbitrary that generates faults of the cluster. Each random run also gets one or two of them.
+   * @example faults: faults({ kinds: ['NodeCrash'] })
+   */
   readonly faults?: Arbitrary<Fault> | undefined
   /**
    * The seed of the random runs.
    * @defaultValue 1
+   * @example seed: 7
    */
   readonly seed?: number | undefined
   /**
-   * The limit on runs with a single fault. Beyond it, each type of fault is sampled evenly, and the report says so.
+   * The limit on runs with a single fault. If there are more fault points, each type of fault is sampled evenly, and `isExhaustive`
+   * in the report is false.
    * @defaultValue 2000
+   * @example maxRuns: 200
    */
   readonly maxRuns?: number | undefined
-  /** Runs only this plan, from a failure of an earlier report. An object, or JSON text. */
+  /**
+   * Runs only this plan, which comes from a failure in an earlier report. Give it as an object or as JSON text.
+   * @example replay: readFileSync('plan.json', 'utf8')
+   */
   readonly replay?: ExplorePlan | string | undefined
 }
 
-/** A fault in one controller. Writes and watch events are counted from 1 within their step. */
+/**
+ * A fault in one controller. Writes and watch events are counted from 1 within their step. Downtime and missed events last for one
+ * step or two, and for at most 3 minutes. A conflict comes from a real change to an annotation. A controller that ignores the
+ * error therefore passes if that change makes it reconcile again.
+ */
 export type ControllerFault = { readonly controller: string; readonly step: string } & (
   | /** It crashes right after a write, and restarts 5 seconds later. */
   { readonly type: 'crash'; readonly afterWrite: number }
@@ -98,30 +143,38 @@ export type ControllerFault = { readonly controller: string; readonly step: stri
   | { readonly type: 'lostResponse'; readonly write: number }
 )
 
-/** A fault of a node, a Pod or a component. It follows `step`, or the previous fault of that step, by `after`. */
+/**
+ * A fault of a node, a Pod or a component in a run of `explore`. `after` is its delay after `step`, or after the previous fault of
+ * that step.
+ */
 export type ClusterFault = Fault & { readonly step: string; readonly after?: Duration | undefined }
 
-/** Everything that distinguishes one run. It is plain JSON. */
+/** Everything that distinguishes one run of `explore` from another. It is plain JSON, which you can pass to `replay`. */
 export interface ExplorePlan {
+  /** The names of the steps that the run takes. */
   readonly steps: readonly string[]
+  /** The faults in controllers. */
   readonly faults: readonly ControllerFault[]
+  /** The faults of nodes, Pods and components. */
   readonly clusterFaults?: readonly ClusterFault[]
 }
 
+/** One failure that `explore` has found. */
 export interface ExploreFailure {
   /**
-   * `endState`: the run differs from the fault-free one. `error`: a controller or a step threw, or a reconcile keeps
-   * failing. `health`: writes never stop, an object stays Terminating, or Pods do not start.
+   * `endState` means that the run differs from the run without faults, and `invariant` that a property was violated. `error` means
+   * that a controller or a step threw, or that a reconcile keeps failing. `health` means that one of the `HealthChecks` failed.
    */
   readonly kind: 'endState' | 'invariant' | 'error' | 'health'
   /** What is wrong, one line for each difference. */
   readonly problems: readonly string[]
-  /** The shrunk plan. It has no faults if the fault-free run fails. */
+  /** The smallest plan that was found to fail in this way. It has no faults if the run without faults fails. */
   readonly plan: ExplorePlan
   /** The steps, the faults and the controllers' writes, one line each. */
   readonly timeline: readonly string[]
 }
 
+/** How often `explore` tried one type of fault. */
 export interface FaultCount {
   /** A type of fault point, or the name of a fault that is tried after each step. */
   readonly type: ControllerFault['type'] | FaultKind
@@ -129,18 +182,21 @@ export interface FaultCount {
   readonly points: number
   /** The number of runs in which it was injected. */
   readonly fired: number
+  /** The number of those runs that failed. */
   readonly failed: number
 }
 
+/** What `explore` returns. */
 export interface ExploreReport {
-  /** No run failed. */
+  /** True if no run failed. */
   readonly ok: boolean
-  /** The number of runs, with the fault-free one and without those for shrinking. */
+  /** The number of runs. It includes the run without faults, but not the runs that shrink a failure. */
   readonly runs: number
   /** False if `maxRuns` left fault points out. */
   readonly isExhaustive: boolean
   /** The number of times that a settled cluster was compared with the fault-free run. */
   readonly comparisons: number
+  /** How often each type of fault was tried. */
   readonly faults: readonly FaultCount[]
   /** For each invariant, the number of runs in which it had something to judge. */
   readonly invariants: readonly { readonly description: string; readonly exercised: number }[]

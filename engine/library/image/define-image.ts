@@ -32,15 +32,24 @@ const FIELDS = {
 }
 
 /**
- * Models what a container does, as pure functions of its state and one input. See docs/library.md.
+ * Models in code what the containers of an image do, for the option `images`. Each handler receives the container's state and one
+ * input, and returns what changes. Handlers take no simulated time, and gRPC probes always pass.
  * @example
- * const counter = defineImage({
- *   match: 'ghcr.io/acme/counter',
- *   state: { hits: 0 },
- *   onStart: () => ({ listen: [8080] }),
- *   onRequest: ({ hits }) => ({ state: { hits: hits + 1 }, response: { body: `${hits + 1}` } }),
+ * import assert from 'node:assert/strict'
+ * import { cluster, defineImage } from 'kubefold'
+ *
+ * const shop = defineImage({
+ *   match: 'ghcr.io/acme/shop',
+ *   state: { isWarm: false },
+ *   onStart: () => ({ listen: [8080], timers: { warmUp: '20s' } }),
+ *   onTimer: () => ({ state: { isWarm: true } }),
+ *   onRequest: ({ isWarm }) => ({ response: { body: isWarm ? 'welcome' : 'wait' } }),
  * })
- * const { run } = cluster({ images: [counter] })
+ *
+ * const { run, advance } = cluster({ images: [shop] })
+ * run('kubectl run shop --image=ghcr.io/acme/shop:1.0')
+ * advance('30s')
+ * assert.equal(run('kubectl exec shop -- curl -s localhost:8080').out, 'welcome')
  */
 export function defineImage<State = null>(model: ImageModel<State>): DefinedImage {
   requireFields('defineImage', 'field', model, FIELDS)

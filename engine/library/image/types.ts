@@ -1,17 +1,22 @@
 /** The public types of `defineImage`. */
 import type { Duration } from '../types.ts'
 
+/** The signals that `onSignal` can receive. */
 export type Signal = 'SIGTERM' | 'SIGINT' | 'SIGHUP' | 'SIGQUIT' | 'SIGUSR1' | 'SIGUSR2'
 
 type Headers = Readonly<Record<string, string>>
 
+/** An HTTP request, as `onRequest` receives it. */
 export interface ImageRequest {
+  /** The method, such as `GET`. */
   readonly method: string
-  /** Without the query string. */
+  /** The path, without the query string. */
   readonly path: string
+  /** The parameters of the query string. */
   readonly query: Readonly<Record<string, string>>
-  /** The names are in lower case. */
+  /** The headers, whose names are in lower case. */
   readonly headers: Headers
+  /** The body, as text. */
   readonly body: string
   /** The port that received the request. */
   readonly port: number
@@ -19,28 +24,60 @@ export interface ImageRequest {
   readonly isProbe: boolean
 }
 
+/** The answer that `onRequest` returns in its field `response`. */
 export interface ImageResponse {
-  /** @defaultValue 200 */
+  /**
+   * The HTTP status.
+   * @defaultValue 200
+   * @example status: 503
+   */
   readonly status?: number | undefined
+  /**
+   * The headers of the response.
+   * @example headers: { 'content-type': 'text/plain' }
+   */
   readonly headers?: Headers | undefined
+  /**
+   * The body, as text.
+   * @example body: 'welcome'
+   */
   readonly body?: string | undefined
-  /** The time that the client waits for the response. */
+  /**
+   * The time that the client waits for the response.
+   * @example latency: '200ms'
+   */
   readonly latency?: Duration | undefined
 }
 
+/** The options of a container's `fetch`. */
 export interface FetchOptions {
-  /** @defaultValue 'GET' */
+  /**
+   * The HTTP method.
+   * @defaultValue 'GET'
+   * @example method: 'POST'
+   */
   readonly method?: string | undefined
+  /**
+   * The headers of the request.
+   * @example headers: { authorization: 'Bearer token' }
+   */
   readonly headers?: Headers | undefined
+  /**
+   * The body, as text.
+   * @example body: '{"tea":"sencha"}'
+   */
   readonly body?: string | undefined
 }
 
+/** What a container's `fetch` returns. */
 export interface FetchResult {
   /** Whether the status is from 200 to 299. */
   readonly ok: boolean
-  /** 0 if there was no response. */
+  /** The HTTP status, or 0 if there was no response. */
   readonly status: number
+  /** The headers of the response. */
   readonly headers: Headers
+  /** The body of the response, as text. */
   readonly body: string
   /** Why there was no response. */
   readonly error?: 'refused' | 'no-such-host' | 'timeout' | 'unreachable'
@@ -48,46 +85,101 @@ export interface FetchResult {
   readonly latency: number
 }
 
-/** What a handler can see and do. It is valid only until the handler returns. */
+/**
+ * What a handler can see and do in its container. Each handler receives it as its last argument, and may use it only until it
+ * returns.
+ */
 export interface RunningContainer {
-  /** The `command` and `args` of the container. In a handler of `commands`, the command line. */
+  /** The `command` and `args` of the container. In a handler of `commands`, it is the command line of that command. */
   readonly args: readonly string[]
+  /** The environment variables. */
   readonly env: Readonly<Record<string, string>>
+  /** The host name of the Pod. */
   readonly hostname: string
-  /** The simulated time, in milliseconds. */
+  /**
+   * Returns the simulated time, in milliseconds.
+   * @example container.now()
+   */
   readonly now: () => number
-  /** A number from 0 to below 1 that depends only on the seed of the cluster, the container and the time. */
+  /**
+   * Returns a number from 0 to below 1. It depends only on the seed of the cluster, the container and the time.
+   * @example const fails = container.random() < 0.03
+   */
   readonly random: () => number
-  /** Returns undefined if the file does not exist. Throws if it cannot be read. */
+  /**
+   * Returns the text of a file, or `undefined` if it does not exist. It throws if the file cannot be read.
+   * @example container.readFile('/etc/shop/settings.json')
+   */
   readonly readFile: (path: string) => string | undefined
-  /** Throws if the file cannot be written, with a `code` such as `EROFS`. */
+  /**
+   * Writes a file. If that is not possible, it throws an error with a `code` such as `EROFS`.
+   * @example container.writeFile('/tmp/ready', 'yes')
+   */
   readonly writeFile: (path: string, text: string) => void
-  /** Sends an HTTP request through the cluster's DNS, Services and NetworkPolicies. It returns at once. */
+  /**
+   * Sends an HTTP request through the cluster's DNS, Services and NetworkPolicies, and returns the result at once. If the request
+   * leads back to the same Pod, the effects of the inner handler are lost.
+   * @example container.fetch('http://catalog/teas').ok
+   */
   readonly fetch: (url: string, options?: FetchOptions) => FetchResult
 }
 
-/** What a handler returns. Whatever it omits stays as it is. */
+/** What a handler returns. Whatever it leaves out stays as it is. */
 export interface ImageEffects<State> {
-  /** The next state, as JSON data. */
+  /**
+   * The next state, as JSON data.
+   * @example state: { hits: 1 }
+   */
   readonly state?: State | undefined
-  /** Lines for the container's log. */
+  /**
+   * Lines for the container's log.
+   * @example log: 'listening on port 8080'
+   */
   readonly log?: string | readonly string[] | undefined
-  /** All TCP ports that the container listens on from now on. */
+  /**
+   * All TCP ports that the container listens on from now on.
+   * @example listen: [8080]
+   */
   readonly listen?: readonly number[] | undefined
-  /** Sets timers by name. Each fires once. `null` cancels one. */
+  /**
+   * Sets timers by name. Each calls `onTimer` once. The value `null` cancels a timer.
+   * @example timers: { warmUp: '20s' }
+   */
   readonly timers?: Readonly<Record<string, Duration | null>> | undefined
-  /** Exits with this code. */
+  /**
+   * Makes the container exit with this code.
+   * @example exit: 1
+   */
   readonly exit?: number | undefined
-  /** Memory usage, such as `'200Mi'`. Above its limit, the container is OOM-killed. */
+  /**
+   * The memory that the container uses from now on. Above its limit, the container is OOM-killed.
+   * @example memory: '200Mi'
+   */
   readonly memory?: number | string | undefined
-  /** CPU usage, such as `'250m'`. */
+  /**
+   * The CPU that the container uses from now on.
+   * @example cpu: '250m'
+   */
   readonly cpu?: number | string | undefined
 }
 
+/** What a handler of `commands` returns. */
 export interface CommandResult {
-  /** @defaultValue 0 */
+  /**
+   * The exit code of the command.
+   * @defaultValue 0
+   * @example exit: 1
+   */
   readonly exit?: number | undefined
+  /**
+   * Its standard output.
+   * @example stdout: 'ok'
+   */
   readonly stdout?: string | undefined
+  /**
+   * Its standard error.
+   * @example stderr: 'not ready'
+   */
   readonly stderr?: string | undefined
 }
 
@@ -96,19 +188,45 @@ type Optional<T> = T | undefined | void
 
 type Handler<State, Input, Result> = (state: Readonly<State>, input: Input, container: RunningContainer) => Result
 
+/** The argument of `defineImage`. */
 export interface ImageModel<State> {
-  /** An image reference in which `*` matches any characters. Without a tag, it matches every tag. */
+  /**
+   * The images that this model stands for, where `*` matches any characters. Without a tag, it matches every tag.
+   * @example match: 'ghcr.io/acme/shop'
+   */
   readonly match: string
-  /** The state with which each container starts and restarts, as JSON data. */
+  /**
+   * The state with which each container starts and restarts, as JSON data.
+   * @example state: { hits: 0 }
+   */
   readonly state?: State
+  /**
+   * Is called when a container starts or restarts.
+   * @example onStart: () => ({ listen: [8080] })
+   */
   readonly onStart: (state: Readonly<State>, container: RunningContainer) => Optional<ImageEffects<NoInfer<State>>>
-  /** Receives the name of the timer. */
+  /**
+   * Is called when a timer fires, and receives its name.
+   * @example onTimer: (state, name) => ({ log: `${name} has fired` })
+   */
   readonly onTimer?: Handler<State, string, Optional<ImageEffects<NoInfer<State>>>>
-  /** Receives requests and HTTP probes. Without it, each gets an empty response with status 200. */
+  /**
+   * Answers requests and HTTP probes. Without it, each gets an empty response with status 200. For traffic, kubefold calls it with
+   * one sample request, and applies the `status` and `latency` to the whole flow. A `fetch` then counts as a call to another server,
+   * `random() < 0.03` is true for 3% of the requests, and other effects are discarded. kubefold takes a new sample when the
+   * container's state, its files or the routes change, but not when only `now()` changes.
+   * @example onRequest: ({ hits }) => ({ state: { hits: hits + 1 }, response: { body: 'welcome' } })
+   */
   readonly onRequest?: Handler<State, ImageRequest, ImageEffects<NoInfer<State>> & { readonly response: ImageResponse }>
-  /** Without it, the container exits on SIGTERM, SIGINT and SIGQUIT. */
+  /**
+   * Is called when the container receives a signal. Without it, the container exits on SIGTERM, SIGINT and SIGQUIT.
+   * @example onSignal: () => ({ timers: { shutDown: '5s' } })
+   */
   readonly onSignal?: Handler<State, Signal, Optional<ImageEffects<NoInfer<State>>>>
-  /** Executables for exec probes, hooks and `kubectl exec`, by the first word of the command. They cannot change the state. */
+  /**
+   * The programs that exec probes, hooks and `kubectl exec` can run, by the first word of the command. They cannot change the state.
+   * @example commands: { healthcheck: ({ hits }) => ({ exit: hits > 100 ? 1 : 0 }) }
+   */
   readonly commands?: Readonly<
     Record<string, (state: Readonly<State>, container: RunningContainer) => Optional<CommandResult>>
   >
@@ -116,7 +234,8 @@ export interface ImageModel<State> {
 
 /** The result of `defineImage`, for the option `images`. */
 export interface DefinedImage {
+  /** The `match` of the model. */
   readonly match: string
-  /** Internal. */
+  /** The model, in an internal form. */
   readonly model: object
 }

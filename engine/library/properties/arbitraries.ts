@@ -47,8 +47,8 @@ function faultArbitrary(call: string, options: FaultOptions): Arbitrary<Fault> {
 }
 
 /**
- * Generates one fault, for `inject`.
- * @example fc.property(faults({ kinds: ['NodeCrash', 'PodDeletion'] }), (fault) => { … })
+ * Returns a fast-check arbitrary that generates one fault, for `inject`.
+ * @example fc.assert(fc.property(faults({ kinds: ['NodeCrash'] }), (fault) => base.fork().inject(fault)))
  */
 export function faults(options: FaultOptions = {}): Arbitrary<Fault> {
   requireOptions('faults', options, FAULT_OPTIONS)
@@ -56,8 +56,28 @@ export function faults(options: FaultOptions = {}): Arbitrary<Fault> {
 }
 
 /**
- * Generates a sequence of faults and commands with delays, for `verify`.
- * @example fc.property(faultPlans({ maxSteps: 3 }), (plan) => void verify(base, { plan, invariants }))
+ * Returns a fast-check arbitrary that generates plans for `verify`. A plan is a sequence of faults and commands, with delays
+ * between them. To use it, install fast-check 3.20 or later.
+ * @example
+ * import fc from 'fast-check'
+ * import { always, cluster, faultPlans, verify } from 'kubefold'
+ * import { expect, test } from 'vitest'
+ *
+ * const invariants = [always('web is available', ({ get }) => get('deployment', 'web')?.status.readyReplicas)]
+ *
+ * function survivesDrains(...setup: string[]) {
+ *   const base = cluster()
+ *   for (const line of ['kubectl create deployment web --image=nginx --replicas=2', ...setup]) base.run(line)
+ *   base.settle()
+ *   const plans = faultPlans({ kinds: ['NodeDrain'], maxDelay: '1s' })
+ *   const property = fc.property(plans, (plan) => void verify(base, { invariants, plan }))
+ *   fc.assert(property, { numRuns: 20, seed: 1 })
+ * }
+ *
+ * test('overlapping drains take web down, unless it has a PodDisruptionBudget', () => {
+ *   expect(() => survivesDrains()).toThrow(/NodeDrain/)
+ *   survivesDrains('kubectl create pdb web --selector=app=web --min-available=1')
+ * })
  */
 export function faultPlans(options: PlanOptions = {}): Arbitrary<PlanStep[]> {
   const types = { ...FAULT_OPTIONS, maxSteps: integer(1, 1000), maxDelay: DURATION, commands: STRINGS }

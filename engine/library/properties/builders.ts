@@ -151,22 +151,43 @@ export function indexUserProperties(properties: readonly Property[]): PropertyIn
 }
 
 /**
- * An invariant: it is true after every write to the API.
+ * Builds a property that must be true at the start of a run and after every write to the API. While there is traffic, it is also
+ * judged at least every five seconds. Pass a predicate, or options with the predicate in `holds`.
  * @example always('web has two ready replicas', ({ get }) => get('deployment', 'web')?.status.readyReplicas === 2)
  */
 export const always: PropertyBuilder<'always'> = (description: string, options: unknown) =>
   invariant(definitionOf('always', description, options, 'holds', JUDGING), true)
 
 /**
- * An invariant: it is false after every write to the API.
+ * Builds a property that is violated as soon as its predicate is true. It is judged as often as `always`. Pass a predicate, or
+ * options with the predicate in `happens`.
  * @example never('a Pod fails', { of: 'pods', happens: (pod) => pod.status.phase === 'Failed' })
  */
 export const never: PropertyBuilder<'never'> = (description: string, options: unknown) =>
   invariant(definitionOf('never', description, options, 'happens', JUDGING), false)
 
 /**
- * A liveness property: it is true again at most `within` after the faults end.
- * @example eventually('Jobs finish', { of: 'jobs', within: '10m', holds: (job) => job.status.completionTime })
+ * Builds a property that may be false during faults, but must be true again soon after they end. Pass a predicate, or options with
+ * the predicate in `holds` and the deadline in `within`.
+ * @example
+ * import assert from 'node:assert/strict'
+ * import { always, cluster, eventually, verify } from 'kubefold'
+ *
+ * const base = cluster()
+ * base.run('kubectl create deployment web --image=nginx --replicas=2')
+ * base.settle()
+ *
+ * const invariants = [
+ *   always('web is available', ({ get }) => get('deployment', 'web')?.status.readyReplicas),
+ *   eventually('every Deployment has all its replicas', {
+ *     of: 'deployments',
+ *     within: '1m',
+ *     holds: ({ spec, status }) => status.readyReplicas === spec.replicas,
+ *   }),
+ * ]
+ * const { notExercised } = verify(base, { invariants, plan: [{ after: '5s', fault: 'PodDeletion', target: 0 }] })
+ * assert.deepEqual(notExercised, [])
+ * assert.throws(() => verify(base, { invariants, plan: [{ run: 'kubectl delete pods --all' }] }), /web is available/)
  */
 export const eventually: PropertyBuilder<'eventually'> = (description: string, options: unknown) => {
   const fields = { ...JUDGING, within: optional(DURATION) }
@@ -182,7 +203,8 @@ export const eventually: PropertyBuilder<'eventually'> = (description: string, o
 }
 
 /**
- * A situation that the runs should reach. It is counted, and cannot be violated.
+ * Describes a situation that your runs should reach, so that you can tell whether they tested it. It cannot be violated. `verify`
+ * lists it in `exercised` if it was reached. Pass a predicate, or options with the predicate in `happens`.
  * @example sometimes('a Pod waits for a node', { of: 'pods', happens: (pod) => !pod.spec.nodeName })
  */
 export const sometimes: PropertyBuilder<'sometimes'> = (description: string, options: unknown) => {
@@ -207,7 +229,8 @@ export const sometimes: PropertyBuilder<'sometimes'> = (description: string, opt
 }
 
 /**
- * A property of each creation, update and deletion of one resource.
+ * Builds a property that must be true of each creation, update and deletion of one resource. Name the resource in `of`. The
+ * predicate in `holds` receives a `Write` and the cluster.
  * @example
  * eachWrite('no claim is deleted', { of: 'pvc', holds: ({ type }) => type !== 'delete' })
  */
@@ -232,7 +255,11 @@ export const eachWrite: WritePropertyBuilder = (description: string, options: un
   }
 }
 
-/** The properties of Kubernetes itself, which `kubefold explore --list` prints. Filter them by `description`. */
+/**
+ * The properties that Kubernetes itself guarantees, which `kubefold explore --list` prints. You can filter them by their
+ * `description`.
+ * @example verify(base, { invariants: builtInProperties, plan: [{ fault: 'NodeCrash', target: 'node-1' }] })
+ */
 export const builtInProperties: readonly Property[] = Object.freeze(
   ALL_PROPERTIES.map((property) => ({ ...property, description: descriptionOfProperty(property) })),
 )

@@ -5,68 +5,109 @@ import type { Duration } from '../types.ts'
 
 export type { FaultKind }
 
+/** A fault, for `inject` or for a step of a plan. */
 export interface Fault {
+  /**
+   * The name of the fault, from docs/faults.md.
+   * @example fault: 'NodeCrash'
+   */
   readonly fault: FaultKind
   /**
-   * A node, a controller, a Pod as `namespace/name`, two nodes as `'node-1 node-2'`, or a label selector of Pods or nodes.
-   * `DnsOutage` takes `'dns'`, and `RegistryOutage` a registry or `'all'`. A number is an index, which
-   * wraps around, into the targets that exist when the fault is injected.
+   * What the fault hits. Depending on the fault, this is a node, a controller, a Pod as `namespace/name`, or two nodes as
+   * `'node-1 node-2'`. A label selector can stand for Pods or nodes. `DnsOutage` takes `'dns'`, and `RegistryOutage` takes a
+   * registry or `'all'`. A number is an index into the targets that exist at that moment. The index wraps around, and the fault is
+   * skipped if there is no target.
+   * @example target: 'app=web'
    */
   readonly target: string | number
   /**
    * The time until the fault ends. Faults that happen once, such as `PodDeletion`, ignore it.
    * @defaultValue '10s'
+   * @example duration: '2m'
    */
   readonly duration?: Duration | undefined
-  /** A label selector hits every Pod or node that matches, and not only the first. */
+  /**
+   * Makes a label selector hit every Pod or node that matches, and not only the first.
+   * @example all: true
+   */
   readonly all?: boolean | undefined
-  /** For `ContainerCrash` and `ContainerHang`: the only container that is hit. */
+  /**
+   * For `ContainerCrash` and `ContainerHang`, the only container that is hit.
+   * @example container: 'proxy'
+   */
   readonly container?: string | undefined
   /**
-   * For `NetworkDelay`: the time that is added to each request.
+   * For `NetworkDelay`, the time that is added to each request.
    * @defaultValue '500ms'
+   * @example delay: '2s'
    */
   readonly delay?: Duration | undefined
   /**
-   * For `SpotReclaim`: the time until the node is removed. Its replacement joins `duration` later.
+   * For `SpotReclaim`, the time until the node is removed. Its replacement joins `duration` later.
    * @defaultValue '2m'
+   * @example notice: '30s'
    */
   readonly notice?: Duration | undefined
 }
 
-/** A shell command line. The plan goes on while it runs. End it with `|| true` if it is allowed to fail. */
+/** A step of a plan that runs a command. */
 export interface Command {
+  /**
+   * A shell command line. The plan goes on while it runs. End it with `|| true` if it is allowed to fail, or with `&` if it is meant
+   * to keep running.
+   * @example run: 'kubectl rollout restart deployment web'
+   */
   readonly run: string
 }
 
-/** A fault or a command, and its delay after the previous step. */
+/** A fault or a command. `after` is its delay after the previous step, which is 0 by default. */
 export type PlanStep = (Fault | Command) & { readonly after?: Duration | undefined }
 
-/** A step of `verify`, which may also change a rate or an image rule. */
+/** A step of a plan for `verify`. Besides a fault or a command, it can be a change of a traffic rate or of an image rule. */
 export type VerifyStep = PlanStep | (TrafficStep & Pick<PlanStep, 'after'>)
 
+/** The options of `faults`. */
 export interface FaultOptions {
-  /** By default, all kinds that are not opt-in. */
+  /**
+   * The faults to choose from. By default, they are all faults that docs/faults.md does not mark as opt-in.
+   * @example kinds: ['NodeCrash', 'NodeDrain']
+   */
   readonly kinds?: readonly FaultKind[] | undefined
-  /** The targets of faults on nodes. By default, all nodes. */
+  /**
+   * The nodes that faults may hit. By default, they may hit any node.
+   * @example nodes: ['node-1', 'node-2']
+   */
   readonly nodes?: readonly string[] | undefined
-  /** The targets of faults on controllers. By default, all controllers and the scheduler. */
+  /**
+   * The controllers that faults may hit. By default, they may hit any controller and the scheduler.
+   * @example controllers: ['deployment-controller']
+   */
   readonly controllers?: readonly string[] | undefined
-  /** @defaultValue '2m' */
+  /**
+   * The longest time that a fault lasts.
+   * @defaultValue '2m'
+   * @example maxDuration: '10m'
+   */
   readonly maxDuration?: Duration | undefined
 }
 
+/** The options of `faultPlans`. */
 export interface PlanOptions extends FaultOptions {
   /**
    * The maximum number of steps.
    * @defaultValue 4
+   * @example maxSteps: 2
    */
   readonly maxSteps?: number | undefined
   /**
    * The maximum delay between two steps.
    * @defaultValue '30s'
+   * @example maxDelay: '5s'
    */
   readonly maxDelay?: Duration | undefined
-  /** Command lines to mix in with the faults. */
+  /**
+   * Command lines to mix in with the faults. A fault can make a command fail, so end each with `|| true` if that is acceptable.
+   * @example commands: ['kubectl rollout restart deployment web || true']
+   */
   readonly commands?: readonly string[] | undefined
 }

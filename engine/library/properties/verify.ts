@@ -16,23 +16,33 @@ import { followSteps } from './follow-steps.ts'
 import { awaitPlanCommands, failedPlanCommand } from './plan-commands.ts'
 import type { Property } from './types.ts'
 
+/** The options of `verify`. */
 export interface VerifyOptions {
+  /**
+   * The properties to check. Each needs a different description.
+   * @example invariants: [never('a Job exists', ({ list }) => list('jobs').length)]
+   */
   readonly invariants: readonly Property[]
-  /** By default, no steps. */
+  /**
+   * The faults, commands and changes of traffic, in order. By default, there are none.
+   * @example plan: [{ after: '5s', fault: 'NodeCrash', target: 'node-1' }]
+   */
   readonly plan?: readonly VerifyStep[] | undefined
   /**
    * How long the invariants are still checked after the last step and the end of the last fault.
    * @defaultValue '30s'
+   * @example observe: '10m'
    */
   readonly observe?: Duration | undefined
 }
 
+/** What `verify` returns if no property was violated. */
 export interface Verification {
   /** The cluster at the end of the run. */
   readonly cluster: Cluster
   /** The descriptions of the properties that had something to judge, and of the situations that were reached. */
   readonly exercised: readonly string[]
-  /** The descriptions of the others. */
+  /** The descriptions of the other properties. They passed without being tested, for example because their `when` was never true. */
   readonly notExercised: readonly string[]
 }
 
@@ -69,9 +79,27 @@ const OPTIONS = { invariants: ARRAY, plan: optional(ARRAY), observe: optional(DU
 const CLUSTER = type('a result of cluster()', (value) => isRecord(value) && typeof value.world === 'function')
 
 /**
- * Runs a plan on a fork of the cluster, ends all faults, and waits for recovery. Throws with a timeline at the first
- * violation of a property. It also throws if a command of the plan fails or does not finish.
- * @example verify(base, { invariants, plan: [{ after: '5s', fault: 'NodeCrash', target: 'node-1', duration: '1m' }] })
+ * Runs a plan on a fork of the cluster, ends all faults, and waits for the cluster to recover. If a property is violated, it
+ * throws with a timeline and the values that the predicate saw. It also throws if a command of the plan fails, or still runs 15
+ * minutes after the last step, because the plan was then not tested.
+ * @example
+ * import assert from 'node:assert/strict'
+ * import { always, cluster, verify } from 'kubefold'
+ *
+ * const base = cluster({
+ *   images: [{ match: 'acme/web', paths: { '/': { calls: ['db:5432'] } } }, { match: 'acme/db' }],
+ * })
+ * base.run('kubectl run web --image=acme/web --port=80 --expose')
+ * base.run('kubectl run db --image=acme/db --port=5432 --expose')
+ * base.advance('1m')
+ * base.startTraffic({ name: 'shop', url: 'http://web/', rate: 50, timeout: '2s' })
+ * base.advance('1m')
+ *
+ * const invariants = [always('few requests fail', ({ traffic }) => traffic('shop', '1m').errorRate < 0.01)]
+ * verify(base, { invariants, plan: [{ traffic: 'shop', rate: 500, over: '1m' }] })
+ *
+ * const slowDatabase = { image: 'acme/db', request: { latency: '3s' } }
+ * assert.throws(() => verify(base, { invariants, plan: [slowDatabase] }), /few requests fail/)
  */
 export function verify(cluster: Cluster, options: VerifyOptions): Verification {
   requireType('verify: the first argument', cluster, CLUSTER)

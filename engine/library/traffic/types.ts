@@ -5,30 +5,46 @@ import type { Duration } from '../types.ts'
 
 export type { TrafficCause }
 
-/** Requests per second, or a string such as `'200/s'` or `'30/m'`. */
+/** A number of requests per second, or a string such as `'200/s'` or `'30/m'`. */
 export type Rate = number | string
 
+/** A source of traffic, which is a steady stream of users' requests, for `startTraffic`. */
 export interface TrafficOptions extends ClientOptions<Duration> {
+  /**
+   * The name by which `traffic` and `setTrafficRate` refer to the source.
+   * @example name: 'shop'
+   */
   readonly name: string
+  /**
+   * The number of requests per second.
+   * @example rate: 200
+   */
   readonly rate: Rate
   /**
-   * A label selector of the Pods that send the requests. By default, they come from outside to an Ingress, a Gateway or a
-   * LoadBalancer Service, and from the nodes to any other Service.
+   * A label selector of the Pods that send the requests. By default, requests to an Ingress, a Gateway or a LoadBalancer Service
+   * come from outside the cluster, and requests to any other Service come from the nodes.
+   * @example from: 'app=frontend'
    */
   readonly from?: string | undefined
-  /** The time that the proxy takes to add or remove an endpoint. It applies only to an Ingress or a Gateway without a modelled controller. */
+  /**
+   * The time that the proxy takes to add or remove an endpoint. It applies only to an Ingress or a Gateway without a modelled
+   * controller.
+   * @example endpointDelay: '3s'
+   */
   readonly endpointDelay?: Duration | undefined
 }
 
+/** The options of `setTrafficRate`. */
 export interface RampOptions {
   /**
    * The time in which the rate moves evenly to its new value.
    * @defaultValue 0
+   * @example over: '1m'
    */
   readonly over?: Duration | undefined
 }
 
-/** The fields that are not given keep their values. */
+/** The fields of an image rule that `changeImage` can change. The fields that you leave out keep their values. */
 export type ServerChange = Pick<ImageOptions, 'request' | 'paths'>
 
 /** A step of a plan that does what `setTrafficRate` or `changeImage` does. */
@@ -36,24 +52,31 @@ export type TrafficStep =
   | ({ readonly traffic: string; readonly rate: Rate } & RampOptions)
   | ({ readonly image: string } & ServerChange)
 
-/** What happens to the requests that were sent in a window. Counts are expected values, so they need not be whole numbers. */
+/**
+ * What happened to the requests that were sent in a window of time. kubefold computes flows instead of single requests, so the
+ * counts are expected values, and need not be whole numbers.
+ */
 export interface TrafficReport {
+  /** The number of requests that were sent. */
   readonly sent: number
-  /** After all retries. A request counts from the time at which it is sent. */
+  /** The number of requests that failed, after all their retries. A request counts from the time at which it is sent. */
   readonly failed: number
-  /** From 0 to 1. It is 0 if nothing was sent. */
+  /** The share of the requests that failed, from 0 to 1. It is 0 if nothing was sent. */
   readonly errorRate: number
-  /** Successful requests per second. */
+  /** The number of successful requests per second. */
   readonly throughput: number
   /**
-   * A quantile of the latency, in milliseconds. A failed request counts with the time until its failure. It is 0 if
+   * Returns a quantile of the latency, in milliseconds. A failed request counts with the time until its failure. The result is 0 if
    * nothing was sent.
-   * @example latency(0.99)
+   * @example traffic('shop').latency(0.99)
    */
   readonly latency: (quantile: number) => number
-  /** Why requests failed. The most frequent cause comes first. */
+  /** Why requests failed, with the most frequent cause first. Each cause has the `count` of its requests. */
   readonly causes: readonly (TrafficCause & { readonly count: number })[]
-  /** Since the source started, whatever the window. Here a request is in flight until its client has the result. */
+  /**
+   * The counts since the source started, whatever the window is. In these counts, a request is in flight until its client has the
+   * result.
+   */
   readonly totals: {
     readonly sent: number
     readonly served: number
@@ -62,25 +85,46 @@ export interface TrafficReport {
   }
 }
 
-/** These methods let no time pass. */
+/** The methods of a cluster that send and measure traffic. None of them lets time pass, so follow a change with `advance`. */
 export interface Traffic {
   /**
-   * Starts a stream of users' requests. It replaces a source of the same name, and continues its statistics.
+   * Starts a source of traffic, which is a steady stream of users' requests. If a source has the same name, the new one replaces it
+   * and continues its statistics. An unknown host does not throw, but makes the requests fail.
    * @example startTraffic({ name: 'shop', url: 'http://web/', rate: 200, timeout: '2s' })
    */
   readonly startTraffic: (source: TrafficOptions) => void
   /**
-   * Changes the rate of a source. The rate 0 stops it.
-   * @example setTrafficRate('shop', 900, { over: '1m' })
+   * Changes the rate of a source, at once or gradually. The rate 0 stops the source.
+   * @example
+   * import assert from 'node:assert/strict'
+   * import { cluster } from 'kubefold'
+   *
+   * const { run, advance, startTraffic, setTrafficRate, traffic } = cluster({
+   *   images: [{ match: 'ghcr.io/acme/web:*', request: { cpu: '4ms', latency: '20ms' } }],
+   * })
+   * run('kubectl create deployment web --image=ghcr.io/acme/web:1 --port=80 --replicas=2')
+   * run('kubectl set resources deployment web --limits=cpu=1') // Each Pod can serve 250 requests a second.
+   * run('kubectl expose deployment web')
+   * advance('1m')
+   *
+   * startTraffic({ name: 'shop', url: 'http://web/', rate: 200, timeout: '2s' })
+   * advance('1m')
+   * assert.equal(traffic('shop').errorRate, 0)
+   * assert.ok(traffic('shop').latency(0.99) < 100)
+   *
+   * setTrafficRate('shop', 900, { over: '1m' })
+   * advance('2m')
+   * assert.equal(traffic('shop', '1m').causes[0]?.reason, 'cpu-saturated')
    */
   readonly setTrafficRate: (name: string, rate: Rate, options?: RampOptions) => void
   /**
-   * Measures a source over the last `window`, or by default since it started.
+   * Measures the requests of a source during the last `window`. Without a window, it measures all requests since the source started.
    * @example traffic('shop', '1m').errorRate
    */
   readonly traffic: (name: string, window?: Duration) => TrafficReport
   /**
-   * Changes the image rule with this `match`, also for the containers that already run.
+   * Changes what requests cost, call and answer in the image rule that has this `match`. The change also applies to the containers
+   * that already run.
    * @example changeImage('ghcr.io/acme/db:*', { request: { latency: '3s' } })
    */
   readonly changeImage: (match: string, change: ServerChange) => void

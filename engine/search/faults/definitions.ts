@@ -343,7 +343,7 @@ export const FAULT_DEFINITIONS = defineFaults({
   },
 })
 
-/** The name of a fault, which is the same in Checks, exercises, the library and `kubefold ctl`. */
+/** The name of a fault, which is the same in Checks, exercises, the library and `kubefold ctl`. See docs/faults.md. */
 export type FaultKind = keyof typeof FAULT_DEFINITIONS
 
 export interface Fault extends FaultSettings {
