@@ -4,7 +4,7 @@ import type { ScenarioName } from '../check/model/scenario-result.ts'
 /** A Kubernetes quantity: `2`, `'500m'` or `'16Gi'`. */
 type Quantity = number | string
 
-/** In a Config, a duration has a unit: `'500ms'`, `'20s'`. */
+/** A duration in an image rule, a node pool or `kubefold.yaml`. It must have a unit, as in `'500ms'` or `'20s'`. */
 type DurationText = string
 
 /** A group of identical nodes, for the option `nodes`. */
