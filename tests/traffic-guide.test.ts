@@ -1,11 +1,28 @@
-/** Runs the example of docs/traffic.md as it is written. */
-import { readFileSync } from 'node:fs'
+/** Combines three recipes of docs/traffic.md: a spike, a deadlock of the database, and a probe that depends on it. */
 import { expect, test } from 'vitest'
 import { runChecksWith } from '../engine/check/front-ends/spec/each.ts'
 import { SHOP_INGRESS, serverYaml } from '../engine/check/front-ends/spec/traffic/fixtures.ts'
 import '../engine/parts/index.ts'
 
-const PAGE = readFileSync(new URL('../docs/traffic.md', import.meta.url), 'utf8')
+const CHECK = `apiVersion: kubefold/v1
+kind: Check
+metadata: {name: shop}
+spec:
+  manifests: [deploy/]
+  nodes: [{count: 3, cpu: 4, autoscale: {min: 2, max: 8, startup: 90s}}]
+  images:
+  - match: ghcr.io/acme/web:*
+    request: {cpu: 4ms, latency: 20ms}          # what one request costs
+    paths: {/live: {}, /ready: {calls: ['db:5432']}, /: {calls: ['http://cart/']}}
+  traffic:
+  - {name: shop, url: 'http://shop.example/', rate: 200/s, timeout: 2s, retries: 1}
+  steps:
+  - {traffic: shop, rate: 900/s, over: 1m}
+  - {fault: ContainerHang, target: app=db, duration: 1m}
+  expect:
+  - always: errorRate('shop', '1m') < 0.01
+  - always: latency('shop', 0.99, '1m') < duration('500ms')
+`
 
 const PRE_STOP = 'lifecycle: {preStop: {sleep: {seconds: 5}}}'
 
@@ -21,7 +38,7 @@ test.each([
     serverYaml('db', { replicas: 1, port: 5432 }),
     SHOP_INGRESS,
   ]
-  const check = { path: 'check.yaml', text: /```yaml\n(.*?)```/s.exec(PAGE)![1]! }
+  const check = { path: 'check.yaml', text: CHECK }
   expect(runChecksWith(check, { path: 'shop.yaml', text: manifests.join('') }, { seed: 1, runs: 1 })).toMatchObject([
     { is: verdict },
   ])

@@ -2,8 +2,12 @@
  * The main loop of the node autoscaler. Every ten seconds it adds nodes for unschedulable Pods, and removes unneeded nodes.
  * A scan returns early while no object has changed and no deadline has passed.
  *
+ * It has the upstream defaults, with the expander `least-waste` and `--balance-similar-node-groups` over the zones of a
+ * pool. No scale-down starts during a node upgrade, and outside the runs of a Check, `kubefold check` only scales up.
+ *
  * Upstream: kubernetes/autoscaler, cluster-autoscaler/core/static_autoscaler.go
- * Left out: the status ConfigMap and its Events; ProvisioningRequests.
+ * Left out: the status ConfigMap and its Events; ProvisioningRequests; startup and status taints, which count as ordinary
+ * taints; the removal of instances without a Node.
  */
 import { isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'

@@ -1,6 +1,10 @@
 /**
  * Finds the values of `spec.vary` at which a Check holds. The sampled values are one batch, which threads and shards divide. Where the
  * result changes between two of them, the thread that reads the results bisects, as it also shrinks a counterexample.
+ *
+ * Replicas and fields change after Helm or kustomize has rendered the objects, so a step such as `kubectl apply` can replace the value
+ * again. An undecided value counts as neither holding nor failing. `--each` and the trials of `--fix` ignore `vary`, and `--base` finds
+ * the limit of the new revision only.
  */
 import type { World } from '../../../../cluster/world.ts'
 import { counted } from '../../../../std/plural.ts'

@@ -4,8 +4,10 @@
  * list of faults within the limits of `spec.faults`. The space divides the cases into numbered items, which threads and
  * shards run. A level holds the cases with the same number of faults.
  *
- * Each run is forked from the previous one. The header of each reduction says why it loses no violation. `Scheduling.isUnreduced` turns the
- * reductions off, and `tests/exhaustive/soundness.test.ts` compares both modes.
+ * Cases share a run if they differ only in interchangeable Pods or nodes, in moments between which nothing concerns the
+ * fault, or in faults that can have no effect. Independent workloads are searched apart, and a settled state is explored
+ * once. Traffic, autoscalers, quotas, waits, scripts and conditions that read the names of Pods turn some of these
+ * reductions off. tests/exhaustive/soundness.test.ts compares the search with the plain enumeration and the random search.
  */
 import type { Limit } from '../../../../../std/budget.ts'
 import { sum, unique } from '../../../../../std/lists.ts'
