@@ -10,7 +10,7 @@ import { jsonSchemaOf, jsonSchemaText } from '../../../engine/check/schema/json-
 import { readExploration } from './read.ts'
 import { explorationSchema } from './schema.ts'
 
-const page = readFileSync(join(import.meta.dirname, '../../../docs/exploration-file.md'), 'utf8')
+const page = readFileSync(join(import.meta.dirname, '../../../docs/operators.md'), 'utf8')
 const example = /```yaml\n(.*?)```/s.exec(page)![1]!
 
 describe('generated files (update them with `vitest run cli/explore/process/read --update`)', () => {
@@ -18,7 +18,7 @@ describe('generated files (update them with `vitest run cli/explore/process/read
     expect(jsonSchemaText(explorationSchema)).toMatchFileSnapshot('../../schemas/exploration.json'))
 
   test('the tables are current', () =>
-    expect(withFieldTables(page, explorationSchema)).toMatchFileSnapshot('../../../docs/exploration-file.md'))
+    expect(withFieldTables(page, explorationSchema)).toMatchFileSnapshot('../../../docs/operators.md'))
 
   test('the JSON Schema accepts the example, but not a misspelt field', () => {
     const isValid = new Ajv({ allowUnionTypes: true }).compile(jsonSchemaOf(explorationSchema))

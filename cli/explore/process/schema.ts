@@ -43,11 +43,13 @@ const metricsUrl = text.check((context) => {
 const webhooks = z.strictObject({
   port: field(
     z.int().min(1).max(MAX_PORT),
-    `The port on which the process serves webhooks. By default, a free one if \`$(WEBHOOK_PORT)\` is used, and otherwise ${DEFAULT_WEBHOOK_PORT}.`,
+    `The process serves its webhooks on this port. By default, the port is a free one if you use \`$(WEBHOOK_PORT)\`, and otherwise ${DEFAULT_WEBHOOK_PORT}.`,
+    8443,
   ),
   certDir: field(
     filePath,
-    'The folder in which the process expects `tls.crt` and `tls.key`. By default, `$(TMPDIR)/k8s-webhook-server/serving-certs`, as in controller-runtime.',
+    'kubefold writes `tls.crt` and `tls.key` into this folder. The default is `$(TMPDIR)/k8s-webhook-server/serving-certs`, where controller-runtime looks for them. With a fixed folder, runs cannot be parallel.',
+    '/tmp/certs',
   ),
 })
 
@@ -56,32 +58,46 @@ const controller = z.strictObject({
     .array(looseString)
     .min(1)
     .meta({
-      description: 'The program and its arguments. It starts in the folder of this file, without a shell.',
+      description: 'kubefold starts this program with these arguments, in the folder of this file and without a shell.',
       examples: [['bin/manager', '--health-probe-bind-address=0']],
     }),
-  env: field(z.record(envName, looseString), 'Environment variables. They override those of the replaced Deployment.', {
-    LOG_LEVEL: 'debug',
-  }),
-  files: field(z.record(fileName, z.string()), 'Files to write into `$(TMPDIR)`, such as a configuration.', {
-    'config.yaml': 'port: $(WEBHOOK_PORT)',
-  }),
+  env: field(
+    z.record(envName, looseString),
+    'The process gets these environment variables. They override those of the replaced Deployment.',
+    {
+      LOG_LEVEL: 'debug',
+    },
+  ),
+  files: field(
+    z.record(fileName, z.string()),
+    'kubefold writes these files into `$(TMPDIR)` before the process starts. Use this for a configuration file that must contain a port.',
+    {
+      'config.yaml': 'port: $(WEBHOOK_PORT)',
+    },
+  ),
   serviceAccount: field(
     namespacedName,
-    'The ServiceAccount of the process. By default, that of the replaced Deployment.',
+    'The process has the permissions of this ServiceAccount, written as NAMESPACE/NAME. The default is the ServiceAccount of the replaced Deployment.',
     'system/operator',
   ),
   replaces: field(
     namespacedName,
-    'The Deployment or StatefulSet that the process stands for. By default, the only one in `install`, or the only one with the ServiceAccount.',
+    'The process runs in place of this Deployment or StatefulSet, written as NAMESPACE/NAME. You can leave it out if `install` has only one, or only one that uses `serviceAccount`.',
     'system/operator',
   ),
-  webhooks: field(webhooks, 'Where the process serves admission and conversion webhooks.'),
+  webhooks: field(webhooks, 'These settings say where the process serves its admission and conversion webhooks.', {
+    port: 8443,
+  }),
   metrics: field(
     metricsUrl,
-    "The URL of controller-runtime's metrics, which show whether the controller is idle.",
+    "kubefold reads controller-runtime's metrics from this URL, to see whether the controller is still at work.",
     'http://127.0.0.1:$(METRICS_PORT)/metrics',
   ),
-  network: field(z.enum(['host', 'loopback']), 'With `loopback`, the process has no other network. Default: `host`.'),
+  network: field(
+    z.enum(['host', 'loopback']),
+    'With `host`, the process can reach your network. With `loopback`, it cannot, as with the flag `--loopback`. Default: `host`.',
+    'loopback',
+  ),
 })
 
 const className = text.check((context) => {
@@ -92,34 +108,54 @@ const className = text.check((context) => {
 const cluster = z.strictObject({
   nodes: field(
     z.union([z.int().min(1).max(MAX_NODES), nodePools]),
-    `The number of nodes, or node pools as in a Config. Default: \`${DEFAULT_NODES}\`.`,
+    `The cluster has this many nodes. You can also give a list of node pools, as in \`kubefold.yaml\`. Default: \`${DEFAULT_NODES}\`.`,
+    1,
   ),
-  addOns: field(z.array(z.enum(ADD_ON_NAMES)), 'Add-ons that are installed before the manifests.'),
+  addOns: field(z.array(z.enum(ADD_ON_NAMES)), 'kubefold installs these add-ons before your manifests.', [
+    'metrics-server',
+  ]),
   storageClasses: field(
     z.array(className),
-    "StorageClasses on a node's disk, like kind's `standard`. The first is the default.",
+    "kubefold creates StorageClasses with these names, whose volumes are on a node's disk, as in kind. The first is the default class.",
     ['standard'],
   ),
-  admissionPlugins: field(z.array(z.enum(OPTIONAL_PLUGINS)), 'Admission plugins to add to the default ones.'),
-  images: field(z.array(imageRule), 'How containers behave, as in a Config.'),
+  admissionPlugins: field(
+    z.array(z.enum(OPTIONAL_PLUGINS)),
+    'The API server runs these admission plugins in addition to the default ones.',
+    ['OwnerReferencesPermissionEnforcement'],
+  ),
+  images: field(z.array(imageRule), 'These image rules say how the containers of Pods behave, as in `kubefold.yaml`.', [
+    { match: 'redis', startup: '20s' },
+  ]),
 })
 
 const sources = z.array(unnamedSource).min(1)
 
 const step = z.strictObject({
-  name: text.meta({ description: 'The name of the step in fault points and reports.', examples: ['create'] }),
-  apply: field(sources, 'Manifests to apply, in the forms of `install`.', ['sample.yaml']),
-  delete: field(sources, 'Manifests whose objects are deleted. The step does not wait for finalizers.', [
+  name: text.meta({
+    description: 'Reports, fault points and the `after` of an expectation refer to the step by this name.',
+    examples: ['create'],
+  }),
+  apply: field(sources, 'The step applies these files, folders, kustomizations or charts.', ['sample.yaml']),
+  delete: field(sources, 'The step deletes the objects of these manifests. It does not wait for their finalizers.', [
     'sample.yaml',
   ]),
-  run: field(text, 'A script for the simulated shell.', 'kubectl scale memcached/sample --replicas=3'),
+  run: field(
+    text,
+    'The step runs this script in the simulated shell, which has kubectl.',
+    'kubectl scale memcached/sample --replicas=3',
+  ),
 })
 
 const ignoreRule = z.strictObject({
-  kind: field(text, 'The kind of the objects.', 'Secret'),
-  namespace: field(text, 'Their namespace. `*` matches any text.'),
-  name: field(text, 'Their name. `*` matches any text.', '*-cookie'),
-  paths: field(z.array(text).min(1), 'The fields to leave out. By default, the whole object.', ['data']),
+  kind: field(text, 'The entry applies to objects of this kind.', 'Secret'),
+  namespace: field(text, 'The entry applies to objects in this namespace. `*` matches any text.', 'default'),
+  name: field(text, 'The entry applies to objects with this name. `*` matches any text.', '*-cookie'),
+  paths: field(
+    z.array(text).min(1),
+    'These fields are not compared. Write each as the report prints it. Without `paths`, the whole object is ignored.',
+    ['data'],
+  ),
 })
 
 export const DEFAULT_TIMING = { quiet: 300, patience: 10_000, downtime: 30_000 } as const
@@ -127,49 +163,86 @@ export const DEFAULT_TIMING = { quiet: 300, patience: 10_000, downtime: 30_000 }
 const length = duration.transform(Math.round)
 
 const timing = z.strictObject({
-  quiet: field(length, 'The real time without a request after which the process may be idle. Default: `300ms`.', '1s'),
+  quiet: field(
+    length,
+    'A step is over only after the process has made no request for this much real time. Default: `300ms`.',
+    '1s',
+  ),
   patience: field(
     length,
-    'The longest `RequeueAfter`, retry delay or sleep to wait for, in real time. Default: `10s`.',
+    'kubefold waits this much real time for a `RequeueAfter`, a retry or a sleep of the process. Default: `10s`.',
     '30s',
   ),
-  downtime: field(length, 'The simulated time for which a crashed process is down. Default: `30s`.', '2m'),
+  downtime: field(length, 'After a crash, the process stays down for this much simulated time. Default: `30s`.', '2m'),
 })
 
 export const explorationSchema = z
   .strictObject({
-    apiVersion: z.literal('kubefold/v1').describe('The version of this format.'),
-    kind: z.literal('Exploration').describe('The kind of this document.'),
+    apiVersion: z
+      .literal('kubefold/v1')
+      .meta({ description: 'This is the version of the file format.', examples: ['kubefold/v1'] }),
+    kind: z
+      .literal('Exploration')
+      .meta({ description: 'This marks the file as an Exploration.', examples: ['Exploration'] }),
     metadata: field(
-      z.strictObject({ name: field(text, 'The name in reports. By default, the name of the file.') }),
-      'Identifies the Exploration.',
+      z.strictObject({
+        name: field(
+          text,
+          'Reports use this name for the Exploration. The default is the name of the file.',
+          'memcached',
+        ),
+      }),
+      'The metadata gives the Exploration a name.',
+      { name: 'memcached' },
     ),
-    controller: controller.meta({ description: 'The process under test.', examples: [{ command: ['bin/manager'] }] }),
+    controller: controller.meta({
+      description: 'These settings say how to start the process that you want to test.',
+      examples: [{ command: ['bin/manager'] }],
+    }),
     install: field(
       z.array(unnamedSource),
-      "Files, folders, kustomizations and charts with the controller's CRDs, RBAC and Deployment, relative to this file.",
+      "kubefold installs these files, folders, kustomizations and charts before the process starts. They should contain the controller's CRDs, RBAC rules and Deployment. Paths are relative to this file.",
       ['config/default'],
     ),
-    cluster: field(cluster, 'The simulated cluster.'),
+    cluster: field(cluster, 'These settings describe the simulated cluster.', {
+      nodes: 1,
+      storageClasses: ['standard'],
+    }),
     steps: z
       .array(step)
       .min(1)
       .meta({
-        description: 'What a user does in every run. A step has one of `apply`, `delete` and `run`.',
+        description:
+          'The steps say what a user does in every run. Each step has exactly one of `apply`, `delete` and `run`.',
         examples: [[{ name: 'create', apply: ['sample.yaml'] }]],
       }),
-    expect: field(z.array(expectation), 'Expectations, as in a Check.'),
-    ignore: field(z.array(ignoreRule), 'Objects and fields that may differ between the end states of runs.'),
+    expect: field(
+      z.array(expectation),
+      'These expectations must hold in every run. They have the same fields as those of a Check.',
+      [{ eventually: 'ready' }],
+    ),
+    ignore: field(
+      z.array(ignoreRule),
+      'kubefold leaves these objects and fields out when it compares a run with the runs that had no fault.',
+      [{ kind: 'Secret', paths: ['data'] }],
+    ),
     faults: field(
       z.strictObject({
-        kinds: field(z.array(z.enum(CLIENT_FAULT_KINDS)).min(1), 'By default, all that apply to a client.', [
-          'ControllerCrash',
-        ]),
+        kinds: field(
+          z.array(z.enum(CLIENT_FAULT_KINDS)).min(1),
+          'The search injects only these kinds of fault. By default, it injects all of them.',
+          ['ControllerCrash'],
+        ),
       }),
-      'The faults to inject.',
+      'These settings limit the faults that the search injects.',
+      { kinds: ['ControllerCrash'] },
     ),
-    timing: field(timing, 'How long a run waits.'),
+    timing: field(timing, 'These settings say how long a run waits for the process.', { patience: '30s' }),
   })
-  .meta({ title: 'kubefold Exploration', description: 'A fault search on a controller that runs as a real process.' })
+  .meta({
+    title: 'kubefold Exploration',
+    description:
+      'An Exploration tells `kubefold explore` how to start a controller as a real process, and what a user does with it.',
+  })
 
 export type ExplorationFields = z.output<typeof explorationSchema>
