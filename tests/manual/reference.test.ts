@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import * as z from 'zod'
+import { explorationSchema } from '../../cli/explore/process/schema.ts'
 import { FUNCTIONS } from '../../engine/api/expressions/cel-environment.ts'
 import { configSchema } from '../../engine/check/front-ends/config/schema.ts'
 import { compileCondition } from '../../engine/check/front-ends/spec/conditions/expression.ts'
@@ -39,6 +40,7 @@ function examplesIn(root: z.ZodType): readonly (readonly [z.core.$ZodType, unkno
 describe.each([
   ['a Config', configSchema],
   ['a Check', checkSchema],
+  ['an Exploration', explorationSchema],
 ])('the fields of %s', (_name, schema) => {
   const fields = fieldsOf(jsonSchemaOf(schema))
 
