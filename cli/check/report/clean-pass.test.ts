@@ -40,7 +40,7 @@ describe('a clean pass', () => {
       '.',
     )
     expect(textOf(report)).toMatchInlineSnapshot(`
-      "Checked 2 objects (1 validated) from 2 files, and simulated 1 workload on 3 nodes: ready after 2s (seed 1).
+      "Checked 2 objects (1 not validated) from 2 files, and simulated 1 workload on 3 nodes: ready after 2s (seed 1).
       Advice: A container image has the tag "latest" or no tag: 1 finding, at k8s/web.yaml:9:40 (kubefold explain latest-tag)
       Assumed: stand-in images (registry.example.com/web), objects outside the input (Secret default/db), operators that did not run (Widget (example.com/v1)).
       Question: Does Widget a work? Not checked: there is no schema for the kind. Answer: add its CRD to cluster.crds in kubefold.yaml

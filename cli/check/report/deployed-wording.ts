@@ -1,5 +1,6 @@
 /** Says what a check took to be deployed, and why. */
 import { evidenceText, isDeployed } from '../../../engine/check/model/deployment-evidence.ts'
+import type { Doubt } from '../../../engine/check/model/doubt.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { byImportance } from '../../../engine/check/report/results/importance.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
@@ -12,31 +13,53 @@ function namesOf(applications: readonly ApplicationResult[], width: number): str
   return applications.length === 1 || names.length <= width ? names : counted(applications.length, 'application')
 }
 
-/** `k8s (kubectl apply at Makefile:2:2)`, for each reason. */
-const withReasons = (applications: readonly ApplicationResult[], namesWidth: number): readonly string[] =>
-  [...groupBy(applications, ({ evidence }) => evidenceText(evidence!))].map(
-    ([reason, same]) => `${namesOf(same, namesWidth)} (${reason})`,
-  )
-
 const LIST_WIDTH = 90
 const NAMES_WIDTH = 40
 
 const TITLES = {
   deployed: 'Deployed',
-  doubted: 'Perhaps deployed otherwise than checked',
+  doubted: 'Checked, but may be deployed differently',
   defaults: 'Checked with default values',
   unused: 'Perhaps not in use',
 } as const
 
+type Standing = keyof typeof TITLES
+
+const doubtsOf = ({ doubts = [], findings }: ApplicationResult): readonly Doubt[] => [
+  ...doubts,
+  ...findings.flatMap((finding) => finding.doubts ?? []).filter(({ about }) => about === 'content'),
+]
+
 /** Only an application without doubts is said to be deployed, because it may otherwise get values that the check did not use. */
-function standingOf({ evidence, doubts = [], findings }: ApplicationResult): keyof typeof TITLES {
-  if (!isDeployed(evidence!)) return 'unused'
-  if (evidence!.type === 'chart-defaults') return 'defaults'
-  const all = [
-    ...doubts,
-    ...findings.flatMap((finding) => finding.doubts ?? []).filter(({ about }) => about === 'content'),
-  ]
-  return all.length > 0 ? 'doubted' : 'deployed'
+function standingOf(application: ApplicationResult): Standing {
+  const evidence = application.evidence!
+  if (!isDeployed(evidence)) return 'unused'
+  if (evidence.type === 'chart-defaults') return 'defaults'
+  return doubtsOf(application).length > 0 ? 'doubted' : 'deployed'
+}
+
+/** The reason of a guess is the message of its assumption, which leaves out its subject and may go on to give advice. */
+function doubtClause({ reason }: Doubt, { assumptions }: ApplicationResult): string {
+  const guess = assumptions.find(({ message }) => message === reason)
+  return guess ? `${guess.subject}: ${reason.replace(/[.;](\s.*)?$/s, '')}` : reason
+}
+
+/** Why the application has its standing. A short report names only the first doubt. */
+function reasonOf(application: ApplicationResult, verbose: boolean): string {
+  const evidence = evidenceText(application.evidence!)
+  if (standingOf(application) !== 'doubted') return evidence
+  const doubts = [...new Set(doubtsOf(application).map((doubt) => doubtClause(doubt, application)))]
+  return verbose ? [evidence, ...doubts].join('; ') : doubts[0]!
+}
+
+/** `k8s (kubectl apply at Makefile:2:2)`, for each reason. Without `verbose`, they form one list, which ends with a count of applications. */
+function listsOf(standing: string, applications: readonly ApplicationResult[], verbose: boolean): readonly string[] {
+  const width = verbose ? Number.POSITIVE_INFINITY : NAMES_WIDTH
+  if (standing === 'defaults') return [namesOf(applications, width)]
+  const groups = [...groupBy(applications, (application) => reasonOf(application, verbose))]
+  const items = groups.map(([reason, same]) => `${namesOf(same, width)} (${reason})`)
+  const countRest = (shown: number): number => groups.slice(shown).flatMap(([, same]) => same).length
+  return verbose ? items : [shortList(items, LIST_WIDTH, countRest)]
 }
 
 /** One line, or with `verbose` one for each reason. A chart on its own needs none. */
@@ -49,9 +72,7 @@ export function deployedLines(report: Report, verbose = false): readonly string[
   const parts = Object.entries(TITLES).flatMap(([standing, title]) => {
     const applications = byStanding.get(standing) ?? []
     if (applications.length === 0) return []
-    const namesWidth = verbose ? Number.POSITIVE_INFINITY : NAMES_WIDTH
-    const items = standing === 'defaults' ? [namesOf(applications, namesWidth)] : withReasons(applications, namesWidth)
-    return verbose ? items.map((item) => `${title}: ${item}.`) : [`${title}: ${shortList(items, LIST_WIDTH)}.`]
+    return listsOf(standing, applications, verbose).map((list) => `${title}: ${list}.`)
   })
   return verbose ? parts : [parts.join(' ')]
 }

@@ -179,7 +179,7 @@ test('only an application without doubts is said to be deployed', () => {
   )
   expect(deployedLines(report, true)).toEqual([
     'Deployed: known (helm upgrade at deploy.sh:1:1).',
-    'Perhaps deployed otherwise than checked: edited (helm upgrade at deploy.sh:1:1).',
+    'Checked, but may be deployed differently: edited (helm upgrade at deploy.sh:1:1; a flag is not understood).',
     'Checked with default values: chart.',
   ])
   expect(textOf(report)).toContain('Question: How is edited deployed?')

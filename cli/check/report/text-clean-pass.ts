@@ -60,7 +60,9 @@ function applicationsText({ applications, base }: Report): string {
   const environments = unique(passed.flatMap(({ environment }) => environment ?? []))
   const noun = environments.length === 1 ? 'environment' : 'environments'
   const where = environments.length > 0 ? ` in the ${noun} ${shortList(environments, 40)}` : ''
-  return `${outcomeCounts(passed)}${where}: ${shortList(unique(passed.map(({ name }) => (name === '.' ? 'this folder' : listedName(name)))), 70)}.`
+  const names = unique(passed.map(({ name }) => (name === '.' ? 'this folder' : listedName(name))))
+  // Applications of several environments may share a name, so the rest is counted from the total.
+  return `${outcomeCounts(passed)}${where}: ${shortList(names, 70, (shown) => passed.length - shown)}.`
 }
 
 function settingsText(report: Report): string {

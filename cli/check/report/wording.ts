@@ -9,13 +9,14 @@ import type { ExpectationResult } from '../../../engine/check/model/check-result
 import { type Finding, fixLabelOf } from '../../../engine/check/model/finding.ts'
 import { type Level, levelOf } from '../../../engine/check/model/finding-level.ts'
 import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
-import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
+import type { ApplicationResult, ObjectResult, Report } from '../../../engine/check/model/report.ts'
 import type { ScenarioResult, WorkloadOutcome } from '../../../engine/check/model/scenario-result.ts'
 import { isScenarioRule } from '../../../engine/check/model/scenario-rule.ts'
 import { countFindings, type FindingCounts } from '../../../engine/check/report/results/counts.ts'
 import {
   checkedObjectsOf,
   coverageOf,
+  isWorkload,
   simulatedWorkloadsOf,
   uncheckedWorkloadsOf,
 } from '../../../engine/check/report/results/coverage.ts'
@@ -144,10 +145,24 @@ const isDeployError = (finding: Finding): boolean => levelOf(finding) === 'error
 
 const ranPods = (application: ApplicationResult): boolean => simulatedWorkloadsOf(application).length > 0
 
+const unreadyObjectsOf = (applications: readonly ApplicationResult[]): readonly ObjectResult[] =>
+  applications.flatMap(checkedObjectsOf).filter(({ verdict }) => verdict === 'not ready')
+
+/** Follows a count of workloads, so other objects, such as their Services, are counted apart. */
+function unreadyWorkloadsText(applications: readonly ApplicationResult[]): string | undefined {
+  const unready = unreadyObjectsOf(applications)
+  if (unready.length === 0) return undefined
+  if (!applications.some(ranPods)) return `${counted(unready.length, 'object')} not ready`
+  const workloads = unready.filter(isWorkload).length
+  const others = unready.length - workloads
+  if (others === 0) return `${workloads} not ready`
+  const otherObjects = counted(others, 'other object')
+  return workloads > 0 ? `${workloads} not ready, along with ${otherObjects}` : `${otherObjects} not ready`
+}
+
 /** After an error the time would mislead, since it covers only the objects that were accepted. Without Pods, nothing became ready. */
 function readinessText(applications: readonly ApplicationResult[]): string | undefined {
-  const objects = applications.flatMap(checkedObjectsOf)
-  const unready = objects.filter(({ verdict }) => verdict === 'not ready').length
+  const unready = unreadyObjectsOf(applications).length
   if (unready > 0) return `${unready} not ready`
   const hasErrors = applications.some(({ findings, accepted = [] }) => [...findings, ...accepted].some(isDeployError))
   const times = applications.filter(ranPods).map(({ readyAfter }) => readyAfter)
@@ -170,13 +185,26 @@ export function applicationText(application: ApplicationResult): string {
   ]).join(', ')
 }
 
-/** `Checked 12 objects (10 validated) from 5 files` */
+/** `objects` has only what was accepted. A custom resource that fails its schema is not in `rejected` either, but has a finding. */
+function countRejected({ objects, rejected = [], findings, accepted = [] }: ApplicationResult): number {
+  const invalid = [...findings, ...accepted].filter(({ rule, trigger }) => rule === 'invalid-manifest' && !trigger)
+  const titles = new Set([...rejected, ...invalid.flatMap(({ object }) => object ?? [])])
+  for (const { object } of objects) titles.delete(object)
+  return titles.size
+}
+
+/** `Checked 12 objects (1 rejected, 2 not validated) from 5 files` */
 function inputText(report: Report, applications: readonly ApplicationResult[]): string {
   const { checks, files } = report
   const { objects, objectsValidated } = coverageOf(report)
-  const validated = objectsValidated < objects ? ` (${objectsValidated} validated)` : ''
+  const rejected = applications.reduce((sum, application) => sum + countRejected(application), 0)
+  const exceptions = present([
+    rejected > 0 && `${rejected} rejected`,
+    objectsValidated < objects && `${objects - objectsValidated} not validated`,
+  ])
+  const note = exceptions.length > 0 ? ` (${exceptions.join(', ')})` : ''
   const what = present([
-    objects > 0 && counted(objects, 'object') + validated,
+    objects + rejected > 0 && counted(objects + rejected, 'object') + note,
     checks.length > 0 && counted(checks.length, 'Check'),
   ]).join(' and ')
   const where = applications.length > 1 ? ` in ${applications.length} applications` : ''
@@ -192,7 +220,7 @@ export function scopeText(report: Report): string {
   const input = inputText(report, applications)
   if (isStatic) return `${input}, without simulating (--static).`
   const { objects, workloads, workloadsSimulated } = coverageOf(report)
-  const readiness = readinessText(applications)
+  const readiness = unreadyWorkloadsText(applications) ?? readinessText(applications)
   const result = readiness ? `: ${readiness} (seed ${seed})` : ` (seed ${seed})`
   if (workloadsSimulated === 0) {
     const sentence = readiness || checks.length > 0 ? `${input}${result}.` : `${input}.`

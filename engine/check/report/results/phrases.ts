@@ -2,11 +2,18 @@
 import type { Assumption } from '../../model/assumption.ts'
 import { ASSUMPTION_LABELS, type AssumedSubjects } from './rests-on.ts'
 
-/** As many items as fit in about `width` characters, and at least one: `web, db and 12 more`. */
-export function shortList(items: readonly string[], width: number): string {
+/**
+ * As many items as fit in about `width` characters, and at least one: `web, db and 12 more`. If an item may stand for several things,
+ * `countRest` says how many things remain after the items that are shown.
+ */
+export function shortList(
+  items: readonly string[],
+  width: number,
+  countRest = (shown: number): number => items.length - shown,
+): string {
   let length = 0
   const shown = items.filter((item, index) => (length += item.length + 2) <= width || index === 0)
-  const rest = shown.length < items.length ? ` and ${items.length - shown.length} more` : ''
+  const rest = shown.length < items.length ? ` and ${countRest(shown.length)} more` : ''
   return shown.join(', ') + rest
 }
 
