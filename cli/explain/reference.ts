@@ -11,11 +11,32 @@ const INTRODUCTION = `# Rules
 
 <!-- Generated from engine/check/findings. To update it, run: npm run rules -->
 
-Every finding of \`kubefold check\` belongs to a rule, whose name the report shows in brackets. \`kubefold explain RULE\` prints its entry of this
-page. The rules that give advice on valid manifests are the [lints](lints.md), which have their own page.
+Use this page to look up a finding. A finding is one problem that \`kubefold check\` reports, and its first line ends with the name of its **rule** in
+brackets, such as \`[missing-object]\`. The entry of each rule says what it finds, why that matters and how to fix it, and most entries have an example.
+\`kubefold explain missing-object\` prints the same entry in your terminal.
 
-The severity is that of a typical finding. An error that rests on a [guess](sources.md#guesses) is a warning, and a finding about something that could
-not be checked may be [inconclusive](reports.md). Use the name of a rule to [accept a finding or change its severity](adopting.md).`
+If the name is not on this page, it is one of the [lints](lints.md). Those report manifests that are valid, but likely to cause trouble.
+
+Each entry gives the usual **severity** of its findings:
+
+| Severity | What it means for the run |
+|---|---|
+| error | The run fails. |
+| warning | The run fails only with \`--strict\`. |
+| note | The finding is information. It often names something that was not checked. |
+
+One finding can have another severity than its rule. For example, an error becomes a warning if it depends on something that kubefold had to
+[guess](sources.md#guesses). If something could not be checked, the result may also be **inconclusive**, which is neither a pass nor a failure and has an
+[exit code](reports.md#exit-codes) of its own. To live with a finding, [accept it or change the severity of its rule](ci.md#accept-existing-findings).
+
+The entries use a few terms of kubefold:
+
+- The **input** is the manifests, charts and kustomizations that you give to kubefold.
+- An [**application**](sources.md#applications) is a set of objects that is deployed together, such as a Helm release or a kustomize overlay.
+- A **scenario** is an operation or a failure that kubefold [simulates on request](risks.md#scenarios), such as the drain of a node.
+- A [**Check**](traffic.md) is a test that you write in YAML. It has steps, [faults](faults.md) to inject, and expectations that must hold.
+- [\`kubefold.yaml\`](config.md) is the file in which you configure kubefold and describe your cluster. In it, \`cluster.assume\` names objects that your
+  cluster has although they are not in the input.`
 
 /** A flag, a quoted text, or a character that Markdown would interpret. */
 const MARKUP = /"[^"]*"|--[a-z][a-z-]*|[*<|$]/g

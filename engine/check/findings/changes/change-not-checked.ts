@@ -83,7 +83,8 @@ function describeUncheckedChange(cause: ChangeNotCheckedCause): FindingText {
 export const changeNotCheckedRule: Rule<ChangeNotCheckedCause> = {
   name: 'change-not-checked',
   severity: 'note',
-  description: 'A change could not be judged in full, because a revision does not render or the base does not run.',
+  description:
+    'A change was not fully checked, because the old or the new manifests do not render, or the old ones do not run.',
   why: 'The change may have effects that the report does not show. If a revision could not be rendered, the result can be inconclusive.',
   fix: 'Remove the cause that the message names, or pass the revision that your cluster runs to --base.',
   requires: ['base'],

@@ -84,7 +84,7 @@ export const staleConfigRule: Rule<StaleConfigCause> = {
   name: 'stale-config',
   severity: 'warning',
   description: 'Running Pods do not pick up a changed ConfigMap or Secret.',
-  why: 'Variables and subPath mounts are never updated, so the change takes effect only at some later restart. For mounted files this is a note.',
+  why: 'Environment variables and subPath mounts are never updated in a running container, so the change takes effect only at some later restart. Other mounted files are updated, but the program may not read them again, so for those the finding is a note.',
   fix: 'Make the Pod template change with the data: add a checksum annotation, or generate the object with a hash in its name.',
   requires: ['base'],
   describe: describeStaleConfig,

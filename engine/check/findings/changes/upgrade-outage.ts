@@ -72,8 +72,8 @@ export const upgradeOutageRule: Rule<UpgradeOutageCause> = {
   name: 'upgrade-outage',
   severity: 'error',
   description: 'A Service or a workload is unavailable during or after a change.',
-  why: 'Requests fail while the change is deployed, or for good. A short or declared outage has a lower severity.',
-  fix: 'Keep the old Pods reachable until the new ones are ready. Change selectors, ports and names in two steps.',
+  why: 'Requests fail while the change is deployed, and in some cases afterwards too. The finding is only a warning or a note if the outage lasts less than 5 seconds, or if it follows from a strategy that you chose, such as Recreate.',
+  fix: 'Keep the old Pods reachable until the new ones are ready. Change a selector, a port or a name in two releases: add the new one first, and remove the old one later.',
   requires: ['simulation', 'base'],
   describe: describeUpgradeOutage,
 }

@@ -70,7 +70,7 @@ export const volumeUnreachableRule: Rule<MovedFromVolume> = {
   severity: 'error',
   description: 'A change moves a Pod away from the zone or node of its volume.',
   why: 'A zonal disk or a local volume stays where it was made, so no node suits both the Pod and the volume.',
-  fix: 'Keep the Pod with its volume, or restore a snapshot or backup into a new claim.',
+  fix: 'Let the Pod run in the zone or on the node of its volume. To move the data, restore a snapshot or a backup into a new PersistentVolumeClaim.',
   requires: ['base'],
   describe: describeMovedFromVolume,
 }

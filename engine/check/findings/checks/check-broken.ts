@@ -90,8 +90,8 @@ export const checkBrokenRule: Rule<CheckBrokenCause> = {
   name: 'check-broken',
   severity: 'error',
   description: 'An expectation of a Check does not hold.',
-  why: 'A run violated it. The finding has the counterexample: the steps, the faults and a timeline.',
-  fix: 'Correct the manifests so that the counterexample no longer occurs, or correct the expectation.',
+  why: 'A Check states what must hold while kubefold runs its steps and injects faults. In at least one simulated run, it did not hold. The finding shows that run, called the counterexample, with its steps, its faults and a timeline.',
+  fix: 'Read the timeline to see what went wrong, and correct the manifests. If that behaviour is acceptable, change the expectation.',
   requires: ['check-file'],
   describe: describeBrokenCheck,
 }

@@ -25,7 +25,7 @@ export const checkNotStartedRule: Rule<NotStartedCause> = {
   name: 'check-not-started',
   severity: 'note',
   description: 'The manifests of a Check did not become ready, so it could not start.',
-  why: 'No step ran, and no expectation was tested. It is an error if no other finding gives the cause.',
+  why: 'No step ran, and no expectation was tested. Usually another finding says why the manifests are not ready. If none does, this finding is an error.',
   fix: "Correct the findings of the Check's manifests first.",
   requires: ['check-file'],
   describe: describeNotStarted,

@@ -22,7 +22,7 @@ export const checkStepFailedRule: Rule<StepFailedCause> = {
   name: 'check-step-failed',
   severity: 'error',
   description: 'A step of a Check failed.',
-  why: 'The run did not do what the Check describes, so its expectations are undecided.',
+  why: 'The run did not do what the Check describes, so kubefold cannot tell whether its expectations hold.',
   fix: 'Correct the step, or the manifests on which it fails.',
   requires: ['check-file'],
   describe: describeFailedStep,

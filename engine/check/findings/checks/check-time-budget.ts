@@ -26,8 +26,8 @@ function describeTimeBudget(cause: TimeBudgetCause): FindingText {
 export const checkTimeBudgetRule: Rule<TimeBudgetCause> = {
   name: 'check-time-budget',
   severity: 'note',
-  description: 'A Check or a search of values made as many runs as --time allowed.',
-  why: 'The number of runs depends on the speed of the computer, so another run may give another result.',
+  description: 'A Check, or --search-values, made as many runs as fitted into the time given with --time.',
+  why: 'The number of runs depends on the speed of the computer, so the same command may give another result next time.',
   fix: 'To repeat exactly these runs, replace --time with the flags in the note.',
   describe: describeTimeBudget,
 }

@@ -15,7 +15,7 @@ export const assumptionRule: Rule<AssumptionCause> = {
   name: 'assumption',
   severity: 'error',
   description: 'The result rests on an assumption, and --no-assumptions was given.',
-  why: 'kubefold guessed something that the input does not say, such as the nodes or the behaviour of an image. Your cluster may differ.',
+  why: 'To simulate your manifests, kubefold had to assume something that they do not say, such as the size of the nodes or the behaviour of an image. Your cluster may differ.',
   fix: FIX,
   describe: ({ assumption }) => ({
     message: `assumption about ${assumption.subject}`,

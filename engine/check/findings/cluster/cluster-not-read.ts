@@ -47,8 +47,8 @@ function describeClusterNotRead(cause: ClusterNotReadCause): FindingText {
 export const clusterNotReadRule: Rule<ClusterNotReadCause> = {
   name: 'cluster-not-read',
   severity: 'note',
-  description: 'With --context or a snapshot, a fact of the cluster could not be read or used.',
-  why: 'What was not read is never taken to be absent, so the real cluster may reject what passes here. Without the objects that the manifests define, or the limits of their namespaces, the result is inconclusive.',
+  description: 'With --context or a snapshot, kubefold could not read or use some information about your cluster.',
+  why: 'kubefold goes on without that information, so the real cluster may reject what passes here. The result is inconclusive if kubefold could not read the running versions of the objects in your manifests, or the limits of their namespaces.',
   fix: 'Grant the permission to read it, or take the snapshot again.',
   describe: describeClusterNotRead,
 }

@@ -80,8 +80,8 @@ function describeHookFailed(cause: HookFailedCause): FindingText {
 export const hookFailedRule: Rule<HookFailedCause> = {
   name: 'hook-failed',
   severity: 'error',
-  description: 'A hook or a sync wave cannot finish on a first installation, or deletes an object that Pods need.',
-  why: 'The installation stops at that step, although upgrades of a running release may work. For Argo CD, it is an error if the step refers to an object of a later one, and otherwise a warning.',
-  fix: 'Create what the step needs in an earlier hook or wave, or run the step later. Do not delete a hook that Pods need.',
+  description: 'A hook or a sync wave cannot finish on a first installation, or a hook that Pods need is deleted.',
+  why: 'The installation stops at that step, although upgrades of a running release may work. For example, a pre-install Job cannot use a Secret that Helm creates only after the Job. With Argo CD, a step that cannot finish is an error if it refers to an object of a later step, and otherwise a warning.',
+  fix: 'Create what the step needs in an earlier hook or wave, or run the step later. If Pods need an object that is a hook, remove hook-succeeded from its delete policy.',
   describe: describeHookFailed,
 }

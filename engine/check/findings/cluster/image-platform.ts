@@ -30,8 +30,9 @@ function describeImagePlatform({ type, container, image, platforms, nodePlatform
 export const imagePlatformRule: Rule<ImagePlatformCause> = {
   name: 'image-platform',
   severity: 'warning',
-  description: 'An image is not built for some of the nodes that its Pods can run on, or for their assumed platform.',
-  why: 'The scheduler does not consider the platforms of an image. On such a node the pull fails, or the container exits with "exec format error".',
+  description:
+    'An image is not built for the CPU architecture or the operating system of some nodes that its Pods can run on.',
+  why: 'The scheduler does not consider the platforms of an image. On such a node the pull fails, or the container exits with "exec format error". If kubefold does not know the platform of your nodes, it assumes one.',
   fix: PLATFORM_FIX,
   requires: ['fetch-images'],
   describe: describeImagePlatform,

@@ -67,9 +67,8 @@ const isMinor = (cause: TooLargeCause): boolean =>
 export const tooLargeRule: Rule<TooLargeCause> = {
   name: 'too-large',
   severity: 'warning',
-  description:
-    'An application has too many Pods to simulate, or a Flux or Argo CD object, an embedded file or a query exceeds a limit.',
-  why: 'The application was validated but not simulated, or the object, file or query was not checked.',
+  description: 'Part of the input exceeds a limit of kubefold, such as the number of Pods that it simulates.',
+  why: 'An application with too many Pods is validated, but not simulated. A Flux or Argo CD object, a file inside a manifest or a PromQL query that exceeds a limit is not checked.',
   fix: 'Check it with fewer replicas or with --static, or split it into smaller parts.',
   requires: ['simulation'],
   describe: (cause) => ({

@@ -32,8 +32,9 @@ function describeUnusedIgnore(cause: UnusedIgnoreCause): FindingText {
 export const unusedIgnoreRule: Rule<UnusedIgnoreCause> = {
   name: 'unused-ignore',
   severity: 'warning',
-  description: 'An entry of ignore or severity, or an annotation, matches no finding.',
-  why: 'It is misspelt or no longer needed, and may hide a later finding. An unused annotation is a note.',
+  description:
+    'An entry under "ignore" or "severity" in kubefold.yaml, or an ignore.kubefold annotation, matches no finding.',
+  why: 'It is misspelt or no longer needed, and may hide a later finding. For an annotation, the finding is only a note.',
   fix: 'Remove it, or correct its rule, object or path.',
   describe: describeUnusedIgnore,
 }

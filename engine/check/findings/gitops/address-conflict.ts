@@ -40,7 +40,8 @@ function describeAddressConflict(cause: AddressConflictCause): FindingText {
 export const addressConflictRule: Rule<AddressConflictCause> = {
   name: 'address-conflict',
   severity: 'error',
-  description: 'Two applications of one environment claim the same node port, load balancer address, or host and path.',
+  description:
+    'Two applications that are deployed to the same cluster claim the same node port, load balancer address, or host and path.',
   why: 'The API server allocates a node port only once. The other conflicts are warnings, because their outcome depends on the load balancer or on the Ingress or Gateway controller.',
   fix: 'Give each application its own port, address, host or path.',
   describe: describeAddressConflict,

@@ -60,8 +60,8 @@ function describeFluxBuild(cause: FluxBuildCause): FindingText {
 export const fluxBuildRule: Rule<FluxBuildCause> = {
   name: 'flux-build',
   severity: 'error',
-  description: 'A folder builds differently in Flux than in your work tree.',
-  why: 'Flux builds from an artifact that lacks ignored files and symbolic links, and runs kustomize without Helm. An unknown field that Flux drops is a warning.',
-  fix: 'Bring the path into the artifact with .sourceignore or spec.ignore, name the targets of links, and deploy charts with HelmReleases.',
+  description: 'A folder builds differently in Flux than with kustomize on your computer.',
+  why: 'Flux builds from an archive of the repository, called an artifact, which leaves out ignored files and symbolic links. It also runs kustomize without Helm, so helmCharts fails. If Flux only drops an unknown field of a kustomization, the finding is a warning.',
+  fix: 'For an ignored file, change the patterns in .sourceignore or spec.ignore. For a symbolic link, use the path that it points to. For helmCharts, deploy the chart with a HelmRelease.',
   describe: describeFluxBuild,
 }

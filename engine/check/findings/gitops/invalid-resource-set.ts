@@ -70,6 +70,6 @@ export const invalidResourceSetRule: Rule<InvalidResourceSetCause> = {
   severity: 'error',
   description: 'The Flux Operator cannot build or apply the objects of a ResourceSet.',
   why: 'The ResourceSet does not become ready. It is only a warning if files outside the input may complete the ResourceSet.',
-  fix: 'Give every input the keys that the templates read, or read an optional key with get.',
+  fix: "Give each entry of the ResourceSet's inputs all the keys that its templates read. Read an optional key with the template function get.",
   describe: describeInvalidResourceSet,
 }

@@ -43,7 +43,7 @@ export const notFollowedRule: Rule<NotFollowedCause> = {
   name: 'not-followed',
   severity: 'note',
   description: 'The source or the path of a Flux object is not known, so what it deploys was not checked.',
-  why: 'The source is not in the input or is of a type that kubefold cannot read, or the path holds a variable without a value.',
-  fix: 'Add the file of the source to cluster.assume, or the variable to "variables", in kubefold.yaml. Otherwise check the content of the source on its own.',
+  why: 'kubefold cannot find the files that the object deploys. Either its source, such as a GitRepository, is not in your files or has a type that kubefold cannot read, or its path contains a variable that has no value.',
+  fix: 'In kubefold.yaml, list the file that defines the source under cluster.assume, or give the variable a value under "variables". Otherwise, run kubefold on the content of the source separately.',
   describe: describeNotFollowed,
 }

@@ -60,7 +60,7 @@ export const notGeneratedRule: Rule<NotGeneratedCause> = {
   name: 'not-generated',
   severity: 'note',
   description:
-    "The Applications of an ApplicationSet's generator, or some objects of a ResourceSet, are not known, so they were not checked.",
+    'kubefold cannot tell what an ApplicationSet or a ResourceSet generates, so those Applications or objects were not checked.',
   why: 'The generator or input provider asks a live service, or needs objects that are not in the input, such as the Secrets of clusters.',
   fix: 'Add those objects to the input, or pipe the output of "argocd appset generate FILE -o yaml" to "kubefold check . -".',
   describe: describeNotGenerated,

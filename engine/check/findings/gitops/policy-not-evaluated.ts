@@ -40,9 +40,8 @@ function describePolicyNotEvaluated(cause: PolicyNotEvaluatedCause): FindingText
 export const policyNotEvaluatedRule: Rule<PolicyNotEvaluatedCause> = {
   name: 'policy-not-evaluated',
   severity: 'note',
-  description:
-    'A policy of Kyverno or Gatekeeper, or an admission policy that needs facts from outside the input, was not evaluated.',
-  why: 'The real cluster may reject or change objects that pass here.',
-  fix: 'Pass the output of "kubefold render" to the command that the report names, and then accept this rule.',
+  description: 'A Kyverno, Gatekeeper or admission policy was not evaluated.',
+  why: 'The real cluster may reject or change objects that pass here. kubefold does not run Kyverno or Gatekeeper. It also cannot evaluate an admission policy that depends on the user who sends the request, or on parameters that it does not have.',
+  fix: 'Evaluate the policy with the command that the report shows, which reads the output of "kubefold render". Then list this rule under "ignore" in kubefold.yaml.',
   describe: describePolicyNotEvaluated,
 }

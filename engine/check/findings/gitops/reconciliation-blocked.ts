@@ -98,8 +98,8 @@ export const reconciliationBlockedRule: Rule<ReconciliationBlockedCause> = {
   name: 'reconciliation-blocked',
   severity: 'error',
   description:
-    'A Flux Kustomization or HelmRelease builds, but cannot be applied as it is meant, or never becomes ready.',
-  why: 'One object that fails the dry run holds back the others, and a Kustomization that is not ready holds back all that depend on it. It is a warning if something outside the input may supply what is missing.',
-  fix: 'Give the Kustomization the decryption, permissions, Namespaces and CRDs that its objects need, and check only the health of objects that exist.',
+    'A Flux Kustomization or HelmRelease builds, but Flux cannot apply it as intended, or it never becomes ready.',
+  why: 'Flux tries the objects of a Kustomization in a dry run first, and one that fails holds back the others. A Kustomization that is not ready also holds back all that depend on it. The finding is a warning if something outside your files may supply what is missing.',
+  fix: 'Supply what the message names, such as decryption, a permission, a Namespace or a CRD. List only objects that exist under healthChecks.',
   describe: (cause) => ({ ...describeObstacle(cause), doubt: !cause.isCertain && doubtOf(cause) }),
 }

@@ -33,8 +33,8 @@ function describeSharedObject(cause: SharedObjectCause): FindingText {
 export const sharedObjectRule: Rule<SharedObjectCause> = {
   name: 'shared-object',
   severity: 'warning',
-  description: 'Two applications of one environment manage the same object.',
-  why: 'Each takes the object over whenever it is reconciled, and the current owner can prune it while the other still needs it.',
+  description: 'Two applications that are deployed to the same cluster manage the same object.',
+  why: 'Each of them, such as a Flux Kustomization or an Argo CD Application, takes the object over whenever it is reconciled. The current owner can also delete (prune) the object while the other still needs it.',
   fix: FIX,
   describe: describeSharedObject,
 }

@@ -53,6 +53,6 @@ export const syncBlockedRule: Rule<SyncBlockedCause> = {
   severity: 'error',
   description: 'An object is valid, but Argo CD cannot sync it.',
   why: 'One such object fails or stalls the sync of its whole Application.',
-  fix: 'Give each object a name and a namespace, apply large ones server-side, and keep a claim in the sync wave of its first Pod.',
+  fix: 'Give each object a name and a namespace. For a very large object, add the sync option ServerSideApply=true. Put a PersistentVolumeClaim in the same sync wave as the first workload that mounts it.',
   describe: describeSyncBlocked,
 }

@@ -32,7 +32,7 @@ export const unsetVariableRule: Rule<UnsetVariableCause> = {
   name: 'unset-variable',
   severity: 'error',
   description: 'A manifest uses a variable that its Flux Kustomization does not set.',
-  why: 'The build fails with the feature gate StrictPostBuildSubstitutions, which is on by default since Flux 2.9. Without it, the variable is empty and the finding is a warning. This also hits the variables of shell scripts in manifests.',
+  why: 'Since Flux 2.9, the build fails, because the feature gate StrictPostBuildSubstitutions is on by default. Without that gate, Flux substitutes an empty string, and the finding is a warning. Flux also substitutes the variables of a shell script inside a manifest.',
   fix: 'Set the variable under spec.postBuild, give it a default, or write "$${NAME}" to keep the text.',
   describe: describeUnsetVariable,
 }

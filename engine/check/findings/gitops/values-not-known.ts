@@ -22,6 +22,6 @@ export const valuesNotKnownRule: Rule<ValuesNotKnownCause> = {
   severity: 'note',
   description: 'A HelmRelease was not rendered, because some of its values are encrypted or not in the input.',
   why: 'The chart fails without these values, so its objects were not checked.',
-  fix: 'Add dummy values to "variables", or a file with them to cluster.assume in kubefold.yaml.',
+  fix: 'In kubefold.yaml, give dummy values under "variables", or list a file with a dummy Secret or ConfigMap under cluster.assume.',
   describe: describeUnknownValues,
 }

@@ -31,7 +31,7 @@ export const assumedReleaseNameRule: Rule<AssumedReleaseNameCause> = {
   name: 'assumed-release-name',
   severity: 'warning',
   description: 'A reference between the objects of a chart works only if the release has the name of the chart.',
-  why: "The chart's name, its fullname and the release name are then equal, which hides that a template confuses them.",
+  why: 'Suppose that the chart shop names a Service after the release, but refers to it by the name of the chart. That works in a release named shop, and breaks in a release with any other name.',
   fix: "Build the reference and its target from the same expression, such as the chart's fullname helper.",
   describe: describeAssumedReleaseName,
 }

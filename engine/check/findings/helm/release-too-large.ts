@@ -36,8 +36,8 @@ function describeReleaseTooLarge(cause: ReleaseTooLargeCause): FindingText {
 export const releaseTooLargeRule: Rule<ReleaseTooLargeCause> = {
   name: 'release-too-large',
   severity: 'error',
-  description: 'A release does not fit into the Secret in which Helm stores it. Near the limit, this is a warning.',
-  why: 'A Secret holds at most 1 MiB, so helm install and helm upgrade fail, although helm template works.',
+  description: 'A release does not fit into the Secret in which Helm stores it.',
+  why: 'A Secret holds at most 1 MiB, so helm install and helm upgrade fail, although helm template works. A release that is close to the limit gets a warning.',
   fix: 'List the files that no template needs in .helmignore, or split the chart.',
   describe: describeReleaseTooLarge,
 }

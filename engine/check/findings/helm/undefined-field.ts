@@ -52,8 +52,8 @@ function describeUndefinedField(cause: UndefinedFieldCause): FindingText {
 export const undefinedFieldRule: Rule<UndefinedFieldCause> = {
   name: 'undefined-field',
   severity: 'warning',
-  description: 'A template of a chart reads a field that does not exist, in any of its branches.',
-  why: 'Helm prints nothing for a missing field, and fails on a field below it. The value that was meant never arrives.',
+  description: 'A template of a chart reads a field that does not exist.',
+  why: 'Helm prints nothing for a missing field, and fails if the template reads a field inside it. kubefold looks at every branch of the template, including those that your values do not reach.',
   fix: 'Correct the name. Values are under .Values, and inside "with" and "range" under $.Values.',
   describe: describeUndefinedField,
 }

@@ -17,7 +17,7 @@ const describeUndefinedTemplate = ({ name, meant }: UndefinedTemplateCause): Fin
 export const undefinedTemplateRule: Rule<UndefinedTemplateCause> = {
   name: 'undefined-template',
   severity: 'warning',
-  description: 'A branch that the values do not reach calls a template that the chart does not define.',
+  description: 'A chart calls a template that it does not define, in a branch that your values do not reach.',
   why: 'Helm looks a template up only when the call runs, so the chart fails for the first user who enables the feature.',
   fix: 'Correct the name, or define the template.',
   describe: describeUndefinedTemplate,

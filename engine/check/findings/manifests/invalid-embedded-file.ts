@@ -27,9 +27,8 @@ function describeInvalidFile({ type, holder, name, format, line, reason }: Inval
 export const invalidEmbeddedFileRule: Rule<InvalidEmbeddedFileCause> = {
   name: 'invalid-embedded-file',
   severity: 'warning',
-  description:
-    'A value in a ConfigMap or Secret is not the JSON, YAML, TOML or XML that its key names, or that it was in the base.',
-  why: 'The API server accepts any text. The program that reads the file fails to start, or keeps its old configuration.',
+  description: 'A file in a ConfigMap or Secret is not valid JSON, YAML, TOML or XML.',
+  why: 'The API server accepts any text, but the program that reads the file fails to start, or keeps its old configuration. kubefold takes the format from the name of the key, such as settings.json. With --base, it also reports a value that was valid in one of these formats before your change.',
   fix: 'Correct the syntax. If the program reads a more lenient dialect, ignore the rule for this object.',
   describe: describeInvalidFile,
 }

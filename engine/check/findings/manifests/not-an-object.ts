@@ -21,7 +21,7 @@ export const notAnObjectRule: Rule<NotAnObjectCause> = {
   name: 'not-an-object',
   severity: 'error',
   description: 'A document is not a Kubernetes object.',
-  why: 'kubectl rejects a document that is a list or a scalar. JSON without apiVersion and kind is only skipped, with a note.',
+  why: 'kubectl rejects a document that is a list or a single value. A JSON file without apiVersion and kind is not an error: kubefold skips it, with a note.',
   fix: 'Write each object as a mapping with apiVersion, kind and metadata, and separate objects with "---". Exclude files that are not manifests.',
   describe: describeNotAnObject,
 }

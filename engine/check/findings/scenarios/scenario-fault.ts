@@ -15,7 +15,7 @@ const faultScenarioRule = (fault: FaultKind): Rule<ScenarioCause> => ({
   name: `scenario-${fault}`,
   severity: 'error',
   description: `A workload is unavailable during the fault ${fault}, or does not recover from it.`,
-  why: `${describeFault(fault)} A workload that must stay available has to tolerate that.`,
+  why: `This scenario simulates a failure that a workload has to tolerate if it must stay available. ${describeFault(fault)}`,
   fix:
     FIXES[fault] ??
     'Run at least two replicas on different nodes, with a readinessProbe and a preStop hook that waits until traffic has stopped.',

@@ -29,7 +29,7 @@ export const dockerfileMismatchRule: Rule<DockerfileMismatchCause> = {
   name: 'dockerfile-mismatch',
   severity: 'warning',
   description: "A container's ports or runAsNonRoot contradict the repository's Dockerfile for its image.",
-  why: 'The container does not start, or gets no traffic. A Dockerfile counts if the image is named after its folder or its repository.',
-  fix: 'Make the manifest agree with EXPOSE and USER.',
+  why: 'The container does not start, or gets no traffic. kubefold takes a Dockerfile to be that of an image if the image is named after the folder of the Dockerfile, or after the repository.',
+  fix: "Use the port of the Dockerfile's EXPOSE in the manifest. With runAsNonRoot, set runAsUser, or give USER a number other than 0.",
   describe: describeDockerfileMismatch,
 }

@@ -15,7 +15,7 @@ export const fetchFailedRule: Rule<FetchFailedCause> = {
   name: 'fetch-failed',
   severity: 'warning',
   description: 'A remote source could not be downloaded.',
-  why: 'What it deploys was not checked, so the result is inconclusive.',
+  why: 'kubefold could not check what the source deploys, so the result is inconclusive: the run neither passes nor fails.',
   fix: 'Check the address and your credentials, or use --mirror.',
   describe: ({ subject, source, error }) => ({
     isInconclusive: true,

@@ -18,7 +18,8 @@ const describeUnmatchedEntry = (cause: UnmatchedEntryCause): FindingText => ({
 export const unmatchedKustomizeEntryRule: Rule<UnmatchedEntryCause> = {
   name: 'unmatched-kustomize-entry',
   severity: 'warning',
-  description: 'An entry of images or the target of a patch matches nothing, but nearly matches a resource.',
+  description:
+    'In a kustomization, an entry under images or the target of a patch matches nothing, although a similar image or resource exists.',
   why: 'kustomize skips the entry without an error, so the resource is deployed without the new image or the patch.',
   fix: 'Use the name, the kind and the API version that the resource has at this step of the build.',
   describe: describeUnmatchedEntry,

@@ -47,7 +47,7 @@ export const ignoredValueRule: Rule<IgnoredValueCause> = {
   name: 'ignored-value',
   severity: 'warning',
   description: 'A chart documents a value that changes nothing.',
-  why: 'A user who sets the value gets the same manifests, although the feature that it belongs to is on.',
+  why: 'A user who sets the value gets the same manifests as without it, even with the feature that it configures turned on.',
   fix: 'Use the value in a template, or remove it from values.yaml.',
   describe: describeIgnoredValue,
 }

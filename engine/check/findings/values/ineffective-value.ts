@@ -60,9 +60,9 @@ function describeIneffectiveValue(cause: IneffectiveValueCause): FindingText {
 export const ineffectiveValueRule: Rule<IneffectiveValueCause> = {
   name: 'ineffective-value',
   severity: 'warning',
-  description: 'A template reads a value that is given to the chart, but keeps it out of the manifests.',
-  why: 'The release is the same without the value, although the feature that it belongs to is on.',
-  fix: 'Also set the value that the condition tests, or correct the condition in the template.',
+  description: 'A value that you give to a chart has no effect, although a template reads it.',
+  why: 'The chart renders the same manifests without the value. For example, the template may use it only if a second value is set too, or may treat false and 0 as not set.',
+  fix: 'Look at the line of the template that the message names. Set the other value that it needs, or correct the template.',
   describe: describeIneffectiveValue,
 }
 

@@ -32,7 +32,7 @@ const describeUncheckedValues = (cause: UncheckedValuesCause): FindingText => ({
 export const uncheckedValuesRule: Rule<UncheckedValuesCause> = {
   name: 'unchecked-values',
   severity: 'note',
-  description: 'A values file belongs to a chart of the input, and no check used it.',
+  description: 'A values file belongs to one of your charts, but the chart was not checked with it.',
   why: 'The chart was checked with other values, so the result says nothing about a release that is installed with this file.',
   fix: 'Pass the file with --values, or list it under "sources" in kubefold.yaml. Exclude a file that is not deployed.',
   describe: describeUncheckedValues,

@@ -90,7 +90,8 @@ function unreadableGroup(definition: CustomResourceDefinition, { lintInput }: Li
 export const CONTROLLER_PERMISSIONS: Lints = {
   'leader-election-denied': {
     subject: 'Container',
-    description: 'A container enables leader election, but the roles of its ServiceAccount do not allow a lock.',
+    description:
+      'A container enables leader election, but its ServiceAccount may not use a Lease or another lock object.',
     why: 'The controller never becomes the leader, so its Pod runs and does nothing.',
     fix: 'Allow get, create and update on leases in the API group coordination.k8s.io, or turn leader election off.',
     field: 'args',

@@ -39,7 +39,7 @@ export const NETWORK: Lints = {
   'service-selects-other-pods': {
     subject: 'Service',
     description:
-      'A Service selects the Pods that have its target port, and also others that lack it or use its name for another port.',
+      'The selector of a Service also matches Pods that lack its target port, or that use the name of that port for another one.',
     why: 'Those Pods become endpoints too, so a share of the connections is refused.',
     fix: 'Add a label to the selector that only the intended Pods have.',
     field: 'spec.selector',
@@ -110,7 +110,7 @@ export const NETWORK: Lints = {
   'blocked-port': {
     subject: 'Manifest',
     description:
-      'NetworkPolicies isolate Pods, and leave out a port to which a route, an Ingress, a webhook or a monitor sends traffic.',
+      'NetworkPolicies block a port to which a route, an Ingress, a webhook or a Prometheus monitor sends traffic.',
     why: 'The connections are dropped, so requests or scrapes time out.',
     fix: "Add an ingress rule for the Pod's port.",
     field: 'spec',

@@ -61,7 +61,7 @@ function missingPullSecret(pod: Pod, { lintInput }: LintContext): LintResult {
 export const PULL_SECRETS: Lints = {
   'missing-pull-secret': {
     subject: 'Pod',
-    description: 'A Pod lacks the imagePullSecrets with which another Pod pulls from the same repository or registry.',
+    description: 'A Pod lacks the imagePullSecrets that another Pod uses for the same repository or registry.',
     why: 'If the image is private, the kubelet cannot pull it, and the Pod stays in ImagePullBackOff.',
     fix: 'Add the same imagePullSecrets to the Pod or to its ServiceAccount.',
     field: 'spec',

@@ -12,38 +12,65 @@ const INTRODUCTION = `# Lints
 
 <!-- Generated from engine/check/rules/lints. To update it, run: npm run rules -->
 
-A lint reports a configuration that the API server accepts but that is likely to cause trouble. \`kubefold check\` prints its findings as
-warnings, which fail the check only with \`--strict\`. \`kubefold check --list-lints\` prints the list. A lint that is on as
-[advice](reports.md#advice) takes one line of the report, unless you turn it on yourself.
+A **lint** reports a configuration that the API server accepts, but that is likely to cause trouble, such as a PodDisruptionBudget that blocks every drain.
+\`kubefold check\` prints its findings as warnings, which fail the run only with \`--strict\`. The name of the lint is in brackets at the end of the finding's
+first line. Look it up [below](#all-lints), or run \`kubefold explain NAME\`. All other findings belong to the [rules](rules.md).
 
 ## Turning lints on and off
 
-Name a lint, a group or \`all\`. The setting of a lint overrides that of its group, which overrides \`all\`.
+Each lint has one of three defaults, which the table below shows. \`kubefold check --list-lints\` prints the list too.
+
+- **On:** its findings are ordinary warnings.
+- **On, as advice:** it reports a matter of good practice, so the report sums up its findings in [one line](reports.md#advice). Turn the lint on yourself
+  to see them in full.
+- **Off:** it runs only if you turn it on.
+
+To change that, name a lint, a group of lints or \`all\`. The most specific setting wins: a lint overrides its group, and a group overrides \`all\`. The first
+two examples turn on the group \`security\` and turn off the lint \`latest-tag\`. The third turns off \`host-namespace\` for one object.
 
 | Where | Example |
 |---|---|
-| Command line | \`--lint security,latest-tag=off\` |
-| \`kubefold.yaml\`, or the \`spec\` of a Check | \`lints: {security: on, latest-tag: off}\` |
-| Annotation, for one object | \`ignore.kubefold/host-namespace: exports node metrics\` |
+| On the command line | \`--lint security,latest-tag=off\` |
+| In [\`kubefold.yaml\`](config.md), or in the \`spec\` of a [Check](check-file.md) | \`lints: {security: on, latest-tag: off}\` |
+| In an annotation | \`ignore.kubefold/host-namespace: exports node metrics\` |
 
-The annotation goes in the object's own \`metadata\`, not in its Pod template. Its value is the reason, and must not be empty.
+Put the annotation in the object's own \`metadata\`, not in its Pod template. Its value is your reason for ignoring the lint, and must not be empty.
 
-Some lints have a former name, which is accepted everywhere. In JSON output, the field \`lint\` of such a finding holds the former name and
-\`rule\` holds the current one.
+Some lints have been renamed, and the former name works wherever the current one does. In JSON output, the field \`rule\` of a finding holds the current
+name, and the field \`lint\` holds the former one.
 
-## What lints do not conclude
+## What lints do not report
 
-- Nothing follows from the behaviour of a stand-in image, from inferred nodes, or from objects that kubefold assumed to exist.
-- An object is not reported as missing if another application has it, if an operator may create it, or if a manifest of its namespace
-  was rejected.
-- The target of a route, webhook, binding, monitor, autoscaler or Certificate may be installed separately. It is reported as missing only
-  with evidence that it belongs in the input: a similar name or similar labels, the same name in another namespace or of a related kind,
-  a name of the same Helm release, an environment that declares others of its kind, or a complete list of the cluster.
-- The lints about ports in NetworkPolicies do not compare peers, because the Pods of a Gateway or of Prometheus are rarely in the input.
-- An address that does not resolve is reported if the input suggests what was meant, or if a Flux or Argo CD environment describes its
-  namespace. It is not reported if a custom resource with a related name, or something that was not rendered, may create the Service.
-- The lints about ingress-nginx follow v1.15, and skip an Ingress whose class belongs to another controller.
-- \`--static\` skips the lints that need running Pods, and adds a few whose problems a simulation reports as errors.
+Your files are rarely all that is in your cluster, so a lint stays silent where something outside them could explain what it sees. A run without warnings
+therefore does not prove that every reference is right.
+
+**What kubefold made up.** To simulate your manifests, kubefold runs a [stand-in](images.md#stand-ins) in place of each image that it does not know. It may also
+make up nodes, and objects that your Pods need. No lint draws a conclusion from these.
+
+**Objects that may exist elsewhere.** A lint does not report an object as missing if another [application](sources.md#applications) in your files has it, or if
+an operator may create it. It also stays silent if a manifest of that namespace was rejected, because that manifest may be the missing object.
+
+**Targets that may be installed separately.** Suppose that a route forwards to a Service that is not in your files. Another team may deploy that Service.
+The same goes for the target of a webhook, a binding, a Prometheus monitor, an autoscaler or a Certificate. So a lint reports the target as missing only if
+one of these signs suggests that it belongs in your files:
+
+- Your files have an object with a similar name or similar labels.
+- They have an object of the same name in another namespace, or of a related kind.
+- The name looks like those of the same Helm release.
+- Flux or Argo CD deploys other objects of that kind from your files.
+- You have told kubefold [everything that your cluster has](cluster.md#list-what-the-cluster-has).
+
+**Addresses.** An address that does not resolve, such as a host name in a variable, is reported if your files suggest which Service was meant. It is also
+reported if Flux or Argo CD deploys its namespace from your files. It is not reported if something else may create the Service: a custom resource with a
+related name, or a source that kubefold could not render.
+
+**The peers of a NetworkPolicy.** The lints about ports check whether a policy allows a port, but not for which clients. The Pods of those clients, such as
+a Gateway or Prometheus, are rarely in your files.
+
+**Other Ingress controllers.** The lints about ingress-nginx follow its version 1.15. They skip an Ingress whose class belongs to another controller.
+
+**Running Pods, with \`--static\`.** That flag turns off the simulation, so it skips the lints that need running Pods. It adds a few others, for problems that
+the simulation would have reported as errors. The entries below say which lints these are.
 `
 
 const MODES = { simulation: 'Skipped by `--static`.', static: 'Runs only with `--static`.' }
@@ -59,7 +86,7 @@ const overview = (): string =>
   [
     '## All lints',
     '',
-    'In the examples, a `# fix:` comment shows the corrected form of its line.',
+    'Each entry has an example, followed by the finding that it causes. A `# fix:` comment shows how to correct its line, and an empty one means that you delete the line.',
     '',
     '| Lint | Group | Default | What it finds |',
     '|---|---|---|---|',

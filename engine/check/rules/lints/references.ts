@@ -33,7 +33,8 @@ export const REFERENCE_LINTS: Lints = {
   },
   'internal-external-url': {
     subject: 'CustomResource',
-    description: 'A route publishes a Prometheus or an Alertmanager whose externalUrl is the name of a Service.',
+    description:
+      'A Prometheus or an Alertmanager is exposed by a route, but its externalUrl is the cluster-internal name of a Service.',
     why: 'The links in alerts and notifications lead to an address that browsers cannot resolve.',
     fix: 'Set spec.externalUrl to the address of the route.',
     field: 'spec.externalUrl',

@@ -188,7 +188,8 @@ function unissuedCertificates(ingress: Ingress, { lintInput, manifest }: LintCon
 export const TLS_HOSTS: Lints = {
   'tls-host-mismatch': {
     subject: 'Ingress',
-    description: 'The TLS section of an Ingress names a host that no rule has, and lacks the host of a rule.',
+    description:
+      'The hosts in spec.tls of an Ingress do not match those in spec.rules: each lists a host that the other lacks.',
     why: "The host of the rule is served with the controller's default certificate, which clients reject.",
     fix: 'Use the same hosts in spec.tls and spec.rules.',
     field: 'spec.tls',

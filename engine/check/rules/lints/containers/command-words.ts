@@ -127,7 +127,8 @@ const inEachCommand =
 export const COMMAND_WORDS: Lints = {
   'shell-syntax': {
     subject: 'Pod',
-    description: 'A command needs a shell that it does not have, or gives `sh -c` its script in several items.',
+    description:
+      'A command uses shell syntax but does not run in a shell, or splits the script of `sh -c` into several items.',
     why: 'The container runtime starts the first item as a program, and passes the others to it as they are.',
     fix: THROUGH_SHELL,
     field: 'spec',
@@ -137,7 +138,7 @@ export const COMMAND_WORDS: Lints = {
   },
   'unsplit-argument': {
     subject: 'Pod',
-    description: 'One item of a command has a flag together with a blank or a line break.',
+    description: 'One item of command or args holds a flag together with a space or a line break, as in `--port 8080`.',
     why: 'No shell splits the item, so the program receives it as one argument.',
     fix: 'Make each word an item of the list.',
     field: 'spec',

@@ -52,7 +52,8 @@ const literalQuotes: Detector = (received) => {
 export const STRAY_CHARACTERS: Lints = {
   'stray-whitespace': {
     subject: 'Pod',
-    description: 'A password, user name, token or address reaches a variable with a line break or a blank at its end.',
+    description:
+      'A password, user name, token or address in an environment variable ends with a line break or a space.',
     why: 'The kubelet passes the value on unchanged, so the extra character becomes part of the credential or the address.',
     fix: 'Remove the character. `echo` adds a line break, and so does a block scalar with | or >.',
     field: 'spec',

@@ -253,7 +253,7 @@ export const VARIABLE_REFERENCES: Lints = {
   'unexpanded-variable': {
     subject: 'Pod',
     description:
-      "A command, a variable or a probe refers to one of the container's variables in a form that nothing expands.",
+      'A command, a variable or a probe refers to an environment variable in a form that neither the kubelet nor a shell expands.',
     why: 'The program receives the text of the reference instead of the value.',
     fix: 'Write $(NAME), which the kubelet expands in command, args and env.',
     field: 'spec',

@@ -14,7 +14,8 @@ export const INGRESS_NGINX: Lints = {
   },
   'unusable-regex-path': {
     subject: 'Ingress',
-    description: 'A path for ingress-nginx is a regular expression, without use-regex or with the wrong pathType.',
+    description:
+      'A path for ingress-nginx is a regular expression, but the Ingress lacks the annotation use-regex or has the wrong pathType.',
     why: 'ingress-nginx compares the path literally, so the requests that were meant do not match it.',
     fix: 'Use a plain path with pathType Prefix, or set the annotation and pathType ImplementationSpecific.',
     field: 'spec.rules',
