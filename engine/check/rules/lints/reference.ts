@@ -86,7 +86,7 @@ const overview = (): string =>
   [
     '## All lints',
     '',
-    'Each entry has an example, followed by the finding that it causes. A `# fix:` comment shows how to correct its line, and an empty one means that you delete the line.',
+    'Each entry has an example, followed by the finding that it causes. A `# fix:` comment shows how to correct its line.',
     '',
     '| Lint | Group | Default | What it finds |',
     '|---|---|---|---|',
