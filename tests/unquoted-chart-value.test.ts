@@ -9,6 +9,16 @@ const chartWith = (data: string): Record<string, string> => ({
 
 test.each([
   ['a value that the template prints', '  port: {{ .Values.settings.port }}', 'at web/templates/settings.yaml:5.'],
+  [
+    'a value that a range prints',
+    '  {{- range $k, $v := .Values.settings }}\n  {{ $k }}: {{ $v }}\n  {{- end }}',
+    'at web/templates/settings.yaml:6.',
+  ],
+  [
+    'a value with a quoted key',
+    '  {{- range $k, $v := .Values.settings }}\n  "{{ $k }}": {{ $v }}\n  {{- end }}',
+    'at web/templates/settings.yaml:6.',
+  ],
   ['a value that toYaml prints', '  {{- toYaml .Values.settings | nindent 2 }}', 'Put the value in quotes.'],
   ['a number in the template', '  port: 8080', 'Put the value in quotes.'],
 ])('the fix for %s names the file in which quotes help', async (_title, data, fix) => {

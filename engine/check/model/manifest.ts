@@ -5,6 +5,9 @@ import type { Place } from './finding.ts'
 /** As the `word` of `placeOf`, it asks for the place of the field's key. In a chart, the template may write the key, and a value fill it in. */
 export const KEY_OF_FIELD = '\0key'
 
+/** As the `word` of `placeOf`, it asks for the line of a Helm template that prints the field's value by itself, and not as a part of a mapping. */
+export const PRINTER_OF_FIELD = '\0printer'
+
 export interface Manifest {
   readonly object: JsonObject
   readonly place: Place

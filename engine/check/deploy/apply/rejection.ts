@@ -10,15 +10,15 @@ import { createFinding } from '../../findings/rule.ts'
 import type { ApiError } from '../../model/api-error.ts'
 import type { Finding } from '../../model/finding.ts'
 import { type FieldPath, isBuiltIn, locationIn, locationOfKey, nameOf } from '../../model/identity.ts'
-import { fieldPath, type Manifest } from '../../model/manifest.ts'
+import { fieldPath, type Manifest, PRINTER_OF_FIELD } from '../../model/manifest.ts'
 import { undecodableFields } from './decode-error.ts'
 import { groupByMistake, writtenField } from './definition-errors.ts'
 import { parseRejection, parseWarning } from './parse-api-error.ts'
 import { overriddenEntryOf } from './repeated-variables.ts'
 
-/** The line of a Helm template that writes the key of a field, if its value comes from another file. */
+/** The line of a Helm template that prints the value of a field, if that value comes from another file. */
 function templateLineOf(manifest: Manifest, path: FieldPath): string | undefined {
-  const { file, line } = locationOfKey(manifest, path).place
+  const { file, line } = manifest.placeOf(path.map(String), PRINTER_OF_FIELD)
   return file === locationIn(manifest, path).place.file ? undefined : `${file}:${line}`
 }
 

@@ -7,7 +7,7 @@
 import { memoizeWithDependency } from '../../../std/cache.ts'
 import { isList, isMap, jsonEquals } from '../../../std/json-value.ts'
 import type { Place } from '../../model/finding.ts'
-import { KEY_OF_FIELD, type Manifest } from '../../model/manifest.ts'
+import { KEY_OF_FIELD, type Manifest, PRINTER_OF_FIELD } from '../../model/manifest.ts'
 import { fileAt, subchartsIn } from '../charts/helm-findings.ts'
 import {
   type LocatedValue,
@@ -117,23 +117,37 @@ function placeOfRenderedField(
   return line ? (placeOfValueBehindLine(values, field, line) ?? line.place) : startOf(file.source)
 }
 
-/** The line of an editable template that has the key of a field as its own text. No value can then correct that key. */
-function placeOfWrittenKey(output: ChartOutput, helmPath: string, offset: () => number): Place | undefined {
+/** One action prints the key, and another the value: `{{ $key }}: {{ $value }}`. */
+const PRINTED_ENTRY = /\}\}[^\s{]*\s*:\s+\{\{/
+
+/**
+ * The line of an editable template that has the key of a field as its own text. No value can then correct that key. For
+ * `PRINTER_OF_FIELD`, a line that prints the key and the value separately counts too.
+ */
+function placeOfWrittenKey(
+  output: ChartOutput,
+  helmPath: string,
+  offset: () => number,
+  word: string,
+): Place | undefined {
   if (!fileAt(output.source, output.chart, helmPath)?.source) return undefined
   const line = lineThatWrote(output, helmPath, offset())
-  return line?.isLiteral ? line.place : undefined
+  return line && (line.isLiteral || (word === PRINTER_OF_FIELD && PRINTED_ENTRY.test(line.text)))
+    ? line.place
+    : undefined
 }
 
 export function renderedManifests(output: ChartOutput, document: RenderedDocument): readonly Manifest[] {
   return document.manifests.map((parsed) =>
     lazyManifest(parsed.object, (path, word) => {
+      const asksForLine = word === KEY_OF_FIELD || word === PRINTER_OF_FIELD
       const field = {
         object: parsed.object,
         steps: pathStepsOf(parsed.object, path),
-        word: word === KEY_OF_FIELD ? undefined : word,
+        word: asksForLine ? undefined : word,
       }
       const offset = (): number => startOfDocument(output, document) + offsetOfField(document.text, parsed, field)
-      const ofKey = word === KEY_OF_FIELD ? placeOfWrittenKey(output, document.path, offset) : undefined
+      const ofKey = asksForLine ? placeOfWrittenKey(output, document.path, offset, word) : undefined
       return ofKey ?? placeOfRenderedField(output, document.path, field, offset)
     }),
   )
