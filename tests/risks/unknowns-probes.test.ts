@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { checkFiles, findingsText } from '../check-files.ts'
+import { risksIn } from './fixtures.ts'
 import { expectAnswersToDecide, filesOf, probe, provenRisk, server, untriedRisk } from './unknowns-fixtures.ts'
 
 const withCache = (probes: object) =>
@@ -12,6 +14,47 @@ test('one path for both probes may restart every Pod when a dependency is slow',
   const risk = await provenRisk(files, 'probe-calls-dependency')
   expect(risk.condition).toMatchObject({ clause: '/healthz of web calls cache', evidence: expect.any(String) })
   await expectAnswersToDecide(files, risk)
+})
+
+const withProbesOn = (path: string) => withCache({ livenessProbe: probe(path), readinessProbe: probe(path) })
+
+const questionOf = async (files: Readonly<Record<string, string>>) =>
+  (await untriedRisk(files, 'probe-calls-dependency'))!.condition!.question!
+
+const CHECK_OF_A_LOST_CACHE = `apiVersion: kubefold/v1
+kind: Check
+metadata: {name: lost-cache}
+spec:
+  manifests: [app.yaml]
+  traffic: [{name: users, url: 'http://web:8080/', rate: 5/s}]
+  steps: [{run: kubectl scale deployment/cache --replicas 0}]
+  expect: [{always: failedRequests('users') == 0}]
+`
+
+test('after an answer about a probe, a Check can request another path, which still makes the inferred call', async () => {
+  const files = withProbesOn('/healthz')
+  const { yes, no } = await questionOf(files)
+  for (const answer of [yes, no]) {
+    const report = await checkFiles(
+      { ...files, 'kubefold.yaml': answer, 'check.yaml': CHECK_OF_A_LOST_CACHE },
+      'check.yaml',
+    )
+    expect(findingsText(report, 'check-broken')).toContain('failedRequests')
+  }
+})
+
+test('after the answer that a probe on / calls nothing, users still request a path that calls the cache', async () => {
+  const files = withProbesOn('/')
+  const { no } = await questionOf(files)
+  const { report } = await risksIn({ ...files, 'kubefold.yaml': no }, { families: [] })
+  expect(report.model.setup.traffic).toMatchObject([{ url: expect.stringMatching(/\/request$/) }])
+  expect(report.model.calls).toMatchObject([{ to: 'Deployment default/cache' }])
+})
+
+test('an answer names its container if another one has the same image', async () => {
+  const worker = filesOf(...server('worker', { container: { image: 'ghcr.io/acme/web:1' } }))
+  const files = { ...withProbesOn('/healthz'), 'worker.yaml': worker['app.yaml']! }
+  expect((await questionOf(files)).no).toContain('container: web')
 })
 
 test('a readiness probe that calls a cache takes every Pod out of its Service', async () => {

@@ -25,12 +25,16 @@ export const statedRequestPaths = (member: Member): readonly string[] =>
 /** The path at or below `prefix` at which a request causes the container's calls. */
 export function requestPathOf(member: Member, hasCalls: boolean, prefix = '/'): string {
   const stated = statedRequestPaths(member)
-  if (pathKeyFor(stated, prefix) !== '') return prefix
+  const below = prefix.replace(/\/?$/, '/request')
+  if (pathKeyFor(stated, prefix) !== '') {
+    const isOnlyProbed = member.rule?.paths?.[prefix] !== undefined && !stated.includes(prefix)
+    return isOnlyProbed && pathKeyFor(stated, below) !== '' ? below : prefix
+  }
   const example = stated
     .map((key) => key.replaceAll('*', '').replace(/^\/?/, '/'))
     .find((one) => one.startsWith(prefix))
   if (example) return example
-  return hasCalls && probedBy(member).includes(prefix) ? prefix.replace(/\/?$/, '/request') : prefix
+  return hasCalls && probedBy(member).includes(prefix) ? below : prefix
 }
 
 /** `members` share one rule. Undefined if it needs no `paths`. */

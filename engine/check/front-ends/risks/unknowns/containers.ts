@@ -2,7 +2,7 @@
 import type { FieldPath } from '../../../../api/pod-template.ts'
 import type { Container } from '../../../../api/types.generated.ts'
 import { memoize } from '../../../../std/cache.ts'
-import type { JsonObject } from '../../../../std/json-value.ts'
+import { type JsonObject, jsonMapAt } from '../../../../std/json-value.ts'
 import { podsByWorkload } from '../../../deploy/monitor/workload.ts'
 import type { ModelContainer } from '../../../model/application-model.ts'
 import type { RiskCondition } from '../../../model/risk-report.ts'
@@ -22,6 +22,8 @@ export interface SubjectContainer extends Omit<ModelContainer, 'name'> {
   readonly path: FieldPath
   /** All Pods of the workload are ready before the experiment. */
   readonly isReady: boolean
+  /** A container with another name has the same image, so an answer about this one must name it. */
+  readonly sharesImage: boolean
   readonly target: Target
 }
 
@@ -31,6 +33,7 @@ export const subjectContainersOf = memoize((subject: Subject): readonly SubjectC
   const pods = podsByWorkload(world)
   const ready = new Set(runningWorkloadsOf(subject).map(({ model }) => model.workload))
   const workloads = workloadsOf(subject).filter((one) => hasRollouts(one) && pods.has(one.model.workload))
+  const all = subject.model.workloads.flatMap(({ containers }) => containers)
   return workloads.flatMap((workload) =>
     workload.spec.containers.flatMap((spec, position) => {
       const { name, containers, workload: title } = workload.model
@@ -38,7 +41,8 @@ export const subjectContainersOf = memoize((subject: Subject): readonly SubjectC
       if (!modelled) return []
       const path = [...workload.specPath, 'containers', position]
       const target = { workload, index, settings }
-      return { ...modelled, workload, name, spec, path, isReady: ready.has(title), target }
+      const sharesImage = all.some((one) => one.rule.match === modelled.rule.match && one.name !== spec.name)
+      return { ...modelled, workload, name, spec, path, isReady: ready.has(title), sharesImage, target }
     }),
   )
 })
@@ -56,13 +60,21 @@ interface Answers {
   readonly no: JsonObject
 }
 
+/**
+ * The answer about one path repeats the model's other paths. A Check reads only the user's rule, which must list every path that is
+ * requested, and no calls are inferred for a container whose rule describes its requests.
+ */
+export const pathAnswer = ({ rule }: SubjectContainer, path: string, fields: JsonObject): JsonObject => ({
+  paths: { '/*': {}, ...jsonMapAt(rule, 'paths'), [path]: fields },
+})
+
 export function questionAbout(
-  { rule: { match }, spec, workload, knownFields }: SubjectContainer,
+  { rule: { match }, spec, workload, knownFields, sharesImage }: SubjectContainer,
   words: { readonly clause: string; readonly text: string; readonly evidence?: string | undefined },
   { yes, no }: Answers,
 ): RiskCondition {
   const { clause, text, evidence } = words
-  const scope = { match, ...(workload.spec.containers.length > 1 && { container: spec.name }) }
+  const scope = { match, ...((workload.spec.containers.length > 1 || sharesImage) && { container: spec.name }) }
   // Only the first rule that matches an image applies.
   const hint = knownFields.length > 0 ? ' # merge it with your rule for this image' : ''
   const linesOf = (fields: JsonObject): string => `images:${hint}\n- ${flowText({ ...scope, ...fields })}\n`

@@ -11,6 +11,7 @@ import { podSelectorOf } from '../experiment/targets.ts'
 import { lengthText } from '../experiment/watches.ts'
 import {
   mainContainersOf,
+  pathAnswer,
   pathStep,
   questionAbout,
   type SubjectContainer,
@@ -113,7 +114,7 @@ function probedOf(subject: Subject, container: SubjectContainer, field: ProbeFie
   const condition = questionAbout(
     container,
     { clause: `${caller} calls ${dependency.name}`, text: `Does ${caller} call ${dependency.name}?`, evidence },
-    { yes: { paths: { [path]: { calls: [dependency.url] } } }, no: { paths: { [path]: {} } } },
+    { yes: pathAnswer(container, path, { calls: [dependency.url] }), no: pathAnswer(container, path, {}) },
   )
   return { container, field, path, dependency, condition }
 }
