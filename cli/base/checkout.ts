@@ -1,6 +1,8 @@
 /**
  * Finds how a git work tree differs from its commit: ignored files, sparse checkout and filters. The same differences are applied to the
  * base, so that the two are comparable.
+ *
+ * Ignored files, and submodules that are not checked out, are therefore the same in both revisions.
  */
 
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'

@@ -1,4 +1,8 @@
-/** Follows the symbolic links of a work tree in which git has written them as text files, as it does with `core.symlinks=false`. */
+/**
+ * Follows the symbolic links of a work tree in which git has written them as text files, as it does with `core.symlinks=false`.
+ *
+ * They are followed only when the base is a git ref. Any other run reads them as the text files that they are.
+ */
 import { lstatSync } from 'node:fs'
 import { mayNameShare } from '../../engine/check/load/files/network-shares.ts'
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'

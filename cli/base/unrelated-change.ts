@@ -2,6 +2,10 @@
  * Decides, without loading anything, that a change touches no input. Discovery never opens a document, a picture or a program, so such a
  * file is an input only if something leads to it: a chart around it, a link, a name or a pattern. Any doubt counts as a yes.
  * `unrelated-change.test.ts` compares both modes.
+ *
+ * A script that may deploy is always an input. A new or removed folder leads to its files, and so does a mention in a flag or in the
+ * Config. `file-mentions.ts` lists the objects that may read any file. The shortcut is not taken if no file changed, in a sparse checkout,
+ * with `--allow-path`, or with the options that `touchesNoInput` in `engine/check/run.ts` excludes.
  */
 import { type Dirent, readdirSync } from 'node:fs'
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'

@@ -1,4 +1,9 @@
-/** Loads the old revision of `kubefold check --base`, from a commit, a folder or a dump of a cluster, so that it can be compared with the new one. */
+/**
+ * Loads the old revision of `kubefold check --base`, from a commit, a folder or a dump of a cluster, so that it can be compared with the
+ * new one.
+ *
+ * Both revisions are rendered in full with `--render-all`, with `--search-values`, with a dump or a snapshot, and if their Configs differ.
+ */
 
 import { optimizationsEnabled } from '../../../std/cache.ts'
 import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'

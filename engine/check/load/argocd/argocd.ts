@@ -1,4 +1,15 @@
-/** Tells the checker how to render Argo CD's Applications and ApplicationSets into the objects that they deploy, and in which order. */
+/**
+ * Tells the checker how to render Argo CD's Applications and ApplicationSets into the objects that they deploy, and in which order.
+ *
+ * Directory, Helm and kustomize sources take effect with their options. So do multiple `sources`, the files `.argocd-source*.yaml`,
+ * `CreateNamespace`, `managedNamespaceMetadata`, and the variables `$ARGOCD_APP_*`, whose commit is made up. Root Applications that share a
+ * name are separate environments. `../gitops/understood-fields.ts` lists every known field.
+ *
+ * Of Argo CD's settings, `resource.exclusions`, `resource.inclusions`, `globalProjects`, the tracking method and the options of kustomize
+ * take effect.
+ *
+ * Left out: health checks in Lua, other versions of Helm and kustomize, and the limits on OCI layers.
+ */
 
 import { kindOf } from '../../model/identity.ts'
 import type { GitOpsTool } from '../gitops/tool.ts'

@@ -2,6 +2,9 @@
  * Checks that Argo CD's own settings allow what a kustomization needs: files outside its folder, Helm charts, or another version of
  * kustomize. Argo CD allows none of them by default.
  *
+ * A missing setting is an error if `argocd-cm` is deployed before the Application. Otherwise it is a warning or an assumption, because the
+ * real settings may differ.
+ *
  * Upstream: github.com/argoproj/argo-cd/util/settings, util/kustomize
  * Left out: the other flags in `kustomize.buildOptions`.
  */

@@ -1,6 +1,9 @@
 /**
  * Checks an Application and its objects against its AppProject.
  *
+ * The project `default` is assumed to keep its initial permissions if its manifest has none of `INITIAL_PERMISSIONS`. A project that the
+ * input lacks is an error if its name looks misspelt, a warning if the input has other projects, and otherwise an assumption.
+ *
  * Upstream: github.com/argoproj/argo-cd/util/argo/argo.go, controller/sync.go
  * Left out: the fields of `UNMODELLED_FIELDS`, the repositories of a chart's dependencies, and objects that are only pruned.
  */

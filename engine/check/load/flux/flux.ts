@@ -1,6 +1,19 @@
 /**
  * Tells the checker how to render Flux's Kustomizations, HelmReleases, ResourceSets and FluxInstances into the objects that they deploy,
  * and in which order.
+ *
+ * Of a Kustomization, these take effect: `path`, `components`, `buildMetadata`, `patches`, `images`, `targetNamespace`, `namePrefix`,
+ * `nameSuffix`, `commonMetadata`, `postBuild`, `dependsOn`, `wait`, `healthChecks` and `serviceAccountName`. So do the controller's flags
+ * `--default-service-account` and `--no-cross-namespace-refs`. `kubeConfig` selects another environment.
+ *
+ * Of a HelmRelease, these take effect: `chart` with `valuesFiles` and `reconcileStrategy`, `chartRef`, `values`, `valuesFrom`,
+ * `postRenderers`, `postRenderStrategy`, `releaseName`, `targetNamespace`, `commonMetadata`, `dependsOn` and `kubeConfig`. So do `crds`,
+ * `createNamespace`, `serverSideApply`, `disableHooks` and `disableSchemaValidation` in `install`, and the controller's feature gates
+ * `UseHelm3Defaults` and `DisableChartDigestTracking`.
+ *
+ * Of a source, `ignore`, `sparseCheckout` and `include` take effect, and its artifact has no symbolic links. The GitRepository
+ * `flux-system` need not be committed. A setting that is not simulated becomes an assumption, and `../gitops/understood-fields.ts` lists
+ * every known field.
  */
 import { memoizeWithDependency } from '../../../std/cache.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'

@@ -1,4 +1,8 @@
-/** Reads the version of Flux or Argo CD from the objects and kustomizations that install it. */
+/**
+ * Reads the version of Flux or Argo CD from the objects and kustomizations that install it.
+ *
+ * It is read from images, release URLs, gotk-components.yaml, a FluxInstance, or the version of the chart `argo-cd`.
+ */
 import { compareVersions, parseConstraint, parseSemver, satisfies } from '../../../helm/chart/semver.ts'
 import { lazyTable } from '../../../std/cache.ts'
 import { type JsonValue, jsonAtPath, jsonListAt, jsonTextAt } from '../../../std/json-value.ts'

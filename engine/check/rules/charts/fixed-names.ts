@@ -1,6 +1,9 @@
 /**
  * Finds the objects that prevent a second release of a chart that is otherwise written for several: all its workloads, and at least half
  * of its objects, are named after the release. The chart is rendered with another release name only if a name is in doubt.
+ *
+ * Only the chart's own, editable templates are judged. Hooks, names that come from values, charts with CRDs or webhooks, and releases of
+ * Flux or Argo CD are not reported.
  */
 import { fixedNameRule } from '../../findings/helm/fixed-name.ts'
 import { createFinding } from '../../findings/rule.ts'

@@ -1,4 +1,8 @@
-/** Finds the integers of a chart's values that its templates print into a string as Go prints a float64: `1.048576e+06`. */
+/**
+ * Finds the integers of a chart's values that its templates print into a string as Go prints a float64: `1.048576e+06`.
+ *
+ * Only the chart's own, editable templates are judged. Quantities and Prometheus rules are not reported, because they accept this notation.
+ */
 import { mergeMaps } from '../../../helm/chart/coalesce.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { scientificNotationRule } from '../../findings/helm/scientific-notation.ts'

@@ -1,4 +1,9 @@
-/** Reports workloads that keep running after a change, but no longer mount the storage that holds their data. */
+/**
+ * Reports workloads that keep running after a change, but no longer mount the storage that holds their data.
+ *
+ * A new, empty claim is an error. Another `subPath` is a warning, because the old data is still on the volume. A new workload with the
+ * image of a removed one counts as the same workload under a new name.
+ */
 import { keyFor } from '../../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/types.generated.ts'
 import { specWithStorageClass } from '../../../kinds/core/persistentvolume/storage-class.ts'

@@ -1,4 +1,9 @@
-/** Reports a workload that keeps a claim, but may no longer run in the zone or on the node of the claim's volume. */
+/**
+ * Reports a workload that keeps a claim, but may no longer run in the zone or on the node of the claim's volume.
+ *
+ * The base is taken to be running, so the revert of such a change is reported too. Without the StorageClass, a ReadWriteOnce volume is
+ * guessed to be zonal, although every simulated node can reach it.
+ */
 
 import { allPods, type World } from '../../../cluster/world.ts'
 import { mountedClaimsOf } from '../../../diagnosis/lookup/cluster-state.ts'

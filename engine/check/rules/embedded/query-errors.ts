@@ -1,4 +1,8 @@
-/** Judges a query that may have placeholders, or be in a dialect of PromQL. Brackets and quotes must be balanced in all of them. */
+/**
+ * Judges a query that may have placeholders, or be in a dialect of PromQL. Brackets and quotes must be balanced in all of them.
+ *
+ * Of types, only the use of range vectors is checked. LogQL is skipped.
+ */
 import { memoizeByString } from '../../../std/cache.ts'
 import { promqlError, QUERY_DEPTH, type QueryError } from './parsers/promql.ts'
 import { type Unparsed, withinLimits } from './parsers/syntax-error.ts'

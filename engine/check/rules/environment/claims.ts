@@ -1,4 +1,8 @@
-/** Lists what a manifest claims that only one object in a cluster can have: routes, node ports and load balancer addresses. */
+/**
+ * Lists what a manifest claims that only one object in a cluster can have: routes, node ports and load balancer addresses.
+ *
+ * Routes are those of Ingresses and HTTPRoutes, with at most 1,000 from each HTTPRoute.
+ */
 import type { Ingress, Service } from '../../../api/types.generated.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import {

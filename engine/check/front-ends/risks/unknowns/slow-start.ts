@@ -1,4 +1,8 @@
-/** A container that starts more slowly than its probes allow is killed again and again, and never becomes ready. */
+/**
+ * A container that starts more slowly than its probes allow is killed again and again, and never becomes ready.
+ *
+ * Without any hint of a slow start, the question is asked about one entry point, and only if the report has room for it.
+ */
 import { parseDuration } from '../../../../std/duration.ts'
 import { jsonMapAt, jsonTextAt } from '../../../../std/json-value.ts'
 import { setField } from '../../../model/remedy.ts'
