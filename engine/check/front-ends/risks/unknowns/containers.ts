@@ -88,9 +88,13 @@ export const imageStep = ({ rule }: SubjectContainer, fields: JsonObject, after 
   ...fields,
 })
 
-/** A rule that has `paths` must list every path that is requested. */
+/** A rule that has `paths` must list every path that is requested, and the step also changes the other rules for the same image. */
 export const pathStep = (container: SubjectContainer, path: string, fields: JsonObject, after?: string): JsonObject =>
-  imageStep(container, { paths: { ...(!container.rule.paths && { '/*': {} }), [path]: fields } }, after)
+  imageStep(
+    container,
+    { paths: { ...((!container.rule.paths || container.sharesImage) && { '/*': {} }), [path]: fields } },
+    after,
+  )
 
 export const rolloutOf = ({ workload, name }: SubjectContainer): Pick<Experiment, 'trigger' | 'targets' | 'steps'> => ({
   trigger: `${name} is rolled out`,

@@ -206,9 +206,11 @@ function unusedPaths(
   const used = [...requested, ...probes.map(({ path }) => path)].map((path) => pathKeyFor(listed, path))
   const isUnused = (key: string) => !used.includes(key) && !commandsOf(setup.check).some(({ run }) => run.includes(key))
   const ownKeys = Object.keys(rule.paths ?? {})
+  // A step changes every rule with that `match`, so it is enough that one of them lists the path.
+  const knownKeys = setup.rules.flatMap(({ match, paths = {} }) => (match === rule.match ? Object.keys(paths) : []))
   const ofSteps = changesOfRule(setup.check, rule).flatMap(({ paths = {}, path }) =>
     Object.keys(paths)
-      .filter((key) => specs.length > 0 && !ownKeys.includes(key) && isUnused(key))
+      .filter((key) => specs.length > 0 && !knownKeys.includes(key) && isUnused(key))
       .map(
         (key): MisusedTrafficField => ({
           field: [...path!, 'paths', key],
