@@ -1,4 +1,10 @@
-/** What a change can cost without causing a fault: data that is lost, and access that was not needed. */
+/**
+ * What a change can cost without causing a fault: data that is lost, and access that was not needed.
+ *
+ * Data means bound claims, volumes, database tables, Redis keys without an expiry, and the files in an emptyDir outside directories
+ * such as `/tmp`. NetworkPolicies may treat only the denied connection differently, and for a denied DNS lookup also the lookups
+ * of other Pods. A change that corrects a typing error in a policy or a role may allow all that the corrected text says.
+ */
 
 import { keyFor } from '../../api/object.ts'
 import {

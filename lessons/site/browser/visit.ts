@@ -1,4 +1,7 @@
-/** Sends a request of the Browser tab in a copy of the cluster, and follows its redirects. It runs in the worker. */
+/**
+ * Sends a request of the Browser tab in a copy of the cluster, and follows up to 20 redirects. It runs in the worker.
+ * A long body is cut, and a host of the internet is never contacted. A page with an untrusted certificate is shown with a remark.
+ */
 import { keyOf } from '../../../engine/api/object.ts'
 import type { Pod } from '../../../engine/api/types.generated.ts'
 import { fetchFrom } from '../../../engine/cluster/external-client.ts'

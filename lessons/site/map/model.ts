@@ -148,6 +148,7 @@ export const namespaceIn = (key: string): string => key.slice(0, Math.max(0, key
 
 export const podsOf = ({ groups }: Pick<Workload, 'groups'>): readonly MapPod[] => groups.flatMap(({ pods }) => pods)
 
+/** A group or a node draws this many Pods, and counts the others. Pods with a symptom are left out last. */
 const MAX_DRAWN_PODS = 150
 
 /** The members of a group or a node that are drawn, in their order. Pods with a symptom are left out last. */

@@ -1,4 +1,8 @@
-/** Vim's options, and the commands that change them at the `:` prompt and in `~/.vimrc`. */
+/**
+ * Vim's options, and the commands that change them at the `:` prompt and in `~/.vimrc`. `:set` accepts the options in
+ * `DEFAULTS` and their short names. `syntax`, `filetype` and `autocmd FileType yaml setlocal` work too. Unlike in Vim,
+ * pasted text is never reindented.
+ */
 import type { VimStrings } from './vim-strings.ts'
 
 /** The indentation is that of Vim's YAML plugin. Line numbers and highlights are on, as in the standard editor. */

@@ -1,6 +1,11 @@
 /**
  * minikube, kind, k3d, k3s and MicroK8s, with which tutorials start a cluster. kubefold does not model them, but says
  * what to do instead of each of their commands. In the preset `laptop`, a command succeeds if its goal is met.
+ *
+ * There, the commands that create a cluster ignore their options, and those that load an image or open a tunnel have
+ * nothing to do. Enabling an add-on succeeds if the cluster has it, and `default-storageclass` creates the class
+ * `standard` again. `minikube ip` and `minikube service` print addresses, and `minikube kubectl`, `ssh` and `image build`
+ * run the simulated tools. Any other command exits with 1. In other presets, every command exits with 127.
  */
 import { type Command, wrapperCommand } from '../../../shell/command.ts'
 import { sortedKeys } from '../../../std/sorted.ts'

@@ -1,4 +1,10 @@
-/** Finds the settings of a kubeadm configuration that have no effect in the simulation. */
+/**
+ * Finds the settings of a kubeadm configuration that have no effect in the simulation, so that kubeadm can warn about each.
+ *
+ * Of a ClusterConfiguration, these take effect: the version, `networking`, the images, `clusterName`, the SANs and validity
+ * periods of certificates, `extraVolumes`, `extraEnvs`, `dns.disabled`, `proxy.disabled`, and the `extraArgs` that are listed
+ * below. kube-proxy reads `mode`, `clusterCIDR`, `masqueradeAll` and `ipvs.scheduler`.
+ */
 import { type JsonObject, type JsonValue, jsonEquals } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import { isModelledKubeletFlag, unmodelledKubeletFields } from '../../host/unmodelled-settings.ts'
