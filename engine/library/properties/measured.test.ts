@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { always, cluster, eachWrite, eventually, never, verify } from '../../index.ts'
+import { measuredBy } from './measured.ts'
 
 const base = cluster({ nodes: 1 })
 base.run('kubectl create deployment web --image=nginx --port=80 && kubectl expose deployment web')
@@ -43,4 +44,27 @@ test('a violation gives the counts, the error rate and the cause of failed reque
     /traffic\("shop", "1m"\): [\d.]+ of \d+ requests failed \(error rate [\d.]+%, main cause: \S+ at \w+ default\/web\)/,
   )
   expect(verifying(({ traffic }) => traffic('shop').latency(0.99) < 0)).toThrow(/\.latency\(0\.99\) is [\d.]+$/)
+})
+
+const SECRET = '{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {pin: tea}, data: {key: Y3Vw}}'
+const withSecret = base.fork()
+withSecret.run(`echo '${SECRET}' | kubectl apply -f -`)
+
+test.each([
+  [({ get }) => get('secret', 'db').data.pin === 'other', /\.data\.pin is "\*{3}"$/],
+  [({ get }) => get('secret', 'db').data.token, /\.data\.token is undefined$/],
+  [({ get }) => get('secret', 'db').type === 'other', /\.type is "Opaque"$/],
+  [({ get }) => !get('secret', 'db').data, /\.data is \{"key":"\*{3}","pin":"\*{3}"\}$/],
+  [({ get }) => !Object.values(get('secret', 'db').metadata.annotations), /last-applied-configuration is "\*{3}"$/],
+  [({ list }) => list('secrets', 'default').every(({ data }) => !data.key), /db\)\.data\.key is "\*{3}"$/],
+])('a violation does not print the values of a Secret: %s', (holds, message) => {
+  expect(() => verify(withSecret, { invariants: [always('a Secret', holds)], plan: [] })).toThrow(message)
+})
+
+test('a value that is read again counts as the latest, and only printed values are formatted', () => {
+  const toJSON = vi.fn(() => 'large')
+  const subject = { deciding: 0, large: { toJSON }, a: 1, b: 2, c: 3, d: 4, e: 5 }
+  const holds = (one) => [one.deciding, one.large, one.a, one.b, one.c, one.d, one.e] && one.deciding
+  expect(measuredBy(holds, [subject])).toBe('1 earlier value; a is 1; b is 2; c is 3; d is 4; e is 5; deciding is 0')
+  expect(toJSON).not.toHaveBeenCalled()
 })

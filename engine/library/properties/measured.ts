@@ -2,20 +2,42 @@
 import { keyOf } from '../../api/object.ts'
 import { nameOfObject } from '../../search/property.ts'
 import { isRecord } from '../../std/json-value.ts'
+import { counted } from '../../std/plural.ts'
 import type { KubernetesObject } from '../resource-types.ts'
 import type { TrafficReport } from '../traffic/types.ts'
 
 const MAX_READS = 6
 const MAX_VALUE_LENGTH = 80
 
-/** By the expression that was read, such as `get("deployment", "web").status.readyReplicas`, what to say about it. */
-type Reads = Map<string, string>
+/**
+ * By the expression that was read, such as `get("deployment", "web").status.readyReplicas`, what to say about it. The latest read is
+ * last. A text is computed on demand, because a predicate may read thousands of values and only a few are printed.
+ */
+type Reads = Map<string, () => string>
+
+function noteRead(reads: Reads, path: string, text: () => string): void {
+  reads.delete(path)
+  reads.set(path, text)
+}
+
+const isApiObject = (value: unknown): value is KubernetesObject =>
+  isRecord(value) && typeof value.kind === 'string' && isRecord(value.metadata)
+
+const withMaskedValues = (map: unknown): unknown =>
+  isRecord(map) ? Object.fromEntries(Object.keys(map).map((key) => [key, '***'])) : map
+
+/** A message ends up in the log of a CI job. The annotations are masked too, because `kubectl apply` copies the data into one. */
+function withoutSecretValues(value: unknown): unknown {
+  if (!isApiObject(value) || value.kind !== 'Secret') return value
+  const metadata = { ...value.metadata, annotations: withMaskedValues(value.metadata.annotations) }
+  return { ...value, metadata, data: withMaskedValues(value.data) }
+}
 
 const rounded = (value: number): number => (Number.isInteger(value) ? value : Number(value.toPrecision(4)))
 
 function valueText(value: unknown): string {
   if (typeof value === 'number') return String(rounded(value))
-  const text = JSON.stringify(value) ?? 'undefined'
+  const text = JSON.stringify(value, (_key, part) => withoutSecretValues(part)) ?? 'undefined'
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text
 }
 
@@ -23,9 +45,6 @@ function trafficText({ sent, failed, errorRate, causes: [cause] }: TrafficReport
   const mainCause = cause ? `, main cause: ${cause.reason} at ${cause.subject}` : ''
   return `${rounded(failed)} of ${Math.round(sent)} requests failed (error rate ${rounded(100 * errorRate)}%${mainCause})`
 }
-
-const isApiObject = (value: unknown): value is KubernetesObject =>
-  isRecord(value) && typeof value.kind === 'string' && isRecord(value.metadata)
 
 /** An item of a list is easier to recognise by its name than by its index. */
 function pathOf(parent: string, container: object, key: string, value: unknown): string {
@@ -35,24 +54,28 @@ function pathOf(parent: string, container: object, key: string, value: unknown):
   return `${parent}[${label ? `${label}=${(value as Record<string, string>)[label]}` : key}]`
 }
 
-/** Records that `value` was read at `path`, and returns a stand-in for it that records the reads of its parts. */
-function recording(reads: Reads, path: string, value: unknown): unknown {
+/**
+ * Records that `value` was read at `path`, and returns a stand-in for it that records the reads of its parts. `shown` is printed in
+ * its place, and differs from it only inside a Secret.
+ */
+function recording(reads: Reads, path: string, value: unknown, shown: unknown = value): unknown {
   if (typeof value === 'function')
     return (...args: readonly unknown[]): unknown => {
       const call = `${path}(${args.map(valueText).join(', ')})`
       const result = value(...args)
-      if (path === 'traffic') reads.set(`${call}:`, trafficText(result))
+      if (path === 'traffic') noteRead(reads, `${call}:`, () => trafficText(result))
       return recording(reads, call, result)
     }
-  if (path) reads.set(path, isApiObject(value) ? 'exists' : `is ${valueText(value)}`)
+  if (path) noteRead(reads, path, () => (isApiObject(value) ? 'exists' : `is ${valueText(shown)}`))
   if (typeof value !== 'object' || value === null) return value
+  const shownParts = withoutSecretValues(shown) as object
   // The target is a copy, because a proxy of a frozen object must return the original fields.
   return new Proxy(Array.isArray(value) ? [...value] : { ...value }, {
     get(target, key) {
       const part: unknown = Reflect.get(target, key)
       if (typeof key === 'symbol' || (key in target && !Object.hasOwn(target, key))) return part
       reads.delete(path)
-      return recording(reads, pathOf(path, target, key, part), part)
+      return recording(reads, pathOf(path, target, key, part), part, Reflect.get(shownParts, key))
     },
   })
 }
@@ -65,7 +88,7 @@ export function measuredBy(predicate: (...args: readonly unknown[]) => unknown, 
   } catch {
     // A proxy cannot stand in everywhere, as in structuredClone. The reads up to there are still true.
   }
-  const all = [...reads].map(([path, text]) => `${path} ${text}`)
-  const omitted = all.length > MAX_READS ? [`${all.length - MAX_READS} earlier values`] : []
-  return [...omitted, ...all.slice(-MAX_READS)].join('; ')
+  const last = [...reads].slice(-MAX_READS).map(([path, text]) => `${path} ${text()}`)
+  const omitted = reads.size > MAX_READS ? [counted(reads.size - MAX_READS, 'earlier value')] : []
+  return [...omitted, ...last].join('; ')
 }

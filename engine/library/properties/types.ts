@@ -38,7 +38,7 @@ interface JudgingOptions<Args extends readonly unknown[]> extends BecauseOption 
    */
   readonly when?: Predicate<Args> | undefined
   /**
-   * Describes a violation in your own words. By default, the message lists the values that the predicate read.
+   * Describes a violation in your own words. By default, the message lists the values that the predicate read, and masks those of Secrets.
    * @example message: ({ list }) => `there are ${list('jobs').length} Jobs`
    */
   readonly message?: ((...args: Args) => string) | undefined
