@@ -9,3 +9,18 @@ test('a cluster starts web servers without its lazy parts', () => {
   })
   expect(JSON.parse(output)).toMatchObject({ nodes: 3, pods: 4 })
 })
+
+const HEAL_LOST_RESPONSE = `
+import { onFault } from '../../engine/cluster/faults/faults.ts'
+import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
+import { emptySorted } from '../../engine/std/sorted.ts'
+const world = newCluster({ machines: nodes(1) })
+onFault({ ...world, faults: { ...world.faults, lostResponses: emptySorted() } }, { type: 'faults/healed' })
+console.log('healed')`
+
+test('the faults of a run with a lost response heal without a lazy part', () => {
+  const options = { cwd: import.meta.dirname, encoding: 'utf8' } as const
+  expect(execFileSync(process.execPath, ['--input-type=module', '--eval', HEAL_LOST_RESPONSE], options)).toBe(
+    'healed\n',
+  )
+})

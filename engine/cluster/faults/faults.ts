@@ -49,10 +49,12 @@ export const isFaultFact = (fact: Fact): fact is FaultFact =>
 
 const isLazy = (fact: FaultFact): fact is LazyFaultFact => FAULT_TYPES.get(fact.type) ?? true
 
-/** A fault whose code is loaded on demand keeps its state in an optional field. */
+/** A fault whose code is loaded on demand keeps its state in an optional field. `lostResponses` is optional, but needs no such code. */
+const isLazyField = (field: string): boolean => !(field in NO_FAULTS) && field !== 'lostResponses'
+
 function healAll(world: World): World {
-  const hasOptionalField = Object.keys(world.faults).some((field) => !(field in NO_FAULTS))
-  return onComponentFault(hasOptionalField ? lazyFaults().endLazyFaults(world) : world, { type: 'faults/healed' })
+  const hasLazyFaults = Object.keys(world.faults).some(isLazyField)
+  return onComponentFault(hasLazyFaults ? lazyFaults().endLazyFaults(world) : world, { type: 'faults/healed' })
 }
 
 export function onFault(world: World, fact: FaultFact): World {
