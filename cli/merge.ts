@@ -54,7 +54,7 @@ export const merge: Subcommand = {
     ['Combine the files to which the shards wrote their output.', 'kubefold merge shard-*.json'],
     [
       'Combine the logs of the Job that --emit-job printed.',
-      'kubectl logs -l job-name=kubefold-explore --tail=-1 | kubefold merge -',
+      'kubectl logs -l job-name=kubefold-explore --tail=-1 --ignore-errors |\n  kubefold merge -',
     ],
   ],
   pages: ['ci.md'],
