@@ -1,4 +1,9 @@
-/** Finds what an image rule says about a request. */
+/**
+ * Finds what an image rule says about a request.
+ *
+ * A request for a path that no key matches has the costs of the rule's `request`, makes no calls and succeeds. Probes
+ * and the library's traffic rely on that. Only the checker rejects such a path, if a source or a call requests it.
+ */
 import { matchesWildcard } from '../std/wildcard.ts'
 import type { ServerSettings } from './settings.ts'
 

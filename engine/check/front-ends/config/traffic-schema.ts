@@ -219,7 +219,7 @@ export const serverFields = {
   ),
   paths: setting(
     serverPaths,
-    'What the server does for each path. A key is a path or a pattern such as `/api/*`, and the longest match applies. List every path that is requested, including those of probes. A protocol other than HTTP has the path `/`.',
+    'What the server does for each path. A key is a path or a pattern such as `/api/*`, and the longest match applies. List every path that traffic or a call requests, or add `/*: {}` for the rest. A probe may request a path that is not listed. A protocol other than HTTP has the path `/`.',
     {
       '/': { calls: ['db:5432'] },
     },
