@@ -1,4 +1,9 @@
-/** Servers with `maxConnections`, such as databases. Only the connections of clients that give their number count. */
+/**
+ * Servers with `maxConnections`, such as databases. Only the connections of clients that give their number count.
+ *
+ * How long a server keeps the connections of a crashed or partitioned node is not modelled. If those could use up its
+ * limit, a Check leaves its expectations on readiness and requests undecided.
+ */
 import type { Branch, CallGraph, Route } from './graph.ts'
 
 /** The connections that each server with a limit still accepts. Opening one takes it from here. */

@@ -1,4 +1,9 @@
-/** The content of a stand-in's image where every plausible image runs (`unknownImages: 'plausible'`). */
+/**
+ * The content of a stand-in's image where every plausible image runs (`unknownImages: 'plausible'`).
+ *
+ * The image has a shell and common tools, and none of the real image's files. It runs as root, or as user 1000 with
+ * `runAsNonRoot`.
+ */
 import type { HttpResponse } from '../../std/http.ts'
 import { RABBITMQ } from '../products/rabbitmq.ts'
 import type { ImageContent, RegistryImage } from '../registry/image-content.ts'

@@ -1,4 +1,10 @@
-/** Writes the text of the Check that `kubefold init --check` generates. */
+/**
+ * Writes the text of the Check that `kubefold init --check` generates.
+ *
+ * The Check sends traffic during restarts, Pod deletions and drains. It expects that no request fails, that everything
+ * becomes ready again, and that every PodDisruptionBudget allows an eviction. If the traffic goes straight to a single
+ * Pod that cannot simply get a second replica, such as a database, it only has to recover.
+ */
 
 import { doubleQuotedYaml, flowYaml, yamlScalar } from '../../../std/flow-yaml.ts'
 import { groupBy } from '../../../std/group-by.ts'

@@ -1,4 +1,11 @@
-/** Follows a request from its client to the handlers that it can reach, and adds those to the graph. */
+/**
+ * Follows a request from its client to the handlers that it can reach, and adds those to the graph.
+ *
+ * The host of a source or a call is looked up in Ingresses, HTTPRoutes and Gateways, and then among Services. Any other
+ * domain name goes to the rules without a host. Redirects are followed and add no load. A proxy balances each request,
+ * whatever the client's `keepAlive`, and a backend outside the cluster is assumed to answer. Without a modelled
+ * controller, the Gateway and the certificates are assumed to exist.
+ */
 
 import { isLoopback } from '../../../std/host.ts'
 import type { Branch, Route, Server } from '../../../traffic/graph.ts'

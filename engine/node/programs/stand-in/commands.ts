@@ -1,6 +1,9 @@
 /**
  * The commands of an exec session, an exec probe or a hook that no program simulates: those to which an image rule gives a
  * result, and those that the real image may have although kubefold has no model of them.
+ *
+ * A command without a result or a model exits with 125 in an exec session, and succeeds in a probe or a hook of a
+ * stand-in. A script in such a probe or hook runs only if it names a program for which the rule gives a result.
  */
 import type { ProgramOutput } from '../../../images/program.ts'
 import { type CommandRule, runsPlausibleImages } from '../../../images/registry/image-settings.ts'

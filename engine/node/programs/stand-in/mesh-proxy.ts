@@ -1,4 +1,10 @@
-/** Finds the container of a Pod whose image rule has `meshProxy`. */
+/**
+ * Finds the container of a Pod whose image rule has `meshProxy`.
+ *
+ * While that container is starting or does not run, requests to its Pod fail, and so do the `calls` and `needs` of the
+ * other containers, init containers included. Probes and connections to localhost still arrive. Its `request` is added
+ * to each request that the Pod handles. As a regular container of a Job, it never exits.
+ */
 import type { Container, Pod } from '../../../api/types.generated.ts'
 import type { ImageSettings } from '../../../images/registry/image-settings.ts'
 import { standInFor } from '../../../images/stand-in/choice.ts'

@@ -1,4 +1,9 @@
-/** Chooses the values of a range to try. The values of a range are `from`, every `step` after it, and `to`. */
+/**
+ * Chooses the values of a range to try. The values of a range are `from`, every `step` after it, and `to`.
+ *
+ * A range of up to 12 values is tried in full. Of a larger one, nine evenly spaced values and the written one are
+ * tried, and the search bisects wherever the result changes.
+ */
 import { unique } from '../../../../std/lists.ts'
 import type { Variation } from '../../../model/limit.ts'
 

@@ -1,4 +1,10 @@
-/** Follows the requests of one client through a cluster, and lists the settings on their route that are not modelled. */
+/**
+ * Follows the requests of one client through a cluster, and lists the settings on their route that are not modelled.
+ *
+ * Settings of other hosts and paths do not count. With `HOST:PORT`, `answers` and `reaches` test only a connection
+ * inside the cluster, so only custom resources and injected proxies count. The route of a destination that a condition
+ * computes is not followed.
+ */
 import type { KubeObject } from '../../../../api/object.ts'
 import type { Pod, Service } from '../../../../api/types.generated.ts'
 import { exposingServiceOf } from '../../../../cluster/traffic/graph/arrivals.ts'

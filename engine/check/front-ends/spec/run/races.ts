@@ -8,6 +8,9 @@
  *
  * The second is where kept connections land. While only some Pods fail, a few connections can hit or miss them.
  *
+ * Some races are lost most of the time. In a rollout, kube-proxy has just added the new Pod, and waits for a second
+ * before it changes its rules again.
+ *
  * Left out: the delays of Ingress controllers and load balancers, which count as certain.
  */
 import type { Fact } from '../../../../cluster/fact.ts'

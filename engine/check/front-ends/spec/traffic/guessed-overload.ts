@@ -1,4 +1,9 @@
-/** Finds a server that is overloaded only by a guess of kubefold. A violation that follows proves nothing. */
+/**
+ * Finds a server that is overloaded only by a guess of kubefold. A violation that follows proves nothing.
+ *
+ * That is a server above 90% of its capacity, if its `request.cpu`, the nodes or the metric of its autoscaler are not
+ * known.
+ */
 import type { World } from '../../../../cluster/world.ts'
 import { type ServerLoad, serverLoads } from '../../../../traffic/statistics.ts'
 import type { UnmodelledDependency } from '../../../findings/checks/unmodelled.ts'
