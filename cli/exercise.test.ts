@@ -105,10 +105,23 @@ test.each([
     'exercise.yaml: tasks.scale: met before the learner starts',
   ],
   ['mistakes/bare-pods.sh', 'not-three', 'differs', 'task "scale" fails with "not-three", not "differs"'],
+  [
+    'mistakes/bare-pods.sh',
+    '# catches: scale\n',
+    '',
+    'bare-pods.sh: missing the line "# catches: TASK". Add it with the task that this script must fail: scale.',
+  ],
   ['scene/web.yaml', 'replicas: 1', 'replica: 1', 'exercise.yaml: scene.apply: Error from server'],
   ['exercise.yaml', '  apply: [scene/web.yaml]\n', '', 'scene.files: add "scene/web.yaml"'],
   ['en.mdx', 'not-three:', 'other:', 'en.mdx: messages.not-three: missing'],
 ])('%s with %j changed to %j fails a test', (name, from, to, message) => {
   edit(name, from, to)
   expect(prove()).toEqual({ code: 1, out: expect.stringContaining(message) })
+})
+
+test('a mistake needs no message, but must still fail its task', () => {
+  edit('mistakes/bare-pods.sh', '# message: not-three\n', '')
+  expect(prove().code).toBe(0)
+  edit('mistakes/bare-pods.sh', '# catches: scale\n', '# catches: scale\nkubectl scale deployment web --replicas=3\n')
+  expect(prove()).toEqual({ code: 1, out: expect.stringContaining('task "scale" is met despite this mistake') })
 })

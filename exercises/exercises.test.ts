@@ -1,5 +1,5 @@
 /** Proves a sample of the exercises with one seed. `npm run test:course` proves all of them. */
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { exercisesOf, proveExercise } from '../tests/course/exercise-proofs.ts'
@@ -14,6 +14,12 @@ test('every chapter is proved by its file in tests/course', () => {
     const file = join(import.meta.dirname, `../tests/course/${chapter}.test.ts`)
     expect(readFileSync(file, 'utf8'), file).toContain(`proveChapter('${chapter}')`)
   }
+})
+
+test("every mistake of the course names its message, which a teacher's may leave out", () => {
+  const files = globSync(join(import.meta.dirname, '*/*/mistakes/*.sh'))
+  expect(files.length).toBeGreaterThan(100)
+  expect(files.filter((file) => !/^# message: \S/m.test(readFileSync(file, 'utf8')))).toEqual([])
 })
 
 for (const chapter of ['01-pods', '06-networking', '08-security', '13-cka']) proveExercise(exercisesOf(chapter)[0], 1)

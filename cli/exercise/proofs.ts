@@ -119,7 +119,10 @@ function testSolutionWithSeeds(folder: ExerciseFolder, seeds: number): Findings 
 function mistakeProblems(folder: ExerciseFolder, file: string, script: string): readonly string[] {
   const [, id] = /^# catches: (\S+)/m.exec(script) ?? []
   const [, message] = /^# message: (\S+)/m.exec(script) ?? []
-  if (!id || !message) return [`${file}: missing the lines "# catches: TASK" and "# message: KEY".`]
+  if (!id) {
+    const ids = folder.exercise.tasks.map((task) => task.id).join(', ')
+    return [`${file}: missing the line "# catches: TASK". Add it with the task that this script must fail: ${ids}.`]
+  }
   const { tasks } = play(folder, script)
   const task = tasks.find((candidate) => candidate.id === id)
   if (!task)
@@ -132,7 +135,7 @@ function mistakeProblems(folder: ExerciseFolder, file: string, script: string): 
     ]
   if (!task.unmet)
     return [`${file}: task "${id}" is met despite this mistake. Tighten tasks.${id}.check in exercise.yaml.`]
-  if (task.unmet.says === message) return []
+  if (message === undefined || task.unmet.says === message) return []
   return [
     `${file}: message: task "${id}" fails with "${task.unmet.says}", not "${message}": ${feedbackOf(folder, task.unmet)}`,
   ]
