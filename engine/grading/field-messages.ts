@@ -104,6 +104,8 @@ export const FIELD_MESSAGES: Readonly<Record<Locale, Facts>> = {
     'wrong-count': 'In the {kind} {object}, {field} is {found}, but must be {expected}.',
     'wrong-phase': 'The {kind} {object} is {found}, but must be {expected}.',
     'has-owner': 'The {kind} {object} belongs to another object, but the task asks for one that you create directly.',
+    'changed-added': 'In the {kind} {object}, {field} was added, which the task does not allow. Remove it.',
+    'changed-long': 'In the {kind} {object}, {field} must stay as it was. Undo your change to it.',
   },
   'zh-cn': {
     differs: '{kind} {object} 的{field}是“{found}”，应为“{expected}”。',
@@ -117,6 +119,8 @@ export const FIELD_MESSAGES: Readonly<Record<Locale, Facts>> = {
     'wrong-count': '{kind} {object} 的{field}是 {found}，应为 {expected}。',
     'wrong-phase': '{kind} {object} 处于 {found} 阶段，应为 {expected}。',
     'has-owner': '{kind} {object} 从属于另一个对象，但任务要求你直接创建它。',
+    'changed-added': '{kind} {object} 的{field}是新增的，任务不允许这样修改。请删除它。',
+    'changed-long': '{kind} {object} 的{field}不能修改，请撤销对它的修改。',
   },
 }
 
@@ -125,10 +129,20 @@ export interface FieldMessage {
   readonly facts: Facts
 }
 
+/** A longer value would bury the name of the field. */
+const MAX_SHOWN_VALUE = 80
+
+function changedKey(wanted: string): string {
+  if (wanted === NOT_SET) return 'changed-added'
+  return wanted === '' || wanted.length > MAX_SHOWN_VALUE || wanted.includes('\n') ? 'changed-long' : 'changed'
+}
+
 /** Chooses a more specific default message for a field that has one. The key of the failure itself stays as it is. */
 export function fieldMessage(key: string, given: Facts, locale: Locale): FieldMessage {
-  const { path, wanted = '' } = given
+  const { path, wanted = '', innerPath, innerWanted = '' } = given
   if (path === undefined) return { key, facts: given }
+  if (key === 'changed' && innerPath !== undefined && innerPath !== path)
+    return fieldMessage(key, { ...given, path: innerPath, wanted: innerWanted }, locale)
   const found = foundValue(given)
   const field = knownName(path, locale) ?? (locale === 'en' ? `\`${path}\`` : ` \`${path}\` `)
   const facts = {
@@ -138,6 +152,7 @@ export function fieldMessage(key: string, given: Facts, locale: Locale): FieldMe
     field,
     demand: patternDemand(wanted, locale),
   }
+  if (key === 'changed') return { key: changedKey(wanted), facts }
   const isUnequal = key === 'differs' || key === 'unset'
   const image = wanted.replace(/^\*|:?\*$/g, '')
   if (isImagePath(path) && (key === 'differs' || key === 'does-not-match') && !image.includes('*'))
