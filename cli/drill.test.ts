@@ -63,6 +63,18 @@ test('the help lists the commands of a drill and its exit codes', () => {
   expect(helpText(command)).toMatch(/drill give-up.*Exit codes:\n +0 +The incident is resolved/s)
 })
 
+test('a criterion that is met only after the cluster has run ahead says so', () => {
+  // The DNS server is on a node whose kubelet has stopped. It is replaced after five minutes, and the node stays down.
+  const stopped = chosen('12b-bljj')
+  const initial = drillWorld(stopped)
+  const { text, isSolved } = newAttempt(stopped, initial, 'en', false).end(initial)
+  expect(text).toMatch(
+    /\[x\] The service answers.*\n +This is not true yet, but will be if you wait.*\n +\[ \] The nodes/,
+  )
+  expect(text).toMatch(/\[x\] The standing rules.*\n +\[ \] The service recovers/)
+  expect(isSolved).toBe(false)
+})
+
 describe('a script', () => {
   let initial: World
   beforeAll(() => {

@@ -3,7 +3,7 @@
 import { withoutInternet } from '../../engine/cluster/internet.ts'
 import type { HelpCounts } from '../../engine/cluster/terminal/help-state.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
-import type { GradeResult } from '../../engine/grading/grade.ts'
+import { checkNow, type GradeResult } from '../../engine/grading/grade.ts'
 import type { Locale } from '../../engine/grading/messages.ts'
 import { settleAndGrade } from '../../engine/grading/settle.ts'
 import { getOwn } from '../../engine/std/own.ts'
@@ -37,8 +37,17 @@ function grade(state: State, world: World): GradeResult {
   return graded
 }
 
+/** The task that needs the others is left out of `unmetNow`, because it is a trial of a later moment in any case. */
+function checklist(state: State, world: World): string {
+  const { drill, initial, locale } = state
+  const unmetNow = drill.exercise.tasks
+    .filter(({ needs, check }) => needs.length === 0 && checkNow(world, initial, check))
+    .map(({ id }) => id)
+  return statusText(drill, grade(state, world), unmetNow, locale)
+}
+
 function status(state: State, world: World): string {
-  const text = statusText(state.drill, grade(state, world), state.locale)
+  const text = checklist(state, world)
   const isUnread = state.outcome === 'solved' && !state.hasSeenPostMortem
   return isUnread && state.isInteractive ? `${text}\n${STRINGS[state.locale].readPostMortem}` : text
 }
@@ -105,7 +114,7 @@ export interface Ending {
 
 function end(state: State, world: World): Ending {
   const { drill, locale } = state
-  const lastStatus = state.outcome ? [] : [statusText(drill, grade(state, world), locale)]
+  const lastStatus = state.outcome ? [] : [checklist(state, world)]
   const isSolved = state.outcome === 'solved'
   const unread = isSolved && !state.hasSeenPostMortem ? [postMortemText(drill, locale)] : []
   return { isSolved, text: [...lastStatus, ...unread, STRINGS[locale].again(drill.code)].join('\n\n') }

@@ -42,11 +42,13 @@ export function rulesText({ exercise, text }: Drill, locale: Locale): string {
   return [section(strings.rules, bullets(rules)), section(strings.criteria, bullets(criteria))].join('\n\n')
 }
 
-export function statusText({ text }: Drill, graded: GradeResult, locale: Locale): string {
+/** `graded` is the result in a copy of the cluster that has settled. `unmetNow` has the tasks that fail in the cluster itself. */
+export function statusText({ text }: Drill, graded: GradeResult, unmetNow: readonly string[], locale: Locale): string {
   const { tasks, messages } = text[locale]
   const lines = graded.tasks.flatMap(({ id, state, unmet }) => [
     `[${state === 'met' ? 'x' : ' '}] ${tasks[id]}`,
     ...(unmet ? [indent(formatCheckMessage(unmet.says, unmet.facts, locale, messages), '    ')] : []),
+    ...(state === 'met' && unmetNow.includes(id) ? [indent(STRINGS[locale].onlyLater, '    ')] : []),
   ])
   return [...lines.map((line) => indent(line)), STRINGS[locale][graded.done ? 'solved' : 'unsolved']].join('\n')
 }

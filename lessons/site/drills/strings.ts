@@ -42,7 +42,8 @@ const EN = {
   check: 'Check now',
   checking: 'Checking a copy of the cluster that has had time to settle…',
   checkFailed: 'The cluster could not be checked. Try again.',
-  unsolved: 'The incident is not resolved yet.',
+  unsolved:
+    'The incident is not resolved yet. The criteria were checked in a copy of the cluster that ran ahead, so one that is checked off may not be true yet.',
   hints: 'Hints',
   whyCounts: 'In a drill, `why` and “Why?” count as one hint. Asking again is free until you have fixed a cause.',
   acceptWhy: 'Use a hint and show the cause',
@@ -91,7 +92,7 @@ const ZH_CN: typeof EN = {
   check: '立即检查',
   checking: '已复制一份集群，正在等它稳定后进行检查…',
   checkFailed: '无法检查集群，请重试。',
-  unsolved: '故障尚未解决。',
+  unsolved: '故障尚未解决。各项标准是在提前运行的集群副本中检查的，因此已勾选的标准目前可能还不满足。',
   hints: '提示',
   whyCounts: '在演练中，`why` 和“为什么？”计为一次提示。在修复一个原因之前，再次询问不会重复计数。',
   acceptWhy: '使用一次提示并显示原因',
