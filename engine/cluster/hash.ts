@@ -33,8 +33,8 @@ const nodeDigest: (node: Node) => string = memoize((node: Node): string => {
 })
 
 /**
- * Returns a digest of the state of a cluster, with which you can tell whether two runs ended in the same state. It does not depend
- * on how objects are shared in memory, and it treats an undefined field as absent, as `saveWorld` does.
+ * Returns a digest of the state of a cluster, with which you can tell whether two runs ended in the same state. Two states with equal
+ * contents have the same digest. A field that is `undefined` counts as absent, as it does for `saveWorld`.
  * @example expect(hashWorld(fork().world())).toBe(hashWorld(world()))
  */
 export const hashWorld = (world: World): string => nodeDigest(world)

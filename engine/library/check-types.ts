@@ -19,19 +19,22 @@ export interface CheckFiles {
   readonly paths?: readonly string[]
 }
 
-/** What `check` and `findRisks` examine: files, or manifests as text or objects. Only files are searched for a `kubefold.yaml`. */
+/**
+ * What `check` and `findRisks` examine: files, or manifests as text or objects. kubefold looks for a `kubefold.yaml` only if you give
+ * files.
+ */
 export type CheckInput = CheckFiles | Manifests
 
 /** The options of `check`. Most flags of `kubefold check` are here, in camel case. */
 export interface CheckOptions {
   /**
-   * Checks the change from this revision, which is a git ref, or the path of a folder, a file or a dump from `kubectl get -o yaml`.
-   * For input in memory, it is a path among its `files`.
+   * Checks the change from this old revision to the input. Give a git ref, or the path of a folder, a file or a dump from `kubectl get -o
+   * yaml`. If you pass the input as `files`, give a path within those files.
    * @example base: 'origin/main'
    */
   readonly base?: string | undefined
   /**
-   * With `base`, also renders the applications that the change does not reach.
+   * With `base`, also renders the applications that the change does not affect.
    * @example renderAll: true
    */
   readonly renderAll?: boolean | undefined
@@ -73,8 +76,8 @@ export interface CheckOptions {
    */
   readonly seed?: number | undefined
   /**
-   * The number of runs of each Check, instead of its `spec.runs`. With `searchValues`, it is also the number of sets of values for
-   * each chart.
+   * The number of runs of each Check, instead of its `spec.runs`. With `searchValues`, it is also the number of combinations of values that
+   * are tried for each chart.
    * @example runs: 50
    */
   readonly runs?: number | undefined
@@ -99,7 +102,8 @@ export interface CheckOptions {
    */
   readonly noAssumptions?: boolean | undefined
   /**
-   * Gives an inconclusive result the `exit` 0 instead of 4. A result is inconclusive if kubefold could not decide something.
+   * Sets the report's field `exit` to 0 instead of 4 if the result is inconclusive. A result is inconclusive if kubefold could not decide
+   * something.
    * @example allowInconclusive: true
    */
   readonly allowInconclusive?: boolean | undefined
@@ -179,8 +183,8 @@ export interface CheckOptions {
    */
   readonly allowPaths?: readonly string[] | undefined
   /**
-   * For input on disk, the folder into which `kubefold fetch` has downloaded remote sources. By default, it is the one that the
-   * command uses. The library itself downloads nothing.
+   * For input on disk, the folder into which `kubefold fetch` has downloaded remote sources. By default, it is the same folder that the
+   * `kubefold` command uses. The library itself downloads nothing.
    * @example cache: '.cache/kubefold'
    */
   readonly cache?: string | undefined

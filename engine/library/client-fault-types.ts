@@ -51,9 +51,15 @@ export interface ClientFault {
 export interface InjectedFault extends ClientFault {
   /** The number by which `clearFaults` refers to it. */
   readonly id: number
-  /** A fault is `waiting` until its write arrives. */
+  /**
+   * A fault that hits a write is `waiting` until the client sends that write. A fault that lasts is `active` until it ends. Afterwards, a
+   * fault is `done`.
+   */
   readonly state: 'waiting' | 'active' | 'done'
-  /** The number of matching writes so far, or of stale answers. */
+  /**
+   * The number of writes that have matched the fault so far. For `StaleControllerRestart`, it is the number of stale answers that the
+   * client has received.
+   */
   readonly matches: number
 }
 

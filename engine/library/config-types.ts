@@ -75,7 +75,7 @@ export interface NodePoolOptions {
      */
     readonly unneededTime?: DurationText
     /**
-     * A node is needed if its Pods request more than this fraction of it.
+     * A node is needed if its Pods request more than this fraction of its resources.
      * @defaultValue 0.5
      */
     readonly utilizationThreshold?: number
@@ -112,8 +112,8 @@ export interface ClientOptions<Time = DurationText> {
    */
   readonly backoff?: Time | undefined
   /**
-   * Keeps connections open, so that each stays with the Pod that it first reached. `connections` is their number, and `maxAge` is
-   * the time after which one is replaced. Without these two, there are many connections, and none is replaced.
+   * Keeps connections open, so that each stays with the Pod that it first reached. `connections` is the number of open connections, and
+   * `maxAge` is the time after which a connection is replaced. With `true`, there are many connections, and none is replaced.
    * @example keepAlive: { connections: 10, maxAge: '1m' }
    */
   readonly keepAlive?: boolean | { readonly connections?: number; readonly maxAge?: Time } | undefined
@@ -217,7 +217,7 @@ export interface ImageOptions {
    */
   readonly memory?: Quantity
   /**
-   * The CPU that the container uses apart from requests. You can give separate values for its startup and for the time after it.
+   * The CPU that the container uses even when it serves no traffic. You can give separate values for its startup and for the time after it.
    * @example cpu: { startup: '1', idle: '50m' }
    */
   readonly cpu?: Quantity | { readonly startup?: Quantity; readonly idle?: Quantity }
@@ -232,7 +232,7 @@ export interface ImageOptions {
    */
   readonly keepsData?: boolean | string
   /**
-   * Says that the replicas form a cluster that works only while most of them do.
+   * Says that the replicas form a cluster that works only while more than half of the replicas are up.
    * @example needsQuorum: true
    */
   readonly needsQuorum?: boolean
@@ -263,12 +263,12 @@ export interface ImageOptions {
    */
   readonly concurrency?: number
   /**
-   * Once its clients keep this many connections open, the container refuses further ones.
+   * Once its clients keep this many connections open, the container refuses further connections.
    * @example maxConnections: 100
    */
   readonly maxConnections?: number
   /**
-   * The number of requests that may wait. Further ones are rejected.
+   * The number of requests that may wait. Further requests are rejected.
    * @defaultValue 1000
    * @example queue: 50
    */

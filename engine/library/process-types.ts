@@ -10,7 +10,7 @@ export interface NamedWrite {
   readonly resource: string
   /** The object, as `namespace/name`. A final `*` stands for a generated suffix. */
   readonly object: string
-  /** Its position, from 1, among the writes of the step that have this verb and change this object. */
+  /** Tells apart the writes of one step that have the same verb and object. The first such write is 1, the second is 2, and so on. */
   readonly occurrence: number
 }
 
@@ -25,7 +25,7 @@ export type FaultPoint = { readonly fault: ClientFaultKind; readonly step: strin
   | { readonly cacheStep: string; readonly cacheFrom: 'start' | 'first write' }
 )
 
-/** What a failure does. The values are in order from the worst to the mildest. */
+/** The kind of damage that a failure causes. The values are in order from the worst to the mildest. */
 export type Harm = 'deletion' | 'crash' | 'missing-object' | 'wrong-state' | 'leftover' | 'wrong-status'
 
 /** One failure that `exploreProcess` has found. */
@@ -40,11 +40,14 @@ export interface ProcessFailure {
   readonly step: string
   /** What is wrong, with one line for each problem. */
   readonly problems: readonly string[]
-  /** The kinds and fields that are wrong. Failures with different causes may share it. */
+  /** The kinds of object and the fields that are wrong. Failures with different causes may have the same symptom. */
   readonly symptom: string
-  /** A text that is equal for failures that are probably the same bug. Like `harm`, it is absent in shards before format 8. */
+  /**
+   * A text that is equal for failures that are probably the same bug. This field and `harm` are absent if the failure was read from an old
+   * shard file, whose format version is below 8.
+   */
   readonly cause?: string
-  /** What the failure does. */
+  /** The kind of damage that the failure causes. */
   readonly harm?: Harm
   /** The number of runs of this point. */
   readonly attempts: number
@@ -52,7 +55,7 @@ export interface ProcessFailure {
   readonly occurrences: number
   /** What happened in the run, with one line for each event. */
   readonly timeline: readonly string[]
-  /** The output of the process around the fault, at the start of a crash, and at the end. */
+  /** Excerpts from the output of the process: the lines around the fault, the first lines of a crash, and the last lines. */
   readonly log: readonly string[]
   /** The file with the whole output, if there was any. */
   readonly logFile?: string
@@ -71,7 +74,7 @@ export interface PointResult {
   readonly symptom?: string
   /** The `cause` of its failure. */
   readonly cause?: string
-  /** True if it passed only in a run that had other faults too, which may have hidden its effect. */
+  /** True if this point passed, but was tried only in a run that had other faults too. Those faults may have hidden its effect. */
   readonly onlyInSharedRun?: boolean
   /** The real time that its first run took. */
   readonly seconds: number
@@ -79,9 +82,9 @@ export interface PointResult {
 
 /** What `exploreProcess` returns. */
 export interface ProcessReport {
-  /** True if no failure recurred, and nothing is inconclusive. */
+  /** True if no failure occurred again when its run was repeated, and `inconclusive` is empty. */
   readonly ok: boolean
-  /** The number of runs, with the fault-free ones and the repetitions. */
+  /** The number of runs, including the runs without faults and the repetitions of failed runs. */
   readonly runs: number
   /** The real time that the search took. */
   readonly seconds: number
@@ -89,7 +92,9 @@ export interface ProcessReport {
   readonly points: readonly PointResult[]
   /** One failure for each cause, with the worst first. */
   readonly failures: readonly ProcessFailure[]
-  /** Failures that did not recur. One with a single attempt was not repeated, because the search was stopped. */
+  /**
+   * Failures that did not occur again. If the `attempts` of such a failure is 1, the search was stopped before its run could be repeated.
+   */
   readonly unconfirmed: readonly ProcessFailure[]
   /** Why the search proves less than it was asked to, such as an expectation that was never tested. */
   readonly inconclusive: readonly string[]
@@ -109,7 +114,8 @@ export interface ExploreProcessOptions {
    */
   readonly jobs?: number | undefined
   /**
-   * A budget of real time, which includes the repetitions of failures. When it ends, the runs in progress are stopped.
+   * A limit on the real time of the search, including the time for repeating failed runs. When the time is up, the runs in progress are
+   * stopped.
    * @example time: '10m'
    */
   readonly time?: Duration | undefined

@@ -28,5 +28,8 @@ type ObjectsByName = {
 /** A name of a built-in resource: `deployments`, `deployment`, `deploy`, `Deployment` or `deployments.apps`. */
 export type ResourceName = keyof ObjectsByName
 
-/** The type of the objects of a built-in resource: `ObjectOf<'pods'>`. For `any`, as in `get<any>(…)`, it is `any`. */
+/**
+ * The type of the objects of a built-in resource: `ObjectOf<'pods'>`. If you pass `any` as the name, as in `get<any>(…)`, the objects have
+ * the type `any`.
+ */
 export type ObjectOf<Name extends ResourceName> = 0 extends 1 & Name ? Name : Returned<ObjectsByName[Name]>

@@ -34,8 +34,9 @@ export interface FindRisksOptions extends Pick<CheckOptions, SharedOption> {
    */
   readonly all?: boolean | undefined
   /**
-   * Sets the report's `exitCode` to 1 if a risk does this harm or a worse one. A risk that depends on a condition does not count.
-   * The harms are `'data-loss'`, `'stuck'`, `'outage'` and `'minor'`. You can also give the length of an outage, such as `'30s'`.
+   * Sets the report's `exitCode` to 1 if a risk does this harm or a worse one. A risk does not count if it depends on something that
+   * kubefold does not know, such as how long your program needs to start. The harms are `'data-loss'`, `'stuck'`, `'outage'` and `'minor'`.
+   * You can also give the length of an outage, such as `'30s'`.
    * @example failOn: 'stuck'
    */
   readonly failOn?: string | undefined

@@ -53,9 +53,9 @@ export function findRisksOn(disk: Disk | undefined, input: CheckInput, options: 
 }
 
 /**
- * Does what `kubefold risks` does, and returns what `kubefold risks --json` prints. It tries routine operations, faults and load
- * on an application. It changes no file, and it cannot read traces as the command can. The call throws only if its arguments are
- * wrong, or if it finds no Kubernetes object.
+ * Does what `kubefold risks` does, and returns what `kubefold risks --json` prints. It tries routine operations, faults and load on an
+ * application. It changes no file. Unlike the command, it cannot read traces of your real traffic. The call throws only if its arguments
+ * are wrong, or if it finds no Kubernetes object.
  * @example
  * const { exitCode, risks } = findRisks({ paths: ['deploy/'] }, { failOn: 'stuck' })
  */

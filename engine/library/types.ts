@@ -39,8 +39,8 @@ export interface ClusterOptions {
    */
   readonly images?: readonly (ImageOptions | DefinedImage)[] | undefined
   /**
-   * The contents of a `kubefold.yaml`, as an object or as YAML text. Its nodes and image rules apply, and unknown images run as
-   * stand-ins. It must not have `cluster.existing`, so `apply` those manifests instead.
+   * The contents of a `kubefold.yaml`, as an object or as YAML text. Its nodes and image rules apply, and unknown images run as stand-ins.
+   * The field `cluster.existing` is not allowed here. To create the objects that it would list, pass their manifests to `apply`.
    * @example config: readFileSync('kubefold.yaml', 'utf8')
    */
   readonly config?: ConfigInput | string | undefined
@@ -67,9 +67,9 @@ export interface ClusterOptions {
    */
   readonly cloud?: boolean | undefined
   /**
-   * The add-ons to install, such as `metrics-server`, `ingress-controller` or `local-path-storage`, which becomes the default
-   * StorageClass. To install one later, apply its manifest from the folder `add-ons/`, which appears when a command or one of
-   * `files` first names it.
+   * The add-ons to install, such as `metrics-server`, `ingress-controller` or `local-path-storage`, which becomes the default StorageClass.
+   * To install an add-on later, apply its manifest from the folder `add-ons/` with `run`. kubefold creates that folder as soon as a
+   * command, or a file of the option `files`, mentions it.
    * @example addOns: ['local-path-storage']
    */
   readonly addOns?: readonly string[] | undefined
@@ -161,7 +161,8 @@ export interface DeleteOptions {
    */
   readonly gracePeriodSeconds?: number | undefined
   /**
-   * Whether the objects that it owns are deleted after it (`Background`), before it (`Foreground`) or not at all (`Orphan`).
+   * What happens to the dependents of the deleted object, such as the Pods of a ReplicaSet. They are deleted after their owner
+   * (`Background`), before their owner (`Foreground`) or not at all (`Orphan`).
    * @defaultValue 'Background'
    * @example propagationPolicy: 'Orphan'
    */
@@ -394,19 +395,19 @@ export interface Cluster extends Faults, Traffic {
    */
   readonly events: (resource?: ResourceName | (string & {}), key?: string) => ObjectOf<'events'>[]
   /**
-   * Runs a command line in a simulated shell, which has `kubectl`, `helm` and the usual tools. It sees the files of the option
-   * `files`, and not your disk. Time passes until the command ends or waits for input. A command counts as waiting if it shows a
-   * prompt, or reads from the terminal and prints nothing for 30 seconds. A failed command does not throw, so check the exit code.
+   * Runs a command line in a simulated shell, which has `kubectl`, `helm` and common tools such as `curl`, `grep` and `ssh`. It sees the
+   * files of the option `files`, and not your disk. Time passes until the command ends or waits for input. A command counts as waiting if
+   * it shows a prompt. It also counts as waiting if it reads from the terminal and prints nothing for 30 seconds. A failed command does not
+   * throw, so check the exit code.
    * @example
    * const { out, err, code } = run('kubectl rollout status deployment web')
    * expect(code, err).toBe(0)
    */
   readonly run: (line: string) => Answer
   /**
-   * Lets time pass until `predicate` returns a truthy value, and returns that value. After the timeout, it throws an error that
-   * names the earlier commands that failed, lists what is not ready, and says why. The predicate is called within 100 ms of each
-   * write to the API, and at least once a second, so it can miss a state that is shorter. An exception in the predicate ends the
-   * wait.
+   * Lets time pass until `predicate` returns a truthy value, and returns that value. After the timeout, it throws an error that names the
+   * earlier commands that failed, lists what is not ready, and says why. The predicate is called within 100 ms of each write to the API,
+   * and at least once a second, so it can miss a state that lasts only between two calls. An exception in the predicate ends the wait.
    * @example waitFor(() => get('job', 'migrate')?.status.succeeded, { timeout: '2m' })
    */
   readonly waitFor: <T>(
@@ -432,8 +433,8 @@ export interface Cluster extends Faults, Traffic {
    */
   readonly why: (question?: string, options?: WhyOptions) => Explanation[]
   /**
-   * Lets time pass until nothing has been written to the API for 10 seconds. It waits for at most `limit`, which is 10 minutes by
-   * default. A quiet cluster need not be ready, because a running Job or a Pod in back-off writes nothing. To wait for a particular
+   * Lets time pass until nothing has been written to the API for 10 seconds. It waits for at most `limit`, which is 10 minutes by default.
+   * The cluster may still not be ready afterwards, because a running Job or a Pod in back-off writes nothing. To wait for a particular
    * state, use `waitFor`.
    * @example
    * import assert from 'node:assert/strict'
@@ -467,9 +468,9 @@ export interface Cluster extends Faults, Traffic {
    */
   readonly act: (fact: Fact) => void
   /**
-   * Serves the cluster's API over HTTPS on 127.0.0.1, so that real clients can use the same cluster as your test. It needs Node.js.
-   * The cluster gets new random keys, so clients cannot use a token from before the call. The server shares your test's thread, and
-   * answers no client while another method runs. Therefore `waitFor` cannot wait for a client or a webhook.
+   * Serves the cluster's API over HTTPS on 127.0.0.1, so that real clients can use the same cluster as your test. It needs Node.js. The
+   * call gives the cluster new random signing keys, so clients cannot use a token that was issued earlier. The server shares your test's
+   * thread, and answers no client while another method runs. Therefore `waitFor` cannot wait for a client or a webhook.
    * @example
    * const { kubeconfig, close } = await listen({ speed: 1 })
    * writeFileSync('kubeconfig', kubeconfig)

@@ -3,8 +3,8 @@
 /** The options of `why`. */
 export interface WhyOptions {
   /**
-   * The namespace of the object or of the sender, which is `default` unless you set it. Without a question, this option limits the
-   * search to one namespace.
+   * The namespace of the object that you ask about. For a question about a URL, it is the namespace of the Pod in `from`. It is `default`
+   * unless you set it. Without a question, this option limits the search to one namespace.
    * @example namespace: 'shop'
    */
   readonly namespace?: string | undefined
@@ -21,8 +21,8 @@ export interface WhyOptions {
    */
   readonly language?: 'en' | 'zh-cn' | undefined
   /**
-   * Tries fixes for the first three problems in a copy of the cluster, where your controllers and images run too. A fix that works
-   * adds `commands` to the explanation, and one that fails removes `fix`.
+   * Tries fixes for the first three problems in a copy of the cluster, where your controllers and images run too. If a fix works, the
+   * explanation gets the field `commands`. If the fix fails, the explanation has no field `fix`.
    * @defaultValue false
    * @example tryFixes: true
    */

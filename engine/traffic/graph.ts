@@ -53,8 +53,8 @@ export interface TrafficCause {
   /** For the reason `status`, the HTTP status with which the server answered. */
   readonly status?: number
   /**
-   * The traffic policy of the Service that is `Local`, if only that policy keeps the connection from the ready endpoints on other
-   * nodes.
+   * Is set if the Service has ready endpoints on other nodes, but a traffic policy of `Local` keeps the connection from reaching them. It
+   * names that policy: `internalTrafficPolicy` or `externalTrafficPolicy`.
    */
   readonly localPolicy?: TrafficPolicyField
   /** The workloads through which the failure spread, starting with the one that the client calls. */

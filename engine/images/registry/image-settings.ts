@@ -19,7 +19,7 @@ export interface CommandRule {
 export interface StatedTraits {
   /** Whether it has data that is meant to outlive the container, or the directory of that data. */
   readonly keepsData?: boolean | string
-  /** Its replicas form a cluster that works only while most of them do. */
+  /** Its replicas form a cluster that works only while more than half of the replicas are up. */
   readonly needsQuorum?: boolean
   /** Two copies must not run at once. */
   readonly mustBeSingle?: boolean

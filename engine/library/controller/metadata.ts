@@ -36,7 +36,7 @@ export function setControllerReference<T extends WritableObject>(owner: Writable
 }
 
 /**
- * Adds a finalizer to the object, and returns whether it changed. Call `client.update` to store it.
+ * Adds a finalizer to the object, and returns true if the object did not have it yet. Call `client.update` to store the object.
  * @example if (addFinalizer(deployment, 'example.com/cleanup')) client.update(deployment)
  */
 export function addFinalizer(object: WritableObject, finalizer: string): boolean {
@@ -47,7 +47,7 @@ export function addFinalizer(object: WritableObject, finalizer: string): boolean
 }
 
 /**
- * Removes a finalizer from the object, and returns whether it changed. Call `client.update` to store it.
+ * Removes a finalizer from the object, and returns true if the object had it. Call `client.update` to store the object.
  * @example if (removeFinalizer(deployment, 'example.com/cleanup')) client.update(deployment)
  */
 export function removeFinalizer(object: WritableObject, finalizer: string): boolean {

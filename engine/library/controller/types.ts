@@ -178,8 +178,8 @@ export interface MappedWatch extends WatchSource {
 /** The argument of `defineController`, and also its result. */
 export interface ControllerDefinition {
   /**
-   * The name of the controller, which must be a DNS label. It is the field manager of its writes, and faults refer to the controller
-   * by it.
+   * The name of the controller, which must be a DNS label. The name is recorded as the field manager of the controller's writes. You also
+   * use it as the target of a fault.
    * @example name: 'database-operator'
    */
   readonly name: string

@@ -1,4 +1,7 @@
-/** Runs the `setup` of `explore`. The controllers start when it first waits, or else when it ends. */
+/**
+ * Runs the `setup` of `explore`. Your controllers start when `setup` first lets time pass, for example with `waitFor`. If it never does,
+ * they start when it ends.
+ */
 import type { World } from '../../cluster/world.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { clusterFrom, cluster as newCluster } from '../cluster.ts'

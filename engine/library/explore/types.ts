@@ -25,8 +25,8 @@ export interface HealthChecks {
    */
   readonly deletionsFinish?: boolean | undefined
   /**
-   * The Pods that the controllers create, directly or through a workload, must start. A Pod that waits for an image that kubefold
-   * has no model of fails this check only if you set it to true.
+   * The Pods that the controllers create, directly or through a workload, must start. By default, a Pod is excused if it cannot start
+   * because kubefold has no model of its image. Set this option to true to make such a Pod fail the check too.
    * @example podsStart: true
    */
   readonly podsStart?: boolean | undefined
@@ -45,13 +45,13 @@ export interface ExploreOptions {
    */
   readonly cluster?: Omit<ClusterOptions, 'controllers'> | undefined
   /**
-   * Prepares the cluster before the steps, without faults. Apply CRDs, RBAC and namespaces here. The controllers start when it first
-   * waits, or else when it ends.
+   * Prepares the cluster before the steps, without faults. Apply CRDs, RBAC and namespaces here. Your controllers start when `setup` first
+   * lets time pass, for example with `waitFor`. If it never does, they start when it ends.
    * @example setup: ({ apply }) => apply(readFileSync('crd.yaml', 'utf8'))
    */
   readonly setup?: Step | undefined
   /**
-   * Starts the controllers only when `setup` ends, even if it waits.
+   * Starts the controllers only when `setup` ends, even if `setup` lets time pass.
    * @defaultValue false
    * @example startAfterSetup: true
    */
@@ -73,7 +73,7 @@ export interface ExploreOptions {
    */
   readonly mask?: ((object: KubernetesObject) => unknown) | undefined
   /**
-   * Turns off checks that even the run without faults must pass. No fault is tried if that run fails one of them.
+   * Turns individual health checks on or off. Even the run without faults must pass these checks. If it fails a check, no fault is tried.
    * @example health: { podsStart: false }
    */
   readonly health?: HealthChecks | undefined
@@ -95,7 +95,7 @@ export interface ExploreOptions {
    */
   readonly randomRuns?: number | undefined
   /**
-   * A fast-check arbitrary that generates faults of the cluster. Each random run also gets one or two of them.
+   * A fast-check arbitrary that generates faults of the cluster. Each random run also gets one or two of these faults.
    * @example faults: faults({ kinds: ['NodeCrash'] })
    */
   readonly faults?: Arbitrary<Fault> | undefined
@@ -120,9 +120,9 @@ export interface ExploreOptions {
 }
 
 /**
- * A fault in one controller. Writes and watch events are counted from 1 within their step. Downtime and missed events last for one
- * step or two, and for at most 3 minutes. A conflict comes from a real change to an annotation. A controller that ignores the
- * error therefore passes if that change makes it reconcile again.
+ * A fault in one controller. Writes and watch events are counted from 1 within their step. The faults `downtime` and `missedEvents` last
+ * for one or two steps, and for at most 3 minutes. To cause a `conflict`, kubefold really changes an annotation of the object. That change
+ * may make the controller reconcile again, so a controller that ignores the Conflict error can still pass.
  */
 export type ControllerFault = { readonly controller: string; readonly step: string } & (
   | /** It crashes right after a write, and restarts 5 seconds later. */
@@ -144,8 +144,8 @@ export type ControllerFault = { readonly controller: string; readonly step: stri
 )
 
 /**
- * A fault of a node, a Pod or a component in a run of `explore`. `after` is its delay after `step`, or after the previous fault of
- * that step.
+ * A fault of a node, a Pod or a component in a run of `explore`. `after` is the delay between `step` and the fault. If a step has several
+ * faults, each further delay counts from the previous fault.
  */
 export type ClusterFault = Fault & { readonly step: string; readonly after?: Duration | undefined }
 
@@ -176,7 +176,10 @@ export interface ExploreFailure {
 
 /** How often `explore` tried one type of fault. */
 export interface FaultCount {
-  /** A type of fault point, or the name of a fault that is tried after each step. */
+  /**
+   * The type of a `ControllerFault`, such as `crash`. It can also be the name of a fault of the cluster, such as `NodeCrash`, which is
+   * tried after each step.
+   */
   readonly type: ControllerFault['type'] | FaultKind
   /** The number of points at which the fault-free run allows this fault. */
   readonly points: number
@@ -198,9 +201,12 @@ export interface ExploreReport {
   readonly comparisons: number
   /** How often each type of fault was tried. */
   readonly faults: readonly FaultCount[]
-  /** For each invariant, the number of runs in which it had something to judge. */
+  /** For each invariant, the number of runs that really tested it. */
   readonly invariants: readonly { readonly description: string; readonly exercised: number }[]
-  /** One shrunk failure for each distinct symptom, at most ten. */
+  /**
+   * One failure for each distinct symptom, and at most ten in all. Each is shrunk, which means reduced to the smallest plan that was found
+   * to cause it.
+   */
   readonly failures: readonly ExploreFailure[]
   /** The report as the command prints it. */
   readonly text: string

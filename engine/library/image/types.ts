@@ -90,7 +90,7 @@ export interface FetchResult {
  * returns.
  */
 export interface RunningContainer {
-  /** The `command` and `args` of the container. In a handler of `commands`, it is the command line of that command. */
+  /** The `command` and `args` of the container. In a handler of `commands`, it holds the command line that was run instead. */
   readonly args: readonly string[]
   /** The environment variables. */
   readonly env: Readonly<Record<string, string>>
@@ -117,8 +117,8 @@ export interface RunningContainer {
    */
   readonly writeFile: (path: string, text: string) => void
   /**
-   * Sends an HTTP request through the cluster's DNS, Services and NetworkPolicies, and returns the result at once. If the request
-   * leads back to the same Pod, the effects of the inner handler are lost.
+   * Sends an HTTP request through the cluster's DNS, Services and NetworkPolicies, and returns the result at once. If the request reaches
+   * the Pod that sent it, `onRequest` answers it, but the other effects that it returns, such as a new state, are discarded.
    * @example container.fetch('http://catalog/teas').ok
    */
   readonly fetch: (url: string, options?: FetchOptions) => FetchResult
@@ -211,10 +211,11 @@ export interface ImageModel<State> {
    */
   readonly onTimer?: Handler<State, string, Optional<ImageEffects<NoInfer<State>>>>
   /**
-   * Answers requests and HTTP probes. Without it, each gets an empty response with status 200. For traffic, kubefold calls it with
-   * one sample request, and applies the `status` and `latency` to the whole flow. A `fetch` then counts as a call to another server,
-   * `random() < 0.03` is true for 3% of the requests, and other effects are discarded. kubefold takes a new sample when the
-   * container's state, its files or the routes change, but not when only `now()` changes.
+   * Answers requests and HTTP probes. Without this handler, every request gets an empty response with status 200. For traffic, kubefold
+   * calls it with one sample request, and applies the `status` and `latency` to the whole flow. In that sample, a `fetch` counts as a call
+   * that the requests make to another server. A test such as `random() < 0.03` is true for 3% of the requests. All other effects, such as a
+   * new state, are discarded. kubefold takes a new sample when the container's state, its files or the routes change, but not when only
+   * `now()` changes.
    * @example onRequest: ({ hits }) => ({ state: { hits: hits + 1 }, response: { body: 'welcome' } })
    */
   readonly onRequest?: Handler<State, ImageRequest, ImageEffects<NoInfer<State>> & { readonly response: ImageResponse }>
@@ -224,7 +225,8 @@ export interface ImageModel<State> {
    */
   readonly onSignal?: Handler<State, Signal, Optional<ImageEffects<NoInfer<State>>>>
   /**
-   * The programs that exec probes, hooks and `kubectl exec` can run, by the first word of the command. They cannot change the state.
+   * The programs that exec probes, hooks and `kubectl exec` can run. Each key is the name of a program, which is the first word of the
+   * command. They cannot change the state.
    * @example commands: { healthcheck: ({ hits }) => ({ exit: hits > 100 ? 1 : 0 }) }
    */
   readonly commands?: Readonly<

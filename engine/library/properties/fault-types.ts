@@ -13,9 +13,9 @@ export interface Fault {
    */
   readonly fault: FaultKind
   /**
-   * What the fault hits. Depending on the fault, this is a node, a controller, a Pod as `namespace/name`, or two nodes as
-   * `'node-1 node-2'`. A label selector can stand for Pods or nodes. `DnsOutage` takes `'dns'`, and `RegistryOutage` takes a
-   * registry or `'all'`. A number is an index into the targets that exist at that moment. The index wraps around, and the fault is
+   * What the fault hits. Depending on the fault, this is a node, a controller, a Pod as `namespace/name`, or two nodes as `'node-1
+   * node-2'`. A label selector can stand for Pods or nodes. `DnsOutage` takes `'dns'`, and `RegistryOutage` takes a registry or `'all'`. A
+   * number is an index into the targets that exist at that moment. An index past the last target starts again at the first. The fault is
    * skipped if there is no target.
    * @example target: 'app=web'
    */
@@ -43,7 +43,7 @@ export interface Fault {
    */
   readonly delay?: Duration | undefined
   /**
-   * For `SpotReclaim`, the time until the node is removed. Its replacement joins `duration` later.
+   * For `SpotReclaim`, the time until the node is removed. A new node joins when `duration` has passed after that removal.
    * @defaultValue '2m'
    * @example notice: '30s'
    */

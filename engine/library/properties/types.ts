@@ -33,12 +33,14 @@ interface BecauseOption {
 /** The options of `always`, `never`, `eventually` and `eachWrite`. */
 interface JudgingOptions<Args extends readonly unknown[]> extends BecauseOption {
   /**
-   * A precondition. The property is judged only while it is true. A run in which it is never true has not exercised the property.
+   * A precondition. The property is judged only while the precondition is true. If the precondition is never true in a run, that run has
+   * not tested the property.
    * @example when: ({ get }) => get('job', 'migrate')?.status.succeeded
    */
   readonly when?: Predicate<Args> | undefined
   /**
-   * Describes a violation in your own words. By default, the message lists the values that the predicate read, and masks those of Secrets.
+   * Describes a violation in your own words. By default, the message lists the values that the predicate read, and masks the values that
+   * come from Secrets.
    * @example message: ({ list }) => `there are ${list('jobs').length} Jobs`
    */
   readonly message?: ((...args: Args) => string) | undefined

@@ -40,7 +40,7 @@ export interface VerifyOptions {
 export interface Verification {
   /** The cluster at the end of the run. */
   readonly cluster: Cluster
-  /** The descriptions of the properties that had something to judge, and of the situations that were reached. */
+  /** The descriptions of the properties that the run really tested. A property from `sometimes` is listed if its situation occurred. */
   readonly exercised: readonly string[]
   /** The descriptions of the other properties. They passed without being tested, for example because their `when` was never true. */
   readonly notExercised: readonly string[]

@@ -27,8 +27,8 @@ export interface TrafficOptions extends ClientOptions<Duration> {
    */
   readonly from?: string | undefined
   /**
-   * The time that the proxy takes to add or remove an endpoint. It applies only to an Ingress or a Gateway without a modelled
-   * controller.
+   * The time that the proxy takes to add or remove an endpoint. It applies only to an Ingress or a Gateway whose controller kubefold does
+   * not simulate.
    * @example endpointDelay: '3s'
    */
   readonly endpointDelay?: Duration | undefined
@@ -59,14 +59,17 @@ export type TrafficStep =
 export interface TrafficReport {
   /** The number of requests that were sent. */
   readonly sent: number
-  /** The number of requests that failed, after all their retries. A request counts from the time at which it is sent. */
+  /**
+   * The number of requests that failed, after all their retries. A failed request is counted at the time at which it was sent, and not when
+   * it failed.
+   */
   readonly failed: number
   /** The share of the requests that failed, from 0 to 1. It is 0 if nothing was sent. */
   readonly errorRate: number
   /** The number of successful requests per second. */
   readonly throughput: number
   /**
-   * Returns a quantile of the latency, in milliseconds. A failed request counts with the time until its failure. The result is 0 if
+   * Returns a quantile of the latency, in milliseconds. For a failed request, the latency is the time until it failed. The result is 0 if
    * nothing was sent.
    * @example traffic('shop').latency(0.99)
    */
@@ -88,8 +91,8 @@ export interface TrafficReport {
 /** The methods of a cluster that send and measure traffic. None of them lets time pass, so follow a change with `advance`. */
 export interface Traffic {
   /**
-   * Starts a source of traffic, which is a steady stream of users' requests. If a source has the same name, the new one replaces it
-   * and continues its statistics. An unknown host does not throw, but makes the requests fail.
+   * Starts a source of traffic, which is a steady stream of users' requests. If a source with this name already exists, the new source
+   * replaces it and continues its statistics. An unknown host does not throw, but makes the requests fail.
    * @example startTraffic({ name: 'shop', url: 'http://web/', rate: 200, timeout: '2s' })
    */
   readonly startTraffic: (source: TrafficOptions) => void
@@ -123,8 +126,8 @@ export interface Traffic {
    */
   readonly traffic: (name: string, window?: Duration) => TrafficReport
   /**
-   * Changes what requests cost, call and answer in the image rule that has this `match`. The change also applies to the containers
-   * that already run.
+   * Changes the image rule that has this `match`. You can change what a request costs, which servers it calls, and what the answer is. The
+   * change also applies to the containers that already run.
    * @example changeImage('ghcr.io/acme/db:*', { request: { latency: '3s' } })
    */
   readonly changeImage: (match: string, change: ServerChange) => void
