@@ -84,7 +84,7 @@ export const changeNotCheckedRule: Rule<ChangeNotCheckedCause> = {
   name: 'change-not-checked',
   severity: 'note',
   description:
-    'A change was not fully checked, because the old or the new manifests do not render, or the old ones do not run.',
+    'A change was not fully checked. Either the old or the new manifests could not be rendered, or the old manifests do not run in the simulated cluster.',
   why: 'The change may have effects that the report does not show. If a revision could not be rendered, the result can be inconclusive.',
   fix: 'Remove the cause that the message names, or pass the revision that your cluster runs to --base.',
   requires: ['base'],

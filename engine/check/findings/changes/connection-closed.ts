@@ -6,7 +6,7 @@ import type { Rule } from '../rule.ts'
 export const connectionClosedRule: Rule<FailedCallCause> = {
   name: 'connection-closed',
   severity: 'warning',
-  description: 'A change closes a connection to an address that a workload is still configured with.',
+  description: 'After a change, a workload can no longer reach an address that it is still configured to use.',
   why: 'The workload reached the address before the change. Afterwards its Pods may stay ready while their requests fail.',
   fix: 'Update the address in the same change, or keep the Service, the port or the NetworkPolicy rule that it needs.',
   requires: ['base'],

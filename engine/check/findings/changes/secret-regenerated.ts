@@ -38,7 +38,7 @@ export const secretRegeneratedRule: Rule<SecretRegeneratedCause> = {
   name: 'secret-regenerated',
   severity: 'warning',
   description: 'An upgrade replaces a generated value of a Secret.',
-  why: 'A chart that generates a password, for example with randAlphaNum, generates another at each upgrade. The old value is lost, while a database or a client may still expect it. If the value is a certificate, the finding is only a note.',
+  why: 'A chart that generates a password, for example with randAlphaNum, generates a new password at each upgrade. The old value is lost, while a database or a client may still expect it. If the value is a certificate, the finding is only a note.',
   fix: "Set the value explicitly, use an existing Secret, or keep the current value with Helm's lookup function.",
   requires: ['base'],
   describe: describeRegeneration,

@@ -73,7 +73,7 @@ export const upgradeOutageRule: Rule<UpgradeOutageCause> = {
   severity: 'error',
   description: 'A Service or a workload is unavailable during or after a change.',
   why: 'Requests fail while the change is deployed, and in some cases afterwards too. The finding is only a warning or a note if the outage lasts less than 5 seconds, or if it follows from a strategy that you chose, such as Recreate.',
-  fix: 'Keep the old Pods reachable until the new ones are ready. Change a selector, a port or a name in two releases: add the new one first, and remove the old one later.',
+  fix: 'Keep the old Pods reachable until the new ones are ready. To change a selector, a port or a name, use two releases: add the new value in the first, and remove the old value in the second.',
   requires: ['simulation', 'base'],
   describe: describeUpgradeOutage,
 }

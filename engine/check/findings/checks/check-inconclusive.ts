@@ -113,7 +113,7 @@ export const checkInconclusiveRule: Rule<InconclusiveCause> = {
   name: 'check-inconclusive',
   severity: 'warning',
   description: 'The runs of a Check did not test one of its expectations or faults.',
-  why: 'The Check neither passed nor failed. For example, an expectation that applies only when a node is down proves nothing if no node went down in any run. Neither does one that depends on something that kubefold does not simulate.',
+  why: 'The Check neither passed nor failed. For example, an expectation that applies only when a node is down proves nothing if no node went down in any run. An expectation also proves nothing if it depends on something that kubefold does not simulate.',
   fix: 'Add the steps or faults that make the condition true, correct the condition, or allow more runs.',
   requires: ['check-file'],
   describe: describeInconclusiveCheck,

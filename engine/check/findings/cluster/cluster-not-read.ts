@@ -49,6 +49,6 @@ export const clusterNotReadRule: Rule<ClusterNotReadCause> = {
   severity: 'note',
   description: 'With --context or a snapshot, kubefold could not read or use some information about your cluster.',
   why: 'kubefold goes on without that information, so the real cluster may reject what passes here. The result is inconclusive if kubefold could not read the running versions of the objects in your manifests, or the limits of their namespaces.',
-  fix: 'Grant the permission to read it, or take the snapshot again.',
+  fix: 'Grant the permission to read what the message names, or take the snapshot again.',
   describe: describeClusterNotRead,
 }

@@ -80,7 +80,8 @@ function describeHookFailed(cause: HookFailedCause): FindingText {
 export const hookFailedRule: Rule<HookFailedCause> = {
   name: 'hook-failed',
   severity: 'error',
-  description: 'A hook or a sync wave cannot finish on a first installation, or a hook that Pods need is deleted.',
+  description:
+    'A hook or a sync wave cannot finish on a first installation. The rule also reports an object, such as a Secret, that is created as a hook and then deleted, although Pods still need it.',
   why: 'The installation stops at that step, although upgrades of a running release may work. For example, a pre-install Job cannot use a Secret that Helm creates only after the Job. With Argo CD, a step that cannot finish is an error if it refers to an object of a later step, and otherwise a warning.',
   fix: 'Create what the step needs in an earlier hook or wave, or run the step later. If Pods need an object that is a hook, remove hook-succeeded from its delete policy.',
   describe: describeHookFailed,

@@ -30,7 +30,7 @@ export const imageNotCheckedRule: Rule<ImageNotCheckedCause> = {
   name: 'image-not-checked',
   severity: 'note',
   description: 'A registry refused the login, limited the rate of requests or did not answer.',
-  why: 'It is not known whether the image exists and can start. The workload was checked as without --fetch-images.',
+  why: 'It is not known whether the image exists and can start. The workload was checked as if you had not passed --fetch-images.',
   fix: NO_ANSWER_FIX,
   requires: ['fetch-images'],
   describe: ({ type, images }) => ({

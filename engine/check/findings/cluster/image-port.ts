@@ -30,7 +30,7 @@ export const imagePortRule: Rule<ImagePortCause> = {
   severity: 'warning',
   description: "A probe or a Service uses a port that neither the image exposes nor the Pod's configuration mentions.",
   why: 'If nothing listens there, the probe fails or connections to the Service are refused.',
-  fix: 'Use a port that the image exposes, or configure the program to listen on this one.',
+  fix: 'Use a port that the image exposes, or configure the program to listen on the port that the probe or Service uses.',
   requires: ['fetch-images'],
   describe: describeImagePort,
 }

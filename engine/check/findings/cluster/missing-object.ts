@@ -210,7 +210,7 @@ export const missingObjectRule: Rule<MissingObjectCause> = {
   name: 'missing-object',
   severity: 'error',
   description: 'A manifest refers to an object that is not in the input, or that a change deletes.',
-  why: 'A Pod does not start without its ConfigMap, Secret, PersistentVolumeClaim or ServiceAccount. An object that is not in your files may still exist in your cluster, so kubefold reports an error only if it has a reason to think otherwise. For example, your files have an object with almost the same name, your change deletes the object, or you have listed what the cluster has under cluster.existing.',
+  why: 'A Pod does not start without its ConfigMap, Secret, PersistentVolumeClaim or ServiceAccount. An object that is not in your files may still exist in your cluster, so kubefold reports an error only if it has a reason to think that the object is really missing. For example, your files have an object with almost the same name, your change deletes the object, or you have listed what the cluster has under cluster.existing.',
   fix: 'Correct the name, or add the object to the manifests. If your cluster already has it, name it under cluster.assume in kubefold.yaml.',
   describe: describeMissingObject,
 }

@@ -45,7 +45,7 @@ export const noEndpointsRule: Rule<NoEndpointsCause> = {
   name: 'no-endpoints',
   severity: 'error',
   description: 'The selector of a Service matches no Pod.',
-  why: 'The Service has no endpoints, so every request to it fails. Its Pods may be deployed separately, so kubefold reports an error only if it has a reason to think otherwise, such as a workload in your files whose labels almost match.',
+  why: 'The Service has no endpoints, so every request to it fails. Its Pods may be deployed separately, so kubefold reports an error only if it has a reason to think that the selector is wrong, such as a workload in your files whose labels almost match.',
   fix: "Set the selector to labels of the workload's Pod template. If the Pods are deployed separately, name the Endpoints of the Service under cluster.assume in kubefold.yaml.",
   requires: ['simulation'],
   describe: describeNoEndpoints,

@@ -48,7 +48,7 @@ export const notReadyRule: Rule<NotReadyCause> = {
   name: 'not-ready',
   severity: 'error',
   description: 'An object does not become ready.',
-  why: 'Its Pods cannot be scheduled, pull their image, start or pass their probes, or it waits for something else that never comes.',
+  why: "Usually the object's Pods cannot be scheduled, pull their image, start or pass their probes. The object may also be waiting for something else that never comes.",
   fix: 'Correct the root cause that the message names. If the object is only slow, allow more time with --timeout.',
   requires: ['simulation'],
   describe: describeNotReady,

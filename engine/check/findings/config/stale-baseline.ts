@@ -28,7 +28,7 @@ export const staleBaselineRule: Rule<StaleBaselineCause> = {
   name: 'stale-baseline',
   severity: 'note',
   description: 'A finding that the baseline accepts no longer occurs.',
-  why: 'The baseline is the file of accepted findings that --write-baseline writes. Its entry would hide the finding if it came back.',
+  why: 'The baseline is the file of accepted findings that --write-baseline writes. If the problem came back, the outdated entry would hide it.',
   fix: FIX,
   describe: (cause) => {
     if (cause.type === 'old-format') return OLD_FORMAT

@@ -34,7 +34,7 @@ export const unusedIgnoreRule: Rule<UnusedIgnoreCause> = {
   severity: 'warning',
   description:
     'An entry under "ignore" or "severity" in kubefold.yaml, or an ignore.kubefold annotation, matches no finding.',
-  why: 'It is misspelt or no longer needed, and may hide a later finding. For an annotation, the finding is only a note.',
+  why: 'The entry or annotation is misspelt or no longer needed, and it could hide a real problem later. An unused annotation is reported only as a note.',
   fix: 'Remove it, or correct its rule, object or path.',
   describe: describeUnusedIgnore,
 }

@@ -42,7 +42,7 @@ export const addressConflictRule: Rule<AddressConflictCause> = {
   severity: 'error',
   description:
     'Two applications that are deployed to the same cluster claim the same node port, load balancer address, or host and path.',
-  why: 'The API server allocates a node port only once. The other conflicts are warnings, because their outcome depends on the load balancer or on the Ingress or Gateway controller.',
+  why: 'The API server allocates a node port only once, so it rejects the second Service. A conflict over an address, or over a host and path, is only a warning, because its outcome depends on the load balancer or on the Ingress or Gateway controller.',
   fix: 'Give each application its own port, address, host or path.',
   describe: describeAddressConflict,
 }

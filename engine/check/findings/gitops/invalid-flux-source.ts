@@ -52,8 +52,8 @@ export const invalidFluxSourceRule: Rule<InvalidFluxSourceCause> = {
   name: 'invalid-flux-source',
   severity: 'error',
   description:
-    'A HelmRepository or an OCIRepository has a URL that Flux refuses, or a chart that does not match its tag or digest.',
-  why: 'Flux deploys nothing from it. A wrong digest in the index of a Helm repository is only a warning, because Flux does not compare it.',
-  fix: 'Use "type: oci" with oci:// URLs and only with them, and put a tag or a digest in spec.ref.',
+    "A HelmRepository or an OCIRepository has a URL that Flux refuses. The rule also reports a downloaded chart whose version differs from the tag in spec.ref, or whose digest differs from the digest in the repository's index.yaml.",
+  why: 'Flux deploys nothing from a source with such a URL or tag. A wrong digest in index.yaml is only a warning, because Flux installs the chart without checking the digest.',
+  fix: 'In a HelmRepository, set "type: oci" if the URL starts with oci://, and leave it out otherwise. In an OCIRepository, put the tag or digest in spec.ref, and not in the URL. Push a chart under a tag that equals its version.',
   describe: describeInvalidFluxSource,
 }

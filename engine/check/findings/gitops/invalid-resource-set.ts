@@ -69,7 +69,7 @@ export const invalidResourceSetRule: Rule<InvalidResourceSetCause> = {
   name: 'invalid-resource-set',
   severity: 'error',
   description: 'The Flux Operator cannot build or apply the objects of a ResourceSet.',
-  why: 'The ResourceSet does not become ready. It is only a warning if files outside the input may complete the ResourceSet.',
+  why: 'The ResourceSet does not become ready. The finding is only a warning if files outside the input may complete the ResourceSet.',
   fix: "Give each entry of the ResourceSet's inputs all the keys that its templates read. Read an optional key with the template function get.",
   describe: describeInvalidResourceSet,
 }

@@ -33,7 +33,7 @@ function describeInvalidTemplate(cause: InvalidTemplateCause): FindingText {
 export const invalidTemplateRule: Rule<InvalidTemplateCause> = {
   name: 'invalid-template',
   severity: 'error',
-  description: 'The template of an ApplicationSet gives no valid Application.',
+  description: 'The template of an ApplicationSet does not produce a valid Application.',
   why: 'The template cannot be rendered, or gives an invalid or repeated name, so Argo CD does not create the Application.',
   fix: 'Check the names of the parameters, and give each Application its own valid name.',
   describe: describeInvalidTemplate,

@@ -32,7 +32,7 @@ export const missingDependencyRule: Rule<MissingDependencyCause> = {
   name: 'missing-dependency',
   severity: 'error',
   description: 'An entry of dependsOn names a Flux object that is not deployed to the cluster.',
-  why: 'Flux waits for it forever, and never applies the dependent object. It is a warning if the dependency may be deployed from outside the input.',
+  why: 'Flux waits for it forever, and never applies the dependent object. The finding is only a warning if the dependency may be deployed from outside the input.',
   fix: 'Correct the name or the namespace, deploy the dependency, or name it under cluster.assume in kubefold.yaml.',
   describe: describeMissingDependency,
 }

@@ -51,7 +51,7 @@ export const missingSourceRule: Rule<MissingSourceCause> = {
   name: 'missing-source',
   severity: 'error',
   description: 'A Flux object refers to a source that is not deployed to its cluster.',
-  why: 'Flux waits for the source, and deploys nothing from it. It is a warning if the source may have been created outside the input.',
+  why: 'Flux waits for the source, and deploys nothing from it. The finding is only a warning if the source may have been created outside the input.',
   fix: 'Correct the name, kind or namespace of the reference, deploy the source, or name it under cluster.assume in kubefold.yaml.',
   describe: describeMissingSource,
 }

@@ -97,7 +97,7 @@ export const pathNotFoundRule: Rule<PathNotFoundCause> = {
   name: 'path-not-found',
   severity: 'error',
   description: 'A Flux or Argo CD object, or a helm command, names a folder or a file that its source does not have.',
-  why: "The tool cannot build the source, and deploys nothing from it. The finding is only a warning if a pattern of an ApplicationSet's generator matches nothing. A missing values file of a helm command is a warning too, because a person may create that file before running the command.",
+  why: "The tool cannot build the source, and deploys nothing from it. Two cases are only warnings. The first is a path pattern in an ApplicationSet's generator that matches nothing. The second is a missing values file of a helm command, because a person may create that file before running the command.",
   fix: 'Correct the path, or create the folder or the file.',
   describe: describePathNotFound,
 }

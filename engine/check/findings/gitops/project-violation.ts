@@ -73,8 +73,8 @@ export const projectViolationRule: Rule<ProjectViolationCause> = {
   name: 'project-violation',
   severity: 'error',
   description:
-    'The AppProject of an Application is missing, or does not permit its repository, destination or objects.',
-  why: 'Argo CD then refuses the whole sync. A project permits no cluster-scoped kind unless it lists it.',
-  fix: 'Permit it in the AppProject, or correct the Application.',
+    "An Application names an AppProject that is missing, or that does not permit the Application's repository, destination or objects.",
+  why: 'Argo CD then refuses the whole sync. A cluster-scoped kind is permitted only if the AppProject lists that kind.',
+  fix: 'Change the AppProject to permit what the message names, or correct the Application.',
   describe: (cause) => (cause.type === 'missing-project' ? describeMissingProject(cause) : describeNotPermitted(cause)),
 }

@@ -99,7 +99,7 @@ export const reconciliationBlockedRule: Rule<ReconciliationBlockedCause> = {
   severity: 'error',
   description:
     'A Flux Kustomization or HelmRelease builds, but Flux cannot apply it as intended, or it never becomes ready.',
-  why: 'Flux tries the objects of a Kustomization in a dry run first, and one that fails holds back the others. A Kustomization that is not ready also holds back all that depend on it. The finding is a warning if something outside your files may supply what is missing.',
-  fix: 'Supply what the message names, such as decryption, a permission, a Namespace or a CRD. List only objects that exist under healthChecks.',
+  why: 'Flux tries the objects of a Kustomization in a dry run first, and if one object fails, Flux does not apply the others. A Kustomization that is not ready also holds back every Kustomization that depends on it. The finding is a warning if something outside your files may supply what is missing.',
+  fix: 'Supply what the message names, such as decryption, a permission, a Namespace or a CRD. Under healthChecks, list only objects that exist.',
   describe: (cause) => ({ ...describeObstacle(cause), doubt: !cause.isCertain && doubtOf(cause) }),
 }

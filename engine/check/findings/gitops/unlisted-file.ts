@@ -25,7 +25,7 @@ const describeUnlistedFile = ({ fileName, missing }: UnlistedFileCause): Finding
 export const unlistedFileRule: Rule<UnlistedFileCause> = {
   name: 'unlisted-file',
   severity: 'warning',
-  description: 'A manifest lies beside a kustomization that does not list it.',
+  description: 'A manifest is in the folder of a kustomization, but the kustomization does not list it.',
   why: 'kustomize builds only the listed files, so the manifest is not deployed.',
   fix: 'Add it to resources, or delete it. To keep it without deploying it, list it in a comment.',
   describe: describeUnlistedFile,

@@ -24,7 +24,7 @@ export const fixedNameRule: Rule<FixedNameCause> = {
   name: 'fixed-name',
   severity: 'warning',
   description: 'A chart names its workloads after the release, but gives another object a fixed name.',
-  why: 'The object belongs to the first release, so Helm refuses to install a second one beside it.',
+  why: 'The object belongs to the first release, so Helm refuses to install a second release of the chart beside the first.',
   fix: "Build the name from .Release.Name or the chart's fullname helper.",
   describe: describeFixedName,
 }

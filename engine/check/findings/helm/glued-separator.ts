@@ -40,7 +40,7 @@ export const gluedSeparatorRule: Rule<GluedSeparatorCause> = {
   name: 'glued-separator',
   severity: 'warning',
   description: 'A template renders a "---" that is not on a line of its own.',
-  why: 'If "---" follows other text on its line, it does not separate two documents, so an object is lost or the dashes become part of a value. If other text follows it, Helm installs the chart, but helm lint fails.',
+  why: 'If "---" follows other text on its line, it does not separate two documents, so an object is lost or the dashes become part of a value. If "---" starts its line and other text comes after it, Helm installs the chart, but helm lint fails.',
   fix: 'Keep the line breaks around "---": write "}}" instead of "-}}" before it, and "{{" instead of "{{-" after it.',
   describe: describeGluedSeparator,
 }

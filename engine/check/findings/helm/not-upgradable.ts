@@ -50,7 +50,7 @@ export const notUpgradableRule: Rule<NotUpgradableCause> = {
   name: 'not-upgradable',
   severity: 'warning',
   description: 'A chart installs, but cannot be upgraded to its own next version.',
-  why: 'An immutable field, such as a selector, depends on the version of the chart, or the templates fail on an upgrade. The first upgrade is then rejected.',
+  why: 'The first upgrade of the release fails. Either an immutable field, such as a selector, changes with the version of the chart, or the templates do not render during an upgrade.',
   fix: 'Keep versions and random values out of selectors and other immutable fields.',
   describe: describeNotUpgradable,
 }

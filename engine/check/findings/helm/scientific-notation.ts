@@ -24,7 +24,8 @@ const describeScientificNotation = ({ field, values }: ScientificNotationCause):
 export const scientificNotationRule: Rule<ScientificNotationCause> = {
   name: 'scientific-notation',
   severity: 'warning',
-  description: 'A template prints a large integer of the values in scientific notation, such as 1.048576e+06.',
+  description:
+    "A template prints a large integer from the chart's values in scientific notation, such as 1.048576e+06.",
   why: 'The API server accepts the text, but a program that expects an integer refuses or misreads it.',
   fix: 'Pipe the value to int64 or toJson, or quote it in the values file.',
   describe: describeScientificNotation,

@@ -53,7 +53,7 @@ export const undefinedFieldRule: Rule<UndefinedFieldCause> = {
   name: 'undefined-field',
   severity: 'warning',
   description: 'A template of a chart reads a field that does not exist.',
-  why: 'Helm prints nothing for a missing field, and fails if the template reads a field inside it. kubefold looks at every branch of the template, including those that your values do not reach.',
-  fix: 'Correct the name. Values are under .Values, and inside "with" and "range" under $.Values.',
+  why: 'If .Values.a is missing, Helm prints nothing for it, and fails if the template reads .Values.a.b. kubefold looks at every branch of the template, including those that your values do not reach.',
+  fix: 'Correct the name. Read a value as .Values.NAME, or as $.Values.NAME inside a "with" or "range" block.',
   describe: describeUndefinedField,
 }

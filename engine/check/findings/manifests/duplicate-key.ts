@@ -46,7 +46,7 @@ export const duplicateKeyRule: Rule<DuplicateKeyCause> = {
   name: 'duplicate-key',
   severity: 'warning',
   description: 'A YAML mapping has the same key twice.',
-  why: 'kubectl and Helm keep the last value and silently drop the first. kustomize rejects the file. In the output of a HelmRelease it is an error, because Flux fails.',
+  why: 'kubectl and Helm keep the last value and silently drop the first. kustomize rejects the file. If the chart of a HelmRelease renders a duplicate key, the finding is an error, because Flux fails to install the release.',
   fix: 'Remove or merge one of the two. If the keys belong to different objects, separate them with a "---" line.',
   describe: describeDuplicateKey,
 }

@@ -31,7 +31,7 @@ export const duplicateObjectRule: Rule<DuplicateObjectCause> = {
   name: 'duplicate-object',
   severity: 'error',
   description: 'An object is defined twice.',
-  why: 'The definition that is applied last overwrites the other. For a Namespace, in a `crds/` folder, and in an Argo CD Application, this is only a warning.',
+  why: 'The definition that is applied last overwrites the other. The finding is only a warning if the object is a Namespace, is in a `crds/` folder, or is deployed by an Argo CD Application.',
   fix: 'Rename or remove one of the two.',
   describe: (cause) => ({ ...describeDuplicateObject(cause), ...(cause.isIdentical && { isAdvice: true }) }),
 }

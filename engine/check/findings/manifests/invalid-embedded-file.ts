@@ -28,7 +28,7 @@ export const invalidEmbeddedFileRule: Rule<InvalidEmbeddedFileCause> = {
   name: 'invalid-embedded-file',
   severity: 'warning',
   description: 'A file in a ConfigMap or Secret is not valid JSON, YAML, TOML or XML.',
-  why: 'The API server accepts any text, but the program that reads the file fails to start, or keeps its old configuration. kubefold takes the format from the name of the key, such as settings.json. With --base, it also reports a value that was valid in one of these formats before your change.',
+  why: 'The API server accepts any text, but the program that reads the file fails to start, or keeps its old configuration. kubefold takes the format from the name of the key, such as settings.json. With --base, kubefold also reports a value under any other key, if the value was valid in one of these formats before your change and no longer is.',
   fix: 'Correct the syntax. If the program reads a more lenient dialect, ignore the rule for this object.',
   describe: describeInvalidFile,
 }

@@ -55,7 +55,7 @@ export const invalidPromqlRule: Rule<InvalidPromqlCause> = {
   name: 'invalid-promql',
   severity: 'warning',
   description: 'A query in a PrometheusRule, a rule file or a Grafana dashboard does not parse.',
-  why: 'Prometheus loads none of the rules of that file, so their alerts never fire. A panel shows an error instead of data.',
+  why: 'If the query is in a rule, Prometheus loads none of the rules of that file, so their alerts never fire. If it is in a dashboard, the panel shows an error instead of data.',
   fix: 'Correct the query.',
   describe: describeInvalidQuery,
 }

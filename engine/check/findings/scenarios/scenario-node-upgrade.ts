@@ -6,8 +6,8 @@ export const scenarioNodeUpgradeRule: Rule<ScenarioCause> = {
   name: 'scenario-node-upgrade',
   severity: 'error',
   description:
-    'A workload is unavailable while every node is replaced, blocks that upgrade, or does not recover from it.',
-  why: 'A managed cluster upgrades a node by replacing it. Only a PodDisruptionBudget makes it wait for the evicted Pods before it drains the next node.',
+    'An upgrade replaces the nodes one after another. A workload is unavailable during that upgrade, blocks it, or does not recover afterwards.',
+  why: 'A managed cluster upgrades a node by replacing it. Without a PodDisruptionBudget, the upgrade drains the next node without waiting until the evicted Pods have ready replacements.',
   fix: 'Run at least two replicas, with a readinessProbe and a PodDisruptionBudget that allows one eviction. Do not tie a Pod or its volume to one node.',
   requires: ['simulation'],
   describe: describeScenarioCause,

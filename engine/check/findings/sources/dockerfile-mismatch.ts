@@ -28,8 +28,9 @@ function describeDockerfileMismatch(cause: DockerfileMismatchCause): FindingText
 export const dockerfileMismatchRule: Rule<DockerfileMismatchCause> = {
   name: 'dockerfile-mismatch',
   severity: 'warning',
-  description: "A container's ports or runAsNonRoot contradict the repository's Dockerfile for its image.",
-  why: 'The container does not start, or gets no traffic. kubefold takes a Dockerfile to be that of an image if the image is named after the folder of the Dockerfile, or after the repository.',
+  description:
+    'A container contradicts the Dockerfile in your repository that builds its image. Either its ports differ from those in EXPOSE, or it sets runAsNonRoot although the Dockerfile runs as root or gives USER as a name.',
+  why: "The container does not start, or gets no traffic. kubefold assumes that a Dockerfile builds an image if the image has the name of the Dockerfile's folder, or the name of the repository.",
   fix: "Use the port of the Dockerfile's EXPOSE in the manifest. With runAsNonRoot, set runAsUser, or give USER a number other than 0.",
   describe: describeDockerfileMismatch,
 }

@@ -89,7 +89,7 @@ export const kustomizeBuildRule: Rule<KustomizeBuildCause> = {
   name: 'kustomize-build',
   severity: 'error',
   description: 'A kustomization cannot be built.',
-  why: 'Nothing of it is deployed. The result is inconclusive if the build needs a remote base that has not been fetched, or a feature that kubefold lacks.',
+  why: 'None of its objects is deployed. The result is inconclusive if the build needs a remote base that has not been fetched, or a feature that kubefold lacks.',
   fix: 'Correct the entry that the message names. For a remote base, add --fetch.',
   describe: describeKustomizeBuild,
 }

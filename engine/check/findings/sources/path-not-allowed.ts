@@ -32,7 +32,7 @@ function describePathNotAllowed(cause: PathNotAllowedCause): FindingText {
 export const pathNotAllowedRule: Rule<PathNotAllowedCause> = {
   name: 'path-not-allowed',
   severity: 'warning',
-  description: 'A source refers to a file outside the repository, which is not read.',
+  description: 'A source refers to a file outside the repository, and kubefold does not read that file.',
   why: 'kubefold reads only the repository, so that untrusted input cannot expose other files. The result is inconclusive.',
   fix: 'Move the file into the repository, or remove the reference to it.',
   describe: describePathNotAllowed,

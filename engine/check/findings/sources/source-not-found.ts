@@ -15,7 +15,7 @@ export const sourceNotFoundRule: Rule<SourceNotFoundCause> = {
   name: 'source-not-found',
   severity: 'error',
   description: 'The server says that a remote chart, version, revision or file does not exist.',
-  why: 'The deployment tool cannot download it either. Some servers give the same answer for a private source.',
+  why: 'The deployment tool cannot download it either. The source may also be private, because some servers answer "not found" to a client that has no access.',
   fix: 'Correct the name or the version. If the source is private, check your credentials.',
   describe: ({ subject, source, error }) => ({
     message: `${subject} needs ${sourceText(source)}: ${error}`,

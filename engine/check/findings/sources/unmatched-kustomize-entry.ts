@@ -19,7 +19,7 @@ export const unmatchedKustomizeEntryRule: Rule<UnmatchedEntryCause> = {
   name: 'unmatched-kustomize-entry',
   severity: 'warning',
   description:
-    'In a kustomization, an entry under images or the target of a patch matches nothing, although a similar image or resource exists.',
+    'In a kustomization, an entry under "images" matches no image, or the target of a patch matches no resource. A similar image or resource exists, so the entry is probably a mistake.',
   why: 'kustomize skips the entry without an error, so the resource is deployed without the new image or the patch.',
   fix: 'Use the name, the kind and the API version that the resource has at this step of the build.',
   describe: describeUnmatchedEntry,

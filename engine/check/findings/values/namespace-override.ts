@@ -34,7 +34,8 @@ function describeNamespaceOverride(cause: NamespaceOverrideCause): FindingText {
 export const namespaceOverrideRule: Rule<NamespaceOverrideCause> = {
   name: 'namespace-override',
   severity: 'warning',
-  description: 'With namespaceOverride, an object or a reference stays in the namespace of the release.',
+  description:
+    "The value namespaceOverride should move a chart's objects to another namespace, but one object or reference still uses the namespace of the release.",
   why: 'The objects of the chart are split between two namespaces, and references between them break.',
   fix: 'Use the same helper for the namespace in every object and reference.',
   describe: describeNamespaceOverride,

@@ -75,7 +75,7 @@ function downgradeOf({ type, suggestion, isBlank, isFromSetFlag }: UnreadValueCa
 export const unreadValueRule: Rule<UnreadValueCause> = {
   name: 'unread-value',
   severity: 'warning',
-  description: 'No template of a chart reads a value that is given to it.',
+  description: "You give a value to a chart, but none of the chart's templates reads that value.",
   why: 'The setting has no effect. The chart may have renamed or removed the key.',
   fix: "Look up the key in the chart's values.yaml, and rename or remove it.",
   describe: (cause) => ({ ...describeUnreadValue(cause), ...downgradeOf(cause) }),

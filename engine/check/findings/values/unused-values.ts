@@ -23,7 +23,7 @@ function describeUnusedValues(cause: UnusedValuesCause): FindingText {
 export const unusedValuesRule: Rule<UnusedValuesCause> = {
   name: 'unused-values',
   severity: 'warning',
-  description: 'Helm values or flags are given that nothing uses.',
+  description: 'You give Helm values, or flags for Helm, that are not used for any chart.',
   why: 'Flags such as --values have no effect if no chart is checked. Argo CD ignores helm.values if helm.valuesObject is set.',
   fix: 'Name the folder of a chart, or remove the flags. In an Application, move the values to valuesObject.',
   describe: describeUnusedValues,

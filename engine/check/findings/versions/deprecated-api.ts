@@ -38,7 +38,7 @@ export const deprecatedApiRule: Rule<DeprecatedApiCause> = {
   name: 'deprecated-api',
   severity: 'warning',
   description: 'A manifest uses an API or a field that the target version of Kubernetes has deprecated.',
-  why: 'It still works, but a later version may remove it. It is a note if only the API reference marks it as deprecated.',
+  why: 'It still works, but a later version may remove it. The finding is only a note for a field that the API reference marks as deprecated.',
   fix: 'Move to the replacement before you upgrade the cluster.',
   describe: describeDeprecatedApi,
 }

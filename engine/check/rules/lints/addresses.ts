@@ -177,7 +177,7 @@ export const ADDRESSES: Lints = {
   'unknown-service-address': {
     subject: 'Pod',
     description:
-      'An address in a variable, an argument or a mounted ConfigMap does not resolve, or its Service lacks the port.',
+      'A variable, an argument or a mounted ConfigMap holds an address that cannot be reached. Either the host name does not resolve, or it names a Service that does not have the port in the address.',
     why: 'The application cannot connect to this address.',
     fix: 'Correct the address, or add the Service.',
     field: 'spec',
@@ -186,7 +186,7 @@ export const ADDRESSES: Lints = {
   'blocked-connection': {
     subject: 'Pod',
     description:
-      'NetworkPolicies drop the connection to an address that a workload is configured with, or its DNS lookup.',
+      'A workload is configured to connect to an address, but NetworkPolicies block the connection or the DNS lookup of that address.',
     why: 'The packets are dropped, so the application times out.',
     fix: 'Add a rule that allows the connection.',
     field: 'spec',

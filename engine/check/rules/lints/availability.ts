@@ -108,7 +108,8 @@ export const AVAILABILITY: Lints = {
   'blocked-drain-at-min-replicas': {
     formerName: 'blocked-drain-at-night',
     subject: 'PodDisruptionBudget',
-    description: "A PodDisruptionBudget allows no eviction at the HorizontalPodAutoscaler's minReplicas.",
+    description:
+      'A PodDisruptionBudget allows no eviction once a HorizontalPodAutoscaler has scaled the workload down to minReplicas.',
     why: 'While load is low, draining a node that runs one of these Pods never finishes.',
     fix: 'Use maxUnavailable instead of minAvailable, or raise minReplicas.',
     field: 'spec.minAvailable',
@@ -126,7 +127,7 @@ export const AVAILABILITY: Lints = {
   },
   'several-budgets': {
     subject: 'Pod',
-    description: 'More than one PodDisruptionBudget selects a Pod.',
+    description: 'Two or more PodDisruptionBudgets select the same Pod.',
     why: 'The Eviction API refuses to evict such a Pod, so draining its node never finishes.',
     fix: 'Remove one of the budgets, or make their selectors disjoint.',
     field: 'metadata.labels',

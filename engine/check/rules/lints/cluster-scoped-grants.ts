@@ -117,7 +117,7 @@ export const CLUSTER_SCOPED_GRANTS: Lints = {
   'cluster-resource-in-role-binding': {
     subject: 'RoleBinding',
     description: 'Permissions for a cluster-scoped resource, such as nodes, are granted only through a RoleBinding.',
-    why: 'A RoleBinding applies only to requests in its namespace, so the API server denies those for this resource.',
+    why: 'A RoleBinding applies only to requests in its namespace, so the API server denies requests for a cluster-scoped resource.',
     fix: 'Grant these rules with a ClusterRole and a ClusterRoleBinding, or remove them if they are not needed.',
     field: 'roleRef.name',
     check: clusterScopedGrants,

@@ -122,7 +122,7 @@ export const CONFIGURATION: Lints = {
     formerName: 'locked-out-webhook',
     subject: 'WebhookConfiguration',
     description: 'An admission webhook that fails closed intercepts the creation of its own Pods.',
-    why: 'Once all its Pods are gone, neither they nor any other matching Pod can be created.',
+    why: 'Once all Pods of the webhook are gone, the API server rejects their replacements, and every other Pod that the webhook matches.',
     fix: "Exclude the webhook's namespace with a namespaceSelector, or set failurePolicy: Ignore.",
     field: 'webhooks',
     check: ({ webhooks = [] }, { lintInput }) =>

@@ -69,7 +69,8 @@ function unusedConfiguredPort(pod: Pod, { lintInput, manifest }: LintContext): L
 export const CONFIGURED_PORTS: Lints = {
   'configured-port-mismatch': {
     subject: 'Pod',
-    description: 'A variable such as PORT or a flag sets the port of a server, and its Services forward to another.',
+    description:
+      "A flag, or a variable such as PORT, tells a server which port to listen on, but the server's Services forward to a different port.",
     why: 'If the program reads this setting, connections to the Service are refused.',
     fix: 'Use the same port in the setting, in containerPort and in targetPort.',
     field: 'spec',

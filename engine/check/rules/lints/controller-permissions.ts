@@ -91,7 +91,7 @@ export const CONTROLLER_PERMISSIONS: Lints = {
   'leader-election-denied': {
     subject: 'Container',
     description:
-      'A container enables leader election, but its ServiceAccount may not use a Lease or another lock object.',
+      'A container enables leader election, but RBAC does not allow its ServiceAccount to use a Lease or any other lock object.',
     why: 'The controller never becomes the leader, so its Pod runs and does nothing.',
     fix: 'Allow get, create and update on leases in the API group coordination.k8s.io, or turn leader election off.',
     field: 'args',
@@ -99,7 +99,8 @@ export const CONTROLLER_PERMISSIONS: Lints = {
   },
   'unreadable-custom-resources': {
     subject: 'CustomResourceDefinition',
-    description: 'An operator is installed with its CRDs and roles, but may not read any of its custom resources.',
+    description:
+      'An operator is installed with its CRDs and roles, but those roles do not allow it to read any of its custom resources.',
     why: 'The API server denies its list and watch requests, so it never reconciles them.',
     fix: "Allow get, list and watch on the custom resources in a role that is bound to the operator's ServiceAccount.",
     field: 'spec.group',

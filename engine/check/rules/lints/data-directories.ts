@@ -202,7 +202,7 @@ export const DATA_DIRECTORY_LINTS: Lints = {
   'data-not-on-volume': {
     subject: 'Container',
     description:
-      'A well-known image keeps its data in a directory that it declares as a VOLUME, but your volume is mounted at a parent of it or beside it.',
+      'Your volume is not mounted at the directory in which a well-known image keeps its data, and which the image declares as a VOLUME. It is mounted at a parent directory or a neighbouring directory instead.',
     why: 'containerd mounts an anonymous volume at each VOLUME that has no mount of its own, and deletes it with the container.',
     fix: "Mount the volume at exactly the path of the image's VOLUME.",
     field: 'volumeMounts',

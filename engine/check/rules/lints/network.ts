@@ -22,7 +22,8 @@ export const NETWORK: Lints = {
   },
   'undeclared-target-port': {
     subject: 'Service',
-    description: 'The Pods of a Service declare ports, and the Service forwards to none of them.',
+    description:
+      'The Pods of a Service declare container ports, but no targetPort of the Service is among those ports.',
     why: 'If the declared ports are right, connections to the Service are refused.',
     fix: 'Correct targetPort, which defaults to port, or declare the port in the container.',
     field: 'spec.ports',
@@ -39,7 +40,7 @@ export const NETWORK: Lints = {
   'service-selects-other-pods': {
     subject: 'Service',
     description:
-      'The selector of a Service also matches Pods that lack its target port, or that use the name of that port for another one.',
+      "The selector of a Service matches more Pods than intended. The extra Pods do not declare the Service's targetPort, or they give the same port name to a different port number.",
     why: 'Those Pods become endpoints too, so a share of the connections is refused.',
     fix: 'Add a label to the selector that only the intended Pods have.',
     field: 'spec.selector',
@@ -75,7 +76,7 @@ export const NETWORK: Lints = {
   },
   'wrong-certificate': {
     subject: 'Ingress',
-    description: 'The TLS certificate of an Ingress does not cover one of its hosts.',
+    description: 'An Ingress serves a host that its TLS certificate does not cover.',
     why: 'Clients reject the connection because the host name does not match.',
     fix: 'Issue a certificate that lists this host as a subject alternative name.',
     field: 'spec.tls',
@@ -119,7 +120,8 @@ export const NETWORK: Lints = {
   'blocked-dns': {
     formerName: 'forbidden-names',
     subject: 'NetworkPolicy',
-    description: 'A NetworkPolicy allows some egress, but no policy allows DNS.',
+    description:
+      'A NetworkPolicy limits the egress of some Pods to certain destinations, and no policy lets those Pods reach DNS.',
     why: 'The Pods cannot resolve any name, not even those of the Services that they may connect to.',
     fix: `Add this rule to spec.egress: \`${flowYaml(DNS_EGRESS_RULE)}\`.`,
     field: 'spec.egress',
@@ -127,7 +129,7 @@ export const NETWORK: Lints = {
   },
   'unknown-peer': {
     subject: 'NetworkPolicy',
-    description: 'A rule of a NetworkPolicy selects no Pod.',
+    description: 'The `from` or `to` selector in a rule of a NetworkPolicy matches no Pod.',
     why: 'The rule allows no traffic, so the intended peer is blocked.',
     fix: "Use labels of the peer's Pods, and add a namespaceSelector if they are in another namespace.",
     field: 'spec',
@@ -136,9 +138,9 @@ export const NETWORK: Lints = {
   },
   'no-policy': {
     subject: 'Pod',
-    description: 'No NetworkPolicy selects a Pod.',
+    description: 'A Pod is not selected by any NetworkPolicy.',
     why: 'Every Pod in the cluster can connect to it.',
-    fix: 'Add a NetworkPolicy that allows only the traffic that it needs.',
+    fix: 'Add a NetworkPolicy that allows only the traffic that the Pod needs.',
     field: 'metadata.labels',
     isOptional: true,
     check: (pod, { lintInput }) => lintInput.policiesOf(pod).length === 0 && 'no NetworkPolicy selects the Pod',

@@ -227,7 +227,7 @@ export const PERMISSIONS: Lints = {
     subject: 'RoleBinding',
     description: 'A binding allows creating Pods or workloads.',
     why: 'A new Pod can mount any Secret and use any ServiceAccount of its namespace.',
-    fix: 'Grant it only in namespaces whose Secrets and ServiceAccounts the subject may use.',
+    fix: 'Grant this permission only in namespaces whose Secrets and ServiceAccounts the subject may use.',
     field: 'subjects',
     isOptional: true,
     check: grants('any', [

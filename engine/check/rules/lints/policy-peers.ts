@@ -59,7 +59,8 @@ function mistakenPeers({ spec }: NetworkPolicy, { lintInput }: LintContext): Lin
 export const POLICY_PEERS: Lints = {
   'mistaken-peer': {
     subject: 'NetworkPolicy',
-    description: 'A rule of a NetworkPolicy misspells the labels of a Pod, or needs a label that its Namespace lacks.',
+    description:
+      'A rule of a NetworkPolicy misses the Pods that it is meant to allow. Either its podSelector misspells their labels, or its namespaceSelector asks for a label that their Namespace does not have.',
     why: 'The rule allows no traffic, so the intended peer is blocked.',
     fix: "Use the labels of the peer's Pods and of its Namespace.",
     field: 'spec',

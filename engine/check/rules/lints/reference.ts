@@ -41,8 +41,8 @@ name, and the field \`lint\` holds the former one.
 
 ## What lints do not report
 
-Your files are rarely all that is in your cluster, so a lint stays silent where something outside them could explain what it sees. A run without warnings
-therefore does not prove that every reference is right.
+Your files are rarely all that is in your cluster, so a lint stays silent if an object outside your files could make the configuration correct. A run without
+warnings therefore does not prove that every reference is right.
 
 **What kubefold made up.** To simulate your manifests, kubefold runs a [stand-in](images.md#stand-ins) in place of each image that it does not know. It may also
 make up nodes, and objects that your Pods need. No lint draws a conclusion from these.
@@ -52,26 +52,25 @@ an operator may create it. It also stays silent if a manifest of that namespace 
 
 **Targets that may be installed separately.** Suppose that a route forwards to a Service that is not in your files. Another team may deploy that Service.
 The same goes for the target of a webhook, a binding, a Prometheus monitor, an autoscaler or a Certificate. So a lint reports the target as missing only if
-one of these signs suggests that it belongs in your files:
+one of these signs suggests that the target belongs in your files:
 
 - Your files have an object with a similar name or similar labels.
-- They have an object of the same name in another namespace, or of a related kind.
-- The name looks like those of the same Helm release.
+- Your files have an object with the same name, but in another namespace or of a related kind.
+- The reference is in a Helm chart, and the target's name starts with the name of the release or of the object that refers to it.
 - Flux or Argo CD deploys other objects of that kind from your files.
 - You have told kubefold [everything that your cluster has](cluster.md#list-what-the-cluster-has).
 
 **Addresses.** An address that does not resolve, such as a host name in a variable, is reported if your files suggest which Service was meant. It is also
-reported if Flux or Argo CD deploys its namespace from your files. It is not reported if something else may create the Service: a custom resource with a
-related name, or a source that kubefold could not render.
+reported if the address points into a namespace that Flux or Argo CD deploys from your files. It is not reported if something else may create the Service: a
+custom resource with a related name, or a source that kubefold could not render.
 
 **The peers of a NetworkPolicy.** The lints about ports check whether a policy allows a port, but not for which clients. The Pods of those clients, such as
 a Gateway or Prometheus, are rarely in your files.
 
 **Other Ingress controllers.** The lints about ingress-nginx follow its version 1.15. They skip an Ingress whose class belongs to another controller.
 
-**Running Pods, with \`--static\`.** That flag turns off the simulation, so it skips the lints that need running Pods. It adds a few others, for problems that
-the simulation would have reported as errors. The entries below say which lints these are.
-`
+**Running Pods, with \`--static\`.** That flag turns off the simulation, so it skips the lints that need running Pods. It turns on a few other lints, for
+problems that the simulation would have reported as errors. The entries below say which lints these are. `
 
 const MODES = { simulation: 'Skipped by `--static`.', static: 'Runs only with `--static`.' }
 

@@ -17,7 +17,7 @@ export const REFERENCE_LINTS: Lints = {
   'missing-route-backend': {
     subject: 'CustomResource',
     description:
-      'A Gateway API route forwards to a Service or a Service port that does not exist, or that no ReferenceGrant permits.',
+      'A Gateway API route forwards to a Service or a Service port that does not exist. The lint also reports a Service in another namespace, if no ReferenceGrant lets the route use that Service.',
     why: 'The Gateway answers requests for this rule with an error, usually 500.',
     fix: 'Name an existing Service and one of its ports in backendRefs.',
     field: 'spec.rules',
@@ -25,7 +25,8 @@ export const REFERENCE_LINTS: Lints = {
   },
   'missing-route-parent': {
     subject: 'CustomResource',
-    description: 'A Gateway API route names a Gateway that does not exist, or no listener of its Gateway accepts it.',
+    description:
+      'A Gateway API route cannot attach to the Gateway that it names. Either the Gateway does not exist, or none of its listeners accepts the route.',
     why: 'The route is not attached to the Gateway, so it receives no traffic from it.',
     fix: "Name an existing Gateway and listener in parentRefs. The namespace defaults to the route's own.",
     field: 'spec.parentRefs',
@@ -42,7 +43,7 @@ export const REFERENCE_LINTS: Lints = {
   },
   'monitor-selects-nothing': {
     subject: 'CustomResource',
-    description: 'A ServiceMonitor or PodMonitor selects no Service or Pod.',
+    description: 'A ServiceMonitor selects no Service, or a PodMonitor selects no Pod.',
     why: 'Prometheus finds no target, so the metrics are missing and alerts on them never fire.',
     fix: "Use labels of the Service in a ServiceMonitor, and of the Pod template in a PodMonitor. Only the monitor's namespace is searched by default.",
     field: 'spec.selector',
@@ -71,7 +72,7 @@ export const CONFIGURATION_REFERENCES: Lints = {
   'missing-ca-source': {
     subject: 'Manifest',
     description:
-      'The annotation that makes cert-manager inject a CA bundle names a Certificate or Secret that it cannot use.',
+      'An annotation asks cert-manager to inject a CA bundle from a Certificate or Secret, but cert-manager cannot find or use that object.',
     why: 'caBundle is not filled in, so the API server does not trust the webhook.',
     fix: 'Name an existing Certificate as NAMESPACE/NAME.',
     field: 'metadata.annotations',
@@ -96,7 +97,7 @@ export const CONFIGURATION_REFERENCES: Lints = {
   'missing-credentials': {
     subject: 'CustomResource',
     description:
-      'A Gateway, an Issuer, a monitor, an ExternalSecret or a KEDA object names a Secret, a key or a source of credentials that it cannot use.',
+      'An object refers to credentials that are missing or that it may not use, such as a Secret, a key of a Secret, or a SecretStore. This lint checks Gateways, Issuers, Prometheus monitors, ExternalSecrets and KEDA objects.',
     why: 'Its controller cannot load the credentials, so the listener, issuer, scrape, Secret or trigger does not work.',
     fix: 'Correct the name, or add the object to the same namespace.',
     field: 'spec',

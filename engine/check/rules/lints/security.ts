@@ -280,7 +280,7 @@ export const SECURITY: Lints = {
   'default-account': {
     subject: 'Pod',
     description: 'A Pod uses the "default" ServiceAccount.',
-    why: 'Permissions granted to that account apply to every Pod in the namespace that names no other.',
+    why: 'Permissions granted to that account apply to every Pod in the namespace that sets no serviceAccountName.',
     fix: 'Create a ServiceAccount for the workload and set serviceAccountName.',
     field: 'spec.serviceAccountName',
     isOptional: true,

@@ -189,7 +189,7 @@ export const TLS_HOSTS: Lints = {
   'tls-host-mismatch': {
     subject: 'Ingress',
     description:
-      'The hosts in spec.tls of an Ingress do not match those in spec.rules: each lists a host that the other lacks.',
+      'An Ingress has a host in spec.rules that is missing from spec.tls, and also a host in spec.tls that is missing from spec.rules.',
     why: "The host of the rule is served with the controller's default certificate, which clients reject.",
     fix: 'Use the same hosts in spec.tls and spec.rules.',
     field: 'spec.tls',
@@ -197,7 +197,7 @@ export const TLS_HOSTS: Lints = {
   },
   'host-not-in-certificate': {
     subject: 'Manifest',
-    description: 'The cert-manager Certificate of an Ingress or a Traefik IngressRoute lacks one of its hosts.',
+    description: 'An Ingress or a Traefik IngressRoute serves a host that its cert-manager Certificate does not list.',
     why: 'Clients reject the connection because the host name does not match.',
     fix: "Add the host to the Certificate's spec.dnsNames.",
     field: 'spec.tls',

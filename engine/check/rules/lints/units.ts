@@ -54,7 +54,8 @@ function everyMinuteOfOneHour({ spec: { schedule, suspend } }: CronJob): LintRes
 export const RESOURCE_UNITS: Lints = {
   'wrong-resource-unit': {
     subject: 'Container',
-    description: 'A request or a limit has no unit or the wrong one, such as cpu: 500 or memory: 512m.',
+    description:
+      'A request or a limit lacks its unit or has the wrong unit. For example, `cpu: 500` means 500 cores, and `memory: 512m` means about half a byte.',
     why: 'The API server takes the quantity literally, so the Pod fits on no node, or the setting reserves or limits nothing useful.',
     fix: 'Use m for millicores, and Mi or Gi for memory and storage.',
     field: 'resources',
@@ -65,7 +66,8 @@ export const RESOURCE_UNITS: Lints = {
 export const SCHEDULES: Lints = {
   'schedule-every-minute': {
     subject: 'CronJob',
-    description: 'The schedule of a CronJob names hours, and leaves the minute as "*".',
+    description:
+      'The schedule of a CronJob is limited to certain hours, but its minute field is "*", which means every minute of those hours.',
     why: 'It starts 60 Jobs in each of those hours.',
     fix: 'Set the first field of the schedule to a minute.',
     field: 'spec.schedule',

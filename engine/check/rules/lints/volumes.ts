@@ -65,7 +65,7 @@ function unmountedVolumes(pod: Pod, { object }: LintContext): LintResult {
 export const VOLUMES: Lints = {
   'unknown-sub-path': {
     subject: 'Container',
-    description: 'A subPath is not a file of its ConfigMap or Secret volume.',
+    description: 'The subPath of a volumeMount names a file that the ConfigMap or Secret volume does not contain.',
     why: 'The kubelet mounts an empty directory in place of the file, so the container fails to start or runs without its configuration.',
     fix: 'Set subPath to a key of the ConfigMap or Secret, or to the path of one of the items of the volume.',
     field: 'volumeMounts',
@@ -73,7 +73,8 @@ export const VOLUMES: Lints = {
   },
   'unmounted-volume': {
     subject: 'Pod',
-    description: 'No container mounts a PersistentVolumeClaim, ConfigMap or Secret volume.',
+    description:
+      'A Pod declares a PersistentVolumeClaim, ConfigMap or Secret volume, but none of its containers mounts that volume.',
     why: "The application does not see the volume's files, and what it writes to the intended path is lost when the container restarts.",
     fix: 'Add a volumeMount to the container that needs the volume, or remove the volume.',
     field: 'spec.volumes',

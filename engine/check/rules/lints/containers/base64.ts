@@ -104,7 +104,8 @@ function encodedValues(manifest: Manifest, { lintInput }: LintContext): LintResu
 export const BASE64: Lints = {
   'undecoded-base64': {
     subject: 'Manifest',
-    description: "A ConfigMap's data or a Secret's stringData holds base64, or a Secret's data is encoded twice.",
+    description:
+      "A value is encoded in base64 once too often. Either it is in a ConfigMap's data or a Secret's stringData, which take plain text, or it is encoded twice in a Secret's data.",
     why: 'The program receives the base64 text instead of the value.',
     fix: "Write plain text in a ConfigMap's data and a Secret's stringData, and encode a Secret's data once.",
     field: 'data',

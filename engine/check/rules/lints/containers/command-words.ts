@@ -128,7 +128,7 @@ export const COMMAND_WORDS: Lints = {
   'shell-syntax': {
     subject: 'Pod',
     description:
-      'A command uses shell syntax but does not run in a shell, or splits the script of `sh -c` into several items.',
+      'A command uses shell syntax, but does not run in a shell. The lint also reports a script for `sh -c` that is split over several items of command or args.',
     why: 'The container runtime starts the first item as a program, and passes the others to it as they are.',
     fix: THROUGH_SHELL,
     field: 'spec',

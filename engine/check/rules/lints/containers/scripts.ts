@@ -75,7 +75,7 @@ export const LINE_ENDINGS: Lints = {
     subject: 'Pod',
     description: 'A container runs a script with Windows line endings.',
     why: 'The carriage return becomes part of the last word of each line, so the kernel does not find the interpreter, or the shell rejects the script.',
-    fix: 'Convert the script to LF line endings. In Git, `*.sh text eol=lf` in .gitattributes keeps them.',
+    fix: 'Convert the script to LF line endings. To make Git keep LF, add `*.sh text eol=lf` to .gitattributes.',
     field: 'spec',
     check: checkContainers(crlfScripts),
   },

@@ -6,7 +6,8 @@ import { lostPaths, unusableRegexPaths } from './paths.ts'
 export const INGRESS_NGINX: Lints = {
   'rewrite-loses-path': {
     subject: 'Ingress',
-    description: 'The rewrite-target of ingress-nginx uses a capture group that a path lacks, or none at all.',
+    description:
+      'The annotation rewrite-target of ingress-nginx discards the path of a request. Either it uses a capture group, such as `$2`, that the path in the Ingress does not define, or it rewrites every request to `/`.',
     why: 'The target replaces the whole path of a request, so the backend gets the same path for different URLs.',
     fix: 'Capture the rest of the path, as with the path /api(/|$)(.*) and the target /$2, or remove the annotation.',
     field: 'metadata.annotations',
@@ -31,7 +32,8 @@ export const INGRESS_NGINX: Lints = {
   },
   'ignored-ingress-annotation': {
     subject: 'Ingress',
-    description: 'An annotation for ingress-nginx has a wrong name or prefix, or lacks another that it depends on.',
+    description:
+      'ingress-nginx ignores an annotation of an Ingress. Either its name or prefix is wrong, or it works only together with a second annotation, which is missing.',
     why: 'The setting has no effect, and no error says so.',
     fix: 'Correct the annotation, or remove it.',
     field: 'metadata.annotations',
