@@ -192,3 +192,24 @@ test.each([
 ])('the headline counts only the fixes that have a remedy (case %#)', (report, expected) => {
   expect(fixHeadline(report)).toBe(expected)
 })
+
+describe('the last line for broken Checks', () => {
+  const broken = (isFixTried?: true, more = {}) => ({
+    expectations: [{ verdict: 'broken' }],
+    findings: [aFinding({ rule: 'check-broken', isFixTried })],
+    ...more,
+  })
+  const failedScenario = anApplication({ findings: [aFinding({ rule: 'scenario-drain' })] })
+
+  test.each([
+    [{ checks: [broken(true)] }, /^Add --fix to write the fix, or --find-fixes to see it as a diff\.$/],
+    [{ checks: [broken(true), broken(undefined, { isWaived: true })] }, /^Add --fix to write/],
+    [{ checks: [broken(true, { outsideFiles: ['a.yaml'] })] }, /^Add --fix .* also name the folder of the manifests/],
+    [{ checks: [broken(true)], base: { name: 'main' } }, /^Use --fix in place of --base to write/],
+    [{ checks: [broken(true), broken()] }, /^Add --find-fixes to search/],
+    [{ checks: [broken(true, { findings: [] })] }, /^Add --find-fixes to search/],
+    [{ checks: [broken(true)], applications: [failedScenario] }, /^Add --find-fixes to search/],
+  ])('offers a search only if a failure has no tried fix (case %#)', (fields, expected) => {
+    expect(fixOfferLines(aReport({ applications: [], ...fields })).join()).toMatch(expected)
+  })
+})

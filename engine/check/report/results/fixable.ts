@@ -21,6 +21,15 @@ export const isBrokenCheck = ({ isWaived, expectations }: CheckResult): boolean 
 export const hasFixableFailure = ({ applications, checks }: Report): boolean =>
   applications.some(hasScenarioError) || checks.some(isBrokenCheck)
 
+function showsTriedFixes({ findings }: CheckResult): boolean {
+  const violations = findings.filter(({ rule }) => rule === 'check-broken')
+  return violations.length > 0 && violations.every(({ isFixTried }) => isFixTried)
+}
+
+/** Whether each such failure already comes with a fix that was tried. Without the search, only a Check can have one. */
+export const hasOnlyTriedFixes = ({ applications, checks }: Report): boolean =>
+  !applications.some(hasScenarioError) && checks.filter(isBrokenCheck).every(showsTriedFixes)
+
 /**
  * Within these limits, a check with the search took 1.4 to 2.6 times the CPU time of one without. With two workloads and
  * all scenarios, it took 2.9 times. These are medians of three runs of the built command with `--no-cache`, with
