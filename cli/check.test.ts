@@ -230,13 +230,13 @@ test('a Check reports the files that it read outside the paths given, and its li
   }
   const whole = await checkFolder(files)
   expect(whole.text).toContain('The link contains the objects and files from checks/web.yaml, other/web.yaml')
-  expect(whole.text).not.toContain('outside the paths given')
+  expect(whole.text).not.toContain('The Check also read')
   const checkPart = () => check.run(parseFlags(check, [join(folder, 'checks')]))
   await expect(checkPart()).rejects.toThrow('--allow-path')
   mkdirSync(join(folder, '.git'))
   const log = vi.spyOn(console, 'log').mockImplementation(() => {})
   await checkPart()
-  expect(String(log.mock.calls[0])).toMatch(/It read files outside the paths given: \S*other\/web.yaml/)
+  expect(String(log.mock.calls[0])).toMatch(/The Check also read: \S*other\/web.yaml/)
   log.mockRestore()
 })
 

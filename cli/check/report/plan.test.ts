@@ -156,5 +156,5 @@ test.each([
 
 test('many files outside the paths are listed by folder', () => {
   const files = ['new/templates/a.yaml', 'new/Chart.yaml', 'new/values.yaml', 'other/a.yaml', 'b.yaml']
-  expect(outsideFilesText(files)).toMatch(/given: new\/ \(3 files\), other\/a.yaml, b.yaml$/)
+  expect(outsideFilesText(files)).toMatch(/also read: new\/ \(3 files\), other\/a.yaml, b.yaml$/)
 })

@@ -71,13 +71,13 @@ export const detailsOf = (finding: Finding): readonly string[] =>
 
 const MAX_OUTSIDE_FILES = 3
 
-/** Of many files, those that share a folder are given as that folder. */
+/** Shows what a Check, which may be untrusted, read beyond the paths given. Of many files, those that share a folder are given as that folder. */
 export function outsideFilesText(files: readonly string[]): string {
   const folders = [...new Set(files.map((file) => file.replace(/[^/]*$/, '')))].filter((one) => !/^[./]*$/.test(one))
   const outermost = folders.sort((one, other) => one.length - other.length)
   const groups = groupBy(files, (file) => outermost.find((folder) => file.startsWith(folder)) ?? file)
   const folded = [...groups].map(([folder, own]) => (own.length > 1 ? `${folder} (${own.length} files)` : own[0]))
-  return `It read files outside the paths given: ${(files.length > MAX_OUTSIDE_FILES ? folded : files).join(', ')}`
+  return `The Check also read: ${(files.length > MAX_OUTSIDE_FILES ? folded : files).join(', ')}`
 }
 
 /** The headline, the details, the fix and the questions that it awaits, for formats that give the place separately. */
