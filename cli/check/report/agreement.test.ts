@@ -139,8 +139,8 @@ test('what was not checked is named without --verbose', () => {
     skipped: [{ file: 'notes.yaml', reason: 'not a Kubernetes manifest' }],
   }
   for (const text of readable(report)) {
-    expect(text).toContain('Question: What does HelmRelease shop/db deploy? Not checked: a remote source')
-    expect(text).toContain('Question: Does Pool shop/main work? Not checked: there is no schema')
+    expect(text).toContain('Not checked: what HelmRelease shop/db deploys (a remote source')
+    expect(text).toContain('Not checked: whether Pool shop/main works (there is no schema')
     expect(text).toContain('notes.yaml')
   }
   expect(reportJson(report, 0).coverage.leftOut.flatMap(({ names }) => names)).toEqual([

@@ -43,7 +43,7 @@ describe('a clean pass', () => {
       "Checked 2 objects (1 not validated) from 2 files, and simulated 1 workload on 3 nodes: ready after 2s (seed 1).
       Advice: A container image has the tag "latest" or no tag: 1 finding, at k8s/web.yaml:9:40 (kubefold explain latest-tag)
       Assumed: stand-in images (registry.example.com/web), objects outside the input (Secret default/db), operators that did not run (Widget (example.com/v1)).
-      Question: Does Widget a work? Not checked: there is no schema for the kind. Answer: add its CRD to cluster.crds in kubefold.yaml
+      Not checked: whether Widget a works (there is no schema for the kind). Next step: add its CRD to cluster.crds in kubefold.yaml
       Passed: 1 piece of advice. Add --verbose for the details.
       Add --scenarios all to test a drain, a rollout and the loss of a node, or run \`kubefold risks\` on the same paths to search for outages."
     `)
@@ -67,7 +67,7 @@ describe('a clean pass', () => {
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(160)
     for (const limit of [
       /^Assumed: .*stand-in/m,
-      /^Question: Do Widget0 a.* and \d+ more work\? Not checked: /m,
+      /^Not checked: whether Widget0 a.* and \d+ more work \(/m,
       /12 files/,
       /Accepted 12 findings/,
       /v?1\.34/,

@@ -11,8 +11,7 @@ import { isOpenExpectation, type LeftOut } from '../../../engine/check/report/re
 import { type ApplicationOutcome, applicationOutcome } from '../../../engine/check/report/results/environments.ts'
 import { runVerdictOf } from '../../../engine/check/report/results/exit-code.ts'
 import { allAccepted } from '../../../engine/check/report/results/findings.ts'
-import { questionLine } from '../../../engine/check/report/results/question-wording.ts'
-import { gapsToMention, leftOutQuestion } from '../../../engine/check/report/results/questions.ts'
+import { gapsToMention, phraseWithNames } from '../../../engine/check/report/results/questions.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { shortList } from './wording.ts'
@@ -26,20 +25,47 @@ export function versionText({ kubernetesVersion }: Report): string {
 
 const NAMES_WIDTH = 120
 
+/** A gap that the base has too counts as accepted, although the user has accepted nothing. */
+function whyAllowed(report: Report): string {
+  const acceptors = allAccepted(report).map(({ acceptedBy }) => acceptedBy)
+  if (!acceptors.includes('base')) return 'as accepted'
+  const byUser = acceptors.some((one) => one !== 'base') || report.checks.some(({ isWaived }) => isWaived)
+  return byUser ? 'as accepted or as in the base' : 'as in the base'
+}
+
 /**
- * For what raises no question, because the user has accepted it or it is only a skipped file:
+ * For what asks nothing of the user, because it is accepted, the base has it too, or it is only a skipped file:
  * `Left out 1 file: not a Kubernetes manifest. Not checked: ci.yaml.`
  * Without `namesWidth`, only the first sentence.
  */
-export function leftOutText({ count, unit, reason, remedy, accepted, names }: LeftOut, namesWidth?: number): string {
-  const subject = `${counted(count, unit)}${accepted ? ', as accepted' : ''}`
+export function leftOutText(report: Report, gap: LeftOut, namesWidth?: number): string {
+  const { count, unit, reason, remedy, accepted, names } = gap
+  const subject = `${counted(count, unit)}${accepted ? `, ${whyAllowed(report)}` : ''}`
   const sentence = `Left out ${subject}: ${reason}${remedy && ` (${remedy})`}.`
   return namesWidth === undefined ? sentence : `${sentence} Not checked: ${shortList(names, namesWidth)}.`
 }
 
-/** `Question: What does HelmRelease shop/web deploy? Not checked: a remote source has not been fetched. Answer: add --fetch` */
-export const leftOutLine = (gap: LeftOut, namesWidth: number): string =>
-  gap.accepted ? leftOutText(gap, namesWidth) : questionLine(leftOutQuestion(gap, namesWidth))
+/** What is unknown about one thing of each unit, and about several. `%` stands for their names. */
+const NOT_CHECKED: Readonly<Record<LeftOut['unit'], readonly [one: string, several: string]>> = {
+  source: ['what % deploys', 'what % deploy'],
+  file: ['%', '%'],
+  object: ['whether % works', 'whether % work'],
+  workload: ['whether % starts', 'whether % start'],
+  scenario: ['the scenario %', 'the scenarios %'],
+  Check: ['whether the Check % holds', 'whether the Checks % hold'],
+  chart: ['whether % works with other values', 'whether % work with other values'],
+  'cluster fact': ['what the cluster says about %', 'what the cluster says about %'],
+}
+
+/**
+ * `Not checked: what HelmRelease shop/web deploys (a remote source has not been fetched). Next step: add --fetch`
+ * No punctuation follows the remedy, so that a command can be copied.
+ */
+export function leftOutLine(report: Report, gap: LeftOut, namesWidth: number): string {
+  if (gap.accepted) return leftOutText(report, gap, namesWidth)
+  const statement = `Not checked: ${phraseWithNames(NOT_CHECKED[gap.unit], gap, namesWidth)} (${gap.reason}).`
+  return gap.remedy ? `${statement} Next step: ${gap.remedy}` : statement
+}
 
 const isPartlyDecided = ({ expectations }: CheckResult): boolean =>
   expectations.some(isOpenExpectation) && !expectations.every(isOpenExpectation)
@@ -56,7 +82,7 @@ export function leftOutLines(report: Report, namesAll = false): readonly string[
   const namesWidth = namesAll ? Number.POSITIVE_INFINITY : NAMES_WIDTH
   const partlyDecided = report.checks.filter(isPartlyDecided)
   const checks = report.checks.map((check) => (isPartlyDecided(check) ? { ...check, expectations: [] } : check))
-  const lines = gapsToMention({ ...report, checks }).map((gap) => leftOutLine(gap, namesWidth))
+  const lines = gapsToMention({ ...report, checks }).map((gap) => leftOutLine(report, gap, namesWidth))
   return partlyDecided.length > 0 ? [...lines, partlyDecidedText(partlyDecided, namesWidth)] : lines
 }
 

@@ -312,7 +312,7 @@ describe('a whole repository', () => {
     const output = text(PASSING)
     expect(output.split('\n').length).toBeLessThanOrEqual(60)
     expect(output).toMatch(/^✓ production: 100 applications passed.*\n✓ staging: 100 applications passed/m)
-    expect(output).toContain('deploy? Not checked: a remote source has not been fetched. Answer: add --fetch')
+    expect(output).toContain('deploys (a remote source has not been fetched). Next step: add --fetch')
     for (const short of [output, markdown(PASSING, 0), sarif(PASSING, 0), annotations(PASSING).join()])
       expect(short).not.toContain(GAP.message)
     expect(text(PASSING, { verbose: true }).match(/it needs a chart/g)).toHaveLength(100)
@@ -479,7 +479,7 @@ describe('user text stays text', () => {
     const [line, ...others] = annotations(result)
     expect(others).toEqual([
       expect.stringMatching(
-        /^::notice title=kubefold coverage::Question: Does the Check [ -~]+ hold\? Not checked: [\w :.]+$/,
+        /^::notice title=kubefold coverage::Not checked: whether the Check [ -~]+ holds \([\w ]+\)\. Next step: [\w ]+$/,
       ),
     ])
     expect(others[0]).not.toContain('##[')

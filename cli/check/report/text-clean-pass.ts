@@ -114,21 +114,21 @@ const gapCounts = (gaps: readonly LeftOut[]): string =>
     .join(', ')
 
 /** Explains the first gap if that fits, and counts the others. */
-function gapsText(gaps: readonly Omission[]): string {
+function gapsText(report: Report, gaps: readonly Omission[]): string {
   const [first, ...others] = gaps as readonly [Omission, ...Omission[]]
   const forms = first.isSkipped
-    ? [80, 40, 0, undefined].map((width) => leftOutText(first, width))
-    : [80, 40, 0].map((width) => leftOutLine(first, width))
-  // A question is of no use without its answer, which may be a long command.
+    ? [80, 40, 0, undefined].map((width) => leftOutText(report, first, width))
+    : [80, 40, 0].map((width) => leftOutLine(report, first, width))
+  // The line is of no use without its remedy, which may be a long command.
   if (others.length === 0) return firstThatFits(forms)
   const withOthers = forms.map((form) => `${form} (Also not checked: ${gapCounts(others)}.)`)
   return firstThatFits([...withOthers, `Not checked: ${gapCounts(gaps)}.`])
 }
 
 /** One line for each gap if there is `room`. Otherwise the remaining gaps share the last line. */
-function gapLines(gaps: readonly Omission[], room: number): Paragraph {
+function gapLines(report: Report, gaps: readonly Omission[], room: number): Paragraph {
   const groups = [...gaps.slice(0, room - 1).map((gap) => [gap]), gaps.slice(room - 1)]
-  return groups.filter(({ length }) => length > 0).map(gapsText)
+  return groups.filter(({ length }) => length > 0).map((group) => gapsText(report, group))
 }
 
 /** A message may be longer than the line, and is then cut, because its start names the place and the object. */
@@ -200,12 +200,13 @@ export function cleanPassSummary(
   const settings = plain([settingsText(report)])
   const gaps = gapsOf(report)
   // The verdict takes one more line.
-  const requiredLines = [...scope, ...assumptions, ...gapLines(gaps, 1), ...settings, ...ending.required].length + 1
+  const requiredLines =
+    [...scope, ...assumptions, ...gapLines(report, gaps, 1), ...settings, ...ending.required].length + 1
 
   const unconfirmed = optionalRules('Possibly', unconfirmedLines(report))
   const notes = optionalRules('Notes', quotingLines(shownFindingsOf(report)))
   const advice = optionalRules('Advice', adviceLines(report), 1)
-  const moreGaps: OptionalTopic = { wanted: gaps.length - 1, lines: (room) => gapLines(gaps, room + 1) }
+  const moreGaps: OptionalTopic = { wanted: gaps.length - 1, lines: (room) => gapLines(report, gaps, room + 1) }
   const question = optionalLine(minorQuestions(report).filter(isWorthALine).map(questionLine)[0] ?? '')
   const applications = optionalLine(applicationsText(report))
   const offer = optionalLine(ending.offer)

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
+import { leftOutLines } from '../../../../cli/check/report/coverage-wording.ts'
 import { verdictText } from '../../../../cli/check/report/wording.ts'
 import { checkFiles } from '../../../../tests/check-files.ts'
 import { check } from '../../../library/check.ts'
@@ -34,6 +35,24 @@ const skippedIn = async (files: Files, ...args: string[]): Promise<Record<string
 
 test('the last line counts a values file that no check used', async () => {
   expect(verdictText(await checkFiles(PROD, '.', '--static'), 0)).toBe('Passed: 1 file not checked')
+})
+
+test('the line about such a file says "accepted" only if the user has accepted something', async () => {
+  expect(leftOutLines(await checkFiles(PROD, '.', '--static'))).toEqual([
+    `Not checked: web/values-prod.yaml (${LEFT_OUT}). Next step: run kubefold check web --values web/values-prod.yaml`,
+  ])
+  const config = 'ignore: [{rule: unchecked-values, reason: unused}]'
+  const ignored = await checkFiles({ ...PROD, 'kubefold.yaml': config }, '.', '--static')
+  expect(leftOutLines(ignored)).toEqual([expect.stringMatching(/^Left out 1 file, as accepted: /)])
+  const revisions = {
+    ...chartAt('old'),
+    ...chartAt('new'),
+    'old/values-prod.yaml': VALUES,
+    'new/values-prod.yaml': VALUES,
+    'new/values.yaml': 'level: debug\n',
+  }
+  const change = await checkFiles(revisions, 'new', '--base', 'old', '--static')
+  expect(leftOutLines(change)).toEqual([expect.stringMatching(/^Left out 1 file, as in the base: /)])
 })
 
 describe('a file that nothing uses', () => {

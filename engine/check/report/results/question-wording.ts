@@ -9,10 +9,10 @@ import type { OpenQuestion } from './questions.ts'
 const REASONS_WIDTH = 240
 
 /** `Reason: the flag --post-renderer is not understood (deploy.sh:3:1).` */
-export function reasonText({ reasons, leftOut }: OpenQuestion, isComplete = false): string {
+export function reasonText({ reasons }: OpenQuestion, isComplete = false): string {
   const clauses = reasons.map(({ reason, place }) => (place ? `${reason} (${placeText(place)})` : reason))
   const list = shortList(clauses, isComplete ? Number.POSITIVE_INFINITY : REASONS_WIDTH)
-  return `${leftOut ? 'Not checked' : 'Reason'}: ${list}.`
+  return `Reason: ${list}.`
 }
 
 export const toFailLines = ({ toFail }: OpenQuestion): readonly string[] =>

@@ -1,6 +1,6 @@
 /**
  * Collects what a run of `kubefold check` asks the user: the questions of its doubts, and one for each part of the input that it left out.
- * Every format takes its questions from here.
+ * Every format takes its questions from here. Those for people state what was left out instead of asking about it.
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
@@ -104,14 +104,24 @@ const LEFT_OUT_QUESTIONS: Readonly<Record<LeftOut['unit'], readonly [one: string
 
 const NAMES_WIDTH = 120
 
-/** @param namesWidth A longer list of names is cut. */
-export function leftOutQuestion(leftOut: LeftOut, namesWidth = NAMES_WIDTH): OpenQuestion {
-  const { unit, names, reason, remedy } = leftOut
-  const [one, several] = LEFT_OUT_QUESTIONS[unit]
+/**
+ * Puts the names of a gap in place of the `%` of the phrase for one thing, or of that for several.
+ * @param namesWidth A longer list of names is cut.
+ */
+export function phraseWithNames(
+  [one, several]: readonly [one: string, several: string],
+  { names }: LeftOut,
+  namesWidth: number,
+): string {
   const words = names.map((name) => (name === '.' ? 'this folder' : name))
   const cut = shortList(words, namesWidth)
   const subjects = cut === words.join(', ') ? joinWords(words, 'and') : cut
-  const text = (names.length > 1 ? several : one).replace('%', () => subjects)
+  return (names.length > 1 ? several : one).replace('%', () => subjects)
+}
+
+function leftOutQuestion(leftOut: LeftOut): OpenQuestion {
+  const { unit, reason, remedy } = leftOut
+  const text = phraseWithNames(LEFT_OUT_QUESTIONS[unit], leftOut, NAMES_WIDTH)
   return { text, reasons: [{ reason }], remedy, findings: [], leftOut }
 }
 
