@@ -3,6 +3,8 @@ import { type IntendedObject, missingObjectRule } from '../../../engine/check/fi
 import { createFinding } from '../../../engine/check/findings/rule.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
 import { checkFiles } from '../../../tests/check-files.ts'
+import { withAdviceApart } from './advice.ts'
+import { marksOf } from './html/graph.ts'
 import { reportText } from './text.ts'
 
 const pod = (name: string, more = '') =>
@@ -44,4 +46,17 @@ test('a missing object takes one line, unless it is a near miss or a change adds
   expect(textWith(withoutBase)).not.toContain('Fix:')
   expect(textWith(withoutBase, { type: 'similar-name', name: 'dbs' })).toContain('Fix: Did you mean')
   expect(textWith(report)).toContain('Fix: Add the Secret')
+})
+
+test('the diagram marks an object that has only advice as the verdict counts it', async () => {
+  const files = { 'a.yaml': pod('a'), 'b.yaml': pod('b', ', livenessProbe: {tcpSocket: {port: web}}') }
+  const checked = await checkFiles(files, '.', '--static')
+  const nodes = ['a', 'b'].map(
+    (name) => ({ object: `Pod default/${name}`, kind: 'Pod', presence: 'declared', level: 'warning' }) as const,
+  )
+  const report = { ...checked, applications: [{ ...checked.applications[0]!, graph: { nodes, edges: [] } }] }
+  const marks = (options: object) =>
+    withAdviceApart(report, 0, options).applications[0]!.graph!.nodes.map((node) => marksOf(node)[0]?.[1])
+  expect(marks({})).toEqual(['advice', 'warning'])
+  expect(marks({ fullAdvice: ['latest-tag'] })).toEqual(['warning', 'warning'])
 })

@@ -7,7 +7,8 @@ import type { Config, LintSelection } from '../../../engine/check/model/config.t
 import { type Finding, headline, placeText } from '../../../engine/check/model/finding.ts'
 import { levelOf } from '../../../engine/check/model/finding-level.ts'
 import { awaitsAnswer, isUnconfirmed, whyNotDeployed } from '../../../engine/check/model/grade.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { GraphNode } from '../../../engine/check/model/graph-result.ts'
+import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { questionsOf } from '../../../engine/check/report/results/questions.ts'
 import { LINTS, settingOf } from '../../../engine/check/rules/lints/lints.ts'
 import { canonicalRule, ruleNamed } from '../../../engine/check/rules/registry.ts'
@@ -39,6 +40,23 @@ function mayBeShortened(finding: Finding, requested: readonly string[]): boolean
 /** A finding with a gap stays among the others, because the report counts what was not checked from them. */
 const dependsOnUnseen = (finding: Finding): boolean => !finding.gap && isUnconfirmed(finding)
 
+export interface ReadableNode extends GraphNode {
+  /** Its most severe findings are advice, which the report does not call warnings. */
+  readonly isAdvice?: true
+}
+
+function withAdviceInGraph(application: ApplicationResult, isAdvice: (finding: Finding) => boolean): ApplicationResult {
+  const { graph, findings } = application
+  if (!graph) return application
+  const warnings = groupBy(
+    findings.filter((finding) => levelOf(finding) === 'warning'),
+    ({ object = '' }) => object,
+  )
+  const mark = (node: GraphNode): ReadableNode =>
+    node.level === 'warning' && warnings.get(node.object)?.every(isAdvice) ? { ...node, isAdvice: true } : node
+  return { ...application, graph: { ...graph, nodes: graph.nodes.map(mark) } }
+}
+
 /** Moves advice and unconfirmed warnings out of the findings, unless they fail the run, and adds the questions. */
 export function withAdviceApart(report: Report, exit: number, options: AdviceOptions): ReadableReport {
   const { fullAdvice = [], verbose } = options
@@ -58,7 +76,7 @@ export function withAdviceApart(report: Report, exit: number, options: AdviceOpt
   })
   return {
     ...withoutAdvice(report),
-    applications: report.applications.map(withoutAdvice),
+    applications: report.applications.map((one) => withoutAdvice(withAdviceInGraph(one, isAdvice))),
     checks: report.checks.map(withoutAdvice),
     questions,
     advice: rankedFindings(report).filter(isAdvice),

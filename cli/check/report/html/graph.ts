@@ -8,6 +8,7 @@ import { counted } from '../../../../engine/std/plural.ts'
 import { Legend } from '../../../ui/chart.ts'
 import { ObjectCard, type Tone } from '../../../ui/object-card.ts'
 import { Scroll } from '../../../ui/table.ts'
+import type { ReadableNode } from '../advice.ts'
 import { el, LEVEL_TONES } from './elements.ts'
 import { type Card, type GraphLayout, layoutOf, namespacedName } from './graph-layout.ts'
 import { ACTIONS } from './plan.ts'
@@ -22,8 +23,8 @@ const PRESENCES: Readonly<Record<Presence, readonly [Tone, string] | undefined>>
 }
 
 /** What is special about an object, with the most important first. */
-export function marksOf({ level, action, presence }: GraphNode): readonly (readonly [Tone, string])[] {
-  const finding = level && ([LEVEL_TONES[level], level] as const)
+export function marksOf({ level, isAdvice, action, presence }: ReadableNode): readonly (readonly [Tone, string])[] {
+  const finding = isAdvice ? (['neutral', 'advice'] as const) : level && ([LEVEL_TONES[level], level] as const)
   const others = [action && ACTIONS[action], PRESENCES[presence]]
   return (level === 'error' ? [finding, ...others] : [...others, finding]).filter((mark) => mark !== undefined)
 }
