@@ -41,7 +41,6 @@ import {
   assumptionGroups,
   detailsOf,
   expectationTitle,
-  expectationVerdict,
   headline,
   isDisrupted,
   nameInEnvironment,
@@ -185,7 +184,7 @@ function scenarioSection({ name, environment, scenarios, assumptions }: Applicat
 function expectationItem(expectation: ExpectationResult): string {
   const title = inline(expectationTitle(expectation))
   const reason = expectation.reason ? ` (${inline(expectation.reason)})` : ''
-  return `- ${expectationVerdict(expectation)}: ${title}${reason}`
+  return `- ${expectation.verdict}: ${title}${reason}`
 }
 
 function limitItems({ limit }: CheckResult): readonly string[] {

@@ -64,7 +64,6 @@ import {
   deployableSkippedLines,
   expectationLevel,
   expectationTitle,
-  expectationVerdict,
   failsOnWarnings,
   headline,
   isDisrupted,
@@ -140,7 +139,7 @@ function scenarioBlock(
 
 function expectationLine(expectation: ExpectationResult, paint: Colorize): string {
   const reason = expectation.reason ? ` (${expectation.reason})` : ''
-  const text = `${expectationVerdict(expectation)}: ${expectationTitle(expectation)}${reason}`
+  const text = `${expectation.verdict}: ${expectationTitle(expectation)}${reason}`
   return `  ${sign(expectationLevel(expectation), paint)} ${printable(onOneLine(text))}`
 }
 

@@ -240,9 +240,6 @@ export function expectationLevel({ verdict }: ExpectationResult): Level | 'passe
   return verdict === 'broken' ? 'error' : 'inconclusive'
 }
 
-export const expectationVerdict = (expectation: ExpectationResult): string =>
-  expectationLevel(expectation) === 'inconclusive' ? 'inconclusive' : expectation.verdict
-
 export const isDisrupted = ({ staysAvailable, finishes }: WorkloadOutcome): boolean =>
   staysAvailable === false || finishes === false
 

@@ -19,14 +19,7 @@ import {
 import type { Report } from '../../../../engine/check/model/report.ts'
 import { checkRestsOn } from '../../../../engine/check/report/results/rests-on.ts'
 import type { Tone } from '../../../ui/object-card.ts'
-import {
-  expectationLevel,
-  expectationTitle,
-  expectationVerdict,
-  onOneLine,
-  outsideFilesText,
-  restsOnLines,
-} from '../wording.ts'
+import { expectationLevel, expectationTitle, onOneLine, outsideFilesText, restsOnLines } from '../wording.ts'
 import { badge, el, LEVEL_TONES, list, panel, placeOf, type Section, table } from './elements.ts'
 import { counterexampleExplorer } from './explorer/explorer.ts'
 import type { FindingLinks } from './findings.ts'
@@ -41,7 +34,7 @@ function toneOf(expectation: ExpectationResult): Tone {
 }
 
 const expectationItem = (expectation: ExpectationResult): ComponentChildren => [
-  el('p', badge(toneOf(expectation), expectationVerdict(expectation)), ' ', onOneLine(expectationTitle(expectation))),
+  el('p', badge(toneOf(expectation), expectation.verdict), ' ', onOneLine(expectationTitle(expectation))),
   [expectation.because, expectation.reason].map((text) => text && el('p.aside', onOneLine(text))),
 ]
 
