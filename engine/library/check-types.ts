@@ -28,8 +28,8 @@ export type CheckInput = CheckFiles | Manifests
 /** The options of `check`. Most flags of `kubefold check` are here, in camel case. */
 export interface CheckOptions {
   /**
-   * Checks the change from this old revision to the input. Give a git ref, or the path of a folder, a file or a dump from `kubectl get -o
-   * yaml`. If you pass the input as `files`, give a path within those files.
+   * Checks the upgrade from an older revision of your manifests to the input. This option names the older revision. Give a git ref, or the
+   * path of a folder, a file or a dump from `kubectl get -o yaml`. If you pass the input as `files`, give a path within those files.
    * @example base: 'origin/main'
    */
   readonly base?: string | undefined
@@ -39,7 +39,8 @@ export interface CheckOptions {
    */
   readonly renderAll?: boolean | undefined
   /**
-   * The contents of a `kubefold.yaml`, as an object or as YAML text. By default, the `kubefold.yaml` nearest to `paths` is read.
+   * The contents of a `kubefold.yaml`, as an object or as YAML text. By default, kubefold reads the nearest `kubefold.yaml` in the folder
+   * of `paths` or in a folder above it.
    * @example config: { cluster: { nodes: [{ count: 3 }] } }
    */
   readonly config?: ConfigInput | string | undefined
@@ -82,7 +83,7 @@ export interface CheckOptions {
    */
   readonly runs?: number | undefined
   /**
-   * Also checks each chart with generated values.
+   * Also checks each Helm chart with combinations of values that kubefold generates, to find values that break the chart.
    * @example searchValues: true
    */
   readonly searchValues?: boolean | undefined
@@ -108,7 +109,7 @@ export interface CheckOptions {
    */
   readonly allowInconclusive?: boolean | undefined
   /**
-   * Makes the result inconclusive if anything was left out of the check.
+   * Makes the result inconclusive instead of passed if any part of the input was not checked, such as a chart that was not downloaded.
    * @example requireCoverage: true
    */
   readonly requireCoverage?: boolean | undefined
@@ -128,7 +129,7 @@ export interface CheckOptions {
    */
   readonly namespace?: string | undefined
   /**
-   * Checks only what Flux or Argo CD deploys to this cluster.
+   * In a repository that deploys to several clusters, checks only what Flux or Argo CD deploys to the cluster with this name.
    * @example environment: 'production'
    */
   readonly environment?: string | undefined
@@ -158,7 +159,7 @@ export interface CheckOptions {
    */
   readonly setJson?: readonly string[] | undefined
   /**
-   * Does not check a chart with each of its files `ci/*-values.yaml`.
+   * By default, a chart is checked with each of its files `ci/*-values.yaml`. With `true`, those files are not used.
    * @example noCiValues: true
    */
   readonly noCiValues?: boolean | undefined

@@ -58,7 +58,8 @@ export interface NodePoolOptions {
    */
   readonly resources?: Readonly<Record<string, Quantity>>
   /**
-   * Adds and removes nodes as Cluster Autoscaler does, within the sizes `min` and `max`. `count` is then the size at the start.
+   * Adds and removes nodes as Cluster Autoscaler does, within the sizes `min` and `max`. `count` is then the number of nodes with which the
+   * pool starts.
    * @example autoscale: { min: 1, max: 5 }
    */
   readonly autoscale?: {
@@ -70,7 +71,7 @@ export interface NodePoolOptions {
      */
     readonly startup?: DurationText
     /**
-     * How long a node is unneeded before it is removed.
+     * How long a node must stay unneeded, as `utilizationThreshold` defines it, before the autoscaler removes it.
      * @defaultValue '10m'
      */
     readonly unneededTime?: DurationText
@@ -80,7 +81,7 @@ export interface NodePoolOptions {
      */
     readonly utilizationThreshold?: number
     /**
-     * How long no node is removed after the pool has grown.
+     * After the autoscaler has added a node to the pool, it removes no node for this long.
      * @defaultValue '10m'
      */
     readonly delayAfterAdd?: DurationText
@@ -112,8 +113,9 @@ export interface ClientOptions<Time = DurationText> {
    */
   readonly backoff?: Time | undefined
   /**
-   * Keeps connections open, so that each stays with the Pod that it first reached. `connections` is the number of open connections, and
-   * `maxAge` is the time after which a connection is replaced. With `true`, there are many connections, and none is replaced.
+   * Keeps connections open between requests, so that all requests on a connection go to the Pod that the connection first reached.
+   * `connections` is the number of open connections, and `maxAge` is the time after which a connection is replaced. With `true`, there are
+   * many connections, and none is replaced.
    * @example keepAlive: { connections: 10, maxAge: '1m' }
    */
   readonly keepAlive?: boolean | { readonly connections?: number; readonly maxAge?: Time } | undefined
@@ -157,7 +159,8 @@ interface RequestCostOptions {
 /** How a server handles the requests for one path. */
 interface PathOptions extends RequestCostOptions {
   /**
-   * The servers that it calls, one after another. The first call that fails ends the request. A string stands for a `url`.
+   * The other servers that this server calls for each request, one after another. The first call that fails ends the request. A string such
+   * as `'db:5432'` is short for `{ url: 'db:5432' }`.
    * @example calls: ['db:5432']
    */
   readonly calls?: readonly (string | CallOptions)[]
@@ -227,22 +230,24 @@ export interface ImageOptions {
    */
   readonly needs?: readonly string[]
   /**
-   * Says that the container has data that must outlive it. Give `true`, or the directory of that data.
+   * Says that the container has data that must outlive it. Give `true`, or the directory of that data. When kubefold proposes a fix, it
+   * then adds no replica. See docs/images.md#data-and-replicas.
    * @example keepsData: '/var/lib/shop'
    */
   readonly keepsData?: boolean | string
   /**
-   * Says that the replicas form a cluster that works only while more than half of the replicas are up.
+   * Says that the replicas form a cluster that works only while more than half of the replicas are up. This limits the fixes that kubefold
+   * proposes, and does not change how the containers run.
    * @example needsQuorum: true
    */
   readonly needsQuorum?: boolean
   /**
-   * Says that two copies of the container must not run at once.
+   * Says that two copies of the container must not run at once. When kubefold proposes a fix, it then adds no replica.
    * @example mustBeSingle: true
    */
   readonly mustBeSingle?: boolean
   /**
-   * The user ID of the image, which lints assume if the Pod sets no `runAsUser`.
+   * The user ID that the image runs as. kubefold's lints assume this user if the Pod sets no `runAsUser`.
    * @example user: 1000
    */
   readonly user?: number
@@ -268,14 +273,14 @@ export interface ImageOptions {
    */
   readonly maxConnections?: number
   /**
-   * The number of requests that may wait. Further requests are rejected.
+   * The number of requests that may wait while the container is busy with others. Further requests are rejected.
    * @defaultValue 1000
    * @example queue: 50
    */
   readonly queue?: number
   /**
-   * Makes a new container slow. When it starts to listen, requests use `factor` times their usual CPU. Over `duration`, the factor
-   * falls evenly to 1.
+   * Makes a new container slow. When it starts to listen, requests use `factor` times their usual CPU. During `duration`, their cost then
+   * falls linearly to the usual amount.
    * @example warmup: { duration: '1m', factor: 5 }
    */
   readonly warmup?: { readonly duration: DurationText; readonly factor: number }
@@ -334,7 +339,7 @@ export interface ConfigInput {
    */
   readonly images?: readonly ImageOptions[]
   /**
-   * The requests that your users send. They replace the traffic that a search for risks would infer.
+   * The requests that your users send. `findRisks` sends these requests instead of the traffic that it would infer from your manifests.
    * @example traffic: [{ name: 'shop', url: 'http://web/', rate: '200/s' }]
    */
   readonly traffic?: readonly (ClientOptions & {
@@ -375,7 +380,7 @@ export interface ConfigInput {
     readonly reason: string
   }[]
   /**
-   * Changes the severity of rules, by their names.
+   * Changes the severity of findings. Each key is the name of the rule that reports them.
    * @example severity: { 'unknown-field': 'warning' }
    */
   readonly severity?: Readonly<Record<string, 'error' | 'warning' | 'note' | 'off'>>

@@ -34,8 +34,8 @@ import {
 import { REQUEST_RATE, requireServerSettings, requireTrafficSource } from './traffic-facts.ts'
 
 /**
- * One low-level input of the simulation, for `act`. It is an object whose `type` says what happens. Former names of types are
- * accepted too.
+ * One low-level input of the simulation, for `act`. It is an object whose `type` says what happens. If a `type` had another name in an
+ * earlier release, that name is accepted too.
  */
 export type AnyFact = Fact | LegacyFact
 

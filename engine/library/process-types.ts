@@ -14,7 +14,10 @@ export interface NamedWrite {
   readonly occurrence: number
 }
 
-/** Where a run injects its fault. It is plain JSON. The step `(start)` is the start of the process. */
+/**
+ * Which fault a run injects, and at which moment, as plain JSON. `step` is the name of a step of the Exploration, or `(start)` for the time
+ * in which the process starts.
+ */
 export type FaultPoint = { readonly fault: ClientFaultKind; readonly step: string } & (
   | NamedWrite
   /** `ControllerCrash` and `WatchDrop`: the fault lasts from the start of `step` to the end of this step. */
@@ -25,7 +28,11 @@ export type FaultPoint = { readonly fault: ClientFaultKind; readonly step: strin
   | { readonly cacheStep: string; readonly cacheFrom: 'start' | 'first write' }
 )
 
-/** The kind of damage that a failure causes. The values are in order from the worst to the mildest. */
+/**
+ * The kind of damage that a failure causes. The values are in order from the worst to the mildest. `deletion` means that the controller
+ * deleted an object more often than in the runs without faults, and `crash` that the process exited. `missing-object` and `leftover` mean
+ * that an object is missing or extra. `wrong-status` means that an object's `status` differs, and `wrong-state` covers any other problem.
+ */
 export type Harm = 'deletion' | 'crash' | 'missing-object' | 'wrong-state' | 'leftover' | 'wrong-status'
 
 /** One failure that `exploreProcess` has found. */
@@ -43,13 +50,13 @@ export interface ProcessFailure {
   /** The kinds of object and the fields that are wrong. Failures with different causes may have the same symptom. */
   readonly symptom: string
   /**
-   * A text that is equal for failures that are probably the same bug. This field and `harm` are absent if the failure was read from an old
-   * shard file, whose format version is below 8.
+   * An identifier that is the same for failures that probably come from the same bug. This field and `harm` are absent if the failure was
+   * read from the saved output of `kubefold explore --shard` in an old format, whose version is below 8.
    */
   readonly cause?: string
   /** The kind of damage that the failure causes. */
   readonly harm?: Harm
-  /** The number of runs of this point. */
+  /** The number of runs that tried this fault at this moment, including the repetitions. */
   readonly attempts: number
   /** The number of those runs that failed in this way. */
   readonly occurrences: number
@@ -61,46 +68,50 @@ export interface ProcessFailure {
   readonly logFile?: string
 }
 
-/** What happened at one fault point. */
+/** What happened at one fault point, which is one fault at one moment of a run. */
 export interface PointResult {
   /** Where the fault was to be injected. */
   readonly point: FaultPoint
   /**
-   * The result. `unconfirmed` means that a run failed, but its repetitions passed or were stopped. `not tried` means that the time
-   * budget had ended.
+   * The result. `unconfirmed` means that a run failed, but its repetitions passed or were stopped. `never fired` means that the fault was
+   * not injected, for example because the write that it was to hit did not occur. `not tried` means that the `time` ran out before this
+   * point had its turn.
    */
   readonly outcome: 'passed' | 'failed' | 'unconfirmed' | 'never fired' | 'not tried'
-  /** The `symptom` of its failure. */
+  /** If the run failed, the `symptom` of that `ProcessFailure`. */
   readonly symptom?: string
-  /** The `cause` of its failure. */
+  /** If the run failed, the `cause` of that `ProcessFailure`. */
   readonly cause?: string
   /** True if this point passed, but was tried only in a run that had other faults too. Those faults may have hidden its effect. */
   readonly onlyInSharedRun?: boolean
-  /** The real time that its first run took. */
+  /** The real time that the first run with this fault took. */
   readonly seconds: number
 }
 
 /** What `exploreProcess` returns. */
 export interface ProcessReport {
-  /** True if no failure occurred again when its run was repeated, and `inconclusive` is empty. */
+  /**
+   * True if no failure was confirmed and `inconclusive` is empty. A failure is confirmed if it occurs again when kubefold repeats the run.
+   */
   readonly ok: boolean
   /** The number of runs, including the runs without faults and the repetitions of failed runs. */
   readonly runs: number
   /** The real time that the search took. */
   readonly seconds: number
-  /** The result for each fault point. */
+  /** The result for each fault point, which is one fault at one moment, such as a crash after a particular write. */
   readonly points: readonly PointResult[]
   /** One failure for each cause, with the worst first. */
   readonly failures: readonly ProcessFailure[]
   /**
-   * Failures that did not occur again. If the `attempts` of such a failure is 1, the search was stopped before its run could be repeated.
+   * Failures that did not occur again when kubefold repeated the run. If the `attempts` of such a failure is 1, the search was stopped
+   * before its run could be repeated.
    */
   readonly unconfirmed: readonly ProcessFailure[]
-  /** Why the search proves less than it was asked to, such as an expectation that was never tested. */
+  /** The reasons why the search could not reach a verdict, such as an expectation that no run tested. */
   readonly inconclusive: readonly string[]
   /** What differs even between runs without faults, and is therefore not compared. */
   readonly masks: readonly string[]
-  /** Further remarks on the search. */
+  /** Remarks that are not failures, such as that the operator ran a command in a Pod that kubefold has no model of. */
   readonly notes: readonly string[]
   /** The report as the command prints it. */
   readonly text: string
@@ -109,7 +120,7 @@ export interface ProcessReport {
 /** The options of `exploreProcess`. */
 export interface ExploreProcessOptions {
   /**
-   * The number of runs at a time. By default, it follows the load of the machine, up to 16.
+   * The number of runs at a time. By default, kubefold adjusts the number to how busy the machine is, up to 16.
    * @example jobs: 4
    */
   readonly jobs?: number | undefined
@@ -120,7 +131,7 @@ export interface ExploreProcessOptions {
    */
   readonly time?: Duration | undefined
   /**
-   * Tries only this point, from an earlier report.
+   * Injects only this fault at this moment, instead of searching. Pass the `point` of a failure in an earlier report.
    * @example replay: { fault: 'WatchDrop', step: 'create', untilStep: 'delete' }
    */
   readonly replay?: FaultPoint | undefined

@@ -24,19 +24,21 @@ type SharedOption =
  */
 export interface FindRisksOptions extends Pick<CheckOptions, SharedOption> {
   /**
-   * The application to examine, if the input has several. By default, the largest is examined.
+   * The application to examine, if the input has several. An application is a chart, a kustomize overlay or a set of plain manifests. By
+   * default, kubefold takes the one with the most workloads, and prefers production to examples and other stages.
    * @example application: 'shop'
    */
   readonly application?: string | undefined
   /**
-   * Tries a fix for every risk, instead of the worst seven.
+   * Tries a fix for every risk that is found. By default, fixes are tried only for the seven worst risks.
    * @example all: true
    */
   readonly all?: boolean | undefined
   /**
    * Sets the report's `exitCode` to 1 if a risk does this harm or a worse one. A risk does not count if it depends on something that
-   * kubefold does not know, such as how long your program needs to start. The harms are `'data-loss'`, `'stuck'`, `'outage'` and `'minor'`.
-   * You can also give the length of an outage, such as `'30s'`.
+   * kubefold does not know, such as how long your program needs to start. From the worst to the mildest, the harms are `'data-loss'`
+   * (storage is gone), `'stuck'` (something does not recover or finish), `'outage'` (requests fail for a time) and `'minor'` (anything
+   * else). You can also give the length of an outage, such as `'30s'`.
    * @example failOn: 'stuck'
    */
   readonly failOn?: string | undefined

@@ -21,7 +21,8 @@ export type Manifests = string | object | readonly (string | object)[]
 export interface ClusterOptions {
   /**
    * `'laptop'` starts a cluster like that of minikube or Docker Desktop. It has a default StorageClass, ingress-nginx,
-   * metrics-server, load balancers and ports on localhost, and it runs unknown images as stand-ins.
+   * metrics-server, load balancers and ports on localhost. An image that kubefold has no model of runs as a stand-in, which is a generic
+   * server.
    * @example preset: 'laptop'
    */
   readonly preset?: 'laptop' | undefined
@@ -39,14 +40,16 @@ export interface ClusterOptions {
    */
   readonly images?: readonly (ImageOptions | DefinedImage)[] | undefined
   /**
-   * The contents of a `kubefold.yaml`, as an object or as YAML text. Its nodes and image rules apply, and unknown images run as stand-ins.
-   * The field `cluster.existing` is not allowed here. To create the objects that it would list, pass their manifests to `apply`.
+   * The contents of a `kubefold.yaml`, as an object or as YAML text. The cluster gets its nodes and image rules, and an image that kubefold
+   * has no model of runs as a stand-in, which is a generic server. The field `cluster.existing` is not allowed here. To create the objects
+   * that it would list, pass their manifests to `apply`.
    * @example config: readFileSync('kubefold.yaml', 'utf8')
    */
   readonly config?: ConfigInput | string | undefined
   /**
    * The number of control plane nodes, which are set up as kubeadm would. A single one is named `control-plane`, and several are
-   * named `control-plane-1` and so on. By default, the control plane runs outside the nodes.
+   * named `control-plane-1` and so on. By default, the cluster has no control plane nodes, and the control plane runs outside the cluster's
+   * nodes, as in a managed cluster.
    * @example controlPlanes: 3
    */
   readonly controlPlanes?: number | undefined
@@ -335,9 +338,9 @@ export interface ClusterServer extends ClientFaults {
 export interface Cluster extends Faults, Traffic {
   /**
    * Creates or updates objects, as `kubectl apply --server-side --force-conflicts --validate=strict` does, and returns them as they
-   * were stored. If the API server rejects one object, `apply` throws with its line and the reason, and applies none of them. The
-   * objects are applied in order. One second passes after a Namespace, a CRD or a ResourceQuota, so that the next objects can rely
-   * on it.
+   * were stored. If the API server rejects one object, `apply` applies none of the objects, and throws an error with the line in the
+   * manifest and the reason. The objects are applied in order. After it applies a Namespace, a CRD or a ResourceQuota, it lets one
+   * simulated second pass, so that this object has taken effect before the next one is applied.
    * @example
    * import assert from 'node:assert/strict'
    * import { cluster } from 'kubefold'
@@ -395,10 +398,10 @@ export interface Cluster extends Faults, Traffic {
    */
   readonly events: (resource?: ResourceName | (string & {}), key?: string) => ObjectOf<'events'>[]
   /**
-   * Runs a command line in a simulated shell, which has `kubectl`, `helm` and common tools such as `curl`, `grep` and `ssh`. It sees the
-   * files of the option `files`, and not your disk. Time passes until the command ends or waits for input. A command counts as waiting if
-   * it shows a prompt. It also counts as waiting if it reads from the terminal and prints nothing for 30 seconds. A failed command does not
-   * throw, so check the exit code.
+   * Runs a command line in a simulated shell, which has `kubectl`, `helm` and common tools such as `curl`, `grep` and `ssh`. The command
+   * sees only the files that you gave to `cluster()` in the option `files`, and not your disk. Time passes until the command ends or waits
+   * for input. A command counts as waiting if it shows a prompt. It also counts as waiting if it reads from the terminal and prints nothing
+   * for 30 seconds. A failed command does not throw, so check the exit code.
    * @example
    * const { out, err, code } = run('kubectl rollout status deployment web')
    * expect(code, err).toBe(0)
@@ -407,7 +410,8 @@ export interface Cluster extends Faults, Traffic {
   /**
    * Lets time pass until `predicate` returns a truthy value, and returns that value. After the timeout, it throws an error that names the
    * earlier commands that failed, lists what is not ready, and says why. The predicate is called within 100 ms of each write to the API,
-   * and at least once a second, so it can miss a state that lasts only between two calls. An exception in the predicate ends the wait.
+   * and at least once a second, so it can miss a state that begins and ends between two of those calls. An exception in the predicate ends
+   * the wait.
    * @example waitFor(() => get('job', 'migrate')?.status.succeeded, { timeout: '2m' })
    */
   readonly waitFor: <T>(
@@ -417,7 +421,8 @@ export interface Cluster extends Faults, Traffic {
   /**
    * Explains what is wrong, with the most likely cause first. The result is empty if no problem was found. You can ask about an
    * object (`deployment/web`), about a URL or `HOST:PORT`, or about a Pod's history (`pod/web restarted`, `pod/web evicted` or
-   * `pod/web placed`). Without a question, the whole cluster is examined. No time passes. It throws if the object does not exist.
+   * `pod/web placed`). Without a question, the whole cluster is examined. The call lets no simulated time pass. It throws if the object
+   * that you ask about does not exist.
    * @example
    * import assert from 'node:assert/strict'
    * import { cluster } from 'kubefold'
@@ -462,15 +467,16 @@ export interface Cluster extends Faults, Traffic {
    */
   readonly now: () => number
   /**
-   * Gives the simulation one low-level input, which kubefold calls a fact. You need it only for something that has no method. It
-   * throws if the fact is malformed or its target is unknown.
+   * Gives the simulation one low-level input, such as a line that is typed into a terminal. kubefold calls such an input a fact. You need
+   * `act` only for an input that no other method of the cluster provides. It throws if the fact is malformed or its target is unknown.
    * @example act({ type: 'line/entered', terminal: 'main', line: 'kubectl get pods' })
    */
   readonly act: (fact: Fact) => void
   /**
    * Serves the cluster's API over HTTPS on 127.0.0.1, so that real clients can use the same cluster as your test. It needs Node.js. The
    * call gives the cluster new random signing keys, so clients cannot use a token that was issued earlier. The server shares your test's
-   * thread, and answers no client while another method runs. Therefore `waitFor` cannot wait for a client or a webhook.
+   * thread, and answers no client while another method runs. Therefore `waitFor` cannot wait for a real client or webhook. Use something
+   * asynchronous instead, such as vitest's `expect.poll`.
    * @example
    * const { kubeconfig, close } = await listen({ speed: 1 })
    * writeFileSync('kubeconfig', kubeconfig)

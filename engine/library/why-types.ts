@@ -21,8 +21,9 @@ export interface WhyOptions {
    */
   readonly language?: 'en' | 'zh-cn' | undefined
   /**
-   * Tries fixes for the first three problems in a copy of the cluster, where your controllers and images run too. If a fix works, the
-   * explanation gets the field `commands`. If the fix fails, the explanation has no field `fix`.
+   * Tests the suggested fixes for the first three problems, by applying them in a copy of the cluster. Your own controllers and image
+   * models run in that copy too. If a fix works, the explanation lists its command lines in the field `commands`. If the fix fails, the
+   * explanation has no field `fix`.
    * @defaultValue false
    * @example tryFixes: true
    */
@@ -30,27 +31,30 @@ export interface WhyOptions {
 }
 
 /**
- * One result of `why`: a problem, or an event in the history of a Pod. Its sentences are for people, and may change in any
- * release.
+ * One result of `why`: a problem, or an event in the history of a Pod. The wording of its texts may change in any release, so do not parse
+ * them or assert on them.
  */
 export interface Explanation {
   /** The root cause, in one sentence. */
   readonly cause: string
   /** False if something is wrong and kubefold cannot tell why. */
   readonly isKnown: boolean
-  /** True if the state will pass by itself, because something is only starting or ending. */
+  /** True if the problem will go away by itself, because something is only starting or stopping. */
   readonly isTransient: boolean
   /** The object in which the cause lies. For a wrong image, this is the Deployment, and not its Pod. */
   readonly object?: { readonly kind: string; readonly name: string; readonly namespace?: string }
   /** The path of the field in `object` that is the cause, such as `['spec', 'template', 'spec', 'containers', 0, 'image']`. */
   readonly field?: readonly (string | number)[]
-  /** The reasoning, from the symptom to the root cause, which is the last step. Each step has a `statement` and its `evidence`. */
+  /**
+   * The reasoning, from the symptom to the root cause, which is the last step. In each step, `statement` says what was found, and
+   * `evidence` says how you can confirm it.
+   */
   readonly steps: readonly {
     readonly statement: string
     /** Read-only commands that work on a real cluster too, each with a part of its output. */
     readonly evidence: readonly { readonly command: string; readonly shows: string }[]
   }[]
-  /** What to change. It is an untested suggestion, unless there are `commands`. */
+  /** What to change. If the explanation also has `commands`, kubefold has tested this fix. Otherwise, it is only a suggestion. */
   readonly fix?: string
   /** With `tryFixes`, these are the command lines that removed the cause in a copy of the cluster, in order. */
   readonly commands?: readonly string[]

@@ -72,7 +72,7 @@ function entryParts(entry: Entry): string[] {
   if (kind === 'value') return valueParts(entry)
   const inherited = bases.filter((base) => ENTRIES.some((other) => other.name === base))
   const links = inherited.map((base) => `[${code(base)}](#${anchorOf(base)})`).join(' and ')
-  const text = paragraphs(links ? `${description} It also has the members of ${links}.` : description)
+  const text = paragraphs(links ? `${description} ${code(name)} also has the members of ${links}.` : description)
   if (style === 'methods') return [text, ...members.flatMap(valueParts)]
   const body = kind === 'alias' ? type && block(type) : members.flatMap((member) => listItems(member)).join('\n')
   return [`### ${withPublicNames(name)}`, text, body].filter(Boolean)

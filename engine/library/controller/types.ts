@@ -38,7 +38,8 @@ export interface ApiError extends Error {
 /** Reads objects. The results are copies, which you may change. */
 export interface Reader {
   /**
-   * Returns an object, or `undefined` if it is not found. The key is a request, `'name'` or `'namespace/name'`.
+   * Returns an object, or `undefined` if it is not found. To name the object, pass the request that `reconcile` received, `'name'` or
+   * `'namespace/name'`.
    * @example client.get('deployments', request)
    */
   readonly get: {

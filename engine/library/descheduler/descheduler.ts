@@ -56,9 +56,9 @@ function runCycle(client: Client, policy: Policy): void {
 }
 
 /**
- * A model of the Kubernetes descheduler, for the option `controllers`. A Check can name it too. It does nothing until the
- * ConfigMap `kube-system/descheduler` exists. It then applies the ConfigMap's `policy.yaml` once in each `interval`, which is 5
- * minutes by default.
+ * A model of the Kubernetes descheduler, for the option `controllers`. A Check can also name it in `spec.controllers`. The descheduler does
+ * nothing until the ConfigMap `kube-system/descheduler` exists. It then applies the ConfigMap's `policy.yaml` once in each `interval`,
+ * which is 5 minutes by default.
  *
  * The policy may set `maxNoOfPodsToEvictPerNode`, `maxNoOfPodsToEvictTotal` and these plugins. Anything else is an error.
  *

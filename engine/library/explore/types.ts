@@ -14,8 +14,8 @@ export type Step = (cluster: Cluster) => unknown
 /** What every run of `explore` must satisfy, even without faults. Each check is on unless you set it to false. */
 export interface HealthChecks {
   /**
-   * The writes must stop. This finds hot loops, endless creation of objects, and controllers that fight over a field. If you turn it
-   * off, each write of a hot loop is a fault point, so lower `maxRuns`.
+   * The writes must stop. This finds hot loops, endless creation of objects, and controllers that fight over a field. If you turn this
+   * check off, `explore` tries faults at every write of a hot loop, which takes very many runs, so lower `maxRuns`.
    * @example writesStop: false
    */
   readonly writesStop?: boolean | undefined
@@ -46,7 +46,7 @@ export interface ExploreOptions {
   readonly cluster?: Omit<ClusterOptions, 'controllers'> | undefined
   /**
    * Prepares the cluster before the steps, without faults. Apply CRDs, RBAC and namespaces here. Your controllers start when `setup` first
-   * lets time pass, for example with `waitFor`. If it never does, they start when it ends.
+   * lets time pass, for example with `waitFor`. If `setup` lets no time pass, the controllers start when `setup` ends.
    * @example setup: ({ apply }) => apply(readFileSync('crd.yaml', 'utf8'))
    */
   readonly setup?: Step | undefined
@@ -57,7 +57,7 @@ export interface ExploreOptions {
    */
   readonly startAfterSetup?: boolean | undefined
   /**
-   * What the user does, as named steps in order. The cluster settles after each step.
+   * What the user does, as named steps in order. After each step, time passes until the cluster has stopped changing.
    * @example steps: { create: ({ run }) => run('kubectl create secret generic token') }
    */
   readonly steps: Readonly<Record<string, Step>>
@@ -67,18 +67,20 @@ export interface ExploreOptions {
    */
   readonly invariants?: readonly Property[] | undefined
   /**
-   * Hides legitimate differences between runs. It receives a copy of each object. Delete fields from that copy, or return false to
-   * leave the whole object out of the comparison.
+   * Hides harmless differences between a run with a fault and the run without faults. Your function receives a copy of each object before
+   * the runs are compared. Delete fields from that copy, or return false to leave the whole object out of the comparison.
    * @example mask: (object) => { delete object.status?.lastBackup }
    */
   readonly mask?: ((object: KubernetesObject) => unknown) | undefined
   /**
-   * Turns individual health checks on or off. Even the run without faults must pass these checks. If it fails a check, no fault is tried.
+   * Turns the checks in `HealthChecks` on or off, such as the check that the controllers stop writing. Even the run without faults must
+   * pass these checks. If it fails a check, no fault is tried.
    * @example health: { podsStart: false }
    */
   readonly health?: HealthChecks | undefined
   /**
-   * Also compares the storage that Kubernetes keeps by design, such as the claims of a deleted StatefulSet.
+   * When runs are compared, storage that Kubernetes keeps by design is normally left out, such as the PersistentVolumeClaims of a deleted
+   * StatefulSet. With `true`, that storage is compared too.
    * @defaultValue false
    * @example compareRetained: true
    */
@@ -89,25 +91,27 @@ export interface ExploreOptions {
    */
   readonly faultTypes?: readonly (FaultKind | ClientFaultKind | ControllerFault['type'])[] | undefined
   /**
-   * The number of further runs, each with two or three faults chosen at random.
+   * The number of runs to add to those with a single fault. Each added run has two or three faults chosen at random.
    * @defaultValue 0
    * @example randomRuns: 50
    */
   readonly randomRuns?: number | undefined
   /**
-   * A fast-check arbitrary that generates faults of the cluster. Each random run also gets one or two of these faults.
+   * A fast-check arbitrary that generates faults of the cluster. Each of the runs that `randomRuns` adds also gets one or two of these
+   * faults.
    * @example faults: faults({ kinds: ['NodeCrash'] })
    */
   readonly faults?: Arbitrary<Fault> | undefined
   /**
-   * The seed of the random runs.
+   * Decides which faults are chosen for the runs that `randomRuns` adds.
    * @defaultValue 1
    * @example seed: 7
    */
   readonly seed?: number | undefined
   /**
-   * The limit on runs with a single fault. If there are more fault points, each type of fault is sampled evenly, and `isExhaustive`
-   * in the report is false.
+   * The limit on runs with a single fault. `explore` normally makes one run for each fault at each moment at which it can occur. If that
+   * would exceed the limit, each type of fault gets an equal share of the runs, at moments that are spread from the first to the last.
+   * `isExhaustive` in the report is then false.
    * @defaultValue 2000
    * @example maxRuns: 200
    */
@@ -120,9 +124,10 @@ export interface ExploreOptions {
 }
 
 /**
- * A fault in one controller. Writes and watch events are counted from 1 within their step. The faults `downtime` and `missedEvents` last
- * for one or two steps, and for at most 3 minutes. To cause a `conflict`, kubefold really changes an annotation of the object. That change
- * may make the controller reconcile again, so a controller that ignores the Conflict error can still pass.
+ * A fault in one controller. Fields such as `afterWrite` and `fromEvent` give the number of a write or a watch event, counted from 1 within
+ * the step. The faults `downtime` and `missedEvents` last for one or two steps, and for at most 3 minutes. To cause a `conflict`, kubefold
+ * really changes an annotation of the object. That change may make the controller reconcile again, so a controller that ignores the
+ * Conflict error can still pass.
  */
 export type ControllerFault = { readonly controller: string; readonly step: string } & (
   | /** It crashes right after a write, and restarts 5 seconds later. */
@@ -181,7 +186,7 @@ export interface FaultCount {
    * tried after each step.
    */
   readonly type: ControllerFault['type'] | FaultKind
-  /** The number of points at which the fault-free run allows this fault. */
+  /** The number of moments at which this type of fault can be injected, such as the writes of the run without faults. */
   readonly points: number
   /** The number of runs in which it was injected. */
   readonly fired: number
@@ -193,11 +198,11 @@ export interface FaultCount {
 export interface ExploreReport {
   /** True if no run failed. */
   readonly ok: boolean
-  /** The number of runs. It includes the run without faults, but not the runs that shrink a failure. */
+  /** The number of runs. It includes the run without faults, but not the runs that look for a smaller plan with the same failure. */
   readonly runs: number
-  /** False if `maxRuns` left fault points out. */
+  /** False if the limit `maxRuns` kept `explore` from trying every fault at every moment at which it can occur. */
   readonly isExhaustive: boolean
-  /** The number of times that a settled cluster was compared with the fault-free run. */
+  /** How many times the cluster's objects after a step were compared with those of the run without faults. */
   readonly comparisons: number
   /** How often each type of fault was tried. */
   readonly faults: readonly FaultCount[]

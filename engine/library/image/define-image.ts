@@ -32,8 +32,9 @@ const FIELDS = {
 }
 
 /**
- * Models in code what the containers of an image do, for the option `images`. Each handler receives the container's state and one
- * input, and returns what changes. Handlers take no simulated time, and gRPC probes always pass.
+ * Models in code what the containers of an image do, for the option `images`. You write handlers, which are functions such as `onStart` and
+ * `onRequest`. A handler receives the container's state and what has happened, such as a request, and returns what changes. Handlers take
+ * no simulated time, and gRPC probes always pass.
  * @example
  * import assert from 'node:assert/strict'
  * import { cluster, defineImage } from 'kubefold'

@@ -86,8 +86,8 @@ export interface FetchResult {
 }
 
 /**
- * What a handler can see and do in its container. Each handler receives it as its last argument, and may use it only until it
- * returns.
+ * What a handler of `defineImage` can see and do in its container. Each handler receives this object as its last argument. Do not keep the
+ * object for use after the handler has returned.
  */
 export interface RunningContainer {
   /** The `command` and `args` of the container. In a handler of `commands`, it holds the command line that was run instead. */
@@ -118,13 +118,16 @@ export interface RunningContainer {
   readonly writeFile: (path: string, text: string) => void
   /**
    * Sends an HTTP request through the cluster's DNS, Services and NetworkPolicies, and returns the result at once. If the request reaches
-   * the Pod that sent it, `onRequest` answers it, but the other effects that it returns, such as a new state, are discarded.
+   * the Pod that sent it, `onRequest` answers it, but only the response is used. Anything else that `onRequest` returns, such as a new
+   * state, is discarded.
    * @example container.fetch('http://catalog/teas').ok
    */
   readonly fetch: (url: string, options?: FetchOptions) => FetchResult
 }
 
-/** What a handler returns. Whatever it leaves out stays as it is. */
+/**
+ * What a handler of `defineImage`, such as `onStart`, returns to change its container. A field that you leave out keeps its current value.
+ */
 export interface ImageEffects<State> {
   /**
    * The next state, as JSON data.
@@ -142,7 +145,7 @@ export interface ImageEffects<State> {
    */
   readonly listen?: readonly number[] | undefined
   /**
-   * Sets timers by name. Each calls `onTimer` once. The value `null` cancels a timer.
+   * Sets timers by name. When a timer's duration has passed, kubefold calls `onTimer` once with its name. The value `null` cancels a timer.
    * @example timers: { warmUp: '20s' }
    */
   readonly timers?: Readonly<Record<string, Duration | null>> | undefined
@@ -211,11 +214,12 @@ export interface ImageModel<State> {
    */
   readonly onTimer?: Handler<State, string, Optional<ImageEffects<NoInfer<State>>>>
   /**
-   * Answers requests and HTTP probes. Without this handler, every request gets an empty response with status 200. For traffic, kubefold
-   * calls it with one sample request, and applies the `status` and `latency` to the whole flow. In that sample, a `fetch` counts as a call
-   * that the requests make to another server. A test such as `random() < 0.03` is true for 3% of the requests. All other effects, such as a
-   * new state, are discarded. kubefold takes a new sample when the container's state, its files or the routes change, but not when only
-   * `now()` changes.
+   * Answers requests and HTTP probes. Without this handler, every request gets an empty response with status 200. For traffic from
+   * `startTraffic`, kubefold does not call the handler for each request. It calls it with one sample request, and applies the returned
+   * `status` and `latency` to all the requests. If the handler calls `fetch` for the sample, the requests count as calling that server too.
+   * A condition such as `random() < 0.03` in the handler is true for 3% of the requests. Everything else that the handler returns for the
+   * sample, such as a new state, is discarded. kubefold takes a new sample when the container's state, its files or the routes change, but
+   * not when only `now()` changes.
    * @example onRequest: ({ hits }) => ({ state: { hits: hits + 1 }, response: { body: 'welcome' } })
    */
   readonly onRequest?: Handler<State, ImageRequest, ImageEffects<NoInfer<State>> & { readonly response: ImageResponse }>
@@ -226,7 +230,7 @@ export interface ImageModel<State> {
   readonly onSignal?: Handler<State, Signal, Optional<ImageEffects<NoInfer<State>>>>
   /**
    * The programs that exec probes, hooks and `kubectl exec` can run. Each key is the name of a program, which is the first word of the
-   * command. They cannot change the state.
+   * command. These programs cannot change the container's state.
    * @example commands: { healthcheck: ({ hits }) => ({ exit: hits > 100 ? 1 : 0 }) }
    */
   readonly commands?: Readonly<

@@ -56,8 +56,8 @@ export function faults(options: FaultOptions = {}): Arbitrary<Fault> {
 }
 
 /**
- * Returns a fast-check arbitrary that generates plans for `verify`. A plan is a sequence of faults and commands, with delays
- * between them. To use it, install fast-check 3.20 or later.
+ * Returns a generator of random plans for `verify`, which the testing library fast-check calls an arbitrary. A plan is a sequence of faults
+ * and commands, with delays between them. To use this function, install fast-check 3.20 or later.
  * @example
  * import fc from 'fast-check'
  * import { always, cluster, faultPlans, verify } from 'kubefold'

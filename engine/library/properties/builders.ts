@@ -203,8 +203,9 @@ export const eventually: PropertyBuilder<'eventually'> = (description: string, o
 }
 
 /**
- * Describes a situation that your runs should reach, so that you can tell whether they tested it. It cannot be violated. `verify`
- * lists it in `exercised` if it was reached. Pass a predicate, or options with the predicate in `happens`.
+ * Builds a property that describes a situation that your runs should reach, such as a Pod that waits for a node. The property never fails a
+ * test. If the situation occurred, the result of `verify` lists the property in `exercised`. Pass a predicate, or options with the
+ * predicate in `happens`.
  * @example sometimes('a Pod waits for a node', { of: 'pods', happens: (pod) => !pod.spec.nodeName })
  */
 export const sometimes: PropertyBuilder<'sometimes'> = (description: string, options: unknown) => {

@@ -5,7 +5,7 @@ import type { Duration } from '../types.ts'
 
 export type { FaultKind }
 
-/** A fault, for `inject` or for a step of a plan. */
+/** A fault, which is something that goes wrong in the cluster. Pass it to `inject`, or list it in the `plan` of `verify`. */
 export interface Fault {
   /**
    * The name of the fault, from docs/faults.md.
@@ -15,8 +15,8 @@ export interface Fault {
   /**
    * What the fault hits. Depending on the fault, this is a node, a controller, a Pod as `namespace/name`, or two nodes as `'node-1
    * node-2'`. A label selector can stand for Pods or nodes. `DnsOutage` takes `'dns'`, and `RegistryOutage` takes a registry or `'all'`. A
-   * number is an index into the targets that exist at that moment. An index past the last target starts again at the first. The fault is
-   * skipped if there is no target.
+   * number selects one of the possible targets that exist when the fault starts, counted from 0. If the number is too large, counting
+   * starts again at the first target, so with three nodes, 3 selects the same node as 0. The fault is skipped if there is no target.
    * @example target: 'app=web'
    */
   readonly target: string | number
@@ -43,7 +43,8 @@ export interface Fault {
    */
   readonly delay?: Duration | undefined
   /**
-   * For `SpotReclaim`, the time until the node is removed. A new node joins when `duration` has passed after that removal.
+   * For `SpotReclaim`, the time between the start of the fault and the removal of the spot node. A new node joins when `duration` has
+   * passed after that removal.
    * @defaultValue '2m'
    * @example notice: '30s'
    */
@@ -53,8 +54,8 @@ export interface Fault {
 /** A step of a plan that runs a command. */
 export interface Command {
   /**
-   * A shell command line. The plan goes on while it runs. End it with `|| true` if it is allowed to fail, or with `&` if it is meant
-   * to keep running.
+   * A shell command line. The next steps of the plan do not wait for the command to finish. End it with `|| true` if it is allowed to fail,
+   * or with `&` if it is meant to keep running.
    * @example run: 'kubectl rollout restart deployment web'
    */
   readonly run: string

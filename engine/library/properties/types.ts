@@ -21,7 +21,7 @@ export type Write<T> =
 /** A function that is true if it returns a truthy value. It must depend only on its arguments. */
 type Predicate<Args extends readonly unknown[]> = (...args: Args) => unknown
 
-/** Every builder of a property takes this option. */
+/** `always`, `never`, `eventually`, `sometimes` and `eachWrite` all take this option. */
 interface BecauseOption {
   /**
    * Why the property matters. It is printed with a violation.
@@ -75,11 +75,11 @@ interface WithinOption {
   readonly within?: Duration | undefined
 }
 
-/** Every builder of a property takes this option, and `eachWrite` requires it. */
+/** `always`, `never`, `eventually` and `sometimes` take this option, and `eachWrite` requires it. */
 interface OfOption<Name extends string> {
   /**
-   * Judges each object of this resource, in all namespaces. The predicates then receive the object first, and the cluster second.
-   * Without this option, they receive only the cluster.
+   * Checks the property separately for each object of this resource, in all namespaces. The predicates then receive the object first, and
+   * the cluster second. Without this option, they receive only the cluster.
    * @example of: 'deployments'
    */
   readonly of: Name

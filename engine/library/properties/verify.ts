@@ -42,7 +42,10 @@ export interface Verification {
   readonly cluster: Cluster
   /** The descriptions of the properties that the run really tested. A property from `sometimes` is listed if its situation occurred. */
   readonly exercised: readonly string[]
-  /** The descriptions of the other properties. They passed without being tested, for example because their `when` was never true. */
+  /**
+   * The descriptions of the properties that are not in `exercised`. These passed without being tested, for example because their `when` was
+   * never true.
+   */
   readonly notExercised: readonly string[]
 }
 
@@ -79,9 +82,10 @@ const OPTIONS = { invariants: ARRAY, plan: optional(ARRAY), observe: optional(DU
 const CLUSTER = type('a result of cluster()', (value) => isRecord(value) && typeof value.world === 'function')
 
 /**
- * Runs a plan on a fork of the cluster, ends all faults, and waits for the cluster to recover. If a property is violated, it
- * throws with a timeline and the values that the predicate saw. It also throws if a command of the plan fails, or still runs 15
- * minutes after the last step, because the plan was then not tested.
+ * Checks that properties, which are statements built with functions such as `always`, hold while a plan runs. A plan is a list of faults
+ * and commands. `verify` runs it on a copy of the cluster, ends all faults, and waits for the cluster to recover. If a property is
+ * violated, it throws with a timeline and the values that the predicate saw. It also throws if a command of the plan fails, or still runs
+ * 15 minutes after the last step, because the run then did not test what you planned.
  * @example
  * import assert from 'node:assert/strict'
  * import { always, cluster, verify } from 'kubefold'

@@ -27,8 +27,8 @@ export interface TrafficOptions extends ClientOptions<Duration> {
    */
   readonly from?: string | undefined
   /**
-   * The time that the proxy takes to add or remove an endpoint. It applies only to an Ingress or a Gateway whose controller kubefold does
-   * not simulate.
+   * The time that the proxy takes to add or remove an endpoint. Here, the proxy is that of the Ingress or Gateway that receives the
+   * requests. The option applies only if kubefold does not simulate its controller.
    * @example endpointDelay: '3s'
    */
   readonly endpointDelay?: Duration | undefined
@@ -37,7 +37,7 @@ export interface TrafficOptions extends ClientOptions<Duration> {
 /** The options of `setTrafficRate`. */
 export interface RampOptions {
   /**
-   * The time in which the rate moves evenly to its new value.
+   * The rate rises or falls linearly to its new value during this time.
    * @defaultValue 0
    * @example over: '1m'
    */
@@ -53,8 +53,8 @@ export type TrafficStep =
   | ({ readonly image: string } & ServerChange)
 
 /**
- * What happened to the requests that were sent in a window of time. kubefold computes flows instead of single requests, so the
- * counts are expected values, and need not be whole numbers.
+ * What happened to the requests that were sent in a window of time. kubefold calculates with rates of requests, and does not simulate each
+ * request. The counts are therefore statistical averages, and need not be whole numbers.
  */
 export interface TrafficReport {
   /** The number of requests that were sent. */
@@ -77,8 +77,8 @@ export interface TrafficReport {
   /** Why requests failed, with the most frequent cause first. Each cause has the `count` of its requests. */
   readonly causes: readonly (TrafficCause & { readonly count: number })[]
   /**
-   * The counts since the source started, whatever the window is. In these counts, a request is in flight until its client has the
-   * result.
+   * The counts since the source started, whatever the window is. A request counts as `inFlight` until its client has the result, and only
+   * then as `served` or `failed`.
    */
   readonly totals: {
     readonly sent: number
@@ -92,12 +92,13 @@ export interface TrafficReport {
 export interface Traffic {
   /**
    * Starts a source of traffic, which is a steady stream of users' requests. If a source with this name already exists, the new source
-   * replaces it and continues its statistics. An unknown host does not throw, but makes the requests fail.
+   * replaces it, and `traffic` still counts the requests that the old source sent. An unknown host does not throw, but makes the requests
+   * fail.
    * @example startTraffic({ name: 'shop', url: 'http://web/', rate: 200, timeout: '2s' })
    */
   readonly startTraffic: (source: TrafficOptions) => void
   /**
-   * Changes the rate of a source, at once or gradually. The rate 0 stops the source.
+   * Changes how many requests per second a source from `startTraffic` sends, at once or gradually. The rate 0 stops the source.
    * @example
    * import assert from 'node:assert/strict'
    * import { cluster } from 'kubefold'
@@ -121,13 +122,15 @@ export interface Traffic {
    */
   readonly setTrafficRate: (name: string, rate: Rate, options?: RampOptions) => void
   /**
-   * Measures the requests of a source during the last `window`. Without a window, it measures all requests since the source started.
+   * Measures the requests of the source that you started under this name with `startTraffic`. With a `window` such as `'1m'`, it measures
+   * only the last minute. Without a window, it measures all requests since the source started.
    * @example traffic('shop', '1m').errorRate
    */
   readonly traffic: (name: string, window?: Duration) => TrafficReport
   /**
-   * Changes the image rule that has this `match`. You can change what a request costs, which servers it calls, and what the answer is. The
-   * change also applies to the containers that already run.
+   * Changes how the containers of an image handle requests. `match` selects one of the rules in the cluster's option `images`, by the text
+   * of that rule's own `match`. You can change what a request costs, which servers it calls, and what the answer is. The change also
+   * applies to the containers that already run.
    * @example changeImage('ghcr.io/acme/db:*', { request: { latency: '3s' } })
    */
   readonly changeImage: (match: string, change: ServerChange) => void
