@@ -62,12 +62,16 @@ export interface LoggedAnswer {
   readonly failures: readonly FailedCommand[]
 }
 
+/** If the terminal already keeps a log of failures, it goes on. Otherwise the log lasts only for this line. */
 export function runLoggingFailures(before: World, line: string): readonly [World, LoggedAnswer] {
-  const [world, answer] = runLine(withFailureLog(before), line)
-  const logged = sortedValues(terminalOf(world, MAIN).failedCommands ?? emptySorted<FailedCommand, number>())
+  const earlier = terminalOf(before, MAIN).failedCommands
+  const [world, answer] = runLine(earlier ? before : withFailureLog(before), line)
+  const log = terminalOf(world, MAIN).failedCommands
+  const logged = log ? sortedValues(log, earlier?.size ?? 0) : []
   // The shell logs nothing for a syntax error or an `exit`.
   const isUnlogged = answer.code !== 0 && answer.code !== STILL_RUNNING && logged.every((one) => one.hasFallback)
-  return [withoutFailureLog(world), { answer, failures: isUnlogged ? [{ text: line, code: answer.code }] : logged }]
+  const failures = isUnlogged ? [{ text: line, code: answer.code }] : logged
+  return [earlier ? world : withoutFailureLog(world), { answer, failures }]
 }
 
 /** With kubeadm, the credentials are in the caller's kubeconfig. Otherwise a new terminal has the administrator's. */
