@@ -79,7 +79,8 @@ export function flowText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flowText).join(', ')}]`
   if (typeof value === 'string') return stringText(value)
   if (typeof value !== 'object' || value === null) return String(value)
-  const keyText = (key: string): string => (/[\s,[\]{}]/.test(key) ? JSON.stringify(key) : key)
+  // YAML reads a leading `*` as an alias.
+  const keyText = (key: string): string => (/^\*|[\s,[\]{}]/.test(key) ? JSON.stringify(key) : key)
   const fields = Object.entries(value).map(([key, field]) => `${keyText(key)}: ${flowText(field)}`)
   return `{${fields.join(', ')}}`
 }
