@@ -122,19 +122,25 @@ const PRINTED_ENTRY = /\}\}[^\s{]*\s*:\s+\{\{/
 
 /**
  * The line of an editable template that has the key of a field as its own text. No value can then correct that key. For
- * `PRINTER_OF_FIELD`, a line that prints the key and the value separately counts too.
+ * `PRINTER_OF_FIELD`, a line that prints the value by itself counts too: after a printed key, or as an item of a list that the template
+ * writes, as in `- {{ .Values.port }}`.
  */
-function placeOfWrittenKey(
+function placeOfKeyOrPrinter(
   output: ChartOutput,
   helmPath: string,
+  { steps }: RenderedField,
   offset: () => number,
   word: string,
 ): Place | undefined {
   if (!fileAt(output.source, output.chart, helmPath)?.source) return undefined
   const line = lineThatWrote(output, helmPath, offset())
-  return line && (line.isLiteral || (word === PRINTER_OF_FIELD && PRINTED_ENTRY.test(line.text)))
-    ? line.place
-    : undefined
+  if (!line || line.isLiteral) return line?.place
+  if (word !== PRINTER_OF_FIELD) return undefined
+  const printsValueAlone =
+    typeof steps.at(-1) === 'string'
+      ? PRINTED_ENTRY.test(line.text)
+      : lineThatWrote(output, helmPath, offset() - 1)?.isLiteral
+  return printsValueAlone ? line.place : undefined
 }
 
 export function renderedManifests(output: ChartOutput, document: RenderedDocument): readonly Manifest[] {
@@ -147,8 +153,8 @@ export function renderedManifests(output: ChartOutput, document: RenderedDocumen
         word: asksForLine ? undefined : word,
       }
       const offset = (): number => startOfDocument(output, document) + offsetOfField(document.text, parsed, field)
-      const ofKey = asksForLine ? placeOfWrittenKey(output, document.path, offset, word) : undefined
-      return ofKey ?? placeOfRenderedField(output, document.path, field, offset)
+      const inTemplate = asksForLine ? placeOfKeyOrPrinter(output, document.path, field, offset, word) : undefined
+      return inTemplate ?? placeOfRenderedField(output, document.path, field, offset)
     }),
   )
 }
