@@ -91,6 +91,15 @@ describe('a script', () => {
     return { out, ...attempt.end(world) }
   }
 
+  test('is graded before the display checks the present, because both share a cache', () => {
+    const times: number[] = []
+    const evaluate = ({ now }: World) => void times.push(now)
+    const tasks = [{ ...drill.exercise.tasks[0]!, check: { evaluate } }]
+    newAttempt({ ...drill, exercise: { ...drill.exercise, tasks } }, initial, 'en', false).end(initial)
+    expect(times[0]).toBeGreaterThan(initial.now)
+    expect(times.at(-1)).toBe(initial.now)
+  })
+
   test('gets an alert of two lines, and the standing rules only on request', () => {
     const [briefing, rules] = play('drill briefing\ndrill rules').out.split('$ drill rules')
     expect(briefing).toMatch(/Alert\n {2}ServiceDown.*\n {2}20 of the last 20 requests.*\n\n/)

@@ -40,10 +40,12 @@ function grade(state: State, world: World): GradeResult {
 /** The task that needs the others is left out of `unmetNow`, because it is a trial of a later moment in any case. */
 function checklist(state: State, world: World): string {
   const { drill, initial, locale } = state
+  // The checks cache their last result without regard to the clock, so the grading must not find one from the display.
+  const graded = grade(state, world)
   const unmetNow = drill.exercise.tasks
     .filter(({ needs, check }) => needs.length === 0 && checkNow(world, initial, check))
     .map(({ id }) => id)
-  return statusText(drill, grade(state, world), unmetNow, locale)
+  return statusText(drill, graded, unmetNow, locale)
 }
 
 function status(state: State, world: World): string {
