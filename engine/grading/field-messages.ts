@@ -137,6 +137,14 @@ function changedKey(wanted: string): string {
   return wanted === '' || wanted.length > MAX_SHOWN_VALUE || wanted.includes('\n') ? 'changed-long' : 'changed'
 }
 
+/** The name of a field leaves out its container, and `keep` may cover several containers. */
+function nameWithContainer(path: string, locale: Locale): string | undefined {
+  const name = knownName(path, locale)
+  const container = /\.(?:containers|initContainers)\[name=([^\]]+)\]/.exec(path)?.[1]
+  if (!name || !container) return name
+  return locale === 'en' ? `${name} of the container \`${container}\`` : `容器 \`${container}\` 的${name}`
+}
+
 /** Chooses a more specific default message for a field that has one. The key of the failure itself stays as it is. */
 export function fieldMessage(key: string, given: Facts, locale: Locale): FieldMessage {
   const { path, wanted = '', innerPath, innerWanted = '' } = given
@@ -144,7 +152,8 @@ export function fieldMessage(key: string, given: Facts, locale: Locale): FieldMe
   if (key === 'changed' && innerPath !== undefined && innerPath !== path)
     return fieldMessage(key, { ...given, path: innerPath, wanted: innerWanted }, locale)
   const found = foundValue(given)
-  const field = knownName(path, locale) ?? (locale === 'en' ? `\`${path}\`` : ` \`${path}\` `)
+  const name = key === 'changed' ? nameWithContainer(path, locale) : knownName(path, locale)
+  const field = name ?? (locale === 'en' ? `\`${path}\`` : ` \`${path}\` `)
   const facts = {
     kind: locale === 'en' ? 'object' : '对象',
     ...given,

@@ -29,7 +29,10 @@ const patch = (op: string, path: string, value?: unknown): string =>
 
 test.each([
   ['kubectl rollout restart deployment web', added(RESTARTED)],
-  ['kubectl set image deployment web nginx=nginx:1.28', 'the image must stay as it was. Change it back to nginx:1.27.'],
+  [
+    'kubectl set image deployment web nginx=nginx:1.28',
+    'the image of the container `nginx` must stay as it was. Change it back to nginx:1.27.',
+  ],
   [patch('add', '0/livenessProbe', { tcpSocket: { port: 80 } }), added(`${CONTAINER}.livenessProbe`)],
   [patch('add', '0', { name: 'first', image: 'busybox' }), added('spec.template.spec.containers[name=first]')],
   [
@@ -55,4 +58,13 @@ test('a stored result without the inner field names the listed path, and leaves 
   expect(formatCheckMessage('changed', facts, 'en')).toBe(
     'In the Deployment web, `spec.template` must stay as it was. Undo your change to it.',
   )
+})
+
+test('a changed variable is named with its container, in both languages', () => {
+  const innerPath = 'spec.template.spec.containers[name=proxy].env[name=MODE].value'
+  const facts = { kind: 'Deployment', object: 'web', path: 'spec.template', innerPath, innerWanted: 'fast' }
+  expect(formatCheckMessage('changed', facts, 'en')).toContain(
+    'the environment variable `MODE` of the container `proxy` must stay',
+  )
+  expect(formatCheckMessage('changed', facts, 'zh-cn')).toContain('web 的容器 `proxy` 的环境变量 `MODE` 不能修改')
 })
