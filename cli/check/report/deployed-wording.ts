@@ -53,7 +53,7 @@ function reasonOf(application: ApplicationResult, verbose: boolean): string {
 }
 
 /** `k8s (kubectl apply at Makefile:2:2)`, for each reason. Without `verbose`, they form one list, which ends with a count of applications. */
-function listsOf(standing: string, applications: readonly ApplicationResult[], verbose: boolean): readonly string[] {
+function listsOf(standing: Standing, applications: readonly ApplicationResult[], verbose: boolean): readonly string[] {
   const width = verbose ? Number.POSITIVE_INFINITY : NAMES_WIDTH
   if (standing === 'defaults') return [namesOf(applications, width)]
   const groups = [...groupBy(applications, (application) => reasonOf(application, verbose))]
@@ -69,10 +69,10 @@ export function deployedLines(report: Report, verbose = false): readonly string[
   )
   if (known.every(({ evidence }) => evidence!.type === 'chart-defaults')) return []
   const byStanding = groupBy(known, (application): string => standingOf(application))
-  const parts = Object.entries(TITLES).flatMap(([standing, title]) => {
+  const parts = (Object.keys(TITLES) as Standing[]).flatMap((standing) => {
     const applications = byStanding.get(standing) ?? []
     if (applications.length === 0) return []
-    return listsOf(standing, applications, verbose).map((list) => `${title}: ${list}.`)
+    return listsOf(standing, applications, verbose).map((list) => `${TITLES[standing]}: ${list}.`)
   })
   return verbose ? parts : [parts.join(' ')]
 }
