@@ -12,7 +12,7 @@ import {
   tableOf,
 } from './help.ts'
 
-/** @internal Exported for the test that generates docs/commands.md. */
+/** Exported for the test that generates docs/commands.md. */
 export const GROUPS: CommandGroups = {
   'Find out what fails before you deploy': {
     check: [
