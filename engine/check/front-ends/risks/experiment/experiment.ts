@@ -71,6 +71,8 @@ export interface ExpectationWatch extends Explained {
   readonly expect: JsonObject
   /** A clause: `the data of db is lost`. That of an outage may depend on its length. */
   readonly effect: string | ((duration: Millis) => string)
+  /** It expects that a drain or a rollout finishes. */
+  readonly awaitsOperation?: boolean
 }
 
 export type Watch = RequestWatch | ExpectationWatch

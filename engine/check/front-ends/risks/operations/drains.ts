@@ -61,6 +61,7 @@ function evictionWatch(subject: Subject, workload: RunningWorkload): Expectation
       eventually: `!pods.labelled('${podSelectorOf(workload)}').exists(p, ${remains})`,
       within: `${gracePeriodOf(workload) + 1}s`,
     },
+    awaitsOperation: true,
     effect: 'maintenance never finishes',
     suspects: (observation) => blockedDrainSuspects(subject, workload, observation),
   }

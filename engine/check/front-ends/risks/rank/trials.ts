@@ -7,10 +7,10 @@ import { distinctBy } from '../../../../std/lists.ts'
 import type { ObjectChange } from '../../../model/remedy.ts'
 import type { Harm } from '../../../model/risk-report.ts'
 import type { PrepareCheck } from '../../spec/generated-checks.ts'
-import type { CandidateFix } from '../experiment/experiment.ts'
+import type { CandidateFix, Watch } from '../experiment/experiment.ts'
 import { expectationOf, failedRequestsAtMost, setupWith, specOf } from '../run/check-spec.ts'
-import { isClearlySmaller } from '../run/harm.ts'
-import type { Observed } from '../run/observe.ts'
+import { isBriefRace, isClearlySmaller } from '../run/harm.ts'
+import type { Observed, WatchedHarm } from '../run/observe.ts'
 import { observePlanned, type PlannedExperiment } from '../run/outcome.ts'
 
 export interface TrialSubject {
@@ -49,17 +49,19 @@ const failedIn = ({ recorded }: Observed, source: string): number =>
  * A blocked drain or rollout stops no Pod, so it hides that a Pod stops before its endpoint is removed. That race is a risk of its own,
  * and does not count against the fix that lets the operation finish.
  */
-const wasHiddenBy = (cured: Harm, revealed: Harm): boolean =>
-  cured.type === 'stuck' && revealed.type === 'outage' && revealed.mayFail === true
+function wasHiddenBy(cured: Watch, { harm, source }: WatchedHarm, { recorded }: Observed): boolean {
+  if (cured.type === 'requests' || !cured.awaitsOperation || harm.type !== 'outage' || !harm.mayFail) return false
+  return recorded!.traffic.some((result) => result.name === source && isBriefRace(result))
+}
 
 /** A fix may not keep the manifests from becoming ready, or violate a watch that held. */
-function cures({ watch, before }: TrialSubject, after: Observed): boolean {
+function cures({ planned, watch, before }: TrialSubject, after: Observed): boolean {
   const { harm, source } = before.harms[watch]!
   const remaining = after.harms[watch]
   if (!after.recorded || (before.recorded!.isReady && !after.recorded.isReady)) return false
   if (after.doubt !== undefined && (!remaining || after.doubt !== before.doubt)) return false
-  const newHarms = after.harms.flatMap((other, index) => (other && !before.harms[index] ? [other.harm] : []))
-  if (!newHarms.every((revealed) => wasHiddenBy(harm, revealed))) return false
+  const newHarms = after.harms.flatMap((other, index) => (other && !before.harms[index] ? [other] : []))
+  if (!newHarms.every((revealed) => wasHiddenBy(planned.experiment.watches[watch]!, revealed, after))) return false
   if (!remaining || source === undefined) return !remaining
   return isClearlySmaller(remaining.harm, harm) && failedIn(after, source) + 1 < failedIn(before, source)
 }

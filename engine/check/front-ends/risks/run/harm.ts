@@ -29,6 +29,10 @@ export function harmOfRequests({ failed, peakRate, failures, mayFail }: TrafficR
 /** Below this, the length of an outage depends more on a race than on the manifests. */
 const BRIEF: Millis = 3000
 
+/** Requests fail only if they lose a race, and for a moment each time. One operation may stop several Pods. */
+export const isBriefRace = ({ mayFail, failures }: TrafficResult): boolean =>
+  mayFail === 'race' && (!failures || failures.duration / failures.periods < BRIEF)
+
 /** `73 % of the requests to shop fail for 1m39s` */
 export function requestsEffect(harm: Harm, entryPoint: string): string {
   const { type, share = 1, duration = 0, mayFail } = harm

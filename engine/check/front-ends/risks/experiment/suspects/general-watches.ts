@@ -19,6 +19,7 @@ const RECOVERY_DEADLINE = '10m'
 export const recoveryWatch = (subject: Subject, workload: SubjectWorkload, isRollout = false): ExpectationWatch => ({
   type: 'stuck',
   expect: { eventually: rolledOutCondition(workload), within: RECOVERY_DEADLINE },
+  awaitsOperation: isRollout,
   effect: isRollout ? 'the new version never replaces the old one' : `${workload.model.name} does not recover`,
   suspects: (observation) => stallSuspects(subject, workload, observation, isRollout),
 })
