@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { strictProbes } from '../../engine/check/front-ends/risks/unknowns/strict-probes.ts'
 import { checkFiles, findingsText } from '../check-files.ts'
 import { risksIn } from './fixtures.ts'
 import { expectAnswersToDecide, filesOf, probe, provenRisk, server, untriedRisk } from './unknowns-fixtures.ts'
@@ -55,6 +56,28 @@ test('an answer names its container if another one has the same image', async ()
   const worker = filesOf(...server('worker', { container: { image: 'ghcr.io/acme/web:1' } }))
   const files = { ...withProbesOn('/healthz'), 'worker.yaml': worker['app.yaml']! }
   expect((await questionOf(files)).no).toContain('container: web')
+})
+
+const STRICT_PROBE = { livenessProbe: probe('/healthz', { periodSeconds: 5, failureThreshold: 1 }) }
+
+test.each([
+  ['*', 'web'],
+  ['*', 'worker'],
+  ['/*', 'web'],
+])('a step on a shared image does not hide the calls of the path %s of %s', async (key, container) => {
+  const image = 'ghcr.io/acme/web:1'
+  const rule = { match: image, container, paths: { [key]: { calls: ['cache:11211'] } } }
+  const files = {
+    ...filesOf(
+      ...server('web', { container: STRICT_PROBE }),
+      ...server('worker', { container: { image, ...STRICT_PROBE } }),
+      ...server('cache', { port: 11_211 }),
+    ),
+    'kubefold.yaml': JSON.stringify({ images: [rule] }),
+  }
+  const { report } = await risksIn(files, { families: [strictProbes] })
+  const paths = { [key]: {}, '/healthz': { latency: '3s' } }
+  expect(report.risks[0]!.instances[0]!.check).toHaveProperty('spec.steps.0.paths', paths)
 })
 
 test('a readiness probe that calls a cache takes every Pod out of its Service', async () => {

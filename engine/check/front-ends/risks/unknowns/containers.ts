@@ -2,7 +2,7 @@
 import type { FieldPath } from '../../../../api/pod-template.ts'
 import type { Container } from '../../../../api/types.generated.ts'
 import { memoize } from '../../../../std/cache.ts'
-import { type JsonObject, jsonMapAt } from '../../../../std/json-value.ts'
+import { type JsonObject, jsonKeysAt, jsonMapAt } from '../../../../std/json-value.ts'
 import { podsByWorkload } from '../../../deploy/monitor/workload.ts'
 import type { ModelContainer } from '../../../model/application-model.ts'
 import type { RiskCondition } from '../../../model/risk-report.ts'
@@ -24,6 +24,8 @@ export interface SubjectContainer extends Omit<ModelContainer, 'name'> {
   readonly isReady: boolean
   /** A container with another name has the same image, so an answer about this one must name it. */
   readonly sharesImage: boolean
+  /** The key of `paths` for all other paths. It is `*` if a rule for the image has that key, because `/*` would outrank it. */
+  readonly catchAllKey: string
   readonly target: Target
 }
 
@@ -41,8 +43,10 @@ export const subjectContainersOf = memoize((subject: Subject): readonly SubjectC
       if (!modelled) return []
       const path = [...workload.specPath, 'containers', position]
       const target = { workload, index, settings }
-      const sharesImage = all.some((one) => one.rule.match === modelled.rule.match && one.name !== spec.name)
-      return { ...modelled, workload, name, spec, path, isReady: ready.has(title), sharesImage, target }
+      const sameImage = all.filter(({ rule }) => rule.match === modelled.rule.match)
+      const sharesImage = sameImage.some((one) => one.name !== spec.name)
+      const catchAllKey = sameImage.some(({ rule }) => jsonKeysAt(rule, 'paths').includes('*')) ? '*' : '/*'
+      return { ...modelled, workload, name, spec, path, isReady: ready.has(title), sharesImage, catchAllKey, target }
     }),
   )
 })
@@ -92,7 +96,12 @@ export const imageStep = ({ rule }: SubjectContainer, fields: JsonObject, after 
 export const pathStep = (container: SubjectContainer, path: string, fields: JsonObject, after?: string): JsonObject =>
   imageStep(
     container,
-    { paths: { ...((!container.rule.paths || container.sharesImage) && { '/*': {} }), [path]: fields } },
+    {
+      paths: {
+        ...((!container.rule.paths || container.sharesImage) && { [container.catchAllKey]: {} }),
+        [path]: fields,
+      },
+    },
     after,
   )
 
