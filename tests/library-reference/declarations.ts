@@ -82,7 +82,8 @@ function signatureOf(
   { typeParameters, params, returnType }: ESTree.Function | ESTree.ArrowFunctionExpression,
 ): string {
   const parameters = params.map((one) => textOf(source, one).replace(/^(\w+)(:.*) = .*/, '$1?$2'))
-  const [generics, result] = [typeParameters, returnType].map((node) => (node ? textOf(source, node) : ''))
+  const generics = typeParameters ? textOf(source, typeParameters) : ''
+  const result = returnType ? textOf(source, returnType) : ''
   return oneLine(`${generics}(${parameters.join(', ')})${result}`)
 }
 
