@@ -1,9 +1,11 @@
 /** `docs/commands.md` is generated from the definitions of the commands. Update it with `vitest run commands-doc --update`. */
+
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 import { getOwn } from '../engine/std/own.ts'
 import { shellWord } from '../engine/std/shell-word.ts'
+import { wrapText } from '../engine/std/wrap-text.ts'
 import type { Block, Flag, Subcommand } from './command.ts'
 import { GROUPS } from './command-line.ts'
 import { examplesText, flagDescription, flagGroupsOf, flagSyntax } from './help/text.ts'
@@ -25,17 +27,11 @@ const toMarkdown = (help: string): string =>
     return match.startsWith('--') ? `\`${match}\`` : `\\${match}`
   })
 
-/** Breaks lines at 160 characters, but not inside a code span. */
-const wrapped = (text: string, indent = ''): string =>
-  text
-    .replace(/`[^`]*`/g, (span) => span.replaceAll(' ', '\0'))
-    .match(/\S.{0,156}(?= |$)/g)!
-    .join(`\n${indent}`)
-    .replaceAll('\0', ' ')
+const wrapped = (text: string, label = ''): string => wrapText(text, 160, label).trimEnd()
 
 const fenced = (language: string, code: string): string => `\`\`\`${language}\n${code}\n\`\`\``
 
-const item = (term: string, text: string): string => wrapped(`- \`${term}\`: ${text}`, '  ')
+const item = (term: string, text: string): string => wrapped(`\`${term}\`: ${text}`, '- ')
 
 const linkTo = (name: string): string => `[\`kubefold ${name}\`](#kubefold-${name})`
 
@@ -69,8 +65,7 @@ function flagParagraphs(command: Subcommand): string[] {
       ownerOf,
     )
     const items = byOwner.get(command)?.map(flagItem) ?? []
-    for (const [owner, shared] of byOwner)
-      if (owner !== command) items.push(wrapped(`- ${referenceTo(owner, shared)}`, '  '))
+    for (const [owner, shared] of byOwner) if (owner !== command) items.push(wrapped(referenceTo(owner, shared), '- '))
     return items.length === 0 ? [] : [task ? `### Flags to ${task}` : 'Flags:', items.join('\n')]
   })
 }

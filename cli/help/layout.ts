@@ -1,19 +1,11 @@
 /** Lays out the paragraphs and tables of the help, for a terminal of some width or, if that is undefined, for a pipe. */
+import { wrapText } from '../../engine/std/wrap-text.ts'
 import { type Block, columns, type Rows } from '../command.ts'
 
 /** Longer lines are hard to read, however wide the terminal is. */
 const MAX_WIDTH = 120
 
-/** A word that is longer than `width`, such as a path, stays whole. */
-function wrapLines(text: string, width: number): readonly string[] {
-  const lines: string[] = []
-  for (const word of text.split(' ')) {
-    const last = lines.at(-1)
-    if (last !== undefined && last.length + 1 + word.length <= width) lines[lines.length - 1] = `${last} ${word}`
-    else lines.push(word)
-  }
-  return lines
-}
+const wrapLines = (text: string, width: number): readonly string[] => wrapText(text, width).trimEnd().split('\n')
 
 /** A term that would take more than a third of the width gets a line of its own. */
 function wrappedColumns(rows: Rows, width: number): string {

@@ -1,4 +1,5 @@
 /** Generates docs/library-reference.md from the library's declarations and their doc comments. */
+import { wrapText } from '../../engine/std/wrap-text.ts'
 import { ENTRIES, type Entry, SECTIONS } from './contents.ts'
 import type { Documented, Member } from './declarations.ts'
 
@@ -30,22 +31,16 @@ const code = (text: string): string => (text.includes('`') ? `\`\` ${text} \`\``
 
 const block = (text: string): string => `\`\`\`ts\n${text}\n\`\`\``
 
-/** Breaks lines between words, but not inside code. */
-function wrapped(text: string, indent = ''): string {
-  const lines = ['']
-  for (const word of text.match(/(?:``.*?``|`[^`]*`|\S)+/g) ?? []) {
-    const last = lines.pop()!
-    if (last && last.length + word.length >= WIDTH) lines.push(last, indent + word)
-    else lines.push(last ? `${last} ${word}` : word)
-  }
-  return lines.join('\n')
+/** The further lines of a list item are indented. */
+function wrapped(line: string): string {
+  const label = line.startsWith('- ') ? '- ' : ''
+  return wrapText(line.slice(label.length), WIDTH, label).trimEnd()
 }
 
 const prose = (description: string): string =>
   description.replace(/(?<!\n)\n(?!\n|- ) */g, ' ').replace(/docs\/(([\w-]+\.md)(?:#[\w-]+)?)/g, '[$2]($1)')
 
-const paragraphs = (description: string): string =>
-  prose(description).replace(/.+/g, (line) => wrapped(line, line.startsWith('- ') ? '  ' : ''))
+const paragraphs = (description: string): string => prose(description).replace(/.+/g, wrapped)
 
 function listItems(member: Member, parent = ''): string[] {
   const { name, type, description, defaultValue, example, isOptional, fields } = member
@@ -55,7 +50,7 @@ function listItems(member: Member, parent = ''): string[] {
     defaultValue && `The default is ${code(defaultValue)}.`,
     example && `Example: ${code(example)}`,
   ]
-  return [wrapped(sentences.filter(Boolean).join(' '), '  '), ...fields.flatMap((one) => listItems(one, `${name}.`))]
+  return [wrapped(sentences.filter(Boolean).join(' ')), ...fields.flatMap((one) => listItems(one, `${name}.`))]
 }
 
 function valueParts({ name, type, description, example }: Documented): string[] {

@@ -2,6 +2,7 @@
  * Generates the reference for the Config, Checks and faults from their definitions, and tests that each field, function and fault
  * has a description and a valid example. `npx vitest run tests/manual/reference --update` writes the pages.
  */
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -20,6 +21,7 @@ import { flowText, jsonSchemaOf, schemaAnnotation } from '../../engine/check/sch
 import { CLIENT_EXPLORE_POINTS, CLIENT_FAULTS } from '../../engine/search/faults/client-faults.ts'
 import { FAULT_DEFINITIONS, type FaultDefinition } from '../../engine/search/faults/definitions.ts'
 import { SPOT_LABELS } from '../../engine/search/faults/targets.ts'
+import { wrapText } from '../../engine/std/wrap-text.ts'
 
 const pathOf = (page: string): string => join(import.meta.dirname, '../../docs', page)
 const read = (page: string): string => readFileSync(pathOf(page), 'utf8')
@@ -138,15 +140,9 @@ test.each(FAULTS)('the example of %s is a valid step', (name, definition) =>
   expect(problemsOfCheck({ steps: [parse(stepText(name, definition))] })).toEqual([]),
 )
 
-const wrapped = (text: string): string =>
-  text
-    .replace(/(.{1,160})(?: |$)/gm, '$1\n')
-    .replace(/\n{3}/g, '\n\n')
-    .trimEnd()
-
 function faultSection([name, definition]: readonly [string, FaultDefinition]): string {
   const text = [definition.description, definition.details].filter(Boolean).join(' ')
-  return `### ${name}\n\n${wrapped(text)}\n\n\`\`\`yaml\n- ${stepText(name, definition)}\n\`\`\`\n\n`
+  return `### ${name}\n\n${wrapText(text, 160)}\n\`\`\`yaml\n- ${stepText(name, definition)}\n\`\`\`\n\n`
 }
 
 const FAULT_TABLES: Readonly<Record<string, readonly (readonly string[])[]>> = {
