@@ -177,7 +177,7 @@ export const ADDRESSES: Lints = {
   'unknown-service-address': {
     subject: 'Pod',
     description:
-      'A variable, an argument or a mounted ConfigMap holds an address that cannot be reached. Either the host name does not resolve, or it names a Service that does not have the port in the address.',
+      'An environment variable, an argument or a mounted ConfigMap holds an address that the Pod cannot reach. Either the host name does not resolve, or it names a Service that does not have the port in the address.',
     why: 'The application cannot connect to this address.',
     fix: 'Correct the address, or add the Service.',
     field: 'spec',

@@ -139,7 +139,8 @@ export const AVAILABILITY: Lints = {
   'unhealthy-pod-eviction-policy': {
     formerName: 'sick-pods-stay',
     subject: 'PodDisruptionBudget',
-    description: 'A PodDisruptionBudget can block the eviction of Pods that are not ready.',
+    description:
+      'A PodDisruptionBudget does not set unhealthyPodEvictionPolicy to AlwaysAllow, so it can block the eviction of Pods that are not ready.',
     why: 'A Pod in CrashLoopBackOff can then block the drain of its node.',
     fix: 'Set spec.unhealthyPodEvictionPolicy: AlwaysAllow.',
     field: 'spec',
@@ -225,7 +226,8 @@ export const AVAILABILITY: Lints = {
   },
   'stuck-rollout': {
     subject: 'Deployment',
-    description: 'A Deployment is available, but its next rolling update cannot finish.',
+    description:
+      'A Deployment is available, but its next rolling update cannot finish, for example because no node has room for the extra Pod.',
     why: 'The old Pods are only removed once a new Pod is ready, and the new Pod cannot start while they run.',
     fix: 'Set spec.strategy.rollingUpdate.maxUnavailable to 1 or more, or make room for one extra Pod.',
     field: 'spec.strategy',

@@ -121,7 +121,7 @@ export const CONFIGURATION: Lints = {
   'webhook-deadlock': {
     formerName: 'locked-out-webhook',
     subject: 'WebhookConfiguration',
-    description: 'An admission webhook that fails closed intercepts the creation of its own Pods.',
+    description: 'An admission webhook with failurePolicy Fail intercepts the creation of its own Pods.',
     why: 'Once all Pods of the webhook are gone, the API server rejects their replacements, and every other Pod that the webhook matches.',
     fix: "Exclude the webhook's namespace with a namespaceSelector, or set failurePolicy: Ignore.",
     field: 'webhooks',

@@ -202,9 +202,9 @@ export const DATA_DIRECTORY_LINTS: Lints = {
   'data-not-on-volume': {
     subject: 'Container',
     description:
-      'Your volume is not mounted at the directory in which a well-known image keeps its data, and which the image declares as a VOLUME. It is mounted at a parent directory or a neighbouring directory instead.',
+      'A container mounts a volume, but its data is not stored on that volume. For example, the volume is mounted at /var/lib, but the mysql image declares /var/lib/mysql as a VOLUME, which gets a separate, temporary mount. The lint checks well-known images, and those whose data directory you state in an image rule in kubefold.yaml.',
     why: 'containerd mounts an anonymous volume at each VOLUME that has no mount of its own, and deletes it with the container.',
-    fix: "Mount the volume at exactly the path of the image's VOLUME.",
+    fix: "Mount the volume at exactly the path of the image's VOLUME, or at the data directory in your image rule.",
     field: 'volumeMounts',
     check: dataNotOnVolume,
   },

@@ -33,9 +33,10 @@ function leftoverHook({ metadata, spec }: Job, { manifest, source }: LintContext
 export const HOOKS: Lints = {
   'leftover-hook': {
     subject: 'Job',
-    description: 'A Helm or Argo CD hook has a fixed name, and a delete policy that can leave its Job behind.',
+    description:
+      'A Job that is a Helm or Argo CD hook has a fixed name, and its hook-delete-policy annotation can leave the finished Job in the cluster.',
     why: 'A finished Job does not run again, and its Pod template is immutable, so the hook cannot run in the next upgrade or sync until someone deletes the Job.',
-    fix: 'Add before-hook-creation (Helm) or BeforeHookCreation (Argo CD) to the delete policy.',
+    fix: "Add before-hook-creation (Helm) or BeforeHookCreation (Argo CD) to the Job's hook-delete-policy annotation.",
     field: 'metadata.annotations',
     check: leftoverHook,
   },

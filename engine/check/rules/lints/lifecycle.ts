@@ -99,7 +99,7 @@ export const LIFECYCLE: Lints = {
   'unserved-probe-port': {
     subject: 'Container',
     description:
-      'A probe uses a port number that its container is not known to serve. That number appears nowhere else in the Pod.',
+      'A probe uses a port number that its container does not declare, and to which none of its Services forwards. That number also appears in no argument, environment variable or ConfigMap of the Pod.',
     why: 'If nothing listens on that port, the probe always fails, so the Pod never becomes ready or keeps restarting.',
     fix: 'Probe the port on which the application listens. If this is a separate health port, declare it in ports.',
     field: 'name',

@@ -31,7 +31,8 @@ function lowMemoryLimit(container: Container, { lintInput, pod }: LintContext): 
 export const MEMORY_LIMITS: Lints = {
   'memory-limit-too-low': {
     subject: 'Container',
-    description: 'A memory limit is below what the container runtime or a well-known server needs to start.',
+    description:
+      "A container's memory limit is below what the container runtime needs to start it, or below what a well-known server, such as MySQL, needs to start.",
     why: 'The API server accepts the Pod, but the container is OOM-killed at every start.',
     fix: 'Raise resources.limits.memory above the peak usage, including the first start.',
     field: 'resources.limits.memory',

@@ -68,7 +68,8 @@ function unmountableVolume({ name, image = '' }: Container, { lintInput, pod: fo
 export const MOUNT_PATHS: Lints = {
   'unmountable-volume': {
     subject: 'Container',
-    description: 'The container runtime cannot mount a volume at its mountPath.',
+    description:
+      'The container runtime cannot mount a volume at its mountPath, for example because the path is inside /proc.',
     why: 'The API server accepts the Pod, but the container fails with StartError.',
     fix: 'Mount the volume at a directory of its own, outside /proc and not above the ServiceAccount token.',
     field: 'volumeMounts',

@@ -102,7 +102,8 @@ export const NETWORK: Lints = {
   },
   'unknown-policy-port': {
     subject: 'NetworkPolicy',
-    description: 'A NetworkPolicy allows a port that its Pods do not have.',
+    description:
+      'A rule of a NetworkPolicy allows a port that the receiving Pods do not have, while a port that they do have stays blocked.',
     why: 'The rule allows no traffic. A policy applies to the port of the Pod, not to that of its Service.',
     fix: "Use the number or the name of a container's port.",
     field: 'spec',
@@ -111,9 +112,9 @@ export const NETWORK: Lints = {
   'blocked-port': {
     subject: 'Manifest',
     description:
-      'NetworkPolicies block a port to which a route, an Ingress, a webhook or a Prometheus monitor sends traffic.',
+      "NetworkPolicies block a Pod's port to which a route (such as an HTTPRoute), an Ingress, a webhook, a ServiceMonitor or a PodMonitor sends traffic.",
     why: 'The connections are dropped, so requests or scrapes time out.',
-    fix: "Add an ingress rule for the Pod's port.",
+    fix: "Add a rule for the Pod's port to spec.ingress of the NetworkPolicy, with the sender in `from`.",
     field: 'spec',
     check: blockedPorts,
   },

@@ -181,7 +181,7 @@ export const PERMISSIONS: Lints = {
   },
   'missing-role': {
     subject: 'RoleBinding',
-    description: 'A binding references a Role or ClusterRole that does not exist.',
+    description: 'A RoleBinding or ClusterRoleBinding references a Role or ClusterRole that does not exist.',
     why: 'The API server accepts the binding, but it grants nothing until the role exists.',
     fix: 'Correct roleRef.kind and roleRef.name, or add the role to the manifests.',
     field: 'roleRef.name',
@@ -190,7 +190,7 @@ export const PERMISSIONS: Lints = {
   },
   'missing-subject': {
     subject: 'RoleBinding',
-    description: 'A binding names a ServiceAccount that does not exist.',
+    description: 'A RoleBinding or ClusterRoleBinding names a ServiceAccount that does not exist.',
     why: 'The API server accepts the binding, but the Pods that need the permissions do not get them.',
     fix: 'Use the name and the namespace of the ServiceAccount that the Pods run as.',
     field: 'subjects',
@@ -200,7 +200,7 @@ export const PERMISSIONS: Lints = {
     subject: 'Role',
     description: 'An RBAC rule misspells a built-in resource or puts it in the wrong API group.',
     why: 'The API server accepts the rule, but it grants nothing for this resource.',
-    fix: 'Use the plural name and the API group that kubectl api-resources shows.',
+    fix: 'In the rule of the Role or ClusterRole, use the plural name and API group that kubectl api-resources shows.',
     field: 'rules',
     check: ({ rules }) => rules?.flatMap((rule) => unknownResources(rule, rules)),
   },
@@ -225,7 +225,7 @@ export const PERMISSIONS: Lints = {
   },
   'creation-of-pods': {
     subject: 'RoleBinding',
-    description: 'A binding allows creating Pods or workloads.',
+    description: 'A RoleBinding or ClusterRoleBinding allows creating Pods, Deployments or Jobs.',
     why: 'A new Pod can mount any Secret and use any ServiceAccount of its namespace.',
     fix: 'Grant this permission only in namespaces whose Secrets and ServiceAccounts the subject may use.',
     field: 'subjects',

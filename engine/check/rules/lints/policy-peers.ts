@@ -62,7 +62,7 @@ export const POLICY_PEERS: Lints = {
     description:
       'A rule of a NetworkPolicy misses the Pods that it is meant to allow. Either its podSelector misspells their labels, or its namespaceSelector asks for a label that their Namespace does not have.',
     why: 'The rule allows no traffic, so the intended peer is blocked.',
-    fix: "Use the labels of the peer's Pods and of its Namespace.",
+    fix: "In the NetworkPolicy's `from` or `to`, use labels that the intended Pods and their Namespace really have.",
     field: 'spec',
     check: mistakenPeers,
   },

@@ -35,9 +35,9 @@ export const REFERENCE_LINTS: Lints = {
   'internal-external-url': {
     subject: 'CustomResource',
     description:
-      'A Prometheus or an Alertmanager is exposed by a route, but its externalUrl is the cluster-internal name of a Service.',
+      'An Ingress or a route, such as an HTTPRoute, exposes a Prometheus or an Alertmanager, but the externalUrl of that Prometheus or Alertmanager is the cluster-internal name of a Service.',
     why: 'The links in alerts and notifications lead to an address that browsers cannot resolve.',
-    fix: 'Set spec.externalUrl to the address of the route.',
+    fix: 'Set spec.externalUrl of the Prometheus or Alertmanager to the URL at which its Ingress or route exposes it.',
     field: 'spec.externalUrl',
     check: internalExternalUrl,
   },
@@ -64,7 +64,7 @@ export const CONFIGURATION_REFERENCES: Lints = {
     subject: 'Manifest',
     description:
       'An admission webhook, a conversion webhook or an APIService names a Service or a Service port that does not exist.',
-    why: 'The API server cannot call it, so matching requests fail, or are admitted unchecked.',
+    why: 'Requests that need the webhook or APIService fail. With failurePolicy Ignore, they are admitted unchecked.',
     fix: 'Name an existing Service, its namespace and one of its ports. The port defaults to 443.',
     field: 'webhooks',
     check: missingWebhookServices,
@@ -82,7 +82,7 @@ export const CONFIGURATION_REFERENCES: Lints = {
     subject: 'Manifest',
     description: 'The Certificate of a webhook or an APIService does not cover the DNS name of its Service.',
     why: 'The API server rejects the certificate, so every call fails.',
-    fix: 'Add SERVICE.NAMESPACE.svc to the dnsNames of the Certificate.',
+    fix: 'Add the DNS name of the Service, SERVICE.NAMESPACE.svc, to spec.dnsNames of the Certificate.',
     field: 'webhooks',
     check: uncoveredServices,
   },
@@ -97,7 +97,7 @@ export const CONFIGURATION_REFERENCES: Lints = {
   'missing-credentials': {
     subject: 'CustomResource',
     description:
-      'An object refers to credentials that are missing or that it may not use, such as a Secret, a key of a Secret, or a SecretStore. This lint checks Gateways, Issuers, Prometheus monitors, ExternalSecrets and KEDA objects.',
+      'An object refers to credentials that are missing or that it may not use, such as a Secret, a key of a Secret, or a SecretStore. This lint checks Gateways, Issuers, Prometheus monitors such as ServiceMonitors, ExternalSecrets and KEDA objects.',
     why: 'Its controller cannot load the credentials, so the listener, issuer, scrape, Secret or trigger does not work.',
     fix: 'Correct the name, or add the object to the same namespace.',
     field: 'spec',

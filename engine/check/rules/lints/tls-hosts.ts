@@ -199,7 +199,7 @@ export const TLS_HOSTS: Lints = {
     subject: 'Manifest',
     description: 'An Ingress or a Traefik IngressRoute serves a host that its cert-manager Certificate does not list.',
     why: 'Clients reject the connection because the host name does not match.',
-    fix: "Add the host to the Certificate's spec.dnsNames.",
+    fix: "Add the host of the Ingress or IngressRoute to the Certificate's spec.dnsNames.",
     field: 'spec.tls',
     check: uncertifiedHosts,
   },

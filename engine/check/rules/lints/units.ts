@@ -57,7 +57,7 @@ export const RESOURCE_UNITS: Lints = {
     description:
       'A request or a limit lacks its unit or has the wrong unit. For example, `cpu: 500` means 500 cores, and `memory: 512m` means about half a byte.',
     why: 'The API server takes the quantity literally, so the Pod fits on no node, or the setting reserves or limits nothing useful.',
-    fix: 'Use m for millicores, and Mi or Gi for memory and storage.',
+    fix: "In the container's requests and limits, use m for millicores, and Mi or Gi for memory and storage.",
     field: 'resources',
     check: wrongUnits,
   },
@@ -69,7 +69,7 @@ export const SCHEDULES: Lints = {
     description:
       'The schedule of a CronJob is limited to certain hours, but its minute field is "*", which means every minute of those hours.',
     why: 'It starts 60 Jobs in each of those hours.',
-    fix: 'Set the first field of the schedule to a minute.',
+    fix: 'Set the first field of the CronJob\'s schedule to one minute, as in "0 3 * * *" instead of "* 3 * * *".',
     field: 'spec.schedule',
     check: everyMinuteOfOneHour,
   },

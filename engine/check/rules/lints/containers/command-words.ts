@@ -128,8 +128,8 @@ export const COMMAND_WORDS: Lints = {
   'shell-syntax': {
     subject: 'Pod',
     description:
-      'A command uses shell syntax, but does not run in a shell. The lint also reports a script for `sh -c` that is split over several items of command or args.',
-    why: 'The container runtime starts the first item as a program, and passes the others to it as they are.',
+      "A container's command uses shell syntax, such as `&&`, but does not run in a shell. The lint also reports a script for `sh -c` that is split over several items of command or args.",
+    why: 'The container runtime runs the first item of the command as a program, and no shell interprets any item.',
     fix: THROUGH_SHELL,
     field: 'spec',
     check: checkContainers(
@@ -139,8 +139,8 @@ export const COMMAND_WORDS: Lints = {
   'unsplit-argument': {
     subject: 'Pod',
     description: 'One item of command or args holds a flag together with a space or a line break, as in `--port 8080`.',
-    why: 'No shell splits the item, so the program receives it as one argument.',
-    fix: 'Make each word an item of the list.',
+    why: 'No shell splits an item of command or args, so the program receives `--port 8080` as one argument.',
+    fix: 'Make each word a separate item of command or args, as in `[--port, "8080"]`.',
     field: 'spec',
     check: checkContainers(inEachCommand(flagWithValue, flagWithLineBreak)),
   },

@@ -231,7 +231,8 @@ const mistypedPortsInFiles: Detector = (received, context) => {
 export const LOOPBACK_ADDRESSES: Lints = {
   'unserved-loopback-port': {
     subject: 'Pod',
-    description: 'A variable, an argument or a mounted file names a port of localhost that nothing in the Pod serves.',
+    description:
+      'An environment variable, an argument or a mounted file names a port of localhost on which no container of the Pod listens.',
     why: 'In a container, the loopback address reaches only the containers of the same Pod, so the connection is refused.',
     fix: "Use the name of the server's Service, or the port of the container that is meant.",
     field: 'spec',

@@ -184,7 +184,7 @@ export const MISSING_FILES: Lints = {
   'missing-mounted-file': {
     subject: 'Pod',
     description:
-      "A command or a variable names a file that the container's ConfigMap, Secret or projected volume lacks.",
+      'A command or an environment variable names a file in a mounted ConfigMap, Secret or projected volume, but the volume does not contain that file.',
     why: 'The volume hides what the image has at its mountPath, and is read-only, so the file cannot exist.',
     fix: 'Correct the path, or add the file to the volume.',
     field: 'spec',

@@ -84,7 +84,8 @@ export const LINE_ENDINGS: Lints = {
 export const SCRIPT_PERMISSIONS: Lints = {
   'script-not-executable': {
     subject: 'Pod',
-    description: 'A container executes a file of a ConfigMap or Secret that has no execute permission.',
+    description:
+      'A container executes a file from a ConfigMap or Secret volume, but the volume gives that file no execute permission.',
     why: 'The command fails with "permission denied", even for root. The volume is read-only, so chmod cannot change the mode.',
     fix: 'Set defaultMode: 0755 on the volume, or pass the file to its interpreter, as in `sh FILE`.',
     field: 'spec',

@@ -55,13 +55,14 @@ export const STRAY_CHARACTERS: Lints = {
     description:
       'A password, user name, token or address in an environment variable ends with a line break or a space.',
     why: 'The kubelet passes the value on unchanged, so the extra character becomes part of the credential or the address.',
-    fix: 'Remove the character. `echo` adds a line break, and so does a block scalar with | or >.',
+    fix: "Remove the whitespace around the variable's value. `echo` and the block scalars | and > add a line break.",
     field: 'spec',
     check: checkContainers(strayWhitespace),
   },
   'literal-quotes': {
     subject: 'Pod',
-    description: 'The value of a flag or a variable reaches the program with quotes around it.',
+    description:
+      'The value of a flag or an environment variable reaches the program with quotes around it, as with `--config="/etc/app.yaml"` in args.',
     why: 'No shell removes the quotes, so they become part of the value.',
     fix: 'Remove the inner quotes. In YAML, quote the whole item or value instead.',
     field: 'spec',

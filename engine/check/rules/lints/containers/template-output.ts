@@ -104,7 +104,7 @@ export const TEMPLATE_OUTPUT: Lints = {
   'template-artefact': {
     subject: 'Pod',
     description:
-      'A variable, an argument or a mounted file contains text such as `%!s`, which a template prints for a missing or unsuitable value.',
+      'An environment variable, an argument or a mounted file contains text such as `%!s`, which a Go template, as in a Helm chart, prints for a value that is missing or has the wrong type.',
     why: 'The program receives that text instead of the value that was meant.',
     fix: SET_THE_VALUE,
     field: 'spec',

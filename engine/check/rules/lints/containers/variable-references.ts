@@ -253,15 +253,16 @@ export const VARIABLE_REFERENCES: Lints = {
   'unexpanded-variable': {
     subject: 'Pod',
     description:
-      'A command, a variable or a probe refers to an environment variable in a form that neither the kubelet nor a shell expands.',
+      'A command, a variable or a probe refers to an environment variable in a form that neither the kubelet nor a shell expands. An example is `$PORT` in the args of a container that runs no shell.',
     why: 'The program receives the text of the reference instead of the value.',
-    fix: 'Write $(NAME), which the kubelet expands in command, args and env.',
+    fix: 'Write the reference to the variable as $(NAME), which the kubelet expands in command, args and env.',
     field: 'spec',
     check: checkContainers(unexpandedVariables),
   },
   'undefined-variable': {
     subject: 'Pod',
-    description: 'The kubelet has no value for a `$(NAME)` reference.',
+    description:
+      'A container refers to an environment variable as `$(NAME)`, but the kubelet has no value for it. For example, env does not define NAME, or defines it only after the variable that uses it.',
     why: 'The kubelet leaves the reference as it is written, so the program receives that text.',
     fix: 'Define the variable in the env of this container, before its first use.',
     field: 'spec',
