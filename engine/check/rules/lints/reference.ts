@@ -18,15 +18,15 @@ first line. Look it up [below](#all-lints), or run \`kubefold explain NAME\`. Al
 
 ## Turning lints on and off
 
-Each lint has one of three defaults, which the table below shows. \`kubefold check --list-lints\` prints the list too.
+Each lint has one of three defaults, which the [table of all lints](#all-lints) shows. \`kubefold check --list-lints\` prints the list too.
 
 - **On:** its findings are ordinary warnings.
 - **On, as advice:** it reports a matter of good practice, so the report sums up its findings in [one line](reports.md#advice). Turn the lint on yourself
   to see them in full.
 - **Off:** it runs only if you turn it on.
 
-To change that, name a lint, a group of lints or \`all\`. The most specific setting wins: a lint overrides its group, and a group overrides \`all\`. The first
-two examples turn on the group \`security\` and turn off the lint \`latest-tag\`. The third turns off \`host-namespace\` for one object.
+To turn lints on or off, name a lint, a group of lints or \`all\`. The most specific setting wins: a lint overrides its group, and a group overrides \`all\`.
+The first two examples below turn on the group \`security\` and turn off the lint \`latest-tag\`. The third turns off \`host-namespace\` for one object.
 
 | Where | Example |
 |---|---|
@@ -34,7 +34,7 @@ two examples turn on the group \`security\` and turn off the lint \`latest-tag\`
 | In [\`kubefold.yaml\`](config.md), or in the \`spec\` of a [Check](check-file.md) | \`lints: {security: on, latest-tag: off}\` |
 | In an annotation | \`ignore.kubefold/host-namespace: exports node metrics\` |
 
-Put the annotation in the object's own \`metadata\`, not in its Pod template. Its value is your reason for ignoring the lint, and must not be empty.
+Put an \`ignore.kubefold\` annotation in the object's own \`metadata\`, not in its Pod template. Its value is your reason for ignoring the lint, and must not be empty.
 
 Some lints have been renamed, and the former name works wherever the current one does. In JSON output, the field \`rule\` of a finding holds the current
 name, and the field \`lint\` holds the former one.
@@ -45,32 +45,37 @@ Your files are rarely all that is in your cluster, so a lint stays silent if an 
 warnings therefore does not prove that every reference is right.
 
 **What kubefold made up.** To simulate your manifests, kubefold runs a [stand-in](images.md#stand-ins) in place of each image that it does not know. It may also
-make up nodes, and objects that your Pods need. No lint draws a conclusion from these.
+make up nodes, and objects that your Pods need. No lint draws a conclusion from these. For example, \`closed-target-port\` does not report a port on which a
+stand-in does not listen, unless you have listed the ports of its image in an [image rule](images.md#rules).
 
 **Objects that may exist elsewhere.** A lint does not report an object as missing if another [application](sources.md#applications) in your files has it, or if
-an operator may create it. It also stays silent if a manifest of that namespace was rejected, because that manifest may be the missing object.
+an operator may create it. If the simulated API server rejects one of your manifests, that manifest may be the missing object. So some lints, such as
+\`missing-role\`, then report an object in that namespace as missing only on further evidence, such as a misspelt name.
 
-**Targets that may be installed separately.** Suppose that a route forwards to a Service that is not in your files. Another team may deploy that Service.
-The same goes for the target of a webhook, a binding, a Prometheus monitor, an autoscaler or a Certificate. So a lint reports the target as missing only if
-one of these signs suggests that the target belongs in your files:
+**Targets that may be installed separately.** Suppose that an Ingress or an HTTPRoute forwards to a Service that is not in your files. Another team may deploy
+that Service. The same goes for the target of a webhook, an RBAC binding, a Prometheus monitor, an autoscaler or a Certificate, that is, for the object that
+it refers to. So a lint reports the target as missing only if something suggests that it belongs in your files. These are the main signs that cause a warning:
 
-- Your files have an object with a similar name or similar labels.
-- Your files have an object with the same name, but in another namespace or of a related kind.
-- The reference is in a Helm chart, and the target's name starts with the name of the release or of the object that refers to it.
-- Flux or Argo CD deploys other objects of that kind from your files.
-- You have told kubefold [everything that your cluster has](cluster.md#list-what-the-cluster-has).
+- Your files have an object whose name or labels are almost those that the reference asks for. For example, an Ingress names the Service \`frontnd\`, and
+  your files have \`frontend\`, so the lint warns and suggests that name.
+- Your files have an object with the target's name, but in another namespace or of a related kind, such as a ClusterIssuer instead of an Issuer.
+- The reference is in a Helm chart, and the target's name starts with the name of the release or of the object that refers to it. The chart
+  should then have rendered the target.
+- The target is a Gateway, an issuer or the workload of an autoscaler, and Flux or Argo CD deploys others of that kind from your files to the same namespace.
+- The target is a Service, and Flux or Argo CD deploys workloads from your files to its namespace.
+- You have told kubefold [everything that your cluster has](cluster.md#list-what-the-cluster-has), and the target is not in that list.
 
 **Addresses.** An address that does not resolve, such as a host name in a variable, is reported if your files suggest which Service was meant. It is also
-reported if the address points into a namespace that Flux or Argo CD deploys from your files. It is not reported if something else may create the Service: a
-custom resource with a related name, or a source that kubefold could not render.
+reported if the address points into a namespace that Flux or Argo CD deploys from your files. It is not reported if something else may create the Service. For
+example, the operator of a custom resource \`db\` may create the Service \`db-primary\`, and so may a chart or a kustomization that kubefold could not render.
 
-**The peers of a NetworkPolicy.** The lints about ports check whether a policy allows a port, but not for which clients. The Pods of those clients, such as
-a Gateway or Prometheus, are rarely in your files.
+**The peers of a NetworkPolicy.** \`blocked-port\` and \`unknown-policy-port\` check whether a policy allows a port, but not for which clients. The Pods of those
+clients, such as a Gateway or Prometheus, are rarely in your files.
 
 **Other Ingress controllers.** The lints about ingress-nginx follow its version 1.15. They skip an Ingress whose class belongs to another controller.
 
 **Running Pods, with \`--static\`.** That flag turns off the simulation, so it skips the lints that need running Pods. It turns on a few other lints, for
-problems that the simulation would have reported as errors. The entries below say which lints these are. `
+problems that the simulation would have reported as errors. The entry of each such lint says "Skipped by \`--static\`" or "Runs only with \`--static\`". `
 
 const MODES = { simulation: 'Skipped by `--static`.', static: 'Runs only with `--static`.' }
 
