@@ -22,6 +22,7 @@ import { CLIENT_EXPLORE_POINTS, CLIENT_FAULTS } from '../../engine/search/faults
 import { FAULT_DEFINITIONS, type FaultDefinition } from '../../engine/search/faults/definitions.ts'
 import { SPOT_LABELS } from '../../engine/search/faults/targets.ts'
 import { wrapText } from '../../engine/std/wrap-text.ts'
+import { PICTURE_NAMES } from '../../lessons/site/pictures/names.ts'
 
 const pathOf = (page: string): string => join(import.meta.dirname, '../../docs', page)
 const read = (page: string): string => readFileSync(pathOf(page), 'utf8')
@@ -179,4 +180,9 @@ test('docs/faults.md is current', () => {
     .reduce((text, [marker, rows]) => withTable(text, marker, rows), read('faults.md'))
     .replace(/(<!-- faults -->\n\n).*?(?=^## )/ms, (_all, start) => start + FAULTS.map(faultSection).join(''))
   return expect(page).toMatchFileSnapshot(pathOf('faults.md'))
+})
+
+test('the reference for figures lists every picture', () => {
+  const table = read('exercise-reference.md').split('| Picture |')[1]!.split('\n\n')[0]!
+  expect([...table.matchAll(/^\| `([\w-]+)`/gm)].map(([, name]) => name).sort()).toEqual(PICTURE_NAMES.toSorted())
 })
