@@ -4,7 +4,7 @@
  */
 import { DEFAULT_PAGE, replayLink } from '../engine/check/front-ends/spec/link.ts'
 import type { Fact } from '../engine/cluster/fact.ts'
-import type { UserAction } from '../engine/cluster/history.ts'
+import { SESSION_VERSION, type UserAction } from '../engine/cluster/history.ts'
 import type { World } from '../engine/cluster/world.ts'
 import { nextDue, takeNext } from '../engine/std/agenda.ts'
 import type { Millis } from '../engine/std/time.ts'
@@ -35,7 +35,7 @@ export function newGuard(preset?: string): Guard {
   let hasFailed = false
   const report = (error: unknown, { seed }: World, at: Millis, fact: Fact | undefined): void => {
     hasFailed = true
-    const link = preset && replayLink({ version: 14, preset, seed, until: at, actions }, DEFAULT_PAGE)
+    const link = preset && replayLink({ version: SESSION_VERSION, preset, seed, until: at, actions }, DEFAULT_PAGE)
     const lines = [
       `kubefold: internal error in ${fact?.type} at ${at} ms (seed ${seed}). This is a bug; please report it. The cluster continues without that step.`,
       (error as Error).stack ?? String(error),

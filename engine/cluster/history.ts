@@ -126,9 +126,12 @@ export const hasWholePast = (history: History): boolean =>
 export const canUndo = (history: History): boolean =>
   history.actions.length > 0 && isAfterStart(history, history.actions.at(-1)!)
 
+/** The version of the format of share links and saved sessions. `migrations/session-5.ts` has its history. */
+export const SESSION_VERSION = 14
+
 /** The contents of a share link. */
 export interface ReplayRecording extends SessionUpgrades {
-  readonly version: 14
+  readonly version: typeof SESSION_VERSION
   readonly preset: string
   readonly seed: number
   /** The names of the user-defined controllers that a test (a Check) runs. They start before the first action. */
@@ -138,7 +141,7 @@ export interface ReplayRecording extends SessionUpgrades {
 }
 
 export const sharedFrom = ({ preset, seed, world, actions }: History): ReplayRecording => ({
-  version: 14,
+  version: SESSION_VERSION,
   preset,
   seed,
   ...(world.userControllers && { controllers: world.userControllers.names }),
@@ -168,14 +171,22 @@ export function readShared(text: string): ReplayRecording | Unreadable {
   } catch {
     return 'cut'
   }
-  if (value.version !== 14) return 'other-version'
+  if (value.version !== SESSION_VERSION) return 'other-version'
   const { preset, seed, controllers, until, actions } = value
   const isValid = typeof preset === 'string' && typeof seed === 'number' && Number.isFinite(seed) && isInstant(until)
   if (!isValid || !Array.isArray(actions) || !actions.every(isUserAction)) return 'edited'
   if (actions.some(({ at }, index) => at < (actions[index - 1]?.at ?? 0))) return 'edited'
   if (controllers !== undefined && !Array.isArray(controllers)) return 'edited'
   if (!Object.values(value.upgradedAt ?? {}).every(isInstant)) return 'edited'
-  return { version: 14, preset, seed, ...(controllers && { controllers }), ...sessionUpgradesOf(value), until, actions }
+  return {
+    version: SESSION_VERSION,
+    preset,
+    seed,
+    ...(controllers && { controllers }),
+    ...sessionUpgradesOf(value),
+    until,
+    actions,
+  }
 }
 
 type FactValidator = (world: World, fact: Fact) => boolean
