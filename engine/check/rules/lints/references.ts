@@ -53,7 +53,7 @@ export const REFERENCE_LINTS: Lints = {
     subject: 'CustomResource',
     description: 'A ServiceMonitor or PodMonitor names a port that none of the selected Services or Pods has.',
     why: 'Prometheus finds no target for this endpoint, so its metrics are missing and alerts on them never fire.',
-    fix: 'Use the name of a port of the Service, not of the container.',
+    fix: "In a ServiceMonitor, use the name of a port of the Service. In a PodMonitor, use that of a container's port.",
     field: 'spec.endpoints',
     check: unknownMonitorPorts,
   },
