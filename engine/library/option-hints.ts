@@ -1,6 +1,7 @@
 /** Names the option of `cluster()` that a test probably lacks. The usual diagnosis gives the fix for a real cluster, which has no such options. */
 import type { PersistentVolumeClaim, Pod } from '../api/types.generated.ts'
 import { imageSettingsOf } from '../cluster/configure-images.ts'
+import { hasUnenforcedPolicies } from '../cluster/policy-agents.ts'
 import type { World } from '../cluster/world.ts'
 import { listObjects } from '../etcd/store.ts'
 import type { FailedCalls } from './failed-calls.ts'
@@ -32,5 +33,11 @@ function storageHint({ server: { store } }: World): string | false {
   )
 }
 
+const policyHint = (world: World): string | false =>
+  hasUnenforcedPolicies(world) &&
+  `Nothing enforces the NetworkPolicies of this cluster. cluster({ addOns: ['kube-network-policies'] }) installs an agent that does.`
+
 export const optionHints = (world: World, failedCalls: FailedCalls): readonly string[] =>
-  [filesHint(failedCalls), imageHint(world), storageHint(world)].flatMap((hint) => (hint ? `Hint: ${hint}` : []))
+  [filesHint(failedCalls), imageHint(world), storageHint(world), policyHint(world)].flatMap((hint) =>
+    hint ? `Hint: ${hint}` : [],
+  )

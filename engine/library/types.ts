@@ -71,6 +71,7 @@ export interface ClusterOptions {
   readonly cloud?: boolean | undefined
   /**
    * The add-ons to install, such as `metrics-server`, `ingress-controller` or `local-path-storage`, which becomes the default StorageClass.
+   * NetworkPolicies have no effect without `kube-network-policies`.
    * To install an add-on later, apply its manifest from the folder `add-ons/` with `run`. kubefold creates that folder as soon as a
    * command, or a file of the option `files`, mentions it.
    * @example addOns: ['local-path-storage']

@@ -64,11 +64,16 @@ test.each(['kubectl get cm a || true', 'if kubectl get cm a; then echo found; fi
 const CLAIM = `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`
 
+const POLICY =
+  '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}'
+
 test.each([
   ['kubectl apply -f deploy/', 'files'],
   ['helm install web ./chart', 'files'],
   ['kubectl run web --image=registry.example/web:1; sleep 20', 'unknownImages'],
   [`echo '${CLAIM}' | kubectl apply -f -`, 'addOns'],
+  [`echo '${POLICY}' | kubectl apply -f -`, 'addOns'],
+  [`echo '${POLICY}' | kubectl apply -f - -f add-ons/kube-network-policies.yaml`, undefined],
   ['kubectl get cm a', undefined],
   ['kubectl run web --image=nginx; sleep 20', undefined],
 ])('after `%s`, a timeout suggests the option %s', (line, option) => {

@@ -1,7 +1,7 @@
 /** Notes about objects that nothing in this cluster acts on, although the cluster of a tutorial usually has such a controller. */
 import type { Ingress, IngressClass, StorageClass } from '../../../engine/api/types.generated.ts'
 import { isPublicHost } from '../../../engine/cluster/internet.ts'
-import { runsAgent } from '../../../engine/cluster/pod-network.ts'
+import { hasUnenforcedPolicies } from '../../../engine/cluster/policy-agents.ts'
 import { addOnLocation, PATCH_METRICS_SERVER } from '../../../engine/cluster/presets/add-ons.ts'
 import { START_LAPTOP } from '../../../engine/cluster/presets/how-to-start.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'
@@ -19,7 +19,7 @@ import { storageClassNameOf } from '../../../engine/kinds/core/persistentvolume/
 import { standardPathType } from '../../../engine/node/host/standard-paths.ts'
 import { type JsonValue, jsonAtPath } from '../../../engine/std/json-value.ts'
 import { quotedNotice } from '../../../engine/std/quoted-notice.ts'
-import { hasSorted, sortedValues } from '../../../engine/std/sorted.ts'
+import { hasSorted } from '../../../engine/std/sorted.ts'
 import { laptopObjectNotes } from './laptop-notes.ts'
 import { isMisspelling } from './misspelling.ts'
 
@@ -134,14 +134,7 @@ const autoscalerNotes: NoteSource = (store) =>
 
 const NO_ENFORCEMENT = `kubefold does not model NetworkPolicies without an agent that enforces them, and none is running, so all traffic is allowed. To add one:\n  ${install('kube-network-policies')}`
 
-const POLICY_AGENTS = ['kube-network-policies', 'calico-node']
-
-const policyNotes: NoteSource = (store, { machines }) => {
-  if (listObjects(store, 'networkpolicies.networking.k8s.io').length === 0) return []
-  const isEnforced = sortedValues(machines).some((machine) => POLICY_AGENTS.some((agent) => runsAgent(machine, agent)))
-  const isInstalled = objectNames(store, 'daemonsets.apps').some((name) => POLICY_AGENTS.includes(name))
-  return isEnforced || isInstalled ? [] : [NO_ENFORCEMENT]
-}
+const policyNotes: NoteSource = (_store, world) => (hasUnenforcedPolicies(world) ? [NO_ENFORCEMENT] : [])
 
 /** The custom resources that simulated controllers act on. */
 const MODELLED_RESOURCES =

@@ -2,15 +2,14 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Ingress } from '../../api/types.generated.ts'
-import { isEnforcing } from '../../cluster/network-policies.ts'
+import { hasUnenforcedPolicies } from '../../cluster/policy-agents.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { DISK_DRIVER } from '../../controllers/csi/disks.ts'
 import { CONTROLLER as GATEWAY_CONTROLLER } from '../../controllers/gateway/objects.ts'
 import { CLASSES, classNameOf, NGINX_CONTROLLER, OWN_CONTROLLER } from '../../controllers/ingress/ingress-class.ts'
-import { getObject, listObjects } from '../../etcd/store.ts'
+import { getObject } from '../../etcd/store.ts'
 import { jsonAtPath, jsonTextAt } from '../../std/json-value.ts'
 import { quotedNotice } from '../../std/quoted-notice.ts'
-import { sortedValues } from '../../std/sorted.ts'
 import type { ControllerRole } from '../model/causes/gaps.ts'
 import { type Chain, type Evidence, type Link, rootOf } from '../model/chain.ts'
 import { getShows } from '../model/evidence.ts'
@@ -42,15 +41,6 @@ function gatewayGap(world: World, gateway: KubeObject, object: ObjectReference):
   return ['', GATEWAY_CONTROLLER].includes(controller) ? undefined : controllerGap('gateway', controller, object)
 }
 
-const POLICY_AGENTS = ['kube-network-policies', 'calico-node']
-
-function enforcementGap(world: World, object: ObjectReference): Link | undefined {
-  const hasAgent =
-    sortedValues(world.machines).some(isEnforcing) ||
-    listObjects(storeOf(world), 'daemonsets.apps').some(({ metadata }) => POLICY_AGENTS.includes(metadata.name))
-  return hasAgent ? undefined : { cause: { type: 'gap-in-enforcement' }, object, evidence: [] }
-}
-
 /** Simulated controllers act on the custom resources of these groups. */
 const MODELLED_GROUPS = /\.(?:gateway\.networking\.k8s\.io|snapshot\.storage\.k8s\.io|crd\.projectcalico\.org)$/
 
@@ -72,7 +62,7 @@ export function inertObjectGap(world: World, stored: KubeObject, object: ObjectR
     case 'gateways.gateway.networking.k8s.io':
       return gatewayGap(world, stored, object)
     case 'networkpolicies.networking.k8s.io':
-      return enforcementGap(world, object)
+      return hasUnenforcedPolicies(world) ? { cause: { type: 'gap-in-enforcement' }, object, evidence: [] } : undefined
     default:
       return operatorGap(world, stored, object)
   }
