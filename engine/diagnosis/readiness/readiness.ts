@@ -139,17 +139,22 @@ function networkPolicyReadiness({ server, machines }: World): Readiness {
 }
 
 /** Utilization is a share of the requests. Without requests no metrics server can provide it. */
-function utilizationProblem(world: World, autoscaler: HorizontalPodAutoscaler): string | undefined {
+function utilizationProblem(world: World, autoscaler: HorizontalPodAutoscaler): UnreadyState | undefined {
   const view = viewOf(world.server.store, simulationContextOf(world))
   const target = targetOf(view, autoscaler)
   const selector = isErrorMessage(target) ? target : selectorIn(target.scale)
-  if (isErrorMessage(selector)) return selector
+  if (isErrorMessage(selector)) return { type: 'no-utilization', error: selector }
   const pods = listPodsBySelector(view, autoscaler.metadata.namespace!, selector)
-  return (autoscaler.spec.metrics ?? [])
-    .map(({ resource, containerResource }) => resource ?? containerResource)
-    .filter((metric) => metric?.target.averageUtilization !== undefined)
-    .map((metric) => requestsOf(pods, metric!.name, (metric as { readonly container?: string }).container))
-    .find(isErrorMessage)
+  for (const { resource, containerResource } of autoscaler.spec.metrics ?? []) {
+    const metric = resource ?? containerResource
+    if (metric?.target.averageUtilization === undefined) continue
+    const container = containerResource?.container
+    const error = requestsOf(pods, metric.name, container)
+    if (!isErrorMessage(error)) continue
+    const { kind, name } = autoscaler.spec.scaleTargetRef
+    return { type: 'no-utilization', error, missingRequest: { resource: metric.name, kind, name, container } }
+  }
+  return undefined
 }
 
 function autoscalerReadiness(world: World, autoscaler: HorizontalPodAutoscaler): Readiness {
@@ -157,7 +162,7 @@ function autoscalerReadiness(world: World, autoscaler: HorizontalPodAutoscaler):
   if (!able) return objectNotReady({ type: 'autoscaler-not-reconciled' }, false)
   if (able.status === 'False') return objectNotReady({ type: 'failing-condition', text: able.message ?? '' })
   const problem = utilizationProblem(world, autoscaler)
-  if (problem) return objectNotReady({ type: 'no-utilization', error: problem })
+  if (problem) return objectNotReady(problem)
   // The condition is absent until the autoscaler has raised the replicas to its minimum.
   const needsAdapter = autoscaler.spec.metrics?.some(({ pods, object, external }) => pods ?? object ?? external)
   const { status = needsAdapter ? 'False' : 'True' } = conditionOf(autoscaler, 'ScalingActive') ?? {}

@@ -1,6 +1,6 @@
 /** The rule `not-ready`: an object does not become ready in the simulated cluster. root-cause.ts has the wording of the causes. */
 
-import { type UnreadyState, unreadyStateText } from '../../../diagnosis/readiness/unready-state.ts'
+import { type MissingRequest, type UnreadyState, unreadyStateText } from '../../../diagnosis/readiness/unready-state.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import {
   describeContainerCause,
@@ -34,12 +34,20 @@ const waitingForUnreadInput = ({ message, because = [] }: FindingText, hosts: re
   gap: { reason: 'it waits for a Service that may be in a source that was left out', remedy: 'check that source too' },
 })
 
+function missingRequestFix({ resource, kind, name, container }: MissingRequest): string {
+  const containers = container === undefined ? 'every container' : `container "${container}"`
+  return `Set resources.requests.${resource} in ${containers} of ${kind} "${name}", because utilization is a percentage of the request.`
+}
+
 function describeNotReady(cause: NotReadyCause): FindingText {
   if (!('state' in cause)) {
     const { reason, fix } = describeContainerCause(cause)
     return { message: reason, fix }
   }
-  const text = describeRootCause(cause, unreadyStateText(cause.state))
+  const { state } = cause
+  const text = describeRootCause(cause, unreadyStateText(state))
+  if (state.type === 'no-utilization' && state.missingRequest)
+    return { ...text, fix: missingRequestFix(state.missingRequest) }
   if (cause.unreadHosts) return waitingForUnreadInput(text, cause.unreadHosts)
   return cause.type === 'may-be-slow' ? { ...text, isInconclusive: true } : text
 }

@@ -62,7 +62,11 @@ describe('an error is reported once, at its cause', () => {
       /matches no Pod.* Did you mean the Pods of Deployment default\/wbe/,
     ],
     ['an autoscaler without a target', [deployment(), autoscaler('wbe')], /Did you mean "web"/],
-    ['an autoscaler without requests', [deployment(), autoscaler('web')], /missing request for cpu/],
+    [
+      'an autoscaler without requests',
+      [deployment(), autoscaler('web')],
+      /missing request for cpu.* Set resources\.requests\.cpu in every container of Deployment "web"/,
+    ],
     ['a removed version', [deployment().replace('apps/v1', 'extensions/v1beta1')], /Use apiVersion: apps\/v1/],
     ['a misspelt kind', [deployment().replace('Deployment', 'Deploymnet')], /Did you mean "Deployment"/],
     [
