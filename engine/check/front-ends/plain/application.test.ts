@@ -107,6 +107,24 @@ describe('an error is reported once, at its cause', () => {
   })
 })
 
+describe('an object that is changed for the simulation hides no lint', () => {
+  const rulesOf = (documents: readonly string[]) =>
+    checkDocuments(documents, { lints: [] }).findings.map(({ rule }) => rule)
+
+  test('about another object of its namespace', () => {
+    const budget =
+      '{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: a}, spec: {maxUnavailable: 1, selector: {matchLabels: {app: other}}}}'
+    const withKey = (key: string) => rulesOf([CONFIG_MAP, nginx(configKey('settings', key)), budget])
+    expect(withKey('color')).toContain('budget-selects-no-pods')
+    expect(withKey('colour')).toEqual(expect.arrayContaining(['missing-key', 'budget-selects-no-pods']))
+  })
+
+  test('about itself', () => {
+    const workload = deployment({ pod: 'schedulerName: batch', container: 'env: [{name: PORT, value: "3000"}]' })
+    expect(rulesOf([workload, service()])).toContain('configured-port-mismatch')
+  })
+})
+
 test('a slow start fails a short liveness probe, also without a readiness probe', () => {
   const config = { images: [{ match: OWN_IMAGE, startup: seconds(90) }] }
   const liveness = 'livenessProbe: {tcpSocket: {port: 80}}'
