@@ -60,9 +60,9 @@ it refers to. So a lint reports the target as missing only if something suggests
   your files have \`frontend\`, so the lint warns and suggests that name.
 - Your files have an object with the target's name, but in another namespace or of a related kind, such as a ClusterIssuer instead of an Issuer.
 - The reference is in a Helm chart, and the target's name starts with the name of the release or of the object that refers to it. The chart
-  should then have rendered the target.
+  should then have rendered the target. This does not apply to a Secret, a Gateway, a ClusterIssuer or a secret store, which users supply to a chart.
 - The target is a Gateway, an issuer or the workload of an autoscaler, and Flux or Argo CD deploys others of that kind from your files to the same namespace.
-- The target is a Service, and Flux or Argo CD deploys workloads from your files to its namespace.
+- The target is a Service, and your files deploy workloads to its namespace.
 - You have told kubefold [everything that your cluster has](cluster.md#list-what-the-cluster-has), and the target is not in that list.
 
 **Addresses.** An address that does not resolve, such as a host name in a variable, is reported if your files suggest which Service was meant. It is also
