@@ -10,10 +10,15 @@ import type { Manifest } from './manifest.ts'
 /** A manifest that is now an object of the cluster. */
 export interface AppliedManifest {
   readonly manifest: Manifest
+  /** Set if `manifest` is a copy with the object of a `Substitute`. */
+  readonly original?: Manifest
   readonly served: ServedKind
   /** As the API server stored it. */
   readonly object: KubeObject
 }
+
+/** The manifest of the input, which indexes of the input recognise by its identity. */
+export const originalOf = ({ manifest, original }: AppliedManifest): Manifest => original ?? manifest
 
 export const storeAddressOf = ({ served, object }: AppliedManifest): StoreAddress => ({
   resource: resourceNameOf(served),

@@ -8,6 +8,7 @@ import { groupBy } from '../../std/group-by.ts'
 import { lintFailedRule } from '../findings/config/lint-failed.ts'
 import type { LintCause } from '../findings/lints/lint-cause.ts'
 import { createFinding } from '../findings/rule.ts'
+import { originalOf } from '../model/applied-manifest.ts'
 import type { LintSelection } from '../model/config.ts'
 import type { Finding } from '../model/finding.ts'
 import { withDoubts } from '../model/grade.ts'
@@ -92,8 +93,8 @@ export function runLints(input: LintInput, lints: readonly NamedLint[]): readonl
   }
 
   const aboutStoredObjects = lintInput.appliedObjects.flatMap((entry) => {
-    const { manifest } = entry.applied
-    const context = { lintInput, manifest, object: entry.object, source: manifest.object, pod: entry.pod }
+    const { applied, object, pod } = entry
+    const context = { lintInput, manifest: originalOf(applied), object, source: applied.manifest.object, pod }
     return subjectsOf(entry).flatMap((subject) =>
       lintsFor(subject)
         // A lint that runs in only one mode, static or simulation, skips an object that already has an error.

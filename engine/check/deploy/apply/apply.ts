@@ -204,7 +204,7 @@ export function applyOne(
     session.findings.push(...rejectionFindings(original, served, body as Status))
     return
   }
-  session.applied.push({ manifest, served, object: body as KubeObject })
+  session.applied.push({ manifest, ...(substitute && { original }), served, object: body as KubeObject })
   session.findings.push(...warningsIn(dryRun ?? response, original, served))
 }
 

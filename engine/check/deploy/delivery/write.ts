@@ -150,7 +150,8 @@ function recordWrite(
   const { session } = run
   const substitute = session.substitutes?.get(manifest)
   const object = response.body as unknown as KubeObject
-  session.applied.push({ manifest: substitute ? { ...manifest, object: substitute.object } : manifest, served, object })
+  const copy = substitute && { manifest: { ...manifest, object: substitute.object }, original: manifest }
+  session.applied.push({ manifest, ...copy, served, object })
   session.findings.push(...warningsIn(validated, manifest, served))
   if (writtenMetadata(live).resourceVersion === object.metadata.resourceVersion) return
   const verb = live ? 'updates' : 'creates'

@@ -123,6 +123,15 @@ describe('an object that is changed for the simulation hides no lint', () => {
     const workload = deployment({ pod: 'schedulerName: batch', container: 'env: [{name: PORT, value: "3000"}]' })
     expect(rulesOf([workload, service()])).toContain('configured-port-mismatch')
   })
+
+  test('and no suggestion', () => {
+    const set = deployment({ pod: 'schedulerName: batch' })
+      .replace('Deployment', 'StatefulSet')
+      .replace('spec:', 'spec:\n  serviceName: other')
+    const headless =
+      '{apiVersion: v1, kind: Service, metadata: {name: peers}, spec: {clusterIP: None, selector: {app: web}}}'
+    expect(text([set, headless], { lints: [] })).toContainEqual(expect.stringContaining('Did you mean "peers"?'))
+  })
 })
 
 test('a slow start fails a short liveness probe, also without a readiness probe', () => {

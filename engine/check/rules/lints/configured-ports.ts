@@ -8,7 +8,6 @@ import { referencesByNameOf } from '../../load/references/edges.ts'
 import { isPortStandIn } from '../../model/assumption.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
-import { workloadOf } from './input/received.ts'
 import { lookupsOf } from './references/view.ts'
 import { hasKnownListeningPorts } from './service-ports.ts'
 
@@ -33,14 +32,14 @@ const isShared = ({ isLoadedInBulk, manifest }: ContainerConfigValue, inventory:
 const namesOtherHost = ({ key, text }: ContainerConfigValue): boolean =>
   /^(?:server_)?host(?:name)?$/i.test(key) && !/0\.0\.0\.0|::|localhost|127\.0\.0\.1|^(?:--?\w+=)?\*?$/.test(text)
 
-function unusedConfiguredPort(pod: Pod, { lintInput }: LintContext): LintResult {
+function unusedConfiguredPort(pod: Pod, { lintInput, manifest }: LintContext): LintResult {
   const [container, ...sidecars] = pod.spec.containers
   const services = lintInput.servicesOf(pod)
   if (!container || sidecars.length > 0 || services.length === 0) return undefined
   if (lintInput.standInFields?.some(isPortStandIn)) return undefined
-  const { inventory } = lookupsOf(lintInput)
-  const workload = workloadOf(lintInput, pod)
-  const placed = containersOf(workload).find((one) => one.container.name === container.name)
+  const { inventory, inApplication } = lookupsOf(lintInput)
+  const workload = inApplication.workloadOf(manifest)
+  const placed = workload && containersOf(workload).find((one) => one.container.name === container.name)
   if (!placed || hasKnownListeningPorts(lintInput, pod)) return undefined
   const { variables, commandLine, files } = containerConfigOf(workload, placed, [inventory])
   const setting = [...commandLine, ...variables].find(

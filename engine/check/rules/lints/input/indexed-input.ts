@@ -19,6 +19,7 @@ import { memoize } from '../../../../std/cache.ts'
 import { CONTROLLER_LABEL } from '../../../deploy/calls/policies.ts'
 import { isKnownToExist, pipelineCreatorOf } from '../../../load/absence/presence.ts'
 import { possibleCreator } from '../../../load/references/operators.ts'
+import { originalOf } from '../../../model/applied-manifest.ts'
 import { namespaceOf, titleOf } from '../../../model/identity.ts'
 import { indexManifests } from '../../../model/inventory.ts'
 import { isCustomResource } from '../../../model/kinds.ts'
@@ -73,11 +74,9 @@ function indexAutoscalers({ world }: LintInput): IndexedLintInput['autoscalerOf'
 
 /** Finds why objects may be absent from the input: an operator that may create Pods, and namespaces with rejected manifests. */
 const sourcesOfUnknownObjects = memoize((lintInput: LintInput) => {
-  const applied = lintInput.applied.map(({ manifest }) => manifest)
-  const { unvalidated = [], manifests = [...applied, ...unvalidated] } = lintInput
-  // What was applied may be a changed copy of the manifest, such as a Secret with a made-up key.
-  const accepted = new Set(applied.map(titleOf))
-  const rejected = manifests.filter((manifest) => !accepted.has(titleOf(manifest)) && !isCustomResource(manifest))
+  const accepted = new Set(lintInput.applied.map(originalOf))
+  const { unvalidated = [], manifests = [...accepted, ...unvalidated] } = lintInput
+  const rejected = manifests.filter((manifest) => !accepted.has(manifest) && !isCustomResource(manifest))
   return {
     hasOperator: possibleCreator(indexManifests(manifests), 'pods') !== undefined,
     namespaces: new Set(rejected.map(namespaceOf)),

@@ -59,8 +59,9 @@ export interface LintContext {
   readonly lintInput: IndexedLintInput
   /** The stored object that the subject belongs to. */
   readonly object: KubeObject
+  /** The manifest of the input, even if the simulation applied a changed copy of it. */
   readonly manifest: Manifest
-  /** The object as the manifest has it, without defaults. */
+  /** The object as it was sent to the API server, without defaults. */
   readonly source: JsonObject
   /** The Pod that the object creates, if it creates any. */
   readonly pod: Pod | undefined
