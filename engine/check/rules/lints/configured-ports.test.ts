@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { configMap, deployment, service } from '../fixtures.ts'
-import { lint } from './fixtures.ts'
+import { findLints } from '../run-lints.ts'
+import { lint, lintInputOf } from './fixtures.ts'
 import '../../../parts/index.ts'
 
 const variables = (values) => ({ env: Object.entries(values).map(([name, value]) => ({ name, value })) })
@@ -33,4 +34,11 @@ test.each([
   ['a ConfigMap that another workload loads too', LOADING, deployment({ name: 'api', main: LOADING })],
 ])('configured-port-mismatch accepts %s', (_title, main, ...others) => {
   expect(linted(main, ...others)).toEqual([])
+})
+
+test('configured-port-mismatch finds a changed workload if only the applied manifests are known, as in a Check', () => {
+  const input = lintInputOf([deployment({ main: variables({ PORT: '3000' }) }), service()])
+  const applied = input.applied.map((one) => ({ ...one, manifest: { ...one.manifest }, original: one.manifest }))
+  const findings = findLints({ ...input, manifests: undefined, applied }, [])
+  expect(findings.map(({ rule }) => rule)).toContain('configured-port-mismatch')
 })

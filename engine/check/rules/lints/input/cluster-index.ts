@@ -16,11 +16,7 @@ import { groupOf, kindOf, nameOf, namespaceOf } from '../../../model/identity.ts
 import { indexManifests } from '../../../model/inventory.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import { areAllPodsInManifests, existsElsewhereInCluster, type IndexedLintInput } from './indexed-input.ts'
-import { type LintInput, storedObject } from './lint-input.ts'
-
-/** All manifests of the application. `unvalidated` are the custom resources without a CRD. */
-export const applicationManifestsOf = ({ manifests, applied, unvalidated = [] }: LintInput): readonly Manifest[] =>
-  manifests ?? [...applied.map(({ manifest }) => manifest), ...unvalidated]
+import { applicationManifestsOf, type LintInput, storedObject } from './lint-input.ts'
 
 /** The objects of the application, and then those of the rest of its cluster. */
 export const clusterInventoriesOf = memoize((lintInput: LintInput): readonly ClusterQueries[] => [

@@ -24,7 +24,7 @@ import { namespaceOf, titleOf } from '../../../model/identity.ts'
 import { indexManifests } from '../../../model/inventory.ts'
 import { isCustomResource } from '../../../model/kinds.ts'
 import { addTo, indexByLabels, type PodSelection } from './label-index.ts'
-import { type LintInput, storedObjects } from './lint-input.ts'
+import { applicationManifestsOf, type LintInput, storedObjects } from './lint-input.ts'
 import { type AppliedObject, appliedObjectsOf } from './subjects.ts'
 
 /** A stored object that keeps `spec.replicas` Pods running. Lints inspect it as the subject `Workload`. */
@@ -75,7 +75,7 @@ function indexAutoscalers({ world }: LintInput): IndexedLintInput['autoscalerOf'
 /** Finds why objects may be absent from the input: an operator that may create Pods, and namespaces with rejected manifests. */
 const sourcesOfUnknownObjects = memoize((lintInput: LintInput) => {
   const accepted = new Set(lintInput.applied.map(originalOf))
-  const { unvalidated = [], manifests = [...accepted, ...unvalidated] } = lintInput
+  const manifests = applicationManifestsOf(lintInput)
   const rejected = manifests.filter((manifest) => !accepted.has(manifest) && !isCustomResource(manifest))
   return {
     hasOperator: possibleCreator(indexManifests(manifests), 'pods') !== undefined,

@@ -5,7 +5,7 @@ import type { World } from '../../../../cluster/world.ts'
 import { getObject, listObjects } from '../../../../etcd/store.ts'
 import type { ImageSettings } from '../../../../images/registry/image-settings.ts'
 import type { ClusterQueries } from '../../../load/references/cluster-queries.ts'
-import type { AppliedManifest } from '../../../model/applied-manifest.ts'
+import { type AppliedManifest, originalOf } from '../../../model/applied-manifest.ts'
 import type { StandInField } from '../../../model/assumption.ts'
 import type { KnownPresence } from '../../../model/cluster-listing.ts'
 import type { Finding } from '../../../model/finding.ts'
@@ -61,3 +61,7 @@ export const storedObject = <T extends KubeObject>(
   namespace: string | undefined,
   name: string,
 ) => getObject(world.server.store, resource, keyFor(namespace, name)) as T | undefined
+
+/** All manifests of the application. `unvalidated` are the custom resources without a CRD. */
+export const applicationManifestsOf = ({ manifests, applied, unvalidated = [] }: LintInput): readonly Manifest[] =>
+  manifests ?? [...applied.map(originalOf), ...unvalidated]

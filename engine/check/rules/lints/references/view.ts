@@ -10,9 +10,8 @@ import type { FieldPath } from '../../../model/identity.ts'
 import { indexManifests, type ManifestIndex } from '../../../model/inventory.ts'
 import type { Manifest } from '../../../model/manifest.ts'
 import { writtenMetadata } from '../../../model/metadata.ts'
-import { applicationManifestsOf } from '../input/cluster-index.ts'
 import type { LintProblem } from '../input/lint.ts'
-import type { LintInput } from '../input/lint-input.ts'
+import { applicationManifestsOf, type LintInput } from '../input/lint-input.ts'
 
 export interface ReferenceLookups {
   readonly inventory: ManifestIndex
