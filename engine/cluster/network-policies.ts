@@ -27,13 +27,13 @@ import { storeOf, type World } from './world.ts'
 
 const POLICIES = 'networkpolicies.networking.k8s.io'
 
-const AGENT = 'kube-network-policies'
+export const POLICY_AGENT = 'kube-network-policies'
 
 /**
  * Whether a machine enforces policies: the agent runs there in a hostNetwork Pod, or the machine represents a node of
  * the user's real cluster (`isStandIn`), which is assumed to enforce them.
  */
-export const isEnforcing = (machine: Machine): boolean => machine.isStandIn || runsAgent(machine, AGENT)
+export const isEnforcing = (machine: Machine): boolean => machine.isStandIn || runsAgent(machine, POLICY_AGENT)
 
 interface PodOnNode extends PodWithPolicies {
   readonly node: string
