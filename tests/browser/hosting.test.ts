@@ -19,6 +19,10 @@ beforeAll(async () => {
 
 afterAll(() => Promise.all([browser.close(), host.close()]))
 
+/** Each result of a search loads by itself, so the first link to appear may belong to a later result. */
+const bestSearchResult = (page: Page): Promise<string | null> =>
+  page.locator('.pagefind-ui__result:first-child .pagefind-ui__result-link').first().getAttribute('href')
+
 test('every root-relative link is under the base path and leads to a file', () => {
   const base = basePath()
   const broken = globSync('**/index.html', { cwd: SITE }).flatMap((page) =>
@@ -82,7 +86,7 @@ test('a Chinese page leads to the English manual, which is accessible and can be
   expect(await seriousViolations(page)).toEqual([])
   await page.locator('site-search button[data-open-modal]').click()
   await page.locator('site-search input').fill('KUBEBUILDER_ASSETS')
-  expect(await page.locator('.pagefind-ui__result-link').first().getAttribute('href')).toContain(`${basePath()}docs/`)
+  expect(await bestSearchResult(page)).toContain(`${basePath()}docs/`)
   await page.close()
 })
 
@@ -107,10 +111,9 @@ test('a lesson loads the search when it is opened', async () => {
   await page.goto(host.address + FIRST_LESSON)
   await page.locator('site-search button[data-open-modal]').click()
   await page.locator('site-search input:focus').waitFor()
-  await page.keyboard.type('taint')
-  expect(await page.locator('.pagefind-ui__result-link').first().getAttribute('href')).toContain(
-    `${basePath()}scheduling/`,
-  )
+  // In one step, because a pause between two keys would search for a part of the word.
+  await page.keyboard.insertText('taint')
+  expect(await bestSearchResult(page)).toContain(`${basePath()}scheduling/`)
   await page.close()
 })
 
