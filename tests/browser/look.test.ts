@@ -51,7 +51,7 @@ test('the last exercise of a chapter is announced once, and the chapter keeps it
   await page.goto(`${site.address}zh-cn/networking/services/`)
   await waitForPrompt(page)
   await page.locator('.exercise h3').hover()
-  await page.getByRole('button', { name: STRINGS['zh-cn'].startExercise }).press('Enter')
+  await page.getByRole('button', { name: STRINGS['zh-cn'].startExercise, disabled: false }).press('Enter')
   await page.locator('.exercise footer').waitFor()
   await waitForPrompt(page)
   await runCommand(page, 'kubectl set selector service shop app=shop')

@@ -19,7 +19,7 @@ test('a Service is wired to its Pods, which the keyboard reaches in both views',
   await expect.poll(() => page.locator('.map .wire.selected').count()).toBe(1)
   await expect.poll(() => page.locator('.map .pod.related').count()).toBe(2)
   await page.keyboard.press('ArrowRight')
-  expect(await page.locator(':focus').getAttribute('title')).toBe('Deployment web, 2/2 ready')
+  await expect.poll(() => page.locator(':focus').getAttribute('title')).toBe('Deployment web, 2/2 ready')
   expect(await seriousViolations(page)).toEqual([])
 
   await page.locator('.map-bar').getByRole('button', { name: 'Nodes' }).press('Enter')

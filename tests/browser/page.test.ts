@@ -13,6 +13,7 @@ import {
   tabTo,
   terminalText,
   waitForOutput,
+  waitForPresent,
   waitForPrompt,
 } from './site.ts'
 import '../../engine/parts/index.ts'
@@ -102,6 +103,7 @@ test('the timeline shows an earlier state and can resume from it', async () => {
   await slider.click()
   await page.keyboard.press('Home')
   await page.getByRole('button', { name: 'Continue from here' }).click()
+  await waitForPresent(page)
   await runCommand(page, 'kubectl get pods')
   await waitForOutput(page, /No resources found in default namespace/)
   expect(await terminalText(page)).not.toContain('kubectl run solo')
@@ -212,8 +214,7 @@ test('the editor shares files with the shell and underlines validation errors', 
   for (let line = 0; line < 6; line++) await page.keyboard.press('ArrowDown')
   await page.keyboard.press('Home')
   await page.keyboard.type('  imageless: true\n')
-  await page.locator('.problems').waitFor()
-  expect(await page.locator('.problems').textContent()).toContain('There is no field imageless')
+  await expect.poll(() => page.locator('.problems').textContent()).toContain('There is no field imageless')
   await runCommand(page, 'grep imageless hello.yaml')
   await waitForOutput(page, /^ {2}imageless: true/m)
 })

@@ -4,7 +4,7 @@ import { strFromU8, unzipSync } from 'fflate'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { filesAfter } from '../course/project-files.ts'
-import { runCommand, SCREENSHOT_DIR, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
+import { HYDRATED, runCommand, SCREENSHOT_DIR, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
 
 let site: Site
 
@@ -19,7 +19,7 @@ const press = (page: Page, name: string) => page.getByRole('button', { name, exa
 const listedFile = (page: Page, name: string) => page.locator('.project-files code', { hasText: name })
 
 async function useSolution(page: Page): Promise<void> {
-  await page.locator('.project-solution summary').click()
+  await page.locator(`${HYDRATED} .project-solution summary`).click()
   await page.locator('.project-solution button').click()
 }
 
@@ -91,6 +91,8 @@ test('an edit outlasts Start over, and one that is undone stays as a backup', as
   await runCommand(page, 'cp shop/web.yaml shop/db.yaml')
   await listedFile(page, 'db.yaml').waitFor()
   await press(page, 'Start over')
+  // These buttons are disabled until the new cluster has started.
+  await page.locator('.time-bar .speeds button:enabled').first().waitFor()
   await page.getByText('holds your files.').waitFor()
   await listedFile(page, 'db.yaml').waitFor()
   await runCommand(page, 'echo "# mine" >> shop/db.yaml')

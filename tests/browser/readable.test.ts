@@ -4,7 +4,16 @@
  */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { runCommand, SCREENSHOT_DIR, type Site, seriousViolations, startSite, typeInto, waitForPrompt } from './site.ts'
+import {
+  HYDRATED,
+  runCommand,
+  SCREENSHOT_DIR,
+  type Site,
+  seriousViolations,
+  startSite,
+  typeInto,
+  waitForPrompt,
+} from './site.ts'
 
 let site: Site
 
@@ -58,7 +67,7 @@ test.each(CASES)('$name in $theme at 1280 pixels', async ({ path, locale, theme,
 test.each(CASES)('$name in $theme at 390 pixels', async ({ path, locale, theme, run }) => {
   const { page, complaints } = await site.open(`/${locale}${path}`, { theme, width: 390, height: 844 })
   const overflowsHorizontally = () => page.evaluate(() => document.documentElement.scrollWidth > innerWidth)
-  const panes = page.locator('.pane-bar button')
+  const panes = page.locator(`${HYDRATED} .pane-bar button`)
   await page.screenshot({ path: screenshotPath(path, locale, theme, 390, '') })
   expect(await overflowsHorizontally()).toBe(false)
   await panes.nth(2).click()

@@ -110,6 +110,9 @@ export async function startSite(): Promise<Site> {
   }
 }
 
+/** Selects the parts of a page whose scripts have started. Until then, a click on their buttons is lost. */
+export const HYDRATED = 'astro-island:not([ssr])'
+
 /** The full terminal text, including scrollback. */
 export const terminalText = (page: Page): Promise<string> =>
   page.evaluate(() => (globalThis as { kubefoldTerminal?: { text: () => string } }).kubefoldTerminal?.text() ?? '')
@@ -128,6 +131,10 @@ export async function waitForPrompt(page: Page): Promise<void> {
     return kubefoldTerminal?.text().trimEnd().endsWith('$') ?? false
   })
 }
+
+/** The terminal rejects commands until the simulator has returned from the past. */
+export const waitForPresent = (page: Page): Promise<void> =>
+  page.locator('.time-bar .past').waitFor({ state: 'detached' })
 
 /** Clicks the terminal's first column, where the text is never a link to an object. */
 export const clickTerminal = (page: Page): Promise<void> =>
