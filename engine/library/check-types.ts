@@ -34,7 +34,8 @@ export interface CheckOptions {
    */
   readonly base?: string | undefined
   /**
-   * With `base`, also renders the applications that the change does not affect.
+   * With `base`, also renders the applications, such as charts and kustomize overlays, that are not affected by the change since that
+   * revision. The report then includes their old findings too.
    * @example renderAll: true
    */
   readonly renderAll?: boolean | undefined
@@ -45,7 +46,7 @@ export interface CheckOptions {
    */
   readonly config?: ConfigInput | string | undefined
   /**
-   * Results of `defineController`, which a Check may name in its field `controllers`.
+   * Your own controllers, from `defineController`. A Check can then run one of them by naming it in `spec.controllers`.
    * @example controllers: [operator]
    */
   readonly controllers?: readonly ControllerDefinition[] | undefined
@@ -98,13 +99,13 @@ export interface CheckOptions {
    */
   readonly strict?: boolean | undefined
   /**
-   * Makes it an error whenever kubefold has to assume something that your files do not say.
+   * Reports an error whenever kubefold has to assume something, such as a Secret that is not in your files.
    * @example noAssumptions: true
    */
   readonly noAssumptions?: boolean | undefined
   /**
-   * Sets the report's field `exit` to 0 instead of 4 if the result is inconclusive. A result is inconclusive if kubefold could not decide
-   * something.
+   * Sets the report's field `exit` to 0 instead of 4 if the result is inconclusive. A result is inconclusive if nothing failed but kubefold
+   * could not decide something, for example because a chart lacks a dependency.
    * @example allowInconclusive: true
    */
   readonly allowInconclusive?: boolean | undefined
@@ -134,7 +135,8 @@ export interface CheckOptions {
    */
   readonly environment?: string | undefined
   /**
-   * Checks against the API of this version, instead of `cluster.version` in `config`. The cluster still behaves as v1.36 does.
+   * Validates your manifests against the API of this Kubernetes version. The option overrides `cluster.version` in `config`. The simulated
+   * cluster still behaves as v1.36 does.
    * @example kubernetesVersion: '1.32'
    */
   readonly kubernetesVersion?: string | number | undefined
@@ -169,7 +171,7 @@ export interface CheckOptions {
    */
   readonly release?: string | undefined
   /**
-   * Further APIs that charts find in `.Capabilities`.
+   * API versions to add to `.Capabilities.APIVersions`, which the templates of a Helm chart can test.
    * @example apiVersions: ['monitoring.coreos.com/v1']
    */
   readonly apiVersions?: readonly string[] | undefined
@@ -179,7 +181,8 @@ export interface CheckOptions {
    */
   readonly exclude?: readonly string[] | undefined
   /**
-   * Further files and folders that charts and kustomizations may read. By default, they can read only their git work tree.
+   * Further files and folders that charts and kustomizations may read. By default, they can read only files in the git work tree that
+   * contains them.
    * @example allowPaths: ['../shared']
    */
   readonly allowPaths?: readonly string[] | undefined
@@ -190,7 +193,8 @@ export interface CheckOptions {
    */
   readonly cache?: string | undefined
   /**
-   * The address of the playground page that the report's replay links open.
+   * The report can have links that replay a failure in the playground, which is kubefold's cluster in the browser. This option gives the
+   * address of the playground for those links.
    * @example page: 'http://127.0.0.1:4321/playground/'
    */
   readonly page?: string | undefined

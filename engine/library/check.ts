@@ -111,9 +111,9 @@ export function checkOn(disk: Disk | undefined, input: CheckInput, options: Chec
 }
 
 /**
- * Does what `kubefold check` does, and returns what `kubefold check --json` prints. It validates, simulates and lints manifests,
- * and runs scenarios and Checks. A problem in the manifests is a finding in the report. The call throws only if its arguments are
- * wrong, or if it finds nothing to check.
+ * Does what `kubefold check` does, and returns what `kubefold check --json` prints. It validates, simulates and lints manifests. It also
+ * runs scenarios, which are built-in tests such as a drain of each node, and Checks, which are tests that you write in YAML. A problem in
+ * the manifests is a finding in the report. The call throws only if its arguments are wrong, or if it finds nothing to check.
  * @example
  * import assert from 'node:assert/strict'
  * import { check } from 'kubefold'

@@ -35,7 +35,8 @@ export interface ClientFault {
    */
   readonly occurrence?: number | undefined
   /**
-   * For a fault that lasts, the simulated time until it ends.
+   * The simulated time until the fault ends. Only `ControllerCrash`, `WatchDelay`, `WatchDrop` and `StaleControllerRestart` have a
+   * duration.
    * @defaultValue '10s'
    * @example duration: '1m'
    */
@@ -52,8 +53,8 @@ export interface InjectedFault extends ClientFault {
   /** The number by which `clearFaults` refers to it. */
   readonly id: number
   /**
-   * A fault that hits a write is `waiting` until the client sends that write. A fault that lasts is `active` until it ends. Afterwards, a
-   * fault is `done`.
+   * A fault that hits a write is `waiting` until the client sends that write. A fault with a `duration` is `active` from its start until
+   * that time has passed. Afterwards, a fault is `done`.
    */
   readonly state: 'waiting' | 'active' | 'done'
   /**

@@ -71,12 +71,13 @@ export interface NodePoolOptions {
      */
     readonly startup?: DurationText
     /**
-     * How long a node must stay unneeded, as `utilizationThreshold` defines it, before the autoscaler removes it.
+     * How long a node must stay unneeded before the autoscaler removes it. A node that is above `utilizationThreshold` is always needed.
      * @defaultValue '10m'
      */
     readonly unneededTime?: DurationText
     /**
-     * A node is needed if its Pods request more than this fraction of its resources.
+     * The autoscaler keeps a node whose Pods request more than this fraction of its CPU or of its memory. On a node with GPUs, only the
+     * GPUs count.
      * @defaultValue 0.5
      */
     readonly utilizationThreshold?: number
@@ -124,7 +125,8 @@ export interface ClientOptions<Time = DurationText> {
 /** A request that a server sends to another server while it handles its own request. */
 interface CallOptions extends ClientOptions {
   /**
-   * The average number of calls for each request, such as 0.1 behind a cache, or 20 for a query in a loop.
+   * The average number of calls that the server makes for each request. For example, give 0.1 if a cache saves nine of ten calls, or 20 if
+   * the server makes the call 20 times in a loop.
    * @defaultValue 1
    * @example perRequest: 0.1
    */
@@ -145,7 +147,7 @@ interface RequestCostOptions {
    */
   readonly cpu?: DurationText
   /**
-   * The time for which the request waits without using CPU, apart from its calls to other servers.
+   * The time for which the request waits without using CPU. The time of its calls to other servers is added to this.
    * @example latency: '20ms'
    */
   readonly latency?: DurationText
@@ -198,7 +200,8 @@ export interface ImageOptions {
    */
   readonly pull?: 'fails'
   /**
-   * The time until the container listens and its probes pass, as one duration or as a range.
+   * The time until the container listens and its probes pass. If you give a range, a Check tries different times within it, and `cluster()`
+   * uses the time in `to`.
    * @example startup: '20s'
    */
   readonly startup?: DurationText | { readonly from: DurationText; readonly to: DurationText }
@@ -215,7 +218,7 @@ export interface ImageOptions {
    */
   readonly onSigterm?: 'ignore' | 'drain' | { readonly exitAfter: DurationText } | { readonly drainAfter: DurationText }
   /**
-   * The memory that the container uses. Above its limit, it is OOM-killed.
+   * The memory that the container uses. If this is more than the container's memory limit, the container is OOM-killed.
    * @example memory: '300Mi'
    */
   readonly memory?: Quantity
@@ -230,19 +233,20 @@ export interface ImageOptions {
    */
   readonly needs?: readonly string[]
   /**
-   * Says that the container has data that must outlive it. Give `true`, or the directory of that data. When kubefold proposes a fix, it
-   * then adds no replica. See docs/images.md#data-and-replicas.
+   * Says that the container has data that must outlive it. Give `true`, or the directory of that data. The fixes that kubefold proposes for
+   * your manifests then never add a replica. See docs/images.md#data-and-replicas.
    * @example keepsData: '/var/lib/shop'
    */
   readonly keepsData?: boolean | string
   /**
-   * Says that the replicas form a cluster that works only while more than half of the replicas are up. This limits the fixes that kubefold
-   * proposes, and does not change how the containers run.
+   * Says that the replicas form a cluster that works only while more than half of the replicas are up. The fixes that kubefold proposes for
+   * your manifests then never add a replica. The field does not change how the containers run.
    * @example needsQuorum: true
    */
   readonly needsQuorum?: boolean
   /**
-   * Says that two copies of the container must not run at once. When kubefold proposes a fix, it then adds no replica.
+   * Says that two copies of the container must not run at once. The fixes that kubefold proposes for your manifests then never add a
+   * replica.
    * @example mustBeSingle: true
    */
   readonly mustBeSingle?: boolean
@@ -252,18 +256,19 @@ export interface ImageOptions {
    */
   readonly user?: number
   /**
-   * What one request costs, unless its entry in `paths` says otherwise.
+   * The CPU time, the waiting time and the memory that one request costs. An entry in `paths` can override these for its path.
    * @example request: { cpu: '4ms', latency: '20ms' }
    */
   readonly request?: RequestCostOptions
   /**
-   * For each path, what a request costs, which servers it calls, and what it answers. In a path, `*` matches any characters. A
-   * protocol other than HTTP has the single path `/`.
+   * For each path, what a request costs, which servers it calls, and what it answers. In a path, `*` matches any characters. For a protocol
+   * other than HTTP, such as that of a database, use the path `/`.
    * @example paths: { '/orders/*': { calls: ['db:5432'] } }
    */
   readonly paths?: Readonly<Record<string, PathOptions>>
   /**
-   * The number of requests that the container handles at once, such as its threads or workers. By default, there is no limit.
+   * The number of requests that the container can handle at once, which is usually its number of threads or workers. By default, there is
+   * no limit.
    * @example concurrency: 16
    */
   readonly concurrency?: number
@@ -290,8 +295,8 @@ export interface ImageOptions {
    */
   readonly meshProxy?: boolean
   /**
-   * The `stdout`, `stderr` and `exitCode` of commands in `kubectl exec`, exec probes and hooks. The first entry that matches
-   * applies.
+   * Says what a command prints, and with which code it exits, when `kubectl exec`, an exec probe or a hook runs it in the container. The
+   * first entry whose `match` fits the command applies.
    * @example commands: [{ match: 'shop version', stdout: '1.4' }]
    */
   readonly commands?: readonly {
@@ -307,10 +312,16 @@ export interface ImageOptions {
   }[]
 }
 
-/** Turns lints on or off. A key is the name of a lint, the name of a group, or `all`. */
+/**
+ * Turns lints on or off. A lint is a check for good practice. A key is the name of a lint, the name of a group of lints such as `security`,
+ * or `all`. See docs/lints.md.
+ */
 export type LintOptions = Readonly<Record<string, boolean | 'on' | 'off'>>
 
-/** The name of a scenario, a list of names, or `'all'`. See docs/risks.md#scenarios. */
+/**
+ * The scenarios to run. A scenario is a built-in test, such as a drain of each node. Give one name, a list of names, or `'all'`. See
+ * docs/risks.md#scenarios.
+ */
 export type ScenarioOptions = ScenarioName | 'all' | readonly (ScenarioName | 'all')[]
 
 /**
@@ -385,7 +396,7 @@ export interface ConfigInput {
    */
   readonly severity?: Readonly<Record<string, 'error' | 'warning' | 'note' | 'off'>>
   /**
-   * The scenarios that every check runs.
+   * The scenarios that `check` runs, such as a drain of each node.
    * @example scenarios: ['drain']
    */
   readonly scenarios?: ScenarioOptions

@@ -37,7 +37,7 @@ export type Harm = 'deletion' | 'crash' | 'missing-object' | 'wrong-state' | 'le
 
 /** One failure that `exploreProcess` has found. */
 export interface ProcessFailure {
-  /** Where the fault was injected. It is absent if the run without faults fails. */
+  /** Which fault was injected, and at which moment. It is absent if the run without faults fails. */
   readonly point?: FaultPoint
   /** If the run tried several faults, the ones that came before `point`. Any of them, or their combination, may be the cause. */
   readonly earlierPoints?: readonly FaultPoint[]
@@ -50,8 +50,8 @@ export interface ProcessFailure {
   /** The kinds of object and the fields that are wrong. Failures with different causes may have the same symptom. */
   readonly symptom: string
   /**
-   * An identifier that is the same for failures that probably come from the same bug. This field and `harm` are absent if the failure was
-   * read from the saved output of `kubefold explore --shard` in an old format, whose version is below 8.
+   * An identifier that is the same for failures that probably come from the same bug. This field and `harm` are absent only if the failure
+   * was read from a file that `kubefold explore --shard` saved with a format version below 8.
    */
   readonly cause?: string
   /** The kind of damage that the failure causes. */
@@ -70,7 +70,7 @@ export interface ProcessFailure {
 
 /** What happened at one fault point, which is one fault at one moment of a run. */
 export interface PointResult {
-  /** Where the fault was to be injected. */
+  /** Which fault was to be injected, and at which moment. */
   readonly point: FaultPoint
   /**
    * The result. `unconfirmed` means that a run failed, but its repetitions passed or were stopped. `never fired` means that the fault was
@@ -109,9 +109,12 @@ export interface ProcessReport {
   readonly unconfirmed: readonly ProcessFailure[]
   /** The reasons why the search could not reach a verdict, such as an expectation that no run tested. */
   readonly inconclusive: readonly string[]
-  /** What differs even between runs without faults, and is therefore not compared. */
+  /** The objects and fields that are not compared, because they differ even between the runs without faults. */
   readonly masks: readonly string[]
-  /** Remarks that are not failures, such as that the operator ran a command in a Pod that kubefold has no model of. */
+  /**
+   * Remarks that are not failures. For example, a note says so if the operator ran a command in a Pod, and kubefold has no model of that
+   * command.
+   */
   readonly notes: readonly string[]
   /** The report as the command prints it. */
   readonly text: string

@@ -25,11 +25,14 @@ type ObjectsByName = {
   [One in BuiltInResource as `${One['name']}${Suffix<One['group'], One['version']>}`]: Kinds[One['resource']]
 }
 
-/** A name of a built-in resource: `deployments`, `deployment`, `deploy`, `Deployment` or `deployments.apps`. */
+/**
+ * The name of a built-in resource, in any form that kubectl accepts. For example, `deployments`, `deployment`, `deploy`, `Deployment` and
+ * `deployments.apps` all name the same resource.
+ */
 export type ResourceName = keyof ObjectsByName
 
 /**
- * The type of the objects of a built-in resource: `ObjectOf<'pods'>`. If you pass `any` as the name, as in `get<any>(…)`, the objects have
- * the type `any`.
+ * The type of the objects of a built-in resource. For example, `ObjectOf<'pods'>` is the type of a Pod. If you pass `any` as the name, as
+ * in `get<any>(…)`, the objects have the type `any`.
  */
 export type ObjectOf<Name extends ResourceName> = 0 extends 1 & Name ? Name : Returned<ObjectsByName[Name]>

@@ -24,8 +24,9 @@ type SharedOption =
  */
 export interface FindRisksOptions extends Pick<CheckOptions, SharedOption> {
   /**
-   * The application to examine, if the input has several. An application is a chart, a kustomize overlay or a set of plain manifests. By
-   * default, kubefold takes the one with the most workloads, and prefers production to examples and other stages.
+   * The application to examine, if the input has several. An application is a chart, a kustomize overlay or a set of manifests that need no
+   * rendering. By default, kubefold takes the one with the most workloads, and on a tie the one that is named like `prod`. It takes an
+   * application only as a last resort if that is an example, has errors, is not deployed, or is named like `dev` or `staging`.
    * @example application: 'shop'
    */
   readonly application?: string | undefined
@@ -38,7 +39,7 @@ export interface FindRisksOptions extends Pick<CheckOptions, SharedOption> {
    * Sets the report's `exitCode` to 1 if a risk does this harm or a worse one. A risk does not count if it depends on something that
    * kubefold does not know, such as how long your program needs to start. From the worst to the mildest, the harms are `'data-loss'`
    * (storage is gone), `'stuck'` (something does not recover or finish), `'outage'` (requests fail for a time) and `'minor'` (anything
-   * else). You can also give the length of an outage, such as `'30s'`.
+   * else). You can also give a duration such as `'30s'`, which is like `'outage'`, but ignores outages that are shorter.
    * @example failOn: 'stuck'
    */
   readonly failOn?: string | undefined

@@ -34,28 +34,29 @@ export interface ClusterOptions {
    */
   readonly nodes?: number | readonly NodePoolOptions[] | undefined
   /**
-   * Describes how your containers behave, with image rules or with results of `defineImage`. If you give this option, every image
-   * that kubefold has no model of runs as a stand-in, which is a generic server.
+   * Describes how your containers behave. Each entry is an image rule, whose fields are in `ImageOptions`, or a result of `defineImage`. If
+   * you give this option, the other images that kubefold has no model of run as stand-ins, which are generic servers. A name without a
+   * registry or an account, such as `myapp`, still fails to pull, unless an entry matches it or you set `unknownImages: 'stand-in'`.
    * @example images: [{ match: 'ghcr.io/acme/web:*', startup: '20s' }]
    */
   readonly images?: readonly (ImageOptions | DefinedImage)[] | undefined
   /**
-   * The contents of a `kubefold.yaml`, as an object or as YAML text. The cluster gets its nodes and image rules, and an image that kubefold
-   * has no model of runs as a stand-in, which is a generic server. The field `cluster.existing` is not allowed here. To create the objects
-   * that it would list, pass their manifests to `apply`.
+   * The contents of a `kubefold.yaml`, as an object or as YAML text. The cluster gets the nodes and the image rules that it describes.
+   * Images that kubefold has no model of are then treated as with the option `images`. The field `cluster.existing`, which lists the
+   * manifests of objects that are already in your cluster, is not allowed here. Pass those manifests to `apply` instead.
    * @example config: readFileSync('kubefold.yaml', 'utf8')
    */
   readonly config?: ConfigInput | string | undefined
   /**
-   * The number of control plane nodes, which are set up as kubeadm would. A single one is named `control-plane`, and several are
-   * named `control-plane-1` and so on. By default, the cluster has no control plane nodes, and the control plane runs outside the cluster's
-   * nodes, as in a managed cluster.
+   * The number of control plane nodes, which are set up as kubeadm would set them up. A single one is named `control-plane`, and several
+   * are named `control-plane-1` and so on. By default, the cluster has no control plane nodes, and the control plane runs outside the
+   * cluster's nodes, as in a managed cluster.
    * @example controlPlanes: 3
    */
   readonly controlPlanes?: number | undefined
   /**
-   * The Kubernetes version that kubeadm has installed. It requires `controlPlanes`. By default, it is the latest that kubefold
-   * models.
+   * The Kubernetes version of a cluster with control plane nodes. This option requires the option `controlPlanes`. By default, it is the
+   * latest that kubefold models.
    * @example controlPlanes: 1, version: 'v1.35.7'
    */
   readonly version?: string | undefined
@@ -70,10 +71,10 @@ export interface ClusterOptions {
    */
   readonly cloud?: boolean | undefined
   /**
-   * The add-ons to install, such as `metrics-server`, `ingress-controller` or `local-path-storage`, which becomes the default StorageClass.
-   * NetworkPolicies have no effect without `kube-network-policies`.
-   * To install an add-on later, apply its manifest from the folder `add-ons/` with `run`. kubefold creates that folder as soon as a
-   * command, or a file of the option `files`, mentions it.
+   * The add-ons to install, such as `metrics-server` or `ingress-controller`. The add-on `local-path-storage` provides a default
+   * StorageClass. NetworkPolicies have no effect without `kube-network-policies`. To install an add-on later, use `run` to apply its
+   * manifest from the folder `add-ons/` of the simulated shell. kubefold creates that folder as soon as the word `add-ons` occurs in a
+   * command line, or in a text that you gave in the option `files`.
    * @example addOns: ['local-path-storage']
    */
   readonly addOns?: readonly string[] | undefined
@@ -85,8 +86,9 @@ export interface ClusterOptions {
    */
   readonly seed?: number | undefined
   /**
-   * The files that the commands of `run` see in their working directory. Give the path of a folder to copy its contents, the path of
-   * a zip archive, or an object with texts by relative path. Your folder is only read, and reading it needs Node.js.
+   * The files that the commands of `run` see in their working directory. Give the path of a folder or of a zip archive, and kubefold copies
+   * its contents. That needs Node.js, and never changes your folder. You can also give an object that maps relative paths to the texts of
+   * files.
    * @example files: './deploy'
    */
   readonly files?: Readonly<Record<string, string>> | string | undefined
@@ -111,8 +113,8 @@ export interface ClusterOptions {
    */
   readonly apiOnly?: boolean | undefined
   /**
-   * Whether an image that kubefold has no model of runs as a stand-in, which is a generic server, or fails to pull. By default, your
-   * own images fail to pull, unless you give `images`, `config` or `preset`.
+   * What happens to an image that kubefold has no model of. With `'stand-in'`, a generic server runs in its place. With `'fail'`, the pull
+   * of the image fails. By default, your own images fail to pull, unless you give `images`, `config` or `preset`.
    * @example unknownImages: 'stand-in'
    */
   readonly unknownImages?: 'stand-in' | 'fail' | undefined
@@ -181,7 +183,8 @@ export interface DeleteOptions {
 /** The options of `logs`. */
 export interface LogOptions {
   /**
-   * The container whose log is read. By default, it is the Pod's default container.
+   * The container whose log is read. By default, it is the one that the Pod's annotation `kubectl.kubernetes.io/default-container` names,
+   * or else the first.
    * @example container: 'proxy'
    */
   readonly container?: string | undefined
@@ -233,8 +236,9 @@ export interface Faults {
    */
   readonly restartNode: (node: string) => void
   /**
-   * Runs `kubectl drain --ignore-daemonsets --delete-emptydir-data --force` on a node, and lets time pass until it ends. It throws
-   * if the drain does not finish in time. The node stays cordoned until you call `uncordon`.
+   * Runs `kubectl drain --ignore-daemonsets --delete-emptydir-data --force` on a node, and lets time pass until it ends. It throws if the
+   * drain does not finish within the option `timeout`, which is 5 simulated minutes by default. The node stays cordoned until you call
+   * `uncordon`.
    * @example
    * import { cluster } from 'kubefold'
    * import { expect, test } from 'vitest'
@@ -267,7 +271,7 @@ export interface Faults {
    */
   readonly partition: (nodes: string | readonly string[], others?: string | readonly string[]) => void
   /**
-   * Ends a partition. Without arguments, it ends all partitions.
+   * Ends a partition. Give the same arguments that you gave to `partition`. Without arguments, it ends all partitions.
    * @example heal()
    */
   readonly heal: (nodes?: string | readonly string[], others?: string | readonly string[]) => void
@@ -292,7 +296,7 @@ export interface Faults {
    */
   readonly delayWatch: (controller: string, duration: Duration) => void
   /**
-   * Injects any fault of docs/faults.md, and schedules its end.
+   * Injects one of the faults that docs/faults.md lists. The fault ends by itself when its `duration` has passed.
    * @example inject({ fault: 'NodeCrash', target: 'node-1', duration: '10m' })
    */
   readonly inject: (fault: Fault) => void
@@ -393,8 +397,8 @@ export interface Cluster extends Faults, Traffic {
     (resource: ResourceName, key: string, options?: LogOptions): string
   }
   /**
-   * Returns Events, with the oldest first. Without arguments, it returns all of them. You can narrow them to a resource, or to one
-   * object.
+   * Returns Events, with the oldest first. Without arguments, it returns all of them. With `resource`, it returns only the Events about
+   * objects of that resource, and with `key` too, only those about that object.
    * @example events('job', 'migrate').map((event) => event.reason)
    */
   readonly events: (resource?: ResourceName | (string & {}), key?: string) => ObjectOf<'events'>[]
@@ -420,10 +424,11 @@ export interface Cluster extends Faults, Traffic {
     options?: WaitOptions,
   ) => Exclude<T, false | 0 | '' | null | undefined>
   /**
-   * Explains what is wrong, with the most likely cause first. The result is empty if no problem was found. You can ask about an
-   * object (`deployment/web`), about a URL or `HOST:PORT`, or about a Pod's history (`pod/web restarted`, `pod/web evicted` or
-   * `pod/web placed`). Without a question, the whole cluster is examined. The call lets no simulated time pass. It throws if the object
-   * that you ask about does not exist.
+   * Explains what is wrong, with the most likely cause first. The result is empty if no problem was found. You can ask about an object
+   * (`deployment/web`), about a URL or `HOST:PORT`, or about a Pod's history. For a URL or `HOST:PORT`, the question is why a request to it
+   * fails. `pod/web restarted` and `pod/web evicted` ask why that happened, and `pod/web placed` asks why the Pod was scheduled onto its
+   * node. Without a question, the whole cluster is examined. The call lets no simulated time pass. It throws if the object that you ask
+   * about does not exist.
    * @example
    * import assert from 'node:assert/strict'
    * import { cluster } from 'kubefold'
@@ -489,7 +494,8 @@ export interface Cluster extends Faults, Traffic {
    */
   readonly fork: () => Cluster
   /**
-   * Returns the current state, for `saveWorld`, `hashWorld` and `clusterFrom`. The state is read-only, and its fields are internal.
+   * Returns the whole current state of the cluster, which you can pass to `saveWorld`, `hashWorld` or `clusterFrom`. The state is
+   * read-only, and its fields are internal.
    * @example const copy = clusterFrom(world())
    */
   readonly world: () => World

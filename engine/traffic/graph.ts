@@ -46,11 +46,15 @@ export type TrafficPolicyField = 'internalTrafficPolicy' | 'externalTrafficPolic
 
 /** One reason why requests failed. */
 export interface TrafficCause {
-  /** What went wrong, such as `no-endpoints`, `refused`, `unreachable`, `unknown-host`, `denied` or `cpu-saturated`. */
+  /**
+   * What went wrong. For example, `no-endpoints` means that the Service has no usable endpoint, and `refused` that the Pod does not listen
+   * on the port. `unreachable` means that the Pod is gone, or that its node is down or cut off. `unknown-host` means that the host name has
+   * no address, `denied` that a NetworkPolicy drops the packets, and `cpu-saturated` that the server has too little CPU for its requests.
+   */
   readonly reason: TrafficReason
   /** The workload or destination at which the failure begins: `Deployment shop/db`, `Service shop/db` or a host name. */
   readonly subject: string
-  /** For the reason `status`, the HTTP status with which the server answered. */
+  /** If `reason` is `'status'`, the server answered with an HTTP error, and this is its status code. */
   readonly status?: number
   /**
    * Is set if the Service has ready endpoints on other nodes, but a traffic policy of `Local` keeps the connection from reaching them. It

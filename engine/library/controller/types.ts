@@ -38,8 +38,8 @@ export interface ApiError extends Error {
 /** Reads objects. The results are copies, which you may change. */
 export interface Reader {
   /**
-   * Returns an object, or `undefined` if it is not found. To name the object, pass the request that `reconcile` received, `'name'` or
-   * `'namespace/name'`.
+   * Returns an object, or `undefined` if it is not found. To name the object, pass either the request that `reconcile` received, or a
+   * string of the form `'name'` or `'namespace/name'`.
    * @example client.get('deployments', request)
    */
   readonly get: {
@@ -47,7 +47,7 @@ export interface Reader {
     <T = KubernetesObject>(resource: string, key: string | ReconcileRequest): T | undefined
   }
   /**
-   * Lists one namespace, or by default all namespaces.
+   * Returns the objects of a resource. It lists all namespaces unless you name one.
    * @example client.list('pods', { namespace: request.namespace, labelSelector: 'app=web' })
    */
   readonly list: {
@@ -87,7 +87,8 @@ export interface StatusWriter {
    */
   readonly update: <T extends WritableObject>(object: T) => T & KubernetesObject
   /**
-   * Patches the object that `object` names, by default with a JSON merge patch.
+   * Applies `patch` to the stored object that has the kind, namespace and name of `object`. Unless you give `type`, the patch is a JSON
+   * merge patch.
    * @example client.patch(deployment, { spec: { replicas: 3 } })
    */
   readonly patch: <T extends WritableObject>(object: T, patch: object, type?: PatchType) => T & KubernetesObject

@@ -238,12 +238,12 @@ export function exploreWith(
  * Tests controllers against crashes between their writes, failed writes, stale caches and missed events. It first runs your steps without
  * faults. It then repeats them once for each fault point, which is one fault at one moment, such as a crash after the second write. After
  * each step, the cluster's objects must be the same as in the run without faults. A run that fails is listed in the report. `explore`
- * itself throws only if its options are invalid or `setup` fails.
+ * itself throws if its options are invalid, if `setup` fails, or if a controller never reconciles during the steps.
  *
  * The comparison ignores Events, Leases, most of the status of built-in kinds, and the objects that built-in controllers create from other
- * objects. It also ignores what the cluster assigns, such as UIDs and nodes. If the objects differ, `explore` waits for up to 20 simulated
- * minutes for them to become the same before it reports a failure. A run also fails if a controller deletes an object more often than in
- * the run without faults, or if a reconcile keeps failing.
+ * objects. It also ignores what the cluster assigns, such as UIDs and the node of a Pod. If the objects differ, `explore` waits for up to
+ * 20 simulated minutes for them to become the same before it reports a failure. A run also fails if a controller deletes an object more
+ * often than in the run without faults, or if a reconcile keeps failing.
  * @example
  * import assert from 'node:assert/strict'
  * import { defineController, explore } from 'kubefold'

@@ -11,11 +11,15 @@ import type { Cluster, ClusterOptions, Duration } from '../types.ts'
 /** Something that a user does to the cluster. It is called once in every run, and must do the same each time. */
 export type Step = (cluster: Cluster) => unknown
 
-/** What every run of `explore` must satisfy, even without faults. Each check is on unless you set it to false. */
+/**
+ * Checks that `explore` makes on the run without faults. `writesStop` applies to the runs with faults too. Each check is on unless you set
+ * it to false.
+ */
 export interface HealthChecks {
   /**
-   * The writes must stop. This finds hot loops, endless creation of objects, and controllers that fight over a field. If you turn this
-   * check off, `explore` tries faults at every write of a hot loop, which takes very many runs, so lower `maxRuns`.
+   * The controllers must stop writing after each step. This finds a hot loop, in which each write of a controller makes it reconcile and
+   * write again. It also finds endless creation of objects, and controllers that keep overwriting each other's value of a field. If you
+   * turn this check off, `explore` tries faults at every write of a hot loop, which takes very many runs, so lower `maxRuns`.
    * @example writesStop: false
    */
   readonly writesStop?: boolean | undefined
@@ -32,7 +36,7 @@ export interface HealthChecks {
   readonly podsStart?: boolean | undefined
 }
 
-/** The options of `explore`. They are also the default export of a module for `kubefold explore FILE`. */
+/** The options of `explore`. To run them with the command `kubefold explore FILE`, make them the default export of that file. */
 export interface ExploreOptions {
   /**
    * The controllers under test, from `defineController`.
@@ -117,7 +121,8 @@ export interface ExploreOptions {
    */
   readonly maxRuns?: number | undefined
   /**
-   * Runs only this plan, which comes from a failure in an earlier report. Give it as an object or as JSON text.
+   * Repeats one failed run instead of searching. Pass the `plan` of a failure in an earlier report. You can give it as an object or as JSON
+   * text.
    * @example replay: readFileSync('plan.json', 'utf8')
    */
   readonly replay?: ExplorePlan | string | undefined
@@ -182,11 +187,14 @@ export interface ExploreFailure {
 /** How often `explore` tried one type of fault. */
 export interface FaultCount {
   /**
-   * The type of a `ControllerFault`, such as `crash`. It can also be the name of a fault of the cluster, such as `NodeCrash`, which is
-   * tried after each step.
+   * The type of a `ControllerFault`, such as `crash`, or the name of a fault of the cluster, such as `NodeCrash`. `explore` tries a fault
+   * of the cluster after each step.
    */
   readonly type: ControllerFault['type'] | FaultKind
-  /** The number of moments at which this type of fault can be injected, such as the writes of the run without faults. */
+  /**
+   * The number of moments at which this type of fault can be injected. For example, `crash` has one for each write that changed something
+   * in the run without faults.
+   */
   readonly points: number
   /** The number of runs in which it was injected. */
   readonly fired: number
@@ -206,7 +214,10 @@ export interface ExploreReport {
   readonly comparisons: number
   /** How often each type of fault was tried. */
   readonly faults: readonly FaultCount[]
-  /** For each invariant, the number of runs that really tested it. */
+  /**
+   * For each invariant, `exercised` is the number of runs that tested it. A run does not count if, for example, the invariant's `when` was
+   * never true.
+   */
   readonly invariants: readonly { readonly description: string; readonly exercised: number }[]
   /**
    * One failure for each distinct symptom, and at most ten in all. Each is shrunk, which means reduced to the smallest plan that was found

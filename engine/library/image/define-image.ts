@@ -32,9 +32,9 @@ const FIELDS = {
 }
 
 /**
- * Models in code what the containers of an image do, for the option `images`. You write handlers, which are functions such as `onStart` and
- * `onRequest`. A handler receives the container's state and what has happened, such as a request, and returns what changes. Handlers take
- * no simulated time, and gRPC probes always pass.
+ * Lets you write in code what the containers of an image do. Pass the result to `cluster()` in the option `images`. You write handlers,
+ * which are functions such as `onStart` and `onRequest`. A handler receives the container's state and what has happened, such as a request,
+ * and returns what changes. No simulated time passes while a handler runs. The gRPC probes of such a container always pass.
  * @example
  * import assert from 'node:assert/strict'
  * import { cluster, defineImage } from 'kubefold'

@@ -79,9 +79,12 @@ export interface FetchResult {
   readonly headers: Headers
   /** The body of the response, as text. */
   readonly body: string
-  /** Why there was no response. */
+  /**
+   * Why there was no response: the connection was `refused`, the host name has no address (`no-such-host`), no answer came in time
+   * (`timeout`), or there is no route to the host (`unreachable`).
+   */
   readonly error?: 'refused' | 'no-such-host' | 'timeout' | 'unreachable'
-  /** The milliseconds that the call would have taken. */
+  /** The milliseconds that the call would have taken. No simulated time passes during `fetch`. */
   readonly latency: number
 }
 
@@ -90,7 +93,10 @@ export interface FetchResult {
  * object for use after the handler has returned.
  */
 export interface RunningContainer {
-  /** The `command` and `args` of the container. In a handler of `commands`, it holds the command line that was run instead. */
+  /**
+   * The `command` and `args` of the container. A handler of `commands` instead finds here the command that it was called for, with its
+   * arguments.
+   */
   readonly args: readonly string[]
   /** The environment variables. */
   readonly env: Readonly<Record<string, string>>
@@ -155,7 +161,7 @@ export interface ImageEffects<State> {
    */
   readonly exit?: number | undefined
   /**
-   * The memory that the container uses from now on. Above its limit, the container is OOM-killed.
+   * The memory that the container uses from now on. If this is more than its memory limit, the container is OOM-killed.
    * @example memory: '200Mi'
    */
   readonly memory?: number | string | undefined
@@ -216,10 +222,10 @@ export interface ImageModel<State> {
   /**
    * Answers requests and HTTP probes. Without this handler, every request gets an empty response with status 200. For traffic from
    * `startTraffic`, kubefold does not call the handler for each request. It calls it with one sample request, and applies the returned
-   * `status` and `latency` to all the requests. If the handler calls `fetch` for the sample, the requests count as calling that server too.
-   * A condition such as `random() < 0.03` in the handler is true for 3% of the requests. Everything else that the handler returns for the
-   * sample, such as a new state, is discarded. kubefold takes a new sample when the container's state, its files or the routes change, but
-   * not when only `now()` changes.
+   * `status` and `latency` to all the requests. If the handler calls another server with `fetch` for the sample, kubefold assumes that all
+   * the requests call that server. A condition such as `random() < 0.03` in the handler is true for 3% of the requests. Everything else
+   * that the handler returns for the sample, such as a new state, is discarded. kubefold takes a new sample when the container's state, its
+   * files or the network routes of the cluster change, but not merely because time passes.
    * @example onRequest: ({ hits }) => ({ state: { hits: hits + 1 }, response: { body: 'welcome' } })
    */
   readonly onRequest?: Handler<State, ImageRequest, ImageEffects<NoInfer<State>> & { readonly response: ImageResponse }>
@@ -240,8 +246,8 @@ export interface ImageModel<State> {
 
 /** The result of `defineImage`, for the option `images`. */
 export interface DefinedImage {
-  /** The `match` of the model. */
+  /** The pattern of image names that you gave to `defineImage`, such as `ghcr.io/acme/shop`. */
   readonly match: string
-  /** The model, in an internal form. */
+  /** The handlers and the initial state that you gave to `defineImage`, in an internal form. */
   readonly model: object
 }

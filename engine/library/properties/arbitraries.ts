@@ -56,8 +56,8 @@ export function faults(options: FaultOptions = {}): Arbitrary<Fault> {
 }
 
 /**
- * Returns a generator of random plans for `verify`, which the testing library fast-check calls an arbitrary. A plan is a sequence of faults
- * and commands, with delays between them. To use this function, install fast-check 3.20 or later.
+ * Returns a generator of random plans for `verify`. It is for use with the testing library fast-check, which calls such a generator an
+ * arbitrary. A plan is a sequence of faults and commands, with delays between them. To use this function, install fast-check 3.20 or later.
  * @example
  * import fc from 'fast-check'
  * import { always, cluster, faultPlans, verify } from 'kubefold'

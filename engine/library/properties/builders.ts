@@ -151,24 +151,25 @@ export function indexUserProperties(properties: readonly Property[]): PropertyIn
 }
 
 /**
- * Builds a property that must be true at the start of a run and after every write to the API. While there is traffic, it is also
- * judged at least every five seconds. Pass a predicate, or options with the predicate in `holds`.
+ * Builds a property that must be true at the start of a run and after every write to the API. While there is traffic, it is also judged at
+ * least every five seconds. After the description, pass a predicate, which is a function that returns a truthy value if all is well. To
+ * give options too, pass an object with the predicate in its field `holds`.
  * @example always('web has two ready replicas', ({ get }) => get('deployment', 'web')?.status.readyReplicas === 2)
  */
 export const always: PropertyBuilder<'always'> = (description: string, options: unknown) =>
   invariant(definitionOf('always', description, options, 'holds', JUDGING), true)
 
 /**
- * Builds a property that is violated as soon as its predicate is true. It is judged as often as `always`. Pass a predicate, or
- * options with the predicate in `happens`.
+ * Builds a property that is violated as soon as its predicate is true. It is judged as often as `always`. After the description, pass
+ * either the predicate, or an object of options with the predicate in its field `happens`.
  * @example never('a Pod fails', { of: 'pods', happens: (pod) => pod.status.phase === 'Failed' })
  */
 export const never: PropertyBuilder<'never'> = (description: string, options: unknown) =>
   invariant(definitionOf('never', description, options, 'happens', JUDGING), false)
 
 /**
- * Builds a property that may be false during faults, but must be true again soon after they end. Pass a predicate, or options with
- * the predicate in `holds` and the deadline in `within`.
+ * Builds a property that may be false during faults, but must be true again within 5 minutes after they end. After the description, pass
+ * either a predicate, or an object of options with the predicate in its field `holds`. The option `within` changes the deadline.
  * @example
  * import assert from 'node:assert/strict'
  * import { always, cluster, eventually, verify } from 'kubefold'
@@ -204,8 +205,8 @@ export const eventually: PropertyBuilder<'eventually'> = (description: string, o
 
 /**
  * Builds a property that describes a situation that your runs should reach, such as a Pod that waits for a node. The property never fails a
- * test. If the situation occurred, the result of `verify` lists the property in `exercised`. Pass a predicate, or options with the
- * predicate in `happens`.
+ * test. If the situation occurred, the result of `verify` lists the property in `exercised`. After the description, pass either a
+ * predicate, or an object of options with the predicate in its field `happens`.
  * @example sometimes('a Pod waits for a node', { of: 'pods', happens: (pod) => !pod.spec.nodeName })
  */
 export const sometimes: PropertyBuilder<'sometimes'> = (description: string, options: unknown) => {

@@ -13,10 +13,12 @@ export interface Fault {
    */
   readonly fault: FaultKind
   /**
-   * What the fault hits. Depending on the fault, this is a node, a controller, a Pod as `namespace/name`, or two nodes as `'node-1
-   * node-2'`. A label selector can stand for Pods or nodes. `DnsOutage` takes `'dns'`, and `RegistryOutage` takes a registry or `'all'`. A
-   * number selects one of the possible targets that exist when the fault starts, counted from 0. If the number is too large, counting
-   * starts again at the first target, so with three nodes, 3 selects the same node as 0. The fault is skipped if there is no target.
+   * What the fault hits. Depending on the fault, this is a node, a controller, a Pod as `namespace/name`, or two nodes as
+   * `'node-1 node-2'`. A label selector picks a Pod or a node that has those labels. If the fault hits a node and no node has the labels,
+   * it picks the node of a Pod that has them. `DnsOutage` takes `'dns'`, and `RegistryOutage` takes a registry or `'all'`. A number selects
+   * one of the possible targets that exist when the fault starts, counted from 0. If the number is too large, counting starts again at the
+   * first target, so with three nodes, 3 selects the same node as 0. If you give a number and no possible target exists, the fault is
+   * skipped.
    * @example target: 'app=web'
    */
   readonly target: string | number
@@ -70,7 +72,8 @@ export type VerifyStep = PlanStep | (TrafficStep & Pick<PlanStep, 'after'>)
 /** The options of `faults`. */
 export interface FaultOptions {
   /**
-   * The faults to choose from. By default, they are all faults that docs/faults.md does not mark as opt-in.
+   * The faults to choose from. By default, they are all faults except those that docs/faults.md marks as opt-in, which are used only if you
+   * name them.
    * @example kinds: ['NodeCrash', 'NodeDrain']
    */
   readonly kinds?: readonly FaultKind[] | undefined

@@ -27,8 +27,9 @@ export interface TrafficOptions extends ClientOptions<Duration> {
    */
   readonly from?: string | undefined
   /**
-   * The time that the proxy takes to add or remove an endpoint. Here, the proxy is that of the Ingress or Gateway that receives the
-   * requests. The option applies only if kubefold does not simulate its controller.
+   * How long the load balancer that receives the requests takes to notice that a Pod has become ready or is stopping. The option applies to
+   * an Ingress or a Gateway if no add-on, such as `ingress-controller`, runs its controller. It also applies to a LoadBalancer Service with
+   * `externalTrafficPolicy: Local`.
    * @example endpointDelay: '3s'
    */
   readonly endpointDelay?: Duration | undefined
@@ -47,7 +48,10 @@ export interface RampOptions {
 /** The fields of an image rule that `changeImage` can change. The fields that you leave out keep their values. */
 export type ServerChange = Pick<ImageOptions, 'request' | 'paths'>
 
-/** A step of a plan that does what `setTrafficRate` or `changeImage` does. */
+/**
+ * A step of a plan that changes the traffic. With `traffic`, which is the name of a source of traffic, it does what `setTrafficRate` does.
+ * With `image`, which is the `match` of an image rule, it does what `changeImage` does.
+ */
 export type TrafficStep =
   | ({ readonly traffic: string; readonly rate: Rate } & RampOptions)
   | ({ readonly image: string } & ServerChange)
@@ -92,8 +96,8 @@ export interface TrafficReport {
 export interface Traffic {
   /**
    * Starts a source of traffic, which is a steady stream of users' requests. If a source with this name already exists, the new source
-   * replaces it, and `traffic` still counts the requests that the old source sent. An unknown host does not throw, but makes the requests
-   * fail.
+   * replaces it, and `traffic` still counts the requests that the old source sent. If the host in `url` does not exist, the call does not
+   * throw, but the requests fail.
    * @example startTraffic({ name: 'shop', url: 'http://web/', rate: 200, timeout: '2s' })
    */
   readonly startTraffic: (source: TrafficOptions) => void
@@ -128,9 +132,9 @@ export interface Traffic {
    */
   readonly traffic: (name: string, window?: Duration) => TrafficReport
   /**
-   * Changes how the containers of an image handle requests. `match` selects one of the rules in the cluster's option `images`, by the text
-   * of that rule's own `match`. You can change what a request costs, which servers it calls, and what the answer is. The change also
-   * applies to the containers that already run.
+   * Changes how the containers of an image handle requests. The argument `match` says which rule of the cluster's option `images` to
+   * change. It must be exactly the text of that rule's field `match`. You can change what a request costs, which servers it calls, and what
+   * the answer is. The change also applies to the containers that already run.
    * @example changeImage('ghcr.io/acme/db:*', { request: { latency: '3s' } })
    */
   readonly changeImage: (match: string, change: ServerChange) => void
