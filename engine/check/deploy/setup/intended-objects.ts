@@ -10,9 +10,10 @@ import { referencesWithCustomWorkloads } from '../../load/references/custom-work
 import { targetTitle } from '../../load/references/edge.ts'
 import { type GeneratedObject, isKnownProducer } from '../../load/references/generated-objects.ts'
 import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { builtInKindOf, KUSTOMIZE_HASH_SUFFIX, nameOf, titleOf } from '../../model/identity.ts'
+import { builtInKindOf, nameOf, titleOf, withoutHashSuffix } from '../../model/identity.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
 import type { Reference, ReferencedKind } from '../../model/references.ts'
+import type { DecodedManifest } from '../../model/workload.ts'
 
 /** The objects that may be in the cluster besides those of the application. */
 export interface OtherObjects {
@@ -73,7 +74,8 @@ function unusedGeneratedObject(
 
 /**
  * The only object of the application that nothing uses and that could take the place of the missing one: it has the keys that are read,
- * and its name is a variant of the missing one. Of a ConfigMap, the keys alone are enough.
+ * and its name is a variant of the missing one. Of a ConfigMap, the keys alone are enough. So they are of a Secret whose name has a hash and
+ * appears in no other manifest, because nothing outside the application can know that name.
  */
 function unusedObject(
   { input }: ClusterSetup,
@@ -84,6 +86,10 @@ function unusedObject(
   // Classes and Namespaces come in families, such as `nginx` and `nginx-internal`, and other applications use them.
   if (namespace === '') return undefined
   const keys = references.flatMap((reference) => reference.keys ?? []).map(({ key }) => key)
+  const isUnreachableSecret = (candidate: DecodedManifest): boolean =>
+    kind === 'Secret' &&
+    withoutHashSuffix(candidate.name) !== candidate.name &&
+    !input.allManifests().some((other) => other !== candidate.manifest && containsName(other.object, candidate.name))
   const fitting = input.allInNamespace(kind, namespace).filter((candidate) => {
     const present = ['data', 'stringData', 'binaryData'].flatMap((field) =>
       jsonKeysAt(candidate.manifest.object, field),
@@ -91,12 +97,12 @@ function unusedObject(
     // A chart's `name` and `fullname` differ by the name of the release.
     const lacksRelease = releaseName !== undefined && candidate.name.replace(`-${releaseName}-`, '-') === name
     const isRelated = isVariantOfName(candidate.name, name) || lacksRelease || (kind === 'ConfigMap' && keys.length > 0)
-    return isRelated && keys.every((key) => present.includes(key))
+    return (isRelated || isUnreachableSecret(candidate)) && keys.every((key) => present.includes(key))
   })
   if (fitting.length === 0) return undefined
   const used = new Set(referencesWithCustomWorkloads(input).map(targetTitle))
   const unused = fitting.filter((candidate) => !used.has(targetTitle(candidate)))
-  return unused.length === 1 ? { type: 'unused', name: unused[0]!.name } : undefined
+  return unused.length === 1 ? { type: 'unused', name: withoutHashSuffix(unused[0]!.name) } : undefined
 }
 
 /** An object of the same kind and name in any namespace. */
@@ -123,7 +129,7 @@ export function intendedObject(
   if (similar) return { type: 'similar-name', name: similar }
 
   const isHashed = (candidateName: string): boolean =>
-    candidateName !== name && candidateName.replace(KUSTOMIZE_HASH_SUFFIX, '') === name
+    candidateName !== name && withoutHashSuffix(candidateName) === name
   const hashed = names.find(isHashed)
   if (hashed) return { type: 'hashed-name', name: hashed }
   const hashedElsewhere = setup.input.all(kind).find((candidate) => isHashed(candidate.name))
@@ -134,6 +140,10 @@ export function intendedObject(
       namespace: hashedElsewhere.namespace,
       neededNamespace: namespace,
     }
+
+  // kustomize adds the hash only to references that it recognises, so a misspelt one has none.
+  const similarToGenerated = similarName(name, names.map(withoutHashSuffix))
+  if (similarToGenerated) return { type: 'similar-name', name: similarToGenerated }
 
   // The reference names the custom resource, such as a Certificate, instead of the Secret that is created for it.
   const created = generated.find((candidate) => nameOf(candidate.from) === name && !builtInKindOf(candidate.from))

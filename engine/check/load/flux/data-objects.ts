@@ -12,7 +12,7 @@ import { SECRET_WRITERS } from '../../knowledge/secret-writers.ts'
 import type { Assumption } from '../../model/assumption.ts'
 import type { Doubt } from '../../model/doubt.ts'
 import { type Finding, placeText } from '../../model/finding.ts'
-import { KUSTOMIZE_HASH_SUFFIX, kindOf, locationIn, nameOf, namespaceOf, pathText } from '../../model/identity.ts'
+import { kindOf, locationIn, nameOf, namespaceOf, pathText, withoutHashSuffix } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { isWithin } from '../../model/paths.ts'
 import { type AbsenceVerdict, judgeAbsence } from '../absence/verdict.ts'
@@ -88,7 +88,7 @@ function evidenceOfMistake(scope: RenderScope, reference: FluxReference): FluxMi
   const written = secretsCreatedByOperators(scope, reference)
   if (written.includes(name)) return undefined
   const hasHash = (manifest: Manifest): boolean =>
-    namespaceOf(manifest) === namespace && nameOf(manifest)?.replace(KUSTOMIZE_HASH_SUFFIX, '') === name
+    namespaceOf(manifest) === namespace && withoutHashSuffix(nameOf(manifest) ?? '') === name
   const generated = scope.deployedOfKind(kind).find(hasHash)
   if (generated) return { type: 'hashed-name', name: nameOf(generated)! }
   const meant = nameAfterBuild(scope, reference) ?? similarDeployedName(scope, reference, written)

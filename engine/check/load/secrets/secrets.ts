@@ -10,7 +10,7 @@ import type { Chart } from '../../../helm/chart/chart.ts'
 import { lazy, memoizeByString } from '../../../std/cache.ts'
 import { isMap } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import { builtInKindOf, KUSTOMIZE_HASH_SUFFIX, kindOf } from '../../model/identity.ts'
+import { builtInKindOf, kindOf, withoutHashSuffix } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { isShortWord, MASK, type ReleaseOrigin, type Secrets } from '../../model/secrets.ts'
 import type { UnitSummary } from '../../model/summary.ts'
@@ -158,9 +158,6 @@ function publicValuesOf(releases: readonly ReleaseOrigin[]): ReadonlySet<string>
   const secret = new Set(destinations.flatMap((ofRelease) => ofRelease.secret).map(({ text }) => text))
   return new Set(destinations.flatMap((ofRelease) => ofRelease.public).filter((text) => !secret.has(text)))
 }
-
-/** kustomize adds a hash to the name of a generated object, and a reference may or may not follow it. */
-const withoutHashSuffix = (name: string): string => name.replace(KUSTOMIZE_HASH_SUFFIX, '')
 
 /** Nothing is computed until a text is masked. The secrets of `others` are masked too. */
 export function secretsOf(origins: SecretOrigins, others?: Secrets): Secrets {
