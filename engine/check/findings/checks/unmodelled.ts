@@ -86,22 +86,22 @@ function describeTrafficDependency(dependency: TrafficDependency): CheckProblemT
   switch (dependency.type) {
     case 'assumed-request-cpu':
       return checkProblemText(
-        `it was violated after ${dependency.workload} ran out of CPU, but the cost of a request (${dependency.cpu}ms) is a guess`,
+        `an expectation failed after ${dependency.workload} ran out of CPU, but the cost of a request (${dependency.cpu}ms) is a guess`,
         'Give its image a rule with `request: {cpu: …}`. For a modelled proxy, add replicas or lower the rate.',
       )
     case 'assumed-autoscaler-cpu':
       return checkProblemText(
-        `it was violated, but ${dependency.workload} is autoscaled on CPU, and the cost of a request (${dependency.cpu}ms) is a guess`,
+        `an expectation failed, but ${dependency.workload} is autoscaled on CPU, and the cost of a request (${dependency.cpu}ms) is a guess`,
         'Give its image a rule with `request: {cpu: …}`.',
       )
     case 'assumed-node-cpu':
       return checkProblemText(
-        `it was violated after ${dependency.workload} used up the CPU of its node, but the size of the nodes is a guess`,
+        `an expectation failed after ${dependency.workload} used up the CPU of its node, but the size of the nodes is a guess`,
         'Describe the nodes, as in `nodes: [{count: 3, cpu: 4}]`.',
       )
     case 'unmodelled-autoscaler':
       return checkProblemText(
-        `it was violated after ${dependency.workload} was overloaded, but a metric of ${dependency.autoscaler} is not modelled`,
+        `an expectation failed after ${dependency.workload} was overloaded, but a metric of ${dependency.autoscaler} is not modelled`,
         'Use a HorizontalPodAutoscaler with `addOns: [metrics-adapter]`, or steps that run `kubectl scale`.',
       )
     case 'abandoned-connections':
