@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { satteriHeadingIdsPlugin } from '@astrojs/markdown-satteri'
 import { markdownToHtml } from 'satteri'
 import { expect, test } from 'vitest'
+import { codeBlocks } from './code-blocks.ts'
 import { nameOf, PAGES, README, targetOf } from './files.ts'
 import { readGroups } from './groups.ts'
 import { MOVED } from './moved.ts'
@@ -66,6 +67,15 @@ test.each([
   ['docs/ci.md', 'examples/database-operator/fixed.mjs', '/k8s/docs/examples/database-operator/fixed.mjs'],
   ['docs/ci.md', 'https://example.com/a.md', 'https://example.com/a.md'],
 ])('in %s, %s becomes %s', (from, href, expected) => expect(hrefOnSite(from, href, '/k8s')).toBe(expected))
+
+test('a code block shows the name of its file, and only the changed lines of a diff are marked', async () => {
+  const markdown = '```diff title="<b>.yaml"\n - item\n-old: <a>\n+new\n```\n\n```yaml\n- item\n```'
+  const { html } = await markdownToHtml(markdown, { hastPlugins: [codeBlocks] })
+  expect(html.trim().split(/(?<=<\/pre>)\s*/)).toEqual([
+    '<p class="file-name">&lt;b&gt;.yaml</p><pre tabindex="0"><code class="language-diff"> - item\n<del>-old: &lt;a&gt;\n</del><ins>+new\n</ins></code></pre>',
+    '<pre tabindex="0"><code class="language-yaml">- item\n</code></pre>',
+  ])
+})
 
 test('a link to a source file stops the build', () => {
   expect(() => hrefOnSite('docs/ci.md', '../cli/main.ts', '')).toThrow('docs/ci.md: the link "../cli/main.ts"')

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { satteriHeadingIdsPlugin } from '@astrojs/markdown-satteri'
 import { type HastPluginDefinition, markdownToHtml } from 'satteri'
 import { responsiveTables } from '../markdown/tables.ts'
+import { codeBlocks } from './code-blocks.ts'
 import { sitePathOf, targetOf } from './files.ts'
 
 export interface Heading {
@@ -36,8 +37,6 @@ const pagePlugin = (file: string, base: string, headings: Heading[]): HastPlugin
       filter: ['a'],
       visit: (node, context) => context.setProperty(node, 'href', hrefOnSite(file, String(node.properties.href), base)),
     },
-    // What scrolls sideways must be reachable by keyboard.
-    { filter: ['pre'], visit: (node, context) => context.setProperty(node, 'tabIndex', 0) },
     {
       filter: ['h1', 'h2', 'h3'],
       visit(node, context) {
@@ -53,7 +52,7 @@ const pagePlugin = (file: string, base: string, headings: Heading[]): HastPlugin
 
 export async function renderPage(file: string, base: string): Promise<Page> {
   const headings: Heading[] = []
-  const hastPlugins = [satteriHeadingIdsPlugin(), pagePlugin(file, base, headings), responsiveTables]
+  const hastPlugins = [satteriHeadingIdsPlugin(), pagePlugin(file, base, headings), codeBlocks, responsiveTables]
   const { html } = await markdownToHtml(readFileSync(file, 'utf8'), { hastPlugins })
   const [title, ...sections] = headings
   if (title?.depth !== 1) throw new Error(`${file}: the page has no title. Start it with "# TITLE".`)

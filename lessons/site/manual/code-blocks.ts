@@ -1,0 +1,36 @@
+/** A Markdown plugin for the manual's code blocks. It shows the name of a block's file, and marks the changed lines of a diff. */
+import type { HastNode, HastPluginDefinition } from 'satteri'
+
+type Element = Extract<HastNode, { type: 'element' }>
+
+const CHANGED_LINE_TAGS: Readonly<Record<string, string>> = { '+': 'ins', '-': 'del' }
+
+const element = (tagName: string, text: string, className: string[] = []): Element => ({
+  type: 'element',
+  tagName,
+  properties: className.length > 0 ? { className } : {},
+  children: [{ type: 'text', value: text }],
+})
+
+const diffLines = (diff: string): Element['children'] =>
+  diff.split(/(?<=\n)/).map((line) => {
+    const tagName = CHANGED_LINE_TAGS[line.charAt(0)]
+    return tagName ? element(tagName, line) : { type: 'text', value: line }
+  })
+
+export const codeBlocks: HastPluginDefinition = {
+  name: 'kubefold-code-blocks',
+  element: {
+    filter: ['pre'],
+    visit(block, context) {
+      // What scrolls sideways must be reachable by keyboard.
+      context.setProperty(block, 'tabIndex', 0)
+      const [code] = block.children
+      if (code?.type !== 'element') return
+      const { lang, meta }: { lang?: string; meta?: string | null } = code.data ?? {}
+      const file = /\btitle="([^"]+)"/.exec(meta ?? '')?.[1]
+      if (file) context.insertBefore(block, element('p', file, ['file-name']))
+      if (lang === 'diff') context.replaceNode(code, { ...code, children: diffLines(context.textContent(code)) })
+    },
+  },
+}
