@@ -1,6 +1,7 @@
 /** Tests a drill from its link to its post-mortem. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { buildDrill } from '../../exercises/drills/index.ts'
+import { DRILL_STRINGS } from '../../lessons/site/drills/strings.ts'
 import { runCommand, type Site, seriousViolations, startSite, waitForOutput, waitForPrompt } from './site.ts'
 
 let site: Site
@@ -32,8 +33,10 @@ test('a shared drill gives a hint, is solved, and keeps its post-mortem through 
   expect(await prose.locator('.hint').textContent()).toBe(plain(hints[0]))
 
   await runCommand(page, 'echo on-call-$((6 * 7))')
-  for (const line of causes[0].fix) await runCommand(page, line)
   await page.getByRole('button', { name: 'Check now' }).click()
+  await prose.getByText(DRILL_STRINGS.en.unsolved).waitFor()
+  // After the fix, the drill checks itself and removes the button.
+  for (const line of causes[0].fix) await runCommand(page, line)
   expect(await page.locator('.drill-cause h3').textContent()).toBe(plain(title))
   expect(await page.locator('.post-mortem .verdict').textContent()).toBe('The incident is resolved.')
   expect(await seriousViolations(page)).toEqual([])
