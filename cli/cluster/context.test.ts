@@ -648,3 +648,14 @@ describe('how the input is loaded', () => {
     expect(errorsOf(report)).toEqual([])
   })
 })
+
+test.each([
+  [undefined, false],
+  [2, true],
+])('lints read the replicas of the manifest (%s), and not those of the cluster', async (replicas, isReported) => {
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' }
+  const autoscaler = objectOf('HorizontalPodAutoscaler', 'shop/web', { spec: { scaleTargetRef, maxReplicas: 5 } })
+  const running = [SHOP, ...NODES, autoscaler, ...runningOn(['a', 'b'], 'shop/web')]
+  const report = await check([deploymentOf('shop/web', { spec: { replicas } }), autoscaler], running)
+  expect(allFindings(report).some(({ rule }) => rule === 'replicas-and-autoscaler')).toBe(isReported)
+})

@@ -93,7 +93,7 @@ export function runLints(input: LintInput, lints: readonly NamedLint[]): readonl
 
   const aboutStoredObjects = lintInput.appliedObjects.flatMap((entry) => {
     const { applied, object, pod } = entry
-    const context = { lintInput, manifest: originalOf(applied), object, source: applied.manifest.object, pod }
+    const context = { lintInput, manifest: originalOf(applied), object, pod }
     return subjectsOf(entry).flatMap((subject) =>
       lintsFor(subject)
         // A lint that runs in only one mode, static or simulation, skips an object that already has an error.
@@ -107,8 +107,7 @@ export function runLints(input: LintInput, lints: readonly NamedLint[]): readonl
   const aboutManifests = applicationManifestsOf(input).flatMap((manifest) => {
     const isCustom = !builtInKindOf(manifest)
     if (!nameOf(manifest) || !(isCustom || accepted.has(titleOf(manifest)))) return []
-    const source = manifest.object
-    const context = { lintInput, manifest, object: source as unknown as KubeObject, source, pod: undefined }
+    const context = { lintInput, manifest, object: manifest.object as unknown as KubeObject, pod: undefined }
     const kinds = isCustom ? ['CustomResource', 'Manifest'] : ['Manifest']
     const subjects = kinds.map((kind): LintSubject => ({ kind, value: manifest, path: [] }))
     return subjects.flatMap((subject) => lintsFor(subject).flatMap((named) => runLint(named, subject, context)))

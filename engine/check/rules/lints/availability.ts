@@ -178,8 +178,8 @@ export const AVAILABILITY: Lints = {
     why: 'Every apply resets the replica count, which can remove Pods under load.',
     fix: 'Remove spec.replicas from the manifest.',
     field: 'spec.replicas',
-    check: (workload, { lintInput, source }) => {
-      const replicas = asWritten<Deployment>(source).spec?.replicas
+    check: (workload, { lintInput, manifest }) => {
+      const replicas = asWritten<Deployment>(manifest.object).spec?.replicas
       const autoscaler = lintInput.autoscalerOf(workload)
       return (
         typeof replicas === 'number' &&

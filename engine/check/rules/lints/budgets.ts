@@ -3,6 +3,7 @@
 import type { Deployment, Pod, PodDisruptionBudget } from '../../../api/types.generated.ts'
 import { hasLimit } from '../../../kinds/policy/poddisruptionbudget/limit.ts'
 import { scaledIntOrString } from '../../../std/int-or-string.ts'
+import { originalOf } from '../../model/applied-manifest.ts'
 import { asWritten } from '../../model/as-written.ts'
 import type { IndexedLintInput, ReplicatedObject } from './input/indexed-input.ts'
 import { isReplicated } from './input/subjects.ts'
@@ -19,7 +20,7 @@ function replicasOf(lintInput: IndexedLintInput, pod: Pod, scale: Scale): number
   const autoscaler = lintInput.autoscalerOf(object)
   if (autoscaler) return Math.max(autoscaler.spec.minReplicas ?? 1, scale === 'initial' ? replicas : 0)
   // A custom autoscaler, such as KEDA, may own the field.
-  const isUnset = asWritten<Deployment>(applied.manifest.object).spec?.replicas === undefined
+  const isUnset = asWritten<Deployment>(originalOf(applied).object).spec?.replicas === undefined
   return isUnset && lintInput.mayHaveUnknownObjects(object.metadata.namespace) ? undefined : replicas
 }
 

@@ -7,6 +7,7 @@ import type { Job } from '../../../api/types.generated.ts'
 import { deletePoliciesOf, isHook, phasesOf } from '../../load/argocd/annotations.ts'
 import { annotationText, writtenMetadata } from '../../model/metadata.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
+import { hasTimeToLive } from './lifecycle.ts'
 
 const ARGO_CD_POLICY = 'argocd.argoproj.io/hook-delete-policy'
 const HELM_POLICY = 'helm.sh/hook-delete-policy'
@@ -14,15 +15,14 @@ const HELM_POLICY = 'helm.sh/hook-delete-policy'
 /** A revision, a version or a hash, which gives the next run another name. */
 const CHANGING_PART = /-v?\d+(?:[-.]|$)|-[a-z]*\d[a-z\d]*$/
 
-function leftoverHook({ metadata, spec }: Job, { manifest, source }: LintContext): LintResult {
-  if (!isHook(manifest) || phasesOf(manifest).length === 0 || spec?.ttlSecondsAfterFinished !== undefined)
-    return undefined
-  if (writtenMetadata(source).generateName || CHANGING_PART.test(metadata.name)) return undefined
+function leftoverHook({ metadata }: Job, { manifest }: LintContext): LintResult {
+  if (!isHook(manifest) || phasesOf(manifest).length === 0 || hasTimeToLive(manifest)) return undefined
+  if (writtenMetadata(manifest.object).generateName || CHANGING_PART.test(metadata.name)) return undefined
   const policies = deletePoliciesOf(manifest)
   const isDeletedOnFailure = policies.includes('HookFailed')
   if (policies.includes('BeforeHookCreation') || (isDeletedOnFailure && policies.includes('HookSucceeded')))
     return undefined
-  const key = annotationText(source, ARGO_CD_POLICY) === undefined ? HELM_POLICY : ARGO_CD_POLICY
+  const key = annotationText(manifest.object, ARGO_CD_POLICY) === undefined ? HELM_POLICY : ARGO_CD_POLICY
   return {
     message: `${key} keeps the Job after it has ${isDeletedOnFailure ? 'succeeded' : 'failed'}, and the next run needs the same name`,
     path: ['metadata', 'annotations', key],

@@ -1,12 +1,18 @@
 /** Lints about probes, termination, Jobs and CronJobs. */
 
 import { allContainers } from '../../../api/pod-template.ts'
-import type { Container, Pod } from '../../../api/types.generated.ts'
+import type { Container, Job, Pod } from '../../../api/types.generated.ts'
 import { type JsonValue, jsonEquals } from '../../../std/json-value.ts'
+import { asWritten } from '../../model/as-written.ts'
+import type { Manifest } from '../../model/manifest.ts'
 import { cronJobFailure } from './cronjobs.ts'
 import { balancingServicesOf } from './input/indexed-input.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
 import { PROBES, unservedProbePorts } from './probe-ports.ts'
+
+/** The simulation removes this field from the stored Job, so only the manifest has it. */
+export const hasTimeToLive = ({ object }: Manifest): boolean =>
+  typeof asWritten<Job>(object).spec?.ttlSecondsAfterFinished === 'number'
 
 const runsToCompletion = ({ spec }: Pod): boolean => (spec.restartPolicy ?? 'Always') !== 'Always'
 
@@ -160,6 +166,6 @@ export const LIFECYCLE: Lints = {
     fix: 'Set spec.ttlSecondsAfterFinished.',
     field: 'spec',
     isOptional: true,
-    check: ({ spec }) => spec?.ttlSecondsAfterFinished === undefined && 'spec.ttlSecondsAfterFinished is not set',
+    check: (_job, { manifest }) => !hasTimeToLive(manifest) && 'spec.ttlSecondsAfterFinished is not set',
   },
 }

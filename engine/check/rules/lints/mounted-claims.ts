@@ -15,7 +15,7 @@ import { isDefaultStorageClass } from '../../../kinds/storage/storageclass/defau
 import { findStorageClass } from '../../deploy/setup/storage-classes.ts'
 import { OPEN_STORAGE } from '../../knowledge/open-storage.ts'
 import type { LintContext } from './input/lint.ts'
-import { type LintInput, storedObject, storedObjects } from './input/lint-input.ts'
+import { applicationManifestsOf, type LintInput, storedObject, storedObjects } from './input/lint-input.ts'
 
 export const volumeOfMount = ({ spec }: Pod, { name }: VolumeMount): Volume | undefined =>
   spec.volumes?.find((volume) => volume.name === name)
@@ -54,13 +54,9 @@ export function claimBehind(
  * Without a name, it is the default class. The class in the simulated cluster does not tell: it names the simulated
  * driver, or is made up.
  */
-export function declaredClass(
-  name: string | undefined,
-  { manifests, applied, neighbours = [], storageClasses }: LintInput,
-): StorageClass | undefined {
-  // `manifests` also has those that were rejected or skipped. Without it, only the applied ones are known.
-  const ownManifests = manifests ?? applied.map(({ manifest }) => manifest)
-  const ownClass = ownManifests
+export function declaredClass(name: string | undefined, lintInput: LintInput): StorageClass | undefined {
+  const { neighbours = [], storageClasses } = lintInput
+  const ownClass = applicationManifestsOf(lintInput)
     .filter(({ object }) => object.kind === 'StorageClass')
     .map(({ object }) => object as unknown as StorageClass)
     .find((one) => (name ? one.metadata?.name === name : isDefaultStorageClass(one)))

@@ -21,7 +21,6 @@ import type {
   ValidatingWebhook,
 } from '../../../../api/types.generated.ts'
 import type { BindingObject, RoleObject } from '../../../../apiserver/rbac.ts'
-import type { JsonObject } from '../../../../std/json-value.ts'
 import type { LintCause } from '../../../findings/lints/lint-cause.ts'
 import type { OptionalDoubt } from '../../../model/doubt.ts'
 import type { Place } from '../../../model/finding.ts'
@@ -59,10 +58,8 @@ export interface LintContext {
   readonly lintInput: IndexedLintInput
   /** The stored object that the subject belongs to. */
   readonly object: KubeObject
-  /** The manifest of the input, even if the simulation applied a changed copy of it. */
+  /** The manifest of the input, without defaults. `object` may come from a copy that the simulation changed. */
   readonly manifest: Manifest
-  /** The object as it was sent to the API server, without defaults. */
-  readonly source: JsonObject
   /** The Pod that the object creates, if it creates any. */
   readonly pod: Pod | undefined
 }
