@@ -6,7 +6,7 @@
  */
 
 import { isDeleting } from '../../api/object.ts'
-import type { Pod } from '../../api/types.generated.ts'
+import type { Container, Pod } from '../../api/types.generated.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { getOwn } from '../../std/own.ts'
 import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
@@ -149,17 +149,34 @@ export function getMetricReplicas(
   return calculateReplicas(inputs, groups, measure, () => target)
 }
 
-/** The request of a Pod, or of one of its containers. */
-function requestOf({ metadata, spec }: Pod, resource: string, container: string | undefined): number | ErrorMessage {
-  const milliOf = (amount: unknown): number => milliValueOfQuantity(quantityOf(String(amount)))
-  const ofPod = container === undefined ? getOwn(spec.resources?.requests, resource) : undefined
-  if (ofPod !== undefined) return milliOf(ofPod)
+/** A request of the whole Pod counts only for a metric that names no container. */
+const podLevelRequest = ({ spec }: Pod, resource: string, container: string | undefined): unknown =>
+  container === undefined ? getOwn(spec.resources?.requests, resource) : undefined
+
+function measuredContainers({ spec }: Pod, container: string | undefined): readonly Container[] {
   const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always')
-  const counted = [...spec.containers, ...sidecars].filter(({ name }) => container === undefined || name === container)
-  const withoutRequest = counted.find(({ resources }) => getOwn(resources?.requests, resource) === undefined)
+  return [...spec.containers, ...sidecars].filter(({ name }) => container === undefined || name === container)
+}
+
+/** The first container or sidecar that lacks a request which the utilization needs. */
+export function containerWithoutRequest(
+  pod: Pod,
+  resource: string,
+  container: string | undefined,
+): Container | undefined {
+  if (podLevelRequest(pod, resource, container) !== undefined) return undefined
+  return measuredContainers(pod, container).find(({ resources }) => getOwn(resources?.requests, resource) === undefined)
+}
+
+/** The request of a Pod, or of one of its containers. */
+function requestOf(pod: Pod, resource: string, container: string | undefined): number | ErrorMessage {
+  const milliOf = (amount: unknown): number => milliValueOfQuantity(quantityOf(String(amount)))
+  const ofPod = podLevelRequest(pod, resource, container)
+  if (ofPod !== undefined) return milliOf(ofPod)
+  const withoutRequest = containerWithoutRequest(pod, resource, container)
   if (withoutRequest)
-    return `missing request for ${resource} in container ${withoutRequest.name} of Pod ${metadata.name}`
-  return sum(counted.map(({ resources }) => milliOf(getOwn(resources!.requests, resource))))
+    return `missing request for ${resource} in container ${withoutRequest.name} of Pod ${pod.metadata.name}`
+  return sum(measuredContainers(pod, container).map(({ resources }) => milliOf(getOwn(resources!.requests, resource))))
 }
 
 /** Requests by Pod name, or an error if one is missing. */

@@ -17,11 +17,12 @@ import type {
 import { viewOf } from '../../client/view.ts'
 import { simulationContextOf, type World } from '../../cluster/world.ts'
 import { isErrorMessage } from '../../controllers/podautoscaler/metrics-client.ts'
-import { requestsOf } from '../../controllers/podautoscaler/replica-calculator.ts'
+import { containerWithoutRequest, requestsOf } from '../../controllers/podautoscaler/replica-calculator.ts'
 import { listPodsBySelector, selectorIn, targetOf } from '../../controllers/podautoscaler/target.ts'
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { firstSorted } from '../../std/sorted.ts'
+import { topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
 import { type Explanation, explainPods, isPodReady } from './pod-problems.ts'
 import { type UnreadyState, unreadyStateText } from './unready-state.ts'
 
@@ -151,7 +152,10 @@ function utilizationProblem(world: World, autoscaler: HorizontalPodAutoscaler): 
     const container = containerResource?.container
     const error = requestsOf(pods, metric.name, container)
     if (!isErrorMessage(error)) continue
-    const { kind, name } = autoscaler.spec.scaleTargetRef
+    // The selector may also match the Pods of another workload. A custom resource that owns the Pod is taken to be the target.
+    const owner = topWorkloadOf(world, pods.find((pod) => containerWithoutRequest(pod, metric.name, container))!)
+    const isOwned = owner.metadata.ownerReferences?.some(({ controller }) => controller)
+    const { kind, name } = isOwned ? autoscaler.spec.scaleTargetRef : workloadReference(owner)
     return { type: 'no-utilization', error, missingRequest: { resource: metric.name, kind, name, container } }
   }
   return undefined

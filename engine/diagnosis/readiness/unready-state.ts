@@ -2,7 +2,7 @@
 import { labelPairsText } from '../../api/selector.ts'
 import { counted } from '../../std/plural.ts'
 
-/** A request that an autoscaler needs in the workload that it scales: in the named container, or else in all of them. */
+/** A request that an autoscaler needs in a workload whose Pods it measures: in the named container, or else in all of them. */
 export interface MissingRequest {
   readonly resource: string
   readonly kind: string

@@ -4,6 +4,7 @@ import { type KubeObject, keyFor } from '../../api/object.ts'
 import { type LabelSelector, matchesSelector } from '../../api/selector.ts'
 import type { HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
+import { containerWithoutRequest } from '../../controllers/podautoscaler/replica-calculator.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
 import { jsonAtPath, jsonTextAt } from '../../std/json-value.ts'
@@ -26,17 +27,15 @@ function missingRequestLink(
 ): Link | undefined {
   for (const { resource: ofPod, containerResource } of spec.metrics ?? []) {
     const metric = ofPod ?? containerResource
-    if (metric?.target.averageUtilization === undefined || pod.spec.resources?.requests?.[metric.name]) continue
-    const index = pod.spec.containers.findIndex(
-      ({ name, resources }) =>
-        name === (containerResource?.container ?? name) && resources?.requests?.[metric.name] === undefined,
-    )
-    if (index < 0) continue
-    const container = pod.spec.containers[index]!.name
+    if (metric?.target.averageUtilization === undefined) continue
+    const container = containerWithoutRequest(pod, metric.name, containerResource?.container)
+    if (!container) continue
+    const list = pod.spec.containers.includes(container) ? 'containers' : 'initContainers'
+    const path = ['spec', list, pod.spec[list]!.indexOf(container)]
     return {
-      cause: { type: 'autoscaler-needs-requests', workload, container, resource: metric.name },
-      ...fieldInWorkload(world, pod, ['spec', 'containers', index, 'resources', 'requests', metric.name]),
-      evidence: [fieldShows(workloadReference(pod), ['spec', 'containers', index], '"resources":{')],
+      cause: { type: 'autoscaler-needs-requests', workload, container: container.name, resource: metric.name },
+      ...fieldInWorkload(world, pod, [...path, 'resources', 'requests', metric.name]),
+      evidence: [fieldShows(workloadReference(pod), path, '"resources":{')],
     }
   }
   return undefined

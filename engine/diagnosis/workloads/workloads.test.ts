@@ -392,6 +392,15 @@ describe('autoscalers and budgets', () => {
   const autoscale = 'kubectl autoscale deployment web --max=3 --cpu=50%'
   const budget = (flags) => `kubectl create pdb web ${flags}`
 
+  test('an autoscaler needs the request of a sidecar too', () => {
+    const sidecar = { name: 'log', ...shell('sleep 9999'), restartPolicy: 'Always' }
+    const web = deployment({ ...NGINX, resources: { requests: { cpu: '10m' } } }, { initContainers: [sidecar] })
+    expect(rootIn(worldAfter(web, autoscale, 40), 'HorizontalPodAutoscaler')).toMatchObject({
+      cause: { type: 'autoscaler-needs-requests', container: 'log' },
+      field: ['spec', 'template', 'spec', 'initContainers', 0, 'resources', 'requests', 'cpu'],
+    })
+  })
+
   test.each([
     ['autoscaler-needs-requests', 'HorizontalPodAutoscaler', [deployment(NGINX), autoscale]],
     [

@@ -67,6 +67,15 @@ describe('an error is reported once, at its cause', () => {
       [deployment(), autoscaler('web')],
       /missing request for cpu.* Set resources\.requests\.cpu in every container of Deployment "web"/,
     ],
+    [
+      'an autoscaler that also measures the Pods of another workload',
+      [
+        deployment({ container: 'resources: {requests: {cpu: 10m}}' }),
+        '{apiVersion: apps/v1, kind: Deployment, metadata: {name: worker}, spec: {selector: {matchLabels: {role: worker}}, template: {metadata: {labels: {app: web, role: worker}}, spec: {containers: [{name: a, image: "nginx:1.27"}]}}}}',
+        autoscaler('web'),
+      ],
+      /in every container of Deployment "worker"/,
+    ],
     ['a removed version', [deployment().replace('apps/v1', 'extensions/v1beta1')], /Use apiVersion: apps\/v1/],
     ['a misspelt kind', [deployment().replace('Deployment', 'Deploymnet')], /Did you mean "Deployment"/],
     [
@@ -132,6 +141,20 @@ describe('an object that is changed for the simulation hides no lint', () => {
       '{apiVersion: v1, kind: Service, metadata: {name: peers}, spec: {clusterIP: None, selector: {app: web}}}'
     expect(text([set, headless], { lints: [] })).toContainEqual(expect.stringContaining('Did you mean "peers"?'))
   })
+})
+
+test.each([
+  ['', ['leftover-hook', 'no-job-ttl']],
+  ['ttlSecondsAfterFinished: 60, ', []],
+])('lints see whether a Job has a time to live, which the simulation removes (%j)', (field, expected) => {
+  const job = `{apiVersion: batch/v1, kind: Job, metadata: {name: a, annotations: {helm.sh/hook: pre-upgrade, helm.sh/hook-delete-policy: hook-succeeded}}, spec: {${field}template: {spec: {restartPolicy: Never, containers: [{name: a, image: "busybox:1.36", command: ["true"]}]}}}}`
+  const { findings } = checkDocuments([job], { lints: [{ 'no-job-ttl': true }] })
+  expect(
+    findings
+      .map(({ rule }) => rule)
+      .filter((rule) => /hook|ttl/.test(rule))
+      .sort(),
+  ).toEqual(expected)
 })
 
 test('a slow start fails a short liveness probe, also without a readiness probe', () => {
