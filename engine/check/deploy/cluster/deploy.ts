@@ -9,6 +9,7 @@ import {
   type ReplayRecording,
   sharedFrom as replayRecordingOf,
 } from '../../../cluster/history.ts'
+import { POLICY_AGENT } from '../../../cluster/network-policies.ts'
 import { PRESETS } from '../../../cluster/presets/presets.ts'
 import type { World } from '../../../cluster/world.ts'
 import type { ImageSettings } from '../../../images/registry/image-settings.ts'
@@ -113,8 +114,6 @@ const DEFAULT_STORAGE = [
   'kubectl apply -f add-ons/local-path-storage.yaml',
   'kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true',
 ]
-
-const POLICY_AGENT = 'kube-network-policies'
 
 function presetCluster(preset: string, inventory: ManifestIndex, options: DeployOptions): EmptyCluster {
   const needsAgent = inventory.all('NetworkPolicy').length > 0 && !options.addOns?.includes(POLICY_AGENT)
