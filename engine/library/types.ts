@@ -35,8 +35,9 @@ export interface ClusterOptions {
   readonly nodes?: number | readonly NodePoolOptions[] | undefined
   /**
    * Describes how your containers behave. Each entry is an image rule, whose fields are in `ImageOptions`, or a result of `defineImage`. If
-   * you give this option, the other images that kubefold has no model of run as stand-ins, which are generic servers. A name without a
-   * registry or an account, such as `myapp`, still fails to pull, unless an entry matches it or you set `unknownImages: 'stand-in'`.
+   * you give this option, the other images that kubefold has no model of run as stand-ins, which are generic servers. The exception is a
+   * name such as `myapp`, which has no registry or account and is not a Docker Official Image. Its pull fails, unless an entry matches it
+   * or you set `unknownImages: 'stand-in'`.
    * @example images: [{ match: 'ghcr.io/acme/web:*', startup: '20s' }]
    */
   readonly images?: readonly (ImageOptions | DefinedImage)[] | undefined
