@@ -13,7 +13,6 @@ import type { ClusterSetup } from '../../model/cluster-setup.ts'
 import { builtInKindOf, nameOf, titleOf, withoutHashSuffix } from '../../model/identity.ts'
 import type { ObjectQueries } from '../../model/object-queries.ts'
 import type { Reference, ReferencedKind } from '../../model/references.ts'
-import type { DecodedManifest } from '../../model/workload.ts'
 
 /** The objects that may be in the cluster besides those of the application. */
 export interface OtherObjects {
@@ -74,8 +73,7 @@ function unusedGeneratedObject(
 
 /**
  * The only object of the application that nothing uses and that could take the place of the missing one: it has the keys that are read,
- * and its name is a variant of the missing one. Of a ConfigMap, the keys alone are enough. So they are of a Secret whose name has a hash and
- * appears in no other manifest, because nothing outside the application can know that name.
+ * and its name is a variant of the missing one, or differs by a typing error. Of a ConfigMap, the keys alone are enough.
  */
 function unusedObject(
   { input }: ClusterSetup,
@@ -86,23 +84,27 @@ function unusedObject(
   // Classes and Namespaces come in families, such as `nginx` and `nginx-internal`, and other applications use them.
   if (namespace === '') return undefined
   const keys = references.flatMap((reference) => reference.keys ?? []).map(({ key }) => key)
-  const isUnreachableSecret = (candidate: DecodedManifest): boolean =>
-    kind === 'Secret' &&
-    withoutHashSuffix(candidate.name) !== candidate.name &&
-    !input.allManifests().some((other) => other !== candidate.manifest && containsName(other.object, candidate.name))
+  // kustomize adds the hash of a generated object only to the references that are spelt correctly.
+  const isMisspelt = (candidateName: string): boolean => hasTypoInWord(withoutHashSuffix(candidateName), name)
   const fitting = input.allInNamespace(kind, namespace).filter((candidate) => {
     const present = ['data', 'stringData', 'binaryData'].flatMap((field) =>
       jsonKeysAt(candidate.manifest.object, field),
     )
     // A chart's `name` and `fullname` differ by the name of the release.
     const lacksRelease = releaseName !== undefined && candidate.name.replace(`-${releaseName}-`, '-') === name
-    const isRelated = isVariantOfName(candidate.name, name) || lacksRelease || (kind === 'ConfigMap' && keys.length > 0)
-    return (isRelated || isUnreachableSecret(candidate)) && keys.every((key) => present.includes(key))
+    const isRelated =
+      isVariantOfName(candidate.name, name) ||
+      isMisspelt(candidate.name) ||
+      lacksRelease ||
+      (kind === 'ConfigMap' && keys.length > 0)
+    return isRelated && keys.every((key) => present.includes(key))
   })
   if (fitting.length === 0) return undefined
   const used = new Set(referencesWithCustomWorkloads(input).map(targetTitle))
   const unused = fitting.filter((candidate) => !used.has(targetTitle(candidate)))
-  return unused.length === 1 ? { type: 'unused', name: withoutHashSuffix(unused[0]!.name) } : undefined
+  if (unused.length !== 1) return undefined
+  const meant = unused[0]!.name
+  return { type: 'unused', name: isMisspelt(meant) ? withoutHashSuffix(meant) : meant }
 }
 
 /** An object of the same kind and name in any namespace. */
@@ -140,10 +142,6 @@ export function intendedObject(
       namespace: hashedElsewhere.namespace,
       neededNamespace: namespace,
     }
-
-  // kustomize adds the hash only to references that it recognises, so a misspelt one has none.
-  const similarToGenerated = similarName(name, names.map(withoutHashSuffix))
-  if (similarToGenerated) return { type: 'similar-name', name: similarToGenerated }
 
   // The reference names the custom resource, such as a Certificate, instead of the Secret that is created for it.
   const created = generated.find((candidate) => nameOf(candidate.from) === name && !builtInKindOf(candidate.from))

@@ -19,7 +19,6 @@ const reading = (source, name, key, id) =>
 const readsConfig = (name, id = 'web') => reading('configMapKeyRef', name, 'url', id)
 const readsSecret = (name, key = 'url') => reading('secretKeyRef', name, key, 'web')
 const certificate = (id, secretName) => apiObject('cert-manager.io/v1', 'Certificate', id, { spec: { secretName } })
-const generatedKeys = core('Secret', 'blog-keys-5t4f8k9m2b', { data: { 'tls.crt': '' } })
 const ASSUMED = 'These objects are not in the input and were assumed to exist in the cluster.'
 
 test.each([
@@ -153,14 +152,6 @@ test.each([
   ['a typo', [core('Secret', 'shop-crt')], 'similar-name'],
   ['a typo elsewhere', [core('Secret', 'shop-crt.kube-system')], undefined],
   ['a generated suffix', [core('Secret', 'shop-cert-5t4f8k9m2b')], 'hashed-name'],
-  ['a typo and a generated suffix', [core('Secret', 'shop-crt-5t4f8k9m2b')], 'similar-name'],
-  ['an unused generated name with the key', [generatedKeys], 'unused'],
-  [
-    'a generated name that another manifest mentions',
-    [generatedKeys, core('ConfigMap', 'a', { data: { a: '--secret=blog-keys-5t4f8k9m2b' } })],
-    undefined,
-  ],
-  ['an unused plain name with the key', [core('Secret', 'blog-keys', { data: { 'tls.crt': '' } })], undefined],
   ['another suffix', [core('Secret', 'shop-cert-backup')], undefined],
   ['another generated name', [core('Secret', 'blog-keys-5t4f8k9m2b')], undefined],
   ['a generated suffix elsewhere', [core('Secret', 'shop-cert-5t4f8k9m2b.kube-system')], 'hashed-in-other-namespace'],
@@ -215,6 +206,17 @@ test.each([
 ])('later manifests get placeholders, unless the cluster is described (%s)', (isClosed, expected) => {
   const laterManifests = [readsSecret('db'), readsConfig('db', 'api')].map(manifestOf)
   expect(setupFor([], { laterManifests, isClosed }).placeholders.map(titleOf)).toEqual(expected)
+})
+
+test.each([
+  ['a typing error', 'db-credentials', [], 'db-credentials'],
+  ['a typing error, if the Secret is in use', 'db-credentials', ['db-credentials-5t4f8k9m2b'], undefined],
+  ['another short word', 's3-credential', [], undefined],
+  ['another name', 'dev-db', [], undefined],
+])('a reference to db-credential differs from a generated Secret by %s', (_title, generated, used, expected) => {
+  const secret = core('Secret', `${generated}-5t4f8k9m2b`, { data: { url: '' } })
+  const users = used.map((name) => reading('secretKeyRef', name, 'url', 'api'))
+  expect(setupFor([readsSecret('db-credential'), secret, ...users]).findings[0]?.cause.intended?.name).toBe(expected)
 })
 
 test('an unused Secret of an operator is not meant if it lacks the key', () => {
