@@ -154,8 +154,8 @@ function utilizationProblem(world: World, autoscaler: HorizontalPodAutoscaler): 
     if (!isErrorMessage(error)) continue
     // The selector may also match the Pods of another workload. A custom resource that owns the Pod is taken to be the target.
     const owner = topWorkloadOf(world, pods.find((pod) => containerWithoutRequest(pod, metric.name, container))!)
-    const isOwned = owner.metadata.ownerReferences?.some(({ controller }) => controller)
-    const { kind, name } = isOwned ? autoscaler.spec.scaleTargetRef : workloadReference(owner)
+    const hasCustomController = owner.metadata.ownerReferences?.some(({ controller }) => controller)
+    const { kind, name } = hasCustomController ? autoscaler.spec.scaleTargetRef : workloadReference(owner)
     return { type: 'no-utilization', error, missingRequest: { resource: metric.name, kind, name, container } }
   }
   return undefined
