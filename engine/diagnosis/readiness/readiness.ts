@@ -1,6 +1,6 @@
 /** Whether an object of the cluster has reached the state that its manifest asks for, and if not, why. */
 
-import type { KubeObject, ResourceName } from '../../api/object.ts'
+import { controllerOf, type KubeObject, type ResourceName } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type {
   DaemonSet,
@@ -15,6 +15,7 @@ import type {
   Service,
 } from '../../api/types.generated.ts'
 import { viewOf } from '../../client/view.ts'
+import { POLICY_AGENT } from '../../cluster/network-policies.ts'
 import { simulationContextOf, type World } from '../../cluster/world.ts'
 import { isErrorMessage } from '../../controllers/podautoscaler/metrics-client.ts'
 import { containerWithoutRequest, requestsOf } from '../../controllers/podautoscaler/replica-calculator.ts'
@@ -133,7 +134,7 @@ const ingressReadiness = (_world: World, { status }: Ingress): Readiness =>
   status?.loadBalancer?.ingress ? READY : unjudged('no Ingress controller serves it in the simulated cluster')
 
 function networkPolicyReadiness({ server, machines }: World): Readiness {
-  const agent = getObject(server.store, 'daemonsets.apps', 'kube-system/kube-network-policies')
+  const agent = getObject(server.store, 'daemonsets.apps', `kube-system/${POLICY_AGENT}`)
   // Nodes that the checker builds from node pools enforce policies without an agent.
   const isEnforced = agent !== undefined || firstSorted(machines)?.[1].isStandIn
   return isEnforced ? READY : unjudged('the network plugin of this cluster does not enforce NetworkPolicies')
@@ -154,8 +155,7 @@ function utilizationProblem(world: World, autoscaler: HorizontalPodAutoscaler): 
     if (!isErrorMessage(error)) continue
     // The selector may also match the Pods of another workload. A custom resource that owns the Pod is taken to be the target.
     const owner = topWorkloadOf(world, pods.find((pod) => containerWithoutRequest(pod, metric.name, container))!)
-    const hasCustomController = owner.metadata.ownerReferences?.some(({ controller }) => controller)
-    const { kind, name } = hasCustomController ? autoscaler.spec.scaleTargetRef : workloadReference(owner)
+    const { kind, name } = controllerOf(owner) ? autoscaler.spec.scaleTargetRef : workloadReference(owner)
     return { type: 'no-utilization', error, missingRequest: { resource: metric.name, kind, name, container } }
   }
   return undefined
