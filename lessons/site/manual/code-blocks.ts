@@ -1,21 +1,13 @@
 /** A Markdown plugin for the manual's code blocks. It shows the name of a block's file, and marks the changed lines of a diff. */
-import type { HastNode, HastPluginDefinition } from 'satteri'
-
-type Element = Extract<HastNode, { type: 'element' }>
+import type { HastPluginDefinition } from 'satteri'
+import { type Element, element, text } from '../markdown/nodes.ts'
 
 const CHANGED_LINE_TAGS: Readonly<Record<string, string>> = { '+': 'ins', '-': 'del' }
-
-const element = (tagName: string, text: string, className: string[] = []): Element => ({
-  type: 'element',
-  tagName,
-  properties: className.length > 0 ? { className } : {},
-  children: [{ type: 'text', value: text }],
-})
 
 const diffLines = (diff: string): Element['children'] =>
   diff.split(/(?<=\n)/).map((line) => {
     const tagName = CHANGED_LINE_TAGS[line.charAt(0)]
-    return tagName ? element(tagName, line) : { type: 'text', value: line }
+    return tagName ? element(tagName, {}, [text(line)]) : text(line)
   })
 
 export const codeBlocks: HastPluginDefinition = {
@@ -29,7 +21,7 @@ export const codeBlocks: HastPluginDefinition = {
       if (code?.type !== 'element') return
       const { lang, meta }: { lang?: string; meta?: string | null } = code.data ?? {}
       const file = /\btitle="([^"]+)"/.exec(meta ?? '')?.[1]
-      if (file) context.insertBefore(block, element('p', file, ['file-name']))
+      if (file) context.insertBefore(block, element('p', { className: ['file-name'] }, [text(file)]))
       if (lang === 'diff') context.replaceNode(code, { ...code, children: diffLines(context.textContent(code)) })
     },
   },

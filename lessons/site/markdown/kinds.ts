@@ -2,12 +2,10 @@
  * A Markdown plugin that puts the icon of a kind before its name: where a page defines it in bold, and where a paragraph
  * first mentions it. The reader then recognizes it in the figures and on the map.
  */
-import type { HastNode, HastPluginDefinition } from 'satteri'
+import type { HastPluginDefinition } from 'satteri'
 import { iconOf, KINDS_WITH_ICONS, kindNamed } from '../components/kind-shapes.ts'
 import { findTerm } from './glossary.ts'
-
-type Element = Extract<HastNode, { type: 'element' }>
-type Text = Extract<HastNode, { type: 'text' }>
+import { type Element, element, type Text, text } from './nodes.ts'
 
 /** These are ordinary words, which may only begin a sentence. */
 const ORDINARY_WORDS = ['Client', 'Container', 'Node', 'Namespace']
@@ -17,15 +15,6 @@ const MENTION = new RegExp(
   `(?<![\\w-])(${KINDS_WITH_ICONS.filter((kind) => !ORDINARY_WORDS.includes(kind)).join('|')})(?:e?s)?(?![\\w-]| [A-Z])`,
   'g',
 )
-
-const element = (tagName: string, properties: Element['properties'], children: Element['children'] = []): Element => ({
-  type: 'element',
-  tagName,
-  properties,
-  children,
-})
-
-const text = (value: string): Text => ({ type: 'text', value })
 
 function withIcon(kind: string, name: string): Element {
   const paths = iconOf(kind).map((d) => element('path', { d }))
