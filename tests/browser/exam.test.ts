@@ -9,6 +9,7 @@ import frozen from '../../exercises/versions/frozen.json' with { type: 'json' }
 import { currentPreset } from '../../exercises/versions/versions.ts'
 import { newRun, resume, shuffleQuestions } from '../../lessons/site/page/exam.ts'
 import {
+  HYDRATED,
   runCommand,
   SCREENSHOT_DIR,
   type Site,
@@ -69,7 +70,7 @@ const SOLUTION = commandsOf(folderOf('collect-container-logs').solution)
 
 test('the exam starts only once its questions are loaded', async () => {
   const { page, context } = await site.open('/exams/cka/')
-  await page.locator('astro-island:not([ssr]) .exam-start').waitFor()
+  await page.locator(`${HYDRATED} .exam-start`).waitFor()
   await page.route('**/exercises/cka/*', (route) => route.abort())
   await page.getByRole('button', { name: 'Start the exam' }).click()
   await page.getByText('the exam has not started').waitFor()

@@ -1,6 +1,7 @@
 /** Finds the figures on the built site, and moves their controls. */
 import type { Locator, Page } from 'playwright-core'
 import { figureFiles } from '../../lessons/site/figures/catalogue.ts'
+import { HYDRATED } from './site.ts'
 
 /** `lessons/01-pods/06-probes/figures/a.yaml` → `pods/probes/` */
 const pageOf = (file: string): string =>
@@ -18,7 +19,7 @@ export async function figuresOn(page: Page): Promise<readonly Locator[]> {
 /** Scrolls to a figure, and waits until the worker has answered it. */
 export async function visitFigure(figure: Locator): Promise<void> {
   await figure.evaluate((element) => element.scrollIntoView({ block: 'center' }))
-  await figure.locator('astro-island:not([ssr]) .live-bar').hover()
+  await figure.locator(`${HYDRATED} .live-bar`).hover()
   await figure.locator('.live:not([data-state=still], [data-state=loading], [data-recorded])').waitFor()
 }
 

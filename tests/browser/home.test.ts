@@ -1,6 +1,6 @@
 /** Browser tests for the home page: its live cluster and its curriculum. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { type Site, seriousViolations, startSite } from './site.ts'
+import { HYDRATED, type Site, seriousViolations, startSite } from './site.ts'
 
 let site: Site
 
@@ -39,7 +39,7 @@ test.each(['reduced motion', 'Save-Data'])('with %s the engine loads only when a
   if (preference === 'reduced motion') await page.emulateMedia({ reducedMotion: 'reduce' })
   else await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }))
   await page.goto(`${site.address}zh-cn/`)
-  await page.locator('astro-island:not([ssr]) .live').waitFor()
+  await page.locator(`${HYDRATED} .live`).waitFor()
   await page.waitForTimeout(400)
   expect(await page.locator('.live').getAttribute('data-state')).toBe('still')
   expect(page.workers()).toEqual([])

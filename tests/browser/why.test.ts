@@ -1,7 +1,7 @@
 /** Tests "Why?" and `hint` in the playground, an exercise, a drill and an exam. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { buildDrill } from '../../exercises/drills/index.ts'
-import { runCommand, type Site, seriousViolations, startSite, waitForOutput, waitForPrompt } from './site.ts'
+import { HYDRATED, runCommand, type Site, seriousViolations, startSite, waitForOutput, waitForPrompt } from './site.ts'
 
 let site: Site
 
@@ -91,7 +91,7 @@ test('in a drill, why counts once, and a reload does not refund it', async () =>
 
 test('an exam has no why until its review', async () => {
   const { page } = await site.open('/exams/cka/')
-  await page.locator('astro-island:not([ssr]) .exam-start').getByRole('button', { name: 'Start the exam' }).click()
+  await page.locator(`${HYDRATED} .exam-start`).getByRole('button', { name: 'Start the exam' }).click()
   await waitForPrompt(page)
   await runCommand(page, 'why; echo why=$?; hint; echo hint=$?; kubectl get podz')
   await waitForOutput(page, /why=1[\s\S]*hint=1[\s\S]*resource type/)
