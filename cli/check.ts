@@ -7,8 +7,6 @@
  */
 
 import { withKubernetesVersion } from '../engine/check/deploy/versions/with-target.ts'
-import { runChecksWith, tableText } from '../engine/check/front-ends/spec/each.ts'
-import { stepFiles } from '../engine/check/front-ends/spec/inputs/input-source.ts'
 import { loadEnvironment } from '../engine/check/load/revision.ts'
 import { DEFAULT_CONFIG } from '../engine/check/model/config.ts'
 import type { FileTree } from '../engine/check/model/file-tree.ts'
@@ -19,6 +17,8 @@ import type { RunOptions } from '../engine/check/options.ts'
 import { startRecording } from '../engine/check/queries/recording.ts'
 import { beginRun, newQueryStore } from '../engine/check/queries/store.ts'
 import { checkSources, touchesNoInput } from '../engine/check/run.ts'
+import { runChecksWith, tableText } from '../engine/check/specs/each.ts'
+import { stepFiles } from '../engine/check/specs/inputs/input-source.ts'
 import { sharingReads } from './cache/executor.ts'
 import { currentResultCache, withResultCache } from './cache/open.ts'
 import { recentEntries } from './cache/recent-entries.ts'

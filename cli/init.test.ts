@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { readConfig } from '../engine/check/front-ends/config/read.ts'
+import { readConfig } from '../engine/check/config/read.ts'
 import { DEFAULT_CONFIG } from '../engine/check/model/config.ts'
 import { check } from './check.ts'
 import { parseFlags, type Subcommand } from './command.ts'

@@ -1,8 +1,8 @@
 /** `kubefold init`: writes a `kubefold.yaml` from what it finds in a repository. `init/check.ts` has `--check`. */
 import '../engine/parts/index.ts'
 import { dirname, join, relative, resolve, sep } from 'node:path'
-import { type Survey, surveyApplications } from '../engine/check/front-ends/config/survey.ts'
-import { configTemplate } from '../engine/check/front-ends/config/template.ts'
+import { type Survey, surveyApplications } from '../engine/check/config/survey.ts'
+import { configTemplate } from '../engine/check/config/template.ts'
 import { loadDeployedSources } from '../engine/check/load/deployed/deployed-sources.ts'
 import { restrictedFiles } from '../engine/check/load/files/read-gate.ts'
 import { counted } from '../engine/std/plural.ts'

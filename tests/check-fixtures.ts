@@ -1,10 +1,10 @@
 /** Builders for the tests of the checker. */
 
 import type { ApplicationOptions } from '../engine/check/deploy/cluster/installation.ts'
-import { checkApplication } from '../engine/check/front-ends/plain/application.ts'
 import { readManifests } from '../engine/check/load/files/read-manifests.ts'
 import { type Config, DEFAULT_CONFIG } from '../engine/check/model/config.ts'
 import type { ApplicationResult } from '../engine/check/model/report.ts'
+import { checkApplication } from '../engine/check/plain-check/application.ts'
 import '../engine/parts/index.ts'
 
 export const OWN_IMAGE = 'registry.example.com/team/web:1.4.2'

@@ -1,9 +1,9 @@
 /** Runs the search for verified fixes on files in memory. */
 import { optionsOf, check as subcommand } from '../cli/check.ts'
 import { parseFlags } from '../cli/command.ts'
-import { findFixes } from '../engine/check/find-fixes.ts'
+import { withChangedFiles } from '../engine/check/fixes/patch/draft.ts'
+import { findFixes } from '../engine/check/fixes/search/find-fixes.ts'
 import { memoryFiles } from '../engine/check/model/file-tree.ts'
-import { withChangedFiles } from '../engine/check/patch/draft.ts'
 import { outcomeOf } from '../engine/check/report/results/exit-code.ts'
 import { checkSources, resolvedOptions } from '../engine/check/run.ts'
 

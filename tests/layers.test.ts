@@ -35,7 +35,7 @@ const LAYERS = [
   'index.ts',
 ]
 
-/** The same order for the folders of `engine/check`, and for those of its front ends. */
+/** The same order for the folders of `engine/check`. Specs use the remedies of `fixes/`, and its search runs specs. */
 const CHECKER_LAYERS = [
   'model',
   'queries',
@@ -46,21 +46,19 @@ const CHECKER_LAYERS = [
   'deploy',
   'rules',
   'report',
-  'patch',
-  'remedies',
-  'front-ends/plain',
-  'front-ends/config',
-  'front-ends/spec',
-  'front-ends/app-model',
-  'front-ends/starter',
-  'front-ends/risks',
-  'front-ends/change',
-  'front-ends/values',
-  'front-ends/remedies',
+  'fixes/patch',
+  'fixes/remedies',
+  'plain-check',
+  'config',
+  'specs',
+  'app-model',
+  'starter-spec',
+  'changes',
+  'chart-values',
   'options.ts',
+  'risks',
+  'fixes/search',
   'run.ts',
-  'find-fixes.ts',
-  'find-risks.ts',
   'render.ts',
   'terminal',
 ]
@@ -164,17 +162,15 @@ const checkerImports = [...graph]
   .filter(([path]) => isInChecker(path) && !path.endsWith('/fixtures.ts'))
   .flatMap(([path, { all }]) => all.filter(isInChecker).map((target) => ({ path, target })))
 
-const checkerLayerOf = (path: string) => /^engine\/check\/((?:front-ends\/)?[^/]+)/.exec(path)![1]!
+const checkerLayerOf = (path: string) => /^engine\/check\/((?:fixes\/)?[^/]+)/.exec(path)![1]!
 
 test('every folder of the checker is a layer, and every layer a folder', () => {
   expect(new Set(sources.filter(isInChecker).map(checkerLayerOf))).toEqual(new Set(CHECKER_LAYERS))
 })
 
 test('the tables of ARCHITECTURE.md have the layers in this order', () => {
-  const rows = readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8').matchAll(/^\| `([a-z][a-z-]*)` \|/gm)
-  const foldersOf = (layers: readonly string[]) => [
-    ...new Set(layers.filter((layer) => !layer.endsWith('.ts')).map((layer) => layer.split('/')[0])),
-  ]
+  const rows = readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8').matchAll(/^\| `([a-z][a-z/-]*[a-z])` \|/gm)
+  const foldersOf = (layers: readonly string[]) => layers.filter((layer) => !layer.endsWith('.ts'))
   expect([...rows].map(([, folder]) => folder)).toEqual([...foldersOf(LAYERS), ...foldersOf(CHECKER_LAYERS)])
 })
 

@@ -78,7 +78,7 @@ const DYNAMIC_REGEXPS: Readonly<Record<string, string>> = {
   'engine/api/validate/formats.ts': 'constant sources',
   'engine/grading/variants.ts': 'escaped text',
   'engine/check/load/discovery/classify.ts': 'constant keys',
-  'engine/check/front-ends/spec/run/commands.ts': 'escaped text',
+  'engine/check/specs/run/commands.ts': 'escaped text',
   'engine/helm/chart/render.ts': 'constant markers',
   'engine/images/http-clients.ts': 'constant option letters',
   'engine/node/programs/container-commands.ts': 'constant command names',

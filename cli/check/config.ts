@@ -24,7 +24,7 @@ function configText(files: FileTree, file: string): string {
 export async function configLoader(file: string | undefined): Promise<(files: FileTree) => Config> {
   if (file === undefined) return () => DEFAULT_CONFIG
   // zod is slow to load, so only runs that have a Config pay for it.
-  const { readConfig } = await import('../../engine/check/front-ends/config/read.ts')
+  const { readConfig } = await import('../../engine/check/config/read.ts')
   return (files) => {
     const exists = (path: string): boolean => files.stat(path) !== undefined
     const result = readConfig(configText(files, file), files.normalize(file), { exists, refusal: files.refusal })

@@ -6,7 +6,7 @@
 import { existsSync, globSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { readConfig } from '../../engine/check/front-ends/config/read.ts'
+import { readConfig } from '../../engine/check/config/read.ts'
 import { memoryFiles } from '../../engine/check/model/file-tree.ts'
 import { type Finding, findingText } from '../../engine/check/model/finding.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'

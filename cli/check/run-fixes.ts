@@ -1,11 +1,12 @@
 /** Adds the verified fixes to a report. With `--fix` it writes them, and the report is then that of the changed files. */
-import { findFixes, withFoundFixes } from '../../engine/check/find-fixes.ts'
-import type { FoundFixes } from '../../engine/check/front-ends/remedies/fix-subjects.ts'
+
+import { withChangedFiles } from '../../engine/check/fixes/patch/draft.ts'
+import { findFixes, withFoundFixes } from '../../engine/check/fixes/search/find-fixes.ts'
+import type { FoundFixes } from '../../engine/check/fixes/search/fix-subjects.ts'
 import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import type { FixSearch } from '../../engine/check/model/fix-result.ts'
 import type { Report } from '../../engine/check/model/report.ts'
 import { editablePathsOf, type RunOptions } from '../../engine/check/options.ts'
-import { withChangedFiles } from '../../engine/check/patch/draft.ts'
 import { resolvedOptions } from '../../engine/check/run.ts'
 import type { ParsedArgs } from '../command.ts'
 import { startProgress } from '../progress.ts'

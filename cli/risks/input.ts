@@ -1,8 +1,9 @@
 /** Opens the input of `kubefold risks`, and runs the search on it with progress on standard error. */
-import { type ExaminedRisks, findRisks, type RiskOptions } from '../../engine/check/find-risks.ts'
+
 import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import type { Risk } from '../../engine/check/model/risk-report.ts'
 import { riskSentence } from '../../engine/check/report/risks/wording.ts'
+import { type ExaminedRisks, findRisks, type RiskOptions } from '../../engine/check/risks/find-risks.ts'
 import { resolvedOptions } from '../../engine/check/run.ts'
 import type { Input } from '../check/access.ts'
 import { diskFiles } from '../check/files.ts'

@@ -1,9 +1,9 @@
 /** All options of `kubefold check`, and the part of them that each stage gets. No stage sees `RunOptions`. */
 
 import type { Millis } from '../std/time.ts'
+import type { ValuesSearchOptions } from './chart-values/search-charts.ts'
 import type { ApplicationOptions } from './deploy/cluster/installation.ts'
-import type { CheckFlags } from './front-ends/spec/run-checks.ts'
-import type { ValuesSearchOptions } from './front-ends/values/search-charts.ts'
+import type { RemedySettings } from './fixes/remedies/remedy.ts'
 import type { SourceOptions } from './load/files/discovery-context.ts'
 import type { Revision, RevisionOptions } from './load/revision.ts'
 import type { Base } from './model/base.ts'
@@ -18,8 +18,8 @@ import type { KubernetesVersion } from './model/kubernetes-version.ts'
 import { parentOf } from './model/paths.ts'
 import type { ScenarioName } from './model/scenario-result.ts'
 import type { Secrets } from './model/secrets.ts'
-import type { RemedySettings } from './remedies/remedy.ts'
 import type { AcceptOptions } from './report/accept/accept-options.ts'
+import type { CheckFlags } from './specs/run-checks.ts'
 
 export interface RunOptions
   extends Omit<SourceOptions, 'choices' | 'existing' | 'createdByPipeline' | 'hiddenSources'> {

@@ -1,24 +1,21 @@
 /**
- * The top level of `kubefold check`. It loads the input, hands it to the front ends (a plain check or a change, the Checks, and the search
- * of values), and turns their results into the report.
+ * The top level of `kubefold check`. It loads the input, runs a plain check or a change, the Checks and the search of values,
+ * and turns their results into the report.
  */
 
 import { optimizationsEnabled } from '../std/cache.ts'
-import type { ApplicationOptions } from './deploy/cluster/installation.ts'
-import { selectImages } from './deploy/setup/images-to-fetch.ts'
-import { withKubernetesVersion } from './deploy/versions/with-target.ts'
-import { type CheckedRevision, checkRevisions } from './front-ends/change/check-revisions.ts'
-import { changeFromSnapshot, changeWithSnapshot, loadChange, type Revisions } from './front-ends/change/load-base.ts'
-import { saveSummaries } from './front-ends/change/summaries/save.ts'
-import { assumptionError, checkApplications } from './front-ends/plain/applications.ts'
-import { runChecks, withSecretsOfChecks } from './front-ends/spec/run-checks.ts'
-import { unusedByChecks } from './front-ends/spec/unused-by-checks.ts'
+import { type CheckedRevision, checkRevisions } from './changes/check-revisions.ts'
+import { changeFromSnapshot, changeWithSnapshot, loadChange, type Revisions } from './changes/load-base.ts'
+import { saveSummaries } from './changes/summaries/save.ts'
 import {
   type ChartToSearch,
   selectChartsToSearch,
   withTimeReservedFor,
   withValuesSearches,
-} from './front-ends/values/search-charts.ts'
+} from './chart-values/search-charts.ts'
+import type { ApplicationOptions } from './deploy/cluster/installation.ts'
+import { selectImages } from './deploy/setup/images-to-fetch.ts'
+import { withKubernetesVersion } from './deploy/versions/with-target.ts'
 import { requireInput } from './load/discovery/require-input.ts'
 import { defaultsFrom } from './load/dump/defaults.ts'
 import { selectEnvironment } from './load/environments.ts'
@@ -49,12 +46,15 @@ import {
   scenariosToRun,
   valuesSearchOptionsOf,
 } from './options.ts'
+import { assumptionError, checkApplications } from './plain-check/applications.ts'
 import { type AcceptInput, acceptFindings } from './report/accept/accept.ts'
 import { loadBaseline } from './report/accept/baseline.ts'
 import { withGraphs } from './report/graph/graph.ts'
 import { maskingExecutor, maskResult } from './report/mask/mask-results.ts'
 import { withCircumstances } from './report/results/circumstances.ts'
 import { environmentFindingsFinder } from './rules/environment/environment-findings.ts'
+import { runChecks, withSecretsOfChecks } from './specs/run-checks.ts'
+import { unusedByChecks } from './specs/unused-by-checks.ts'
 
 interface LoadedInput {
   readonly revision: Revision

@@ -3,8 +3,8 @@
  * correct ones. The type `Check` here is something else: the grading rule of the exercise.
  */
 
-import { type FileCheckResult, runChecksWith } from '../check/front-ends/spec/each.ts'
-import type { TextFile } from '../check/front-ends/spec/inputs/inputs.ts'
+import { type FileCheckResult, runChecksWith } from '../check/specs/each.ts'
+import type { TextFile } from '../check/specs/inputs/inputs.ts'
 import { HOME } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../cluster/world.ts'
 import { sortedEntries } from '../std/sorted.ts'

@@ -1,6 +1,6 @@
 /** Reads a Config, or options that have the shape of its fields, and throws if it is invalid. */
 
-import { type ReadConfigOptions, readConfig } from '../check/front-ends/config/read.ts'
+import { type ReadConfigOptions, readConfig } from '../check/config/read.ts'
 import type { Config } from '../check/model/config.ts'
 import { findingText } from '../check/model/finding.ts'
 import { fail } from './arguments.ts'

@@ -1,11 +1,11 @@
 /** `findRisks`: what `kubefold risks --json` does, as a function. */
 
 import { DEFAULT_TIMEOUT } from '../check/deploy/cluster/deploy.ts'
-import { findRisks as findRisksIn } from '../check/find-risks.ts'
-import { DEFAULT_PAGE } from '../check/front-ends/spec/link.ts'
 import { risksJson } from '../check/report/risks/json.ts'
 import { parseThreshold, THRESHOLD_SYNTAX, verdictOfRisks } from '../check/report/risks/verdict.ts'
+import { findRisks as findRisksIn } from '../check/risks/find-risks.ts'
 import { resolvedOptions } from '../check/run.ts'
+import { DEFAULT_PAGE } from '../check/specs/link.ts'
 import { stringifyJson } from '../std/int64.ts'
 import { parseStandardJson } from '../std/standard-json.ts'
 import { BOOLEAN, NAME, requireOptions, type } from './arguments.ts'

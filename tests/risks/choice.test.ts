@@ -1,10 +1,10 @@
 /** Which applications of a folder `kubefold risks` examines. */
 import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
-import { applicationLabel, chooseApplications } from '../../engine/check/front-ends/risks/input/choose.ts'
 import { loadRevision } from '../../engine/check/load/revision.ts'
 import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
 import { memoryFiles } from '../../engine/check/model/file-tree.ts'
+import { applicationLabel, chooseApplications } from '../../engine/check/risks/choose.ts'
 import { deployment } from '../check-fixtures.ts'
 
 type Files = Readonly<Record<string, string>>

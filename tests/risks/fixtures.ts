@@ -2,14 +2,14 @@
 import { expect } from 'vitest'
 import { check, optionsOf } from '../../cli/check.ts'
 import { parseFlags } from '../../cli/command.ts'
-import { findRisks, type RiskOptions } from '../../engine/check/find-risks.ts'
-import { distinctChanges } from '../../engine/check/front-ends/risks/rank/trials.ts'
-import type { FoundRisks } from '../../engine/check/front-ends/risks/search-risks.ts'
+import { withEdit } from '../../engine/check/fixes/patch/field-edits.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
 import { memoryFiles } from '../../engine/check/model/file-tree.ts'
 import { titleOf } from '../../engine/check/model/identity.ts'
 import type { Risk } from '../../engine/check/model/risk-report.ts'
-import { withEdit } from '../../engine/check/patch/field-edits.ts'
+import { findRisks, type RiskOptions } from '../../engine/check/risks/find-risks.ts'
+import { distinctChanges } from '../../engine/check/risks/rank/trials.ts'
+import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
 import { checkFiles } from '../check-files.ts'
 
 type Files = Readonly<Record<string, string>>

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
-import { drains } from '../../engine/check/front-ends/risks/operations/drains.ts'
-import type { FoundRisks } from '../../engine/check/front-ends/risks/search-risks.ts'
+import { drains } from '../../engine/check/risks/operations/drains.ts'
+import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
 import { expectSavedCheckToProve, risksIn } from './fixtures.ts'
 import { budget, deployment, filesOf, fixesOfType, object, riskOfType, SERVER, service } from './operations-fixtures.ts'
 

@@ -1,6 +1,7 @@
 /** Builds the small applications on which the tests of operations search for risks. */
-import type { FoundRisks } from '../../engine/check/front-ends/risks/search-risks.ts'
+
 import type { Risk } from '../../engine/check/model/risk-report.ts'
+import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
 
 interface Settings {
   readonly replicas?: number

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest'
-import type { FoundRisks } from '../../engine/check/front-ends/risks/search-risks.ts'
+import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
 import { expectSavedCheckToProve, risksIn } from './fixtures.ts'
 import { budget, deployment, filesOf, fixesOfType, object, riskOfType, selectorOf } from './operations-fixtures.ts'
 

@@ -1,11 +1,11 @@
 /** How symptoms become ranked risks, and how a large application is split. */
 import { expect, test } from 'vitest'
-import { partsOf } from '../../engine/check/front-ends/risks/parts.ts'
-import { groupsOf, shownGroups } from '../../engine/check/front-ends/risks/rank/groups.ts'
-import { isClearlySmaller } from '../../engine/check/front-ends/risks/run/harm.ts'
 import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
 import { aManifest, aWorkload, PLACE } from '../../engine/check/model/fixtures.ts'
 import { titleOf } from '../../engine/check/model/identity.ts'
+import { partsOf } from '../../engine/check/risks/parts.ts'
+import { groupsOf, shownGroups } from '../../engine/check/risks/rank/groups.ts'
+import { isClearlySmaller } from '../../engine/check/risks/run/harm.ts'
 
 const outage = (share, seconds) => ({ type: 'outage', share, duration: seconds * 1000 })
 let asked = 0

@@ -1,7 +1,8 @@
 /** Tiny manifests for the tests of the experiments about state. */
-import type { FoundRisks } from '../../engine/check/front-ends/risks/search-risks.ts'
-import { STATE_FAMILIES } from '../../engine/check/front-ends/risks/state/experiments.ts'
+
 import type { Risk } from '../../engine/check/model/risk-report.ts'
+import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
+import { STATE_FAMILIES } from '../../engine/check/risks/state/experiments.ts'
 import { risksIn } from './fixtures.ts'
 
 export const appOf = (...objects: readonly object[]): Record<string, string> => ({

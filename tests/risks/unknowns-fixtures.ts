@@ -1,8 +1,8 @@
 /** Tiny applications for the questions of `kubefold risks`, and a test of the answers that it offers. */
 import { expect } from 'vitest'
-import type { FoundRisks } from '../../engine/check/front-ends/risks/search-risks.ts'
-import { UNKNOWN_FAMILIES as families } from '../../engine/check/front-ends/risks/unknowns/experiments.ts'
 import type { Risk } from '../../engine/check/model/risk-report.ts'
+import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
+import { UNKNOWN_FAMILIES as families } from '../../engine/check/risks/unknowns/experiments.ts'
 import { expectSavedCheckToProve, risksIn } from './fixtures.ts'
 
 interface Server {

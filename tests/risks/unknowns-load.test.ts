@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { growingLoad } from '../../engine/check/front-ends/risks/unknowns/growing-load.ts'
+import { growingLoad } from '../../engine/check/risks/unknowns/growing-load.ts'
 import { risksIn } from './fixtures.ts'
 import { autoscaler, filesOf, probe, provenRisk, server, untriedRisk } from './unknowns-fixtures.ts'
 

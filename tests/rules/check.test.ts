@@ -1,6 +1,6 @@
 /** Rules of `kubefold check`. */
 import { expect, test } from 'vitest'
-import { configTemplate } from '../../engine/check/front-ends/config/template.ts'
+import { configTemplate } from '../../engine/check/config/template.ts'
 import { gradeWorld } from '../../engine/grading/grade.ts'
 import { check, cluster } from '../../engine/index.ts'
 import { object, pod, workload } from './fixtures.ts'

@@ -1,6 +1,7 @@
 /** Writes the patches of `kubefold check --fix` into a repository that may be untrusted. */
 import { accessSync, constants, lstatSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { encodeLike, isSameBytes } from '../../../engine/check/fixes/patch/encoding.ts'
 import {
   isInGitFolder,
   leavesWorkTree,
@@ -13,7 +14,6 @@ import { isFile } from '../../../engine/check/model/file-tree.ts'
 import { isWithin } from '../../../engine/check/model/paths.ts'
 import type { FileChange } from '../../../engine/check/model/remedy.ts'
 import { isRemotePath } from '../../../engine/check/model/remote-source.ts'
-import { encodeLike, isSameBytes } from '../../../engine/check/patch/encoding.ts'
 import { pathArgument } from '../../../engine/std/shell-word.ts'
 import { cacheFolder } from '../../fetch/cache.ts'
 import { diskFiles } from '../files.ts'

@@ -6,17 +6,17 @@
  * cluster has anything left to do. A monitor holds the state of one expectation during a run.
  */
 
-import type { ViolationExplanation } from '../../../engine/check/front-ends/spec/conditions/explain/explanation.ts'
-import { type Snapshot, shortTitle } from '../../../engine/check/front-ends/spec/conditions/functions/objects.ts'
-import type { NameReference } from '../../../engine/check/front-ends/spec/conditions/references.ts'
-import { conditionsOf, type Expectation, START_POINTS } from '../../../engine/check/front-ends/spec/file/check-file.ts'
-import { changedObject } from '../../../engine/check/front-ends/spec/run/convergence.ts'
+import type { ViolationExplanation } from '../../../engine/check/specs/conditions/explain/explanation.ts'
+import { type Snapshot, shortTitle } from '../../../engine/check/specs/conditions/functions/objects.ts'
+import type { NameReference } from '../../../engine/check/specs/conditions/references.ts'
+import { conditionsOf, type Expectation, START_POINTS } from '../../../engine/check/specs/file/check-file.ts'
+import { changedObject } from '../../../engine/check/specs/run/convergence.ts'
 import {
   type ExpectationMonitor,
   monitorOf,
   observeExpectation,
   satisfiesExpectation,
-} from '../../../engine/check/front-ends/spec/run/expectations.ts'
+} from '../../../engine/check/specs/run/expectations.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { changesByListing } from '../../../engine/etcd/store.ts'
 import { isActive } from '../../../engine/search/monitor.ts'

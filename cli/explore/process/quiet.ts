@@ -6,7 +6,7 @@
  * requests, and the run is quiet when the cluster has no further change either.
  */
 import { setImmediate, setTimeout } from 'node:timers/promises'
-import { changedObject } from '../../../engine/check/front-ends/spec/run/convergence.ts'
+import { changedObject } from '../../../engine/check/specs/run/convergence.ts'
 import { runUntil } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { objectChangesSince, type Store } from '../../../engine/etcd/store.ts'

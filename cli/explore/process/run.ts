@@ -5,7 +5,7 @@
  * The process is the controller under test. A fault point is one fault at one moment of a run. The reference is the
  * result of the fault-free runs, with which every other run is compared.
  */
-import { START_POINTS } from '../../../engine/check/front-ends/spec/file/check-file.ts'
+import { START_POINTS } from '../../../engine/check/specs/file/check-file.ts'
 import { run as runWorld } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { faultFreeProblems, stuckDeletions } from '../../../engine/library/explore/health.ts'

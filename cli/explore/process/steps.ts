@@ -1,10 +1,10 @@
 /** Performs the steps of an Exploration with kubectl in a simulated terminal, whose requests wait for the process's webhooks. */
 import { setTimeout } from 'node:timers/promises'
 import { describeCheckInput } from '../../../engine/check/findings/checks/invalid-check-input.ts'
-import { findFiles } from '../../../engine/check/front-ends/spec/inputs/step-files.ts'
 import { loadApplications } from '../../../engine/check/load/discovery/discover.ts'
 import { mergeLoaded } from '../../../engine/check/model/application.ts'
 import type { FileTree } from '../../../engine/check/model/file-tree.ts'
+import { findFiles } from '../../../engine/check/specs/inputs/step-files.ts'
 import { HOST_TERMINAL } from '../../../engine/cluster/host-webhooks.ts'
 import { nextStop } from '../../../engine/cluster/terminal/next-stop.ts'
 import { isAtPrompt, newTerminal } from '../../../engine/cluster/terminal/terminal.ts'

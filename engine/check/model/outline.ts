@@ -1,6 +1,6 @@
 /**
  * With `--base`, a unit that the change does not reach is not rendered. A unit is an entry point of Flux or Argo CD, or one discovered
- * chart or kustomization. Its outline has all its applications, and `front-ends/change/reach/` decides which units are rendered after all.
+ * chart or kustomization. Its outline has all its applications, and `changes/reach/` decides which units are rendered after all.
  *
  * With a cache, the outline is the summary of an earlier run. Without one, the charts and kustomizations that cannot lead to further
  * applications are deferred: they are read, and not rendered. The report is then partial, and says so.

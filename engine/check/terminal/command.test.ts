@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
 import { deployment } from '../../../tests/check-fixtures.ts'
-import { checkYaml, configMapYaml } from '../front-ends/spec/fixtures.ts'
 import { isFolder, memoryFiles } from '../model/file-tree.ts'
+import { checkYaml, configMapYaml } from '../specs/fixtures.ts'
 import { kubefold } from './command.ts'
 
 const expecting = (expectation: string) => checkYaml(`duration: 1s, expect: [{${expectation}}]`)

@@ -1,13 +1,13 @@
 /** Implements `kubefold init --check --stdout` in the terminal of the course. The paths in the Check start at the working directory. */
 import type { CommandResult } from '../../shell/command.ts'
-import { checkNameFrom, rankApplications, sourcesOf } from '../front-ends/starter/sources.ts'
-import { generateStarter, starterNotes } from '../front-ends/starter/starter-check.ts'
 import { loadSources } from '../load/discovery/discover.ts'
 import { builtImageFinder } from '../load/files/built-images.ts'
 import { loadEnvironment } from '../load/revision.ts'
 import { DEFAULT_CONFIG } from '../model/config.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import { baseName } from '../model/paths.ts'
+import { checkNameFrom, rankApplications, sourcesOf } from '../starter-spec/sources.ts'
+import { generateStarter, starterNotes } from '../starter-spec/starter-check.ts'
 
 export function printFirstCheck(files: FileTree, path: string): CommandResult {
   if (!files.stat(path)) files.reject(`there is no file or folder "${path}"`)

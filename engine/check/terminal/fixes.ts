@@ -1,5 +1,5 @@
 /** Implements `kubefold check --find-fixes` in the terminal of the course, for Checks. It writes no file. */
-import { findFixes } from '../find-fixes.ts'
+import { findFixes } from '../fixes/search/find-fixes.ts'
 import type { CheckResult } from '../model/check-result.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import type { Fix } from '../model/fix-result.ts'

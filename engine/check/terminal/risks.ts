@@ -1,10 +1,10 @@
 /** Implements `kubefold risks` in the terminal of the course. It writes no file. */
 import type { CommandResult } from '../../shell/command.ts'
 import { pathArgument, shellWord } from '../../std/shell-word.ts'
-import { findRisks, type RiskOptions } from '../find-risks.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import { risksText } from '../report/risks/text.ts'
 import { verdictOfRisks } from '../report/risks/verdict.ts'
+import { findRisks, type RiskOptions } from '../risks/find-risks.ts'
 
 const NO_CONFIG = 'Only the kubefold that you install on your computer reads the answers in kubefold.yaml.\n'
 

@@ -1,8 +1,8 @@
 /** The options of the checker in the terminal of the course, which has no kubefold.yaml. */
 import { DEFAULT_TIMEOUT } from '../deploy/cluster/deploy.ts'
-import { DEFAULT_PAGE } from '../front-ends/spec/link.ts'
 import { DEFAULT_CONFIG } from '../model/config.ts'
 import type { RunOptions } from '../options.ts'
+import { DEFAULT_PAGE } from '../specs/link.ts'
 
 export interface TerminalRequest {
   readonly paths: readonly string[]

@@ -6,9 +6,9 @@ import {
   requestRate,
   serverPaths,
   trafficSource,
-} from '../../check/front-ends/config/traffic-schema.ts'
-import { withImageChange } from '../../check/front-ends/spec/run/image-change.ts'
+} from '../../check/config/traffic-schema.ts'
 import { validate } from '../../check/schema/problems.ts'
+import { withImageChange } from '../../check/specs/run/image-change.ts'
 import { imageSettingsOf } from '../../cluster/configure-images.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import { act } from '../../cluster/run.ts'

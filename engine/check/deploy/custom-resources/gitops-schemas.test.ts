@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { readConfig } from '../../front-ends/config/read.ts'
+import { readConfig } from '../../config/read.ts'
 import { gitOpsReleases } from '../../knowledge/gitops-schemas.ts'
 import { memoryFiles } from '../../model/file-tree.ts'
 import { KNOWN_GITOPS_TOOLS } from '../../model/gitops-version.ts'

@@ -1,6 +1,6 @@
 /** The node autoscaler for the pools of a Config, and what is assumed about it. */
 import { expect, test } from 'vitest'
-import { readConfig } from '../../front-ends/config/read.ts'
+import { readConfig } from '../../config/read.ts'
 import { autoscalerFacts, autoscalingAssumptions } from './autoscaling.ts'
 import '../../../parts/index.ts'
 

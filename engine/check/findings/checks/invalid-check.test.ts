@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { checkOptionsFor, manifest, workload } from '../../front-ends/spec/exhaustive-fixtures.ts'
-import { readCheckFile } from '../../front-ends/spec/file/read-check.ts'
-import { runCheck } from '../../front-ends/spec/run-check.ts'
+import { checkOptionsFor, manifest, workload } from '../../specs/exhaustive-fixtures.ts'
+import { readCheckFile } from '../../specs/file/read-check.ts'
+import { runCheck } from '../../specs/run-check.ts'
 
 const HOLDS = { expect: [{ always: 'true' }] }
 const TRAFFIC = { traffic: [{ name: 'shop', url: 'http://web/', rate: '1/s' }] }

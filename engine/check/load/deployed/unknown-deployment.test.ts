@@ -1,7 +1,7 @@
 /** At the root of a repository, a fault is an error only if its application is known, or if nothing could repair it. */
 import { describe, expect, test } from 'vitest'
 import { check } from '../../../index.ts'
-import { readConfig } from '../../front-ends/config/read.ts'
+import { readConfig } from '../../config/read.ts'
 import { deployment } from '../discovery/fixtures.ts'
 import { broken, chart, kustomization, makefile } from './fixtures.ts'
 

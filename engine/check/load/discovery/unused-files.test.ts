@@ -4,9 +4,9 @@ import { leftOutLines } from '../../../../cli/check/report/coverage-wording.ts'
 import { verdictText } from '../../../../cli/check/report/wording.ts'
 import { checkFiles } from '../../../../tests/check-files.ts'
 import { check } from '../../../library/check.ts'
-import { checkYaml, HOLDS } from '../../front-ends/spec/fixtures.ts'
 import { coverageOf } from '../../report/results/coverage.ts'
 import { coverageProblem } from '../../report/results/coverage-problem.ts'
+import { checkYaml, HOLDS } from '../../specs/fixtures.ts'
 import { configMap } from './fixtures.ts'
 
 type Files = Record<string, string>

@@ -1,7 +1,7 @@
 /** What the recordings cannot show: inputs that are incomplete, and what is known about the installed Flux. */
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { withExistingPrerequisites } from '../../front-ends/change/select/existing-prerequisites.ts'
+import { withExistingPrerequisites } from '../../changes/select/existing-prerequisites.ts'
 import { memoryFiles } from '../../model/file-tree.ts'
 import { loadSources } from '../discovery/discover.ts'
 

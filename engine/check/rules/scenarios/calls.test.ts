@@ -1,7 +1,7 @@
 /** Scenarios whose image rules say what a request calls. */
 import { expect, test } from 'vitest'
+import { readConfig } from '../../config/read.ts'
 import { deployment, deployObjects, selecting, service, statefulSet } from '../../deploy/fixtures.ts'
-import { readConfig } from '../../front-ends/config/read.ts'
 import { runScenarios } from './run.ts'
 import '../../../parts/index.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { FAULT_KINDS } from '../../../search/faults/catalogue.ts'
+import { type ConfigInput, readConfig } from '../../config/read.ts'
 import { deploy } from '../../deploy/cluster/deploy.ts'
-import { type ConfigInput, readConfig } from '../../front-ends/config/read.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
 import { findingText } from '../../model/finding.ts'
 import { SCENARIO_NAMES, type ScenarioName, selectScenarios } from '../../model/scenario-result.ts'

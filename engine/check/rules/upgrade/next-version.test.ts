@@ -4,9 +4,9 @@ import '../../../parts/index.ts'
 import { packChart } from '../../../helm/archive.ts'
 import { loadChart } from '../../../helm/chart/chart.ts'
 import { bytesIn } from '../../../std/ustar.ts'
-import { checkApplication } from '../../front-ends/plain/application.ts'
 import { deployment, load } from '../../load/discovery/fixtures.ts'
 import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { checkApplication } from '../../plain-check/application.ts'
 
 const HEAD = '{apiVersion: v2, name: shop, version: 1.0.0, appVersion: v2.9}'
 const OPTIONS = { environment: { config: DEFAULT_CONFIG, existing: [] }, seed: 1, isStatic: true }

@@ -1,7 +1,7 @@
 /** The schema of `kind: Figure`. docs/exercise-reference.md describes each field. */
 import { z } from 'zod'
-import { imageRule } from '../../../../engine/check/front-ends/config/images-schema.ts'
-import { requestRate } from '../../../../engine/check/front-ends/config/traffic-schema.ts'
+import { imageRule } from '../../../../engine/check/config/images-schema.ts'
+import { requestRate } from '../../../../engine/check/config/traffic-schema.ts'
 import { bytes, duration, milliCpu } from '../../../../engine/check/schema/scalars.ts'
 import { ADD_ON_NAMES } from '../../../../engine/cluster/presets/add-ons.ts'
 import { hours } from '../../../../engine/std/time.ts'

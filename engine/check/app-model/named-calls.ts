@@ -1,0 +1,177 @@
+/** Finds the calls that the manifests name: in a container's configuration, and in the `auth-url` of an Ingress before it. */
+import type { Ingress, Service } from '../../api/types.generated.ts'
+import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
+import { isOutsideName, serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
+import type { World } from '../../cluster/world.ts'
+import { productOf } from '../../images/products/recognize.ts'
+import { portsNamedBy } from '../../node/programs/stand-in/ports.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { distinctBy } from '../../std/lists.ts'
+import { connectionsOfContainer, type ExpectedConnection } from '../deploy/calls/calls.ts'
+import { containerConfigOf } from '../deploy/calls/container-config.ts'
+import { predictOutcome } from '../deploy/calls/outcome.ts'
+import { receivedContainerOf } from '../deploy/container/received-container.ts'
+import { isForMetrics } from '../deploy/monitor/routes.ts'
+import type { Place } from '../model/finding.ts'
+import type { ManifestIndex } from '../model/inventory.ts'
+import { isBatchWorkload } from '../model/workload.ts'
+import { calledContainers } from '../rules/images/application-containers.ts'
+import { calledLoopbackPortsOf } from '../rules/lints/containers/loopback-addresses.ts'
+import { hostOf, publishedAddressesOf, schemeOf, servedPortsOf } from './addresses.ts'
+import type { Member } from './members.ts'
+
+export interface Application {
+  /** The cluster with the manifests deployed, and none of the model's rules. */
+  readonly world: World
+  readonly index: ManifestIndex
+  readonly members: readonly Member[]
+}
+
+export interface NamedCall {
+  readonly from: Member
+  readonly scheme: string | undefined
+  readonly host: string
+  readonly port: number
+  /** Empty for a host outside the input. */
+  readonly callees: readonly Member[]
+  readonly place: Place
+  /** Where the address is written, if the container gets that whole ConfigMap and may not read this key. */
+  readonly bulkSource?: string | undefined
+  /** It sends traces, metrics or logs, for which no request waits. */
+  readonly isTelemetry?: boolean
+}
+
+export const membersAt = ({ world, members }: Application, from: Member, url: string): readonly Member[] =>
+  (calledContainers(world, members, from, url) as readonly Member[]).filter(({ owner }) => !isBatchWorkload(owner))
+
+const TELEMETRY =
+  /(?<![a-z])(?:otel|otlp|opentelemetry|jaeger|zipkin|tracing|traces?|statsd|dogstatsd|sentry|telemetry|metrics|apm|pushgateway|fluentd?|logstash|syslog|pyroscope|collector)(?![a-z])/i
+
+/** The addresses in their configuration are targets that they watch or notify. */
+const SCRAPER = /^(?:prometheus|alertmanager)$/
+
+function firstPortOf({ metadata, spec }: Service): number | undefined {
+  return spec.ports?.find(({ name = '', protocol }) => protocol === 'TCP' && !isForMetrics(metadata.name, name))?.port
+}
+
+function callOf(application: Application, from: Member, connection: ExpectedConnection): readonly NamedCall[] {
+  const { world, index } = application
+  const { host, configValue, isGuess, protocol } = connection
+  const service = serviceNamed(world, from.namespace, host)?.service
+  const port = connection.port ?? (service && firstPortOf(service))
+  const isCertainlyOutside = !isGuess && isOutsideName(world, host)
+  if (!port || protocol === 'UDP' || !(service || isCertainlyOutside)) return []
+  const callees = membersAt(application, from, `${host}:${port}`)
+  // A workload that names its own Service advertises that address, or names its peers.
+  if (callees.some(({ owner }) => owner === from.owner)) return []
+  // Each workload that loads a whole ConfigMap gets all of its addresses, and a NetworkPolicy may say which it uses.
+  if (configValue.isLoadedInBulk && predictOutcome(connection, [index]).type === 'blocked') return []
+  const written = ['http', 'https'].find((scheme) => configValue.textWithoutSecrets.includes(`${scheme}://${host}`))
+  const source = configValue.isLoadedInBulk ? configValue.source : undefined
+  return [
+    {
+      from,
+      scheme: written ?? (service && schemeOf(service, port)),
+      host,
+      port,
+      callees,
+      place: configValue.manifest.placeOf(configValue.path.map(String)),
+      bulkSource: source && `${from.namespace}/${source.name} ${source.key}`,
+      isTelemetry: TELEMETRY.test(`${configValue.key} ${host}`),
+    },
+  ]
+}
+
+/** One call for each Service. A client that lists several Pods of one Service needs only one of them. */
+function oncePerService({ world }: Application, calls: readonly NamedCall[]): readonly NamedCall[] {
+  const namedBy = ({ from, host }: NamedCall) => serviceNamed(world, from.namespace, host)
+  return [...groupBy(calls, (call) => namedBy(call)?.service.metadata.uid ?? call.host).values()].map((alike) => {
+    const first = alike[0]!
+    const named = namedBy(first)
+    const listsPods = alike.some((call) => namedBy(call)?.hostname !== named?.hostname)
+    return named && listsPods ? { ...first, host: hostOf(named.service.metadata, first.from.namespace) } : first
+  })
+}
+
+/** A directive with which nginx passes requests to another container of its Pod. */
+const LOCAL_UPSTREAM = /\b(?:\w+_pass|server)\s+(?:\w+:\/\/)?(?:localhost|127\.0\.0\.1):(\d+)/g
+
+/** A database proxy often has its port only in an argument, such as `--port=5432`. */
+const mentionsPort = ({ spec: { command = [], args = [] } }: Member, port: number): boolean =>
+  [...command, ...args].join(' ').split(/\D+/).includes(String(port))
+
+function localCalls({ index, members }: Application, from: Member): readonly NamedCall[] {
+  const others = members.filter((other) => other.owner === from.owner && other !== from)
+  if (others.length === 0) return []
+  const placed = { container: from.spec, path: from.path }
+  const upstreams = containerConfigOf(from.owner, placed, [index]).files.flatMap(({ text }) =>
+    [...text.matchAll(LOCAL_UPSTREAM)].map(([, port]) => Number(port)),
+  )
+  const place = from.owner.manifest.placeOf(from.path.map(String))
+  const ports = new Set([...calledLoopbackPortsOf(receivedContainerOf(from.owner, placed, [index])), ...upstreams])
+  return [...ports].flatMap((port) => {
+    const callee =
+      others.find(({ spec, rule }) => (rule?.listens ?? portsNamedBy(spec)).includes(port)) ??
+      others.find((other) => other.isStandIn && !other.rule?.listens && mentionsPort(other, port))
+    const isOwn = portsNamedBy(from.spec).includes(port)
+    return callee && !isOwn ? { from, scheme: undefined, host: 'localhost', port, callees: [callee], place } : []
+  })
+}
+
+const AUTH_URL = 'nginx.ingress.kubernetes.io/auth-url'
+
+/** `https://$host/oauth2/auth` leads to the backend of an Ingress with that path. */
+function authBackendAt({ index }: Application, ingress: Ingress, path: string): string | undefined {
+  const hosts = (ingress.spec.rules ?? []).map(({ host }) => host)
+  const backends = index.all<Ingress>('Ingress').flatMap(({ object, namespace }) =>
+    (object.spec?.rules ?? [])
+      .flatMap((rule) => (hosts.includes(rule.host) ? (rule.http?.paths ?? []) : []))
+      .filter((rule) => rule.path !== undefined && rule.path !== '/' && path.startsWith(rule.path))
+      .flatMap(({ backend }) => (backend?.service?.port?.number ? [{ ...backend.service, namespace }] : [])),
+  )
+  return backends[0] && `${hostOf(backends[0], ingress.metadata.namespace)}:${backends[0].port!.number}`
+}
+
+/** The controller asks that URL before it forwards a request. The model lets the backend ask, which fails the same requests. */
+function authCalls(application: Application, from: Member): readonly NamedCall[] {
+  const { world, index } = application
+  if (!index.allInNamespace('Ingress', from.namespace).some(({ object }) => object.metadata?.annotations?.[AUTH_URL]))
+    return []
+  return servedPortsOf(world, from.owner)
+    .filter(({ service, port }) => membersAt(application, from, `${service.metadata.name}:${port}`).includes(from))
+    .flatMap((route) => publishedAddressesOf(world, route))
+    .flatMap(({ object }) => {
+      const written = object.metadata.annotations?.[AUTH_URL] ?? ''
+      const [, path] = /^https?:\/\/\$(?:host|http_host|best_http_host)(\/.*)/.exec(written) ?? []
+      const url = path === undefined ? written : authBackendAt(application, object as Ingress, path)
+      const manifest = index.find('Ingress', from.namespace, object.metadata.name)?.manifest
+      const callees = url ? membersAt(application, from, url) : []
+      if (!url || !manifest || callees.length === 0 || callees.includes(from)) return []
+      const { host, port } = destinationOfUrl(url)
+      return {
+        from,
+        scheme: 'http',
+        host,
+        port,
+        callees,
+        place: manifest.placeOf(['metadata', 'annotations', AUTH_URL]),
+      }
+    })
+}
+
+interface NamedCalls {
+  readonly calls: readonly NamedCall[]
+  /** Whether a Secret gives the container an address. Such a call is left out, because the address may not be shown. */
+  readonly hasSecretAddress: boolean
+}
+
+export function namedCallsOf(application: Application, from: Member): NamedCalls {
+  if (SCRAPER.test(productOf(from.spec)?.profile.words[0] ?? '')) return { calls: [], hasSecretAddress: false }
+  const connections = connectionsOfContainer(from.owner, { container: from.spec, path: from.path }, [application.index])
+  const configured = connections.filter(({ isSecret }) => !isSecret).flatMap((one) => callOf(application, from, one))
+  const remote = oncePerService(application, [...authCalls(application, from), ...configured])
+  return {
+    calls: distinctBy([...remote, ...localCalls(application, from)], ({ host, port }) => `${host}:${port}`),
+    hasSecretAddress: connections.some(({ isSecret }) => isSecret),
+  }
+}

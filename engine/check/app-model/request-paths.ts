@@ -1,0 +1,59 @@
+/**
+ * Chooses the `paths` of a container's rule, and the path that its clients request. The manifests do not say that a probe calls
+ * anything, so a probe's path calls nothing. If a probe is on the users' path, the users get another.
+ */
+import { probedRequestOf } from '../../node/programs/stand-in/probed-request.ts'
+import { pathKeyFor } from '../../traffic/paths.ts'
+import type { PathSettings } from '../../traffic/settings.ts'
+import { probedPathsOf } from '../rules/images/application-containers.ts'
+import type { Member } from './members.ts'
+
+const EVERY_PATH = '/*'
+
+function probedBy({ spec }: Member): readonly string[] {
+  const commands = [spec.livenessProbe, spec.readinessProbe, spec.startupProbe].map((probe) => probe?.exec?.command)
+  const requests = [...probedPathsOf(spec), ...commands.flatMap((command) => probedRequestOf(command ?? []) ?? [])]
+  return requests.map(({ path }) => path.split('?', 1)[0]!)
+}
+
+/** The keys of the user's rule that describe more than a probe. With any, the user has said what the container calls. */
+export const statedRequestPaths = (member: Member): readonly string[] =>
+  Object.entries(member.rule?.paths ?? {})
+    .filter(([key, { calls = [] }]) => !probedBy(member).includes(key) || (key === '/' && calls.length > 0))
+    .map(([key]) => key)
+
+/** The path at or below `prefix` at which a request causes the container's calls. */
+export function requestPathOf(member: Member, hasCalls: boolean, prefix = '/'): string {
+  const stated = statedRequestPaths(member)
+  const below = prefix.replace(/\/?$/, '/request')
+  if (pathKeyFor(stated, prefix) !== '') {
+    const isOnlyProbed = member.rule?.paths?.[prefix] !== undefined && !stated.includes(prefix)
+    return isOnlyProbed && pathKeyFor(stated, below) !== '' ? below : prefix
+  }
+  const example = stated
+    .map((key) => key.replaceAll('*', '').replace(/^\/?/, '/'))
+    .find((one) => one.startsWith(prefix))
+  if (example) return example
+  return hasCalls && probedBy(member).includes(prefix) ? below : prefix
+}
+
+/** `members` share one rule. Undefined if it needs no `paths`. */
+export function pathsOf(
+  members: readonly Member[],
+  calls: readonly string[],
+): Readonly<Record<string, PathSettings>> | undefined {
+  const stated = members[0]!.rule?.paths
+  if (!stated && calls.length === 0) return undefined
+  const keys = Object.keys(stated ?? {})
+  if (keys.includes(EVERY_PATH) || keys.includes('*')) return stated
+  const probes = members.flatMap(probedBy).filter((path) => pathKeyFor(keys, path) === '' && !/\s/.test(path))
+  return {
+    [EVERY_PATH]: calls.length > 0 ? { calls: calls.map((url) => ({ url })) } : {},
+    ...Object.fromEntries(probes.map((path) => [path, {}])),
+    ...stated,
+  }
+}
+
+/** The probes' paths for which the user's rule has a key. */
+export const statedProbePaths = (member: Member): readonly string[] =>
+  probedBy(member).filter((path) => pathKeyFor(Object.keys(member.rule?.paths ?? {}), path) !== '')

@@ -1,0 +1,49 @@
+/** Sends single requests through a deployed cluster, to learn what answers and what a request passes. */
+import type { Pod } from '../../api/types.generated.ts'
+import { hopsOf } from '../../cluster/traffic/graph/call-graph.ts'
+import type { Listener } from '../../cluster/traffic/graph/listeners.ts'
+import { workloadOf } from '../../cluster/traffic/workload.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { listObjects } from '../../etcd/store.ts'
+import type { TrafficSource } from '../../traffic/settings.ts'
+import { testRequests, testSourceOf } from '../deploy/calls/requests.ts'
+import type { UnmodelledSetting } from '../findings/checks/unmodelled-setting.ts'
+import type { Manifest } from '../model/manifest.ts'
+import { mayRouteRequests } from '../specs/routes/policies.ts'
+import { unmodelledSettingsOnRoute } from '../specs/routes/route-settings.ts'
+import { hostMistake } from '../specs/traffic/hosts.ts'
+
+function isServed(world: World, source: TrafficSource): boolean {
+  const { successes, failures } = testRequests(world, { ...source, rate: 0 })
+  return successes > 0 && failures.length === 0
+}
+
+export const answersUsers = (world: World, source: TrafficSource): boolean =>
+  (source.from !== undefined || !hostMistake(world, source.url, undefined)) && isServed(world, source)
+
+/** Undefined if no Pod of the workload runs, as for a CronJob. */
+export function answersWorkload(world: World, workload: string, namespace: string, url: string): boolean | undefined {
+  if (hostMistake(world, url, namespace)) return false
+  const pods = listObjects(storeOf(world), 'pods', namespace) as readonly Pod[]
+  const pod = pods.find((one) => workloadOf(one) === workload && one.status?.phase === 'Running')
+  const labels = Object.entries(pod?.metadata.labels ?? {}).map((label) => label.join('='))
+  return labels.length === 0 ? undefined : isServed(world, testSourceOf(url, labels.join(',')))
+}
+
+/** The containers that receive the requests of a source, or the calls that those cause. The first to receive them comes first. */
+export const serversOf = (world: World, source: TrafficSource): readonly Listener[] =>
+  hopsOf(world, source).flatMap((hop) => (hop.type === 'server' ? hop.listener : []))
+
+export const workloadAt = ({ record }: Listener): string => workloadOf(record.pod)
+
+/** With any of these, an expectation on the source cannot hold. */
+export const unmodelledSettingsOf = (
+  world: World,
+  source: TrafficSource,
+  manifests: readonly Manifest[],
+): readonly UnmodelledSetting[] =>
+  unmodelledSettingsOnRoute(world, source, {
+    initial: world,
+    sources: [source],
+    policies: manifests.filter(mayRouteRequests),
+  })

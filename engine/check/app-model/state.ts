@@ -1,0 +1,144 @@
+/** Infers which containers keep data, and which workloads need a quorum. */
+import type { PersistentVolumeClaim, StatefulSet, VolumeMount } from '../../api/types.generated.ts'
+import { normalizePath } from '../../images/file-tree.ts'
+import { imageNameOf, knownImageOf } from '../../images/products/recognize.ts'
+import { traitsOf } from '../../images/products/traits.ts'
+import type { ImageRule } from '../../images/registry/image-settings.ts'
+import { volumesBelowMounts } from '../../images/registry/image-volumes.ts'
+import type { DataStore, Quorum } from '../model/application-model.ts'
+import type { ManifestIndex } from '../model/inventory.ts'
+import { isBatchWorkload } from '../model/workload.ts'
+import { serverImageOf } from '../rules/lints/image-knowledge.ts'
+import type { Member } from './members.ts'
+
+interface Mounted {
+  readonly mount: VolumeMount
+  readonly medium: DataStore['medium']
+}
+
+/** The directory of a store that mounts nothing, and whose image is not known. */
+export const UNKNOWN_DIRECTORY = '/data'
+
+const DATA_WORD = /(?:^|[/_.-])(?:data|datadir|db|database|storage|uploads?|wal|journal)(?:$|[/_.-])/
+const SCRATCH_WORD =
+  /\/etc\b|cache|te?mp\b|scratch|\blogs?\b|\brun\b|sock|conf|secret|cert|\btls\b|shared|static|plugin|istio/
+
+/** These products often hold only what can be rebuilt or may be lost. */
+const DISPOSABLE_PRODUCT = /^(?:redis|grafana|prometheus|alertmanager|loki)$/
+
+const isWithin = (path: string, directory: string): boolean =>
+  `${normalizePath(path)}/`.startsWith(`${normalizePath(directory)}/`)
+
+/** Volumes that a program cannot write, such as a ConfigMap, are left out. The deepest mount comes first. */
+function writableMountsOf({ owner, spec }: Member): readonly Mounted[] {
+  const templates = (owner.object as StatefulSet).spec?.volumeClaimTemplates ?? []
+  const mounted = (spec.volumeMounts ?? []).flatMap((mount): readonly Mounted[] => {
+    if (mount.readOnly) return []
+    if (templates.some(({ metadata }) => metadata?.name === mount.name)) return [{ mount, medium: 'claim' }]
+    const volume = owner.spec.volumes?.find(({ name }) => name === mount.name)
+    if (!volume || volume.configMap || volume.secret || volume.projected || volume.downwardAPI) return []
+    if (volume.hostPath) return [{ mount, medium: 'hostPath' }]
+    // A generic ephemeral volume is deleted with its Pod, and a volume without a source is an emptyDir.
+    const isDeletedWithPod = volume.emptyDir || volume.ephemeral || Object.keys(volume).length === 1
+    return [{ mount, medium: isDeletedWithPod ? 'emptyDir' : 'claim' }]
+  })
+  return mounted.toSorted((one, other) => other.mount.mountPath.length - one.mount.mountPath.length)
+}
+
+function mountHolding({ spec }: Member, mounts: readonly Mounted[], directory: string): Mounted | undefined {
+  const inside = mounts.find(({ mount }) => isWithin(mount.mountPath, directory))
+  // The runtime puts an anonymous volume at an image's VOLUME, which hides a mount above it.
+  const isHidden = volumesBelowMounts(serverImageOf(spec)?.volumes ?? [], spec).some((one) => isWithin(directory, one))
+  return (isHidden ? undefined : mounts.find(({ mount }) => isWithin(directory, mount.mountPath))) ?? inside
+}
+
+/** Such a claim is a file system for all replicas, so it does not make one of them a store. */
+function isSharedClaim({ owner }: Member, { mount }: Mounted, index: ManifestIndex): boolean {
+  const volume = owner.spec.volumes?.find(({ name }) => name === mount.name)
+  if (!volume) return false
+  const name = volume.persistentVolumeClaim?.claimName
+  const claim = index.find<PersistentVolumeClaim>('PersistentVolumeClaim', owner.namespace, name ?? '')
+  return name === undefined || claim?.object.spec?.accessModes?.includes('ReadWriteMany') === true
+}
+
+/** The mount that looks most like a data directory. `isServer`: the container is known to keep data somewhere. */
+function likelyDataMount(member: Member, isServer: boolean, index: ManifestIndex): Mounted | undefined {
+  const mounts = writableMountsOf(member)
+  const textOf = ({ mount }: Mounted): string => `${mount.name}/${mount.mountPath}`.toLowerCase()
+  const looksLikeData = (one: Mounted): boolean =>
+    (DATA_WORD.test(textOf(one)) || (isServer && one.mount.mountPath.startsWith('/var/lib/'))) &&
+    !SCRATCH_WORD.test(textOf(one))
+  const claims = mounts.filter((one) => one.medium === 'claim' && (isServer || !isSharedClaim(member, one, index)))
+  if (claims.length > 0) return claims.find(looksLikeData) ?? claims[0]
+  // An agent on each node reads the node's files, and what an init container fills is filled again in each new Pod.
+  const isFilled = ({ mount }: Mounted): boolean =>
+    (member.owner.spec.initContainers ?? []).some(({ volumeMounts }) =>
+      volumeMounts?.some(({ name }) => name === mount.name),
+    )
+  const isOwn = (one: Mounted): boolean => member.isFirst && member.owner.kind !== 'DaemonSet' && !isFilled(one)
+  return mounts.find((one) => one.medium !== 'claim' && looksLikeData(one) && (isServer || isOwn(one)))
+}
+
+function storeAt(member: Member, directory: string, mounted: Mounted | undefined, isGuess: boolean): DataStore {
+  const { owner, workload, spec, path } = member
+  const volume = (owner.spec.volumes ?? []).findIndex(({ name }) => name === mounted?.mount.name)
+  const field = volume < 0 ? path : [...owner.specPath, 'volumes', volume]
+  const place = owner.manifest.placeOf(field.map(String))
+  return { workload, container: spec.name, directory, medium: mounted?.medium ?? 'container', isGuess, place }
+}
+
+type Traits = ReturnType<typeof traitsOf>
+
+const settingsOf = ({ spec: { command = [], args = [] } }: Member): string => [...command, ...args].join(' ')
+
+function certainlyKeepsData(member: Member, { stated, product, keepsData }: Traits): boolean {
+  const mayBeLost = DISPOSABLE_PRODUCT.test(product?.profile.words[0] ?? '')
+  const isDisposable = mayBeLost && !/appendonly\W+yes/.test(settingsOf(member))
+  // With a command of its own, the image of a database may run only a client.
+  const isServer = keepsData === true && product?.by === 'repository' && !member.spec.command
+  return Boolean(stated.keepsData) || (isServer && !isDisposable)
+}
+
+/** The directory that a rule states, or that the image has, unless the container's settings may move the data to `likely`. */
+function storeInKnownDirectory(member: Member, traits: Traits, likely: Mounted | undefined): DataStore | undefined {
+  const { spec, isFirst } = member
+  const isStated = typeof traits.stated.keepsData === 'string'
+  const variable = isStated ? undefined : knownImageOf(spec.image ?? '')?.data?.variable
+  const directory = spec.env?.findLast(({ name }) => name === variable)?.value ?? traits.dataDirectory
+  if (!directory?.startsWith('/')) return undefined
+  const mounts = writableMountsOf(member)
+  const holding = mountHolding(member, mounts, directory)
+  const isCertain = certainlyKeepsData(member, traits)
+  const hasSettings = settingsOf(member) !== '' || spec.envFrom || (spec.volumeMounts ?? []).length > mounts.length
+  const isUsed = holding || isStated || (!(likely && hasSettings) && (isFirst || isCertain))
+  return isUsed ? storeAt(member, directory, holding, !isCertain) : undefined
+}
+
+export function storeOf(member: Member, rules: readonly ImageRule[], index: ManifestIndex): DataStore | undefined {
+  const traits = traitsOf(member.spec, rules)
+  const { stated, keepsData } = traits
+  if (keepsData === false || isBatchWorkload(member.owner)) return undefined
+  const likely = likelyDataMount(member, keepsData === true, index)
+  const known = storeInKnownDirectory(member, traits, likely)
+  if (known) return known
+  if (likely) return storeAt(member, likely.mount.mountPath, likely, !certainlyKeepsData(member, traits))
+  // A proxy or a connection pooler has the port of its server.
+  const isProxy = !member.isFirst || /proxy|bouncer|pool|router/.test(imageNameOf(member.spec))
+  if (!keepsData || (isProxy && !stated.keepsData)) return undefined
+  return storeAt(member, UNKNOWN_DIRECTORY, undefined, !stated.keepsData)
+}
+
+const CONSENSUS_WORD = /\braft\b|quorum|initial.cluster|sentinel|bootstrap.expect|galera|paxos/i
+
+export function quorumOf({ owner, workload, spec, isFirst }: Member, rules: readonly ImageRule[]): Quorum | undefined {
+  const { stated, product, needsQuorum } = traitsOf(spec, rules)
+  const { replicas: members, kind, manifest } = owner
+  if (needsQuorum === false || members < 2 || isBatchWorkload(owner)) return undefined
+  const settings = JSON.stringify([spec.name, spec.command, spec.args, spec.ports, spec.env?.map(({ name }) => name)])
+  const isNamed = needsQuorum === true && isFirst && product?.by !== 'port'
+  const isSuggested = (needsQuorum !== undefined && isFirst) || CONSENSUS_WORD.test(settings.replaceAll('_', ' '))
+  if (!stated.needsQuorum && !isNamed && !(isSuggested && kind === 'StatefulSet' && members >= 3)) return undefined
+  const isGuess = !stated.needsQuorum && !(isNamed && product?.by === 'repository' && kind === 'StatefulSet')
+  const place = manifest.placeOf(['spec', 'replicas'])
+  return { workload, members, needed: Math.floor(members / 2) + 1, isGuess, place }
+}

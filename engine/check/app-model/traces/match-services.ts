@@ -1,0 +1,59 @@
+/** Finds the container that recorded the spans of each traced service. */
+import type { Container } from '../../../api/types.generated.ts'
+import type { ManifestIndex } from '../../model/inventory.ts'
+import type { TracedService } from '../../model/traces.ts'
+import type { Workload } from '../../model/workload.ts'
+
+export interface ServiceMatch {
+  readonly service: TracedService
+  readonly workload: Workload
+  readonly container: Container
+}
+
+/** The Downward API often passes on a label: `metadata.labels['app']`. */
+function variableOf({ labels }: Workload, { env = [] }: Container, name: string): string | undefined {
+  const variable = env.findLast((one) => one.name === name)
+  const path = variable?.valueFrom?.fieldRef?.fieldPath
+  return variable?.value ?? Object.entries(labels).find(([key]) => path === `metadata.labels['${key}']`)?.[1]
+}
+
+const declaredName = (workload: Workload, container: Container): string | undefined =>
+  variableOf(workload, container, 'OTEL_SERVICE_NAME') ??
+  /(?:^|,)\s*service\.name=([^,\s]+)/.exec(variableOf(workload, container, 'OTEL_RESOURCE_ATTRIBUTES') ?? '')?.[1]
+
+/** `CartService` and `cart` have the same stem. */
+const stemOf = (name: string): string => name.toLowerCase().replace(/[^a-z\d]|(service|svc)$/g, '')
+
+/** The most reliable comes first. A service that names its workload is not matched by a similar name. */
+function testsFor({ name, workloadName }: TracedService): readonly ((workload: Workload) => boolean)[] {
+  const declaresName = (workload: Workload): boolean =>
+    workload.spec.containers.some((container) => declaredName(workload, container) === name)
+  if (workloadName !== undefined) return [(workload) => workload.name === workloadName, declaresName]
+  return [
+    declaresName,
+    (workload) => workload.name === name || `${workload.name}.${workload.namespace}` === name,
+    ({ labels }) => labels['app.kubernetes.io/name'] === name || labels.app === name,
+    (workload) => stemOf(workload.name) === stemOf(name),
+  ]
+}
+
+function containerOf(service: TracedService, workload: Workload): Container | undefined {
+  const { containers } = workload.spec
+  return (
+    containers.find(({ name }) => name === service.container) ??
+    containers.find((container) => declaredName(workload, container) === service.name) ??
+    containers.find(({ name }) => name === service.name || name === workload.name) ??
+    containers[0]
+  )
+}
+
+/** Undefined if no workload fits, or if several fit equally well. Manifests in `default` may be deployed to any namespace. */
+export function matchService(service: TracedService, { workloads }: ManifestIndex): ServiceMatch | undefined {
+  const scopes = service.namespace
+    ? [service.namespace, 'default'].map((name) => workloads.filter(({ namespace }) => namespace === name))
+    : [workloads]
+  const candidates = scopes.flatMap((scope) => testsFor(service).map((test) => scope.filter(test)))
+  const [workload, rival] = candidates.find((found) => found.length > 0) ?? []
+  const container = workload && !rival ? containerOf(service, workload) : undefined
+  return workload && container && { service, workload, container }
+}

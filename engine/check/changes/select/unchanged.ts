@@ -1,0 +1,188 @@
+/**
+ * Decides whether a change can affect an application: through its objects, its deployment options or its dependencies.
+ * A GitOps object is a Flux Kustomization or HelmRelease, or an Argo CD Application or ApplicationSet.
+ *
+ * A chart that uses `lookup`, `.Release.Revision`, random functions or the time can render the same objects and still upgrade differently.
+ * Any change to its files or values therefore counts.
+ */
+
+import { lazy, memoize, memoizeWithDependency, optimizationsEnabled } from '../../../std/cache.ts'
+import { isMap, jsonEquals } from '../../../std/json-value.ts'
+import { NO_NODES, startCluster } from '../../deploy/apply/start.ts'
+import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'
+import { isCreatedNamespace } from '../../load/argocd/sync-steps.ts'
+import { referenceFinder } from '../../load/files/kustomize-references.ts'
+import { kustomizationFile } from '../../load/files/source-folders.ts'
+import type { Application } from '../../model/application.ts'
+import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import type { Outline } from '../../model/outline.ts'
+import { join } from '../../model/paths.ts'
+import { stableMessage } from '../../model/stable-text.ts'
+import { haveSameBytes, isSameData } from '../../queries/same-data.ts'
+import { dependenciesOf, gitOpsObjectInputsOf, settingsAndSchemasOf } from './dependencies.ts'
+import { objectKey } from './pairs.ts'
+import { missingObjectCausesOf } from './unrendered.ts'
+
+/** An application in one revision. */
+export interface ApplicationVersion {
+  readonly application: Application
+  readonly options: ApplicationOptions
+  readonly files: FileTree
+}
+
+const sortedObjects = (manifests: readonly Manifest[]): readonly unknown[] =>
+  manifests
+    .map((one) => ({ key: objectKey(one), object: one.object }))
+    .sort((one, other) => (one.key < other.key ? -1 : Number(one.key > other.key)))
+
+/** These fields of a GitOps object say what is rendered and when, and not how it is applied. */
+const RENDERING_FIELDS =
+  /^(interval|retryInterval|dependsOn|path|sourceRef|sources?|chart|chartRef|values|valuesFrom|patches|images|components|postBuild|info)$/
+
+function deliveryOptionsOf({ delivery, deployedBy, manifests }: Application): readonly unknown[] {
+  const { spec } = deployedBy?.object ?? {}
+  const { name, namespace, storageNamespace, chartName } = delivery?.release ?? {}
+  return [
+    [delivery?.tool, name, namespace, storageNamespace, chartName],
+    // Helm deletes a CRD that moves from templates/ to crds/.
+    delivery?.release?.contentsOf(manifests).crds.map(objectKey).sort(),
+    Object.fromEntries(Object.entries(isMap(spec) ? spec : {}).filter(([field]) => !RENDERING_FIELDS.test(field))),
+  ]
+}
+
+const SEED = 1
+
+const emptyCluster = lazy(() => startCluster(NO_NODES, SEED).world)
+
+/** An upgrade has hooks and branches that an installation lacks. What a branch behind `lookup` renders is not known without a cluster. */
+function haveSameUpgrade({ delivery: old }: Application, { delivery: next }: Application): boolean {
+  if (!old?.render || !next?.render) return !old?.render && !next?.render
+  // `renderInputs.values` holds the files of the chart as well as its values. `readsCluster` means that a template calls `lookup`.
+  const oldInputs = old.renderInputs
+  const newInputs = next.renderInputs
+  if (jsonEquals(oldInputs?.values, newInputs?.values)) return true
+  if (oldInputs?.readsCluster || newInputs?.readsCluster) return false
+  // An upgrade that runs has the next revision number, another time and new random values, so equal templates may give other objects.
+  const runsUpgrade = !jsonEquals(oldInputs?.upgradeTriggers, newInputs?.upgradeTriggers)
+  if (runsUpgrade && next.release?.inputs.has('revision')) return false
+  const before = old.render('upgrade', emptyCluster())
+  // Another attempt draws other random values.
+  const attempt = runsUpgrade ? 1 : 0
+  const after = next.render('upgrade', emptyCluster(), attempt)
+  return (
+    jsonEquals(sortedObjects(before.manifests), sortedObjects(after.manifests)) &&
+    jsonEquals(before.findings.map(stableMessage), after.findings.map(stableMessage))
+  )
+}
+
+/** Symbolic links may form a loop. */
+const MAX_DEPTH = 12
+
+export function haveSameFiles(old: FileTree, next: FileTree, path: string, depth = 0): boolean {
+  if (isFile(old, path) && isFile(next, path)) return haveSameBytes(old.read(path), next.read(path))
+  if (!isFolder(old, path) || !isFolder(next, path)) return !old.stat(path) === !next.stat(path)
+  const names = [...new Set([...sortedNames(old, path), ...sortedNames(next, path)])].filter((name) => name !== '.git')
+  return depth < MAX_DEPTH && names.every((name) => haveSameFiles(old, next, join(path, name), depth + 1))
+}
+
+/** Flux also builds the kustomizations below a folder that has none. */
+export function kustomizationsIn(files: FileTree, path: string, depth = 0): readonly string[] {
+  if (!isFolder(files, path) || depth >= MAX_DEPTH) return []
+  if (kustomizationFile(files, path)) return [path]
+  return sortedNames(files, path)
+    .filter((name) => name !== '.git')
+    .flatMap((name) => kustomizationsIn(files, join(path, name), depth + 1))
+}
+
+const referencesIn = memoize(referenceFinder)
+
+/** The files from which the missing objects would have come. The file of a GitOps object may hold other GitOps objects too. */
+function sourcePathsOf({ application, files }: ApplicationVersion): readonly string[] {
+  const { path, deployedBy } = application
+  if (path === deployedBy?.place.file) return []
+  const references = application.type === 'kustomize' ? kustomizationsIn(files, path).flatMap(referencesIn(files)) : []
+  const present = references.filter(({ state }) => state === 'present').map((one) => one.path)
+  return application.type === 'manifests' && !deployedBy
+    ? missingObjectCausesOf(application).map(({ place }) => place.file)
+    : [path, ...present]
+}
+
+/** Many applications share a base or a chart. */
+const comparedPaths = memoizeWithDependency((_old: FileTree, _next: FileTree) => new Map<string, boolean>())
+
+function haveSameSourceFiles(before: ApplicationVersion, after: ApplicationVersion): boolean {
+  const known = comparedPaths(before.files, after.files)
+  const paths = [...sourcePathsOf(after), ...(after.application.chartValues?.files ?? [])]
+  return paths.every((path) => {
+    if (!known.has(path)) known.set(path, haveSameFiles(before.files, after.files, path))
+    return known.get(path)
+  })
+}
+
+/** A deferred source may fail when it is rendered, and would then depend on every file in its folders. */
+const mayBeDeferred = ({ outline, manifests, unchangedResult }: Application): boolean =>
+  unchangedResult?.lacksObjects ?? (outline !== undefined && manifests.every(isCreatedNamespace))
+
+/** What was not rendered is unchanged only if everything that it would be rendered from is. */
+function haveSameOmissions(before: ApplicationVersion, after: ApplicationVersion): boolean {
+  const old = missingObjectCausesOf(before.application)
+  const next = missingObjectCausesOf(after.application)
+  if (old.length !== next.length) return false
+  if (next.length === 0) return !mayBeDeferred(after.application) || haveSameSourceFiles(before, after)
+  return (
+    jsonEquals(
+      gitOpsObjectInputsOf(before.application, before.options),
+      gitOpsObjectInputsOf(after.application, after.options),
+    ) &&
+    jsonEquals(before.application.chartValues, after.application.chartValues) &&
+    haveSameSourceFiles(before, after)
+  )
+}
+
+const haveSameObjects = ({ manifests: old }: Application, { manifests: next }: Application): boolean =>
+  old === next || jsonEquals(sortedObjects(old), sortedObjects(next))
+
+const areEqualInOrder = memoizeWithDependency(
+  (old: readonly Manifest[], next: readonly Manifest[]) =>
+    old === next ||
+    (old.length === next.length && old.every(({ object }, index) => jsonEquals(object, next[index]!.object))),
+)
+
+const surroundingsOf = ({ environment, peers, neighbours }: ApplicationOptions): readonly (readonly Manifest[])[] => [
+  environment.existing,
+  peers?.inventory.allManifests() ?? [],
+  neighbours?.allManifests() ?? [],
+]
+
+/** In an environment that the change does not reach, no reference needs to be followed. */
+function haveSameDependencies(before: ApplicationVersion, after: ApplicationVersion): boolean {
+  const next = surroundingsOf(after.options)
+  const isOutOfReach =
+    optimizationsEnabled() &&
+    areEqualInOrder(before.application.manifests, after.application.manifests) &&
+    surroundingsOf(before.options).every((old, index) => areEqualInOrder(old, next[index]!))
+  const describe = isOutOfReach ? settingsAndSchemasOf : dependenciesOf
+  return jsonEquals(describe(before.application, before.options), describe(after.application, after.options))
+}
+
+const inputsOf = ({ deferred, otherInputs }: Outline): unknown => [deferred.map(({ inputs }) => inputs), otherInputs]
+
+const haveSameInputs = memoizeWithDependency((old: Outline, next: Outline) => isSameData(inputsOf(old), inputsOf(next)))
+
+/** Also true if both are rendered in full. */
+const haveSameOutline = ({ outline: old }: Application, { outline: next }: Application): boolean =>
+  old === next || (old !== undefined && next !== undefined && haveSameInputs(old, next))
+
+/**
+ * A dump does not show all that was deployed, so it cannot prove that nothing changes. Only a base from a dump has
+ * `copiedFromNewRevision`.
+ */
+export const isUnaffected = (before: ApplicationVersion, after: ApplicationVersion): boolean =>
+  before.application.copiedFromNewRevision === undefined &&
+  haveSameOutline(before.application, after.application) &&
+  haveSameObjects(before.application, after.application) &&
+  jsonEquals(deliveryOptionsOf(before.application), deliveryOptionsOf(after.application)) &&
+  haveSameOmissions(before, after) &&
+  haveSameDependencies(before, after) &&
+  haveSameUpgrade(before.application, after.application)

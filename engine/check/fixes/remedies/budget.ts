@@ -1,0 +1,75 @@
+/**
+ * The remedies that add a PodDisruptionBudget, or relax one that blocks evictions. A proposal is a change that the
+ * search for a fix may try. `addresses` says for which symptoms of a failed scenario it is tried, and for a Check,
+ * lower ranks are tried first.
+ */
+
+import { type JsonObject, jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { addObject, setField } from '../../model/remedy.ts'
+import type { Workload } from '../../model/workload.ts'
+import { budgetsOf } from './related-objects.ts'
+import { isLint, type Proposal, type Target } from './remedy.ts'
+import { stateOf } from './single-instance.ts'
+
+function budgetFor({ manifest: { object }, name }: Workload): JsonObject {
+  const { namespace, labels } = jsonMapAt(object, 'metadata')
+  return {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name, ...(namespace ? { namespace } : {}), ...(labels ? { labels } : {}) },
+    spec: { maxUnavailable: 1, selector: jsonMapAt(object, 'spec', 'selector') },
+  }
+}
+
+function newBudget({ workload, index }: Target): readonly Proposal[] {
+  if (index.find('PodDisruptionBudget', workload.namespace, workload.name)) return []
+  return [
+    {
+      remedy: 'budget',
+      summary: 'add a PodDisruptionBudget with maxUnavailable: 1',
+      changes: [addObject(budgetFor(workload), workload.manifest)],
+      addresses: (symptom) => symptom.type === 'missing-budget' || isLint(symptom, 'no-budget'),
+      rank: 0,
+    },
+  ]
+}
+
+/** With fewer replicas, a store loses its majority or its only copy when one Pod is evicted. */
+const SMALLEST_QUORUM_WITH_SPARE = 3
+
+const QUORUM_CAVEAT =
+  'The simulation cannot show that a program that holds data keeps its quorum while one of its Pods is evicted.'
+
+/** The workloads with data of their own whose Pods the budget selects. It may select several workloads. */
+const storesProtectedBy = (manifest: Manifest, target: Target): readonly Workload[] =>
+  target.index.workloads.filter((workload) => {
+    const other = { ...target, workload }
+    return workload.spec.containers && budgetsOf(other).some((one) => one.manifest === manifest) && stateOf(other)
+  })
+
+export function budget(target: Target): readonly Proposal[] {
+  if (target.workload.kind === 'DaemonSet') return []
+  const [existing, ...others] = budgetsOf(target)
+  if (!existing) return newBudget(target)
+  if (others.length > 0 || existing.object.spec?.maxUnavailable === 1) return []
+  const { manifest, name } = existing
+  const stores = storesProtectedBy(manifest, target)
+  if (stores.some(({ replicas }) => replicas < SMALLEST_QUORUM_WITH_SPARE)) return []
+  const hasMinimum = jsonAtPath(manifest.object, 'spec', 'minAvailable') !== undefined
+  return [
+    {
+      remedy: 'budget',
+      summary: `set maxUnavailable: 1 in PodDisruptionBudget "${name}"`,
+      changes: [
+        setField(manifest, ['spec', 'maxUnavailable'], 1),
+        ...(hasMinimum ? [setField(manifest, ['spec', 'minAvailable'], undefined)] : []),
+      ],
+      // With one Pod, a relaxed budget would let a drain take the workload down.
+      addresses: (symptom) =>
+        symptom.type === 'missing-budget' || (symptom.type === 'strict-budget' && symptom.expectedPods > 1),
+      rank: 1,
+      ...(stores.length > 0 && { caveat: QUORUM_CAVEAT }),
+    },
+  ]
+}

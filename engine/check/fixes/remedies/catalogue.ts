@@ -1,0 +1,54 @@
+/**
+ * Lists the remedies that may be tried on each workload. A remedy is a change that may fix a failure, such as a second
+ * replica, and a symptom is the cause of that failure. Remedies with the same slot change the same fields, and so
+ * exclude each other.
+ */
+import { indexManifests } from '../../model/inventory.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { hasRollouts } from '../../model/workload.ts'
+import { budget } from './budget.ts'
+import { gracePeriod } from './grace-period.ts'
+import { preStopSleep } from './pre-stop-sleep.ts'
+import { readinessProbe } from './readiness-probe.ts'
+import { type Remedy, type RemedySettings, type Target, titleOfTarget } from './remedy.ts'
+import { autoscaledReplicas, moreReplicas } from './replicas.ts'
+import { whyLeftAlone } from './single-instance.ts'
+import { spreading } from './spreading.ts'
+import { strategy } from './strategy.ts'
+
+/** Of two remedies that address a symptom, the earlier is tried first. */
+const CATALOGUE = [
+  strategy,
+  moreReplicas,
+  autoscaledReplicas,
+  budget,
+  spreading,
+  readinessProbe,
+  gracePeriod,
+  preStopSleep,
+]
+
+export function targetsIn(manifests: readonly Manifest[], settings: RemedySettings): readonly Target[] {
+  const index = indexManifests(manifests)
+  return index.workloads
+    .filter((one) => hasRollouts(one) && one.spec.containers)
+    .map((workload) => ({ workload, index, settings }))
+}
+
+function allRemediesFor(target: Target): readonly Remedy[] {
+  if (whyLeftAlone(target)) return []
+  const workload = titleOfTarget(target)
+  return CATALOGUE.flatMap((propose) => propose(target)).map(({ container = '', ...proposal }) => ({
+    ...proposal,
+    workload,
+    slot: `${workload} ${proposal.remedy} ${container}`,
+  }))
+}
+
+const isSkipped = ({ settings }: Target, { remedy }: Remedy): boolean => settings.skipped?.includes(remedy) === true
+
+export const remediesFor = (target: Target): readonly Remedy[] =>
+  allRemediesFor(target).filter((one) => !isSkipped(target, one))
+
+export const skippedRemediesFor = (target: Target): readonly Remedy[] =>
+  allRemediesFor(target).filter((one) => isSkipped(target, one))

@@ -1,0 +1,307 @@
+/**
+ * Searches for the remedies with which a Check holds. Its counterexample suggests the first sets, and ever stronger
+ * ones follow. The first set that passes then loses every remedy that it does not need, changes to better remedies, and
+ * gains what a slow start needs. A remedy is a change such as a second replica, and a higher rank means a stronger one.
+ * Remedies with the same slot change the same fields, so a set has only one of them. A slow start is an assumed
+ * start-up time for a container whose real one is unknown.
+ */
+import type { ImageRule } from '../../../images/registry/image-settings.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { distinctBy, unique } from '../../../std/lists.ts'
+import type { CheckBrokenCause } from '../../findings/checks/check-broken.ts'
+import type { CheckResult, Counterexample } from '../../model/check-result.ts'
+import type { FixEffect, RemedyName, Unfixed } from '../../model/fix-result.ts'
+import { indexManifests } from '../../model/inventory.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import type { ObjectChange } from '../../model/remedy.ts'
+import { remediesFor, targetsIn } from '../remedies/catalogue.ts'
+import { declinedFor } from '../remedies/declined.ts'
+import { wasDownAtViolation } from '../remedies/down-at-violation.ts'
+import type { Remedy, RemedySettings, Target } from '../remedies/remedy.ts'
+import { leadsOf } from '../remedies/violation-leads.ts'
+import { bestSoFar } from './best-so-far.ts'
+import { brokenExpectationsOf, newProblems, type Problem, problemsOfCheck, problemText } from './problems.ts'
+import {
+  changesOf,
+  type Minimized,
+  type RemedySet,
+  remediedTargets,
+  type SearchOutcome,
+  type SlowStartOutcome,
+  seedsFrom,
+} from './search-outcome.ts'
+import { instantStartCaveat, rulesWithSlowStarts, type SlowStart, slowStartCaveat, slowStartsOf } from './slow-start.ts'
+
+/** The input of the search for the remedies of one Check. */
+export interface CheckSearch {
+  readonly manifests: readonly Manifest[]
+  readonly seed: number
+  readonly settings: RemedySettings
+  /** The result without remedies. */
+  readonly before: CheckResult
+  /** The image rules of the Check, and then those of the Config. */
+  readonly images: readonly ImageRule[]
+  /** The `match` of each rule to which a step gives a start-up time. */
+  readonly timedInSteps: readonly string[]
+  /**
+   * Runs the whole Check, or only the given counterexample. Returns a reason if the changes cannot be tested.
+   * @param images Replaces all image rules.
+   */
+  readonly simulate: (
+    changes: readonly ObjectChange[],
+    seed: number,
+    only?: Counterexample,
+    images?: readonly ImageRule[],
+  ) => CheckResult | string
+  readonly onBest?: ((text: string) => void) | undefined
+}
+
+/** A trial is a replay of a counterexample, or the whole Check with one seed. No set is begun after this many of each. */
+const MAX_TRIALS = { replays: 80, wholeChecks: 24 }
+
+const HIGHEST_RANK = 3
+
+/** The remedies of the likeliest lead of its violation. */
+function suggestedBy({ before, manifests, settings }: CheckSearch): readonly RemedyName[] {
+  const violation = before.findings.find(({ cause }) => cause.type === 'expectation-violated')
+  const [lead] = violation
+    ? leadsOf(violation.cause as CheckBrokenCause, targetsIn(manifests, settings), indexManifests(manifests))
+    : []
+  return lead?.remedies ?? []
+}
+
+/** For each slot, the first remedy of the highest rank up to `limit`. */
+function upToRank(catalogue: RemedySet, limit: number): RemedySet {
+  const allowed = catalogue.filter(({ rank }) => rank !== undefined && rank <= limit)
+  return [...groupBy(allowed, ({ slot }) => slot).values()].flatMap((same) => same.slice(-1))
+}
+
+const keyOf = (set: RemedySet): string => set.map(({ slot, summary }) => slot + summary).join('\n')
+
+/** The sets without replicas are for a cluster or a quota that has no room for them. */
+function candidateSets(catalogue: RemedySet, suggested: readonly RemedyName[]): readonly RemedySet[] {
+  const ranked = Array.from({ length: HIGHEST_RANK + 1 }, (_item, rank) => upToRank(catalogue, rank))
+  const sets = [
+    upToRank(catalogue, 0).filter(({ remedy }) => suggested.includes(remedy)),
+    ...ranked.flatMap((set) => [set, set.filter(({ remedy }) => remedy !== 'replicas')]),
+    ...ranked.flatMap((set) => [...groupBy(set, ({ remedy }) => remedy).values()]),
+  ]
+  return distinctBy(sets, keyOf).filter((set) => set.length > 0)
+}
+
+interface Judge {
+  /** The result with the first seed, if the set passes. */
+  readonly passing: (set: RemedySet) => CheckResult | undefined
+  readonly isExhausted: () => boolean
+  readonly count: () => number
+  /** What went wrong with a set, other than a violation. */
+  readonly obstacles: ReadonlySet<string>
+}
+
+function judgeOf({ before, seed: firstSeed, simulate, onBest }: CheckSearch): Judge {
+  const offer = bestSoFar(onBest)
+  const known = problemsOfCheck(before)
+  const counts = { replays: 0, wholeChecks: 0 }
+  const obstacles = new Set<string>()
+  const verdicts = new Map<string, CheckResult | undefined>()
+  let { counterexample } = before
+  const isBroken = (result: CheckResult | string): boolean =>
+    typeof result !== 'string' && brokenExpectationsOf(result).length > 0
+  const wholeCheck = (set: RemedySet, seed: number): CheckResult | undefined => {
+    counts.wholeChecks++
+    const result = simulate(changesOf(set), seed)
+    if (typeof result === 'string') return void obstacles.add(result)
+    counterexample = result.counterexample ?? counterexample
+    const problems = problemsOfCheck(result)
+    const added: readonly Problem[] = isBroken(result) ? [] : newProblems(problems, known)
+    if (added[0]) obstacles.add(`the remedies bring a new problem: ${problemText(added[0])}`)
+    return added.length === 0 && !problems.some(({ isFailure }) => isFailure) ? result : undefined
+  }
+  const judge = (set: RemedySet): CheckResult | undefined => {
+    // The replay can only reject a set. It names Pods, which a changed template renames, so it may test nothing.
+    if (counterexample) counts.replays++
+    if (counterexample && isBroken(simulate(changesOf(set), counterexample.seed, counterexample))) return undefined
+    const [first, second] = seedsFrom(firstSeed)
+    offer(set, 1, 'not verified yet')
+    const result = wholeCheck(set, first)
+    if (result) offer(set, 0, 'the Check holds with one seed')
+    // The set must pass with both seeds, and the result with the first is returned.
+    return result && wholeCheck(set, second) && result
+  }
+  return {
+    passing(set) {
+      if (set.length > 0 && !verdicts.has(keyOf(set))) verdicts.set(keyOf(set), judge(set))
+      return verdicts.get(keyOf(set))
+    },
+    isExhausted: () => counts.replays >= MAX_TRIALS.replays || counts.wholeChecks >= MAX_TRIALS.wholeChecks,
+    count: () => counts.replays + counts.wholeChecks,
+    obstacles,
+  }
+}
+
+/** Smaller sets and sets with a milder remedy, beginning with those that drop the most. */
+function* simplerSets(set: RemedySet, catalogue: RemedySet): Generator<RemedySet> {
+  const byWorkload = [...groupBy(set, ({ workload }) => workload).values()]
+  const byName = [...groupBy(set, ({ remedy }) => remedy).values()]
+  const without = (dropped: RemedySet): RemedySet => set.filter((remedy) => !dropped.includes(remedy))
+  const parts = [...byWorkload, ...byName].filter((part) => part.length < set.length)
+  yield* parts
+  yield* parts.map(without)
+  yield* set.map((remedy) => without([remedy]))
+  for (const remedy of set) {
+    const milder = catalogue.filter(
+      ({ slot, rank }) => slot === remedy.slot && rank !== undefined && rank < (remedy.rank ?? 0),
+    )
+    yield* milder.map((one) => set.map((held) => (held === remedy ? one : held)))
+  }
+}
+
+function minimize(judge: Judge, set: RemedySet, catalogue: RemedySet): Minimized {
+  for (const simpler of simplerSets(set, catalogue)) {
+    if (judge.isExhausted()) return { set, isMinimal: false }
+    if (judge.passing(simpler)) return minimize(judge, simpler, catalogue)
+  }
+  return { set, isMinimal: true }
+}
+
+/** Lower is better. What the cause points to comes first, and then what needs no resources. */
+const costOf = ({ remedy }: Remedy, suggested: readonly RemedyName[]): number =>
+  (suggested.includes(remedy) ? 0 : 2) + (remedy === 'replicas' ? 1 : 0)
+
+/** Sets of the same size in which one remedy has given way to a better one for its workload, beginning with the best. */
+function betterSets(set: RemedySet, catalogue: RemedySet, suggested: readonly RemedyName[]): readonly RemedySet[] {
+  const unused = catalogue
+    .filter(({ rank, slot }) => rank !== undefined && set.every((held) => held.slot !== slot))
+    .filter(({ rank, remedy }) => rank === 0 || suggested.includes(remedy))
+    .toSorted((a, b) => costOf(a, suggested) - costOf(b, suggested))
+  return unused.flatMap((better) =>
+    set
+      .filter((held) => held.workload === better.workload && costOf(better, suggested) < costOf(held, suggested))
+      .map((worse) => set.map((held) => (held === worse ? better : held))),
+  )
+}
+
+function bestOf(judge: Judge, passing: RemedySet, catalogue: RemedySet, suggested: readonly RemedyName[]): Minimized {
+  const smallest = minimize(judge, passing, catalogue)
+  const better = betterSets(smallest.set, catalogue, suggested).find(
+    (set) => !judge.isExhausted() && judge.passing(set),
+  )
+  return better ? bestOf(judge, better, catalogue, suggested) : smallest
+}
+
+/** Adds what the set needs if its servers take time to start. If nothing achieves that, the set stays, with a caveat. */
+function withSlowStart(
+  search: CheckSearch,
+  instant: Judge,
+  catalogue: RemedySet,
+  best: Minimized,
+  starts: readonly SlowStart[],
+): SlowStartOutcome {
+  const unchanged = { ...best, assumptions: [], caveats: [], trials: 0 }
+  if (starts.length === 0) return unchanged
+  const images = rulesWithSlowStarts(search.images, starts)
+  const slow = judgeOf({
+    ...search,
+    onBest: undefined,
+    simulate: (changes, seed, only) => search.simulate(changes, seed, only, images),
+  })
+  const both: Judge = { ...slow, passing: (set) => slow.passing(set) && instant.passing(set) }
+  const additions = catalogue.filter(
+    ({ workload, slot }) =>
+      starts.some((one) => one.workload === workload) && best.set.every((held) => held.slot !== slot),
+  )
+  const probes = upToRank(additions, 0).filter(({ remedy }) => remedy === 'readiness-probe')
+  const passing = [[], probes, upToRank(additions, 0), upToRank(additions, 1)]
+    .map((added) => [...added, ...best.set])
+    .find((set) => both.passing(set))
+  if (!passing)
+    return {
+      ...unchanged,
+      caveats: [instantStartCaveat(starts, 'no remedy that was tried passes', 'the Check')],
+      trials: slow.count(),
+    }
+  return {
+    ...(passing.length === best.set.length ? best : bestOf(both, passing, catalogue, suggestedBy(search))),
+    assumptions: starts.map(({ assumption }) => assumption),
+    caveats: [slowStartCaveat(starts, 'the Check')],
+    trials: slow.count(),
+  }
+}
+
+const effectsOf = (before: CheckResult): readonly FixEffect[] =>
+  brokenExpectationsOf(before).map((expectation) => ({
+    type: 'expectation',
+    expectation,
+    before: 'broken',
+    after: 'held',
+  }))
+
+function unfixedOf(before: CheckResult, targets: readonly Target[], tried: RemedySet, judge: Judge): Unfixed {
+  const outcome = tried.length > 0 ? 'no remedy passes' : 'the catalogue has no remedy for its workloads'
+  return {
+    object: `Check ${before.name}`,
+    failing: brokenExpectationsOf(before),
+    reason: [
+      judge.isExhausted() ? `${outcome} within ${judge.count()} trials` : outcome,
+      ...judge.obstacles,
+      ...targets.flatMap(declinedFor).map(({ message }) => message),
+    ].join('; '),
+    tried: unique(
+      upToRank(
+        tried.toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0)),
+        HIGHEST_RANK,
+      ).map(({ summary }) => summary),
+    ),
+  }
+}
+
+function outcomeWith(
+  search: CheckSearch,
+  judge: Judge,
+  targets: readonly Target[],
+  catalogue: RemedySet,
+  passing: RemedySet,
+): SearchOutcome | undefined {
+  const suggested = suggestedBy(search)
+  const best = bestOf(judge, passing, catalogue, suggested)
+  const remedied = remediedTargets(targets, best.set)
+  const starts = remedied
+    .flatMap((target) => slowStartsOf(target, search.images))
+    .filter(({ given }) => !given || !search.timedInSteps.includes(given.match))
+  const { set, isMinimal, ...slow } = withSlowStart(search, judge, catalogue, best, starts)
+  const after = judge.passing(set)
+  if (!after) return undefined
+  // The finding or a slow start may call for a remedy that this fix does not use.
+  const wanted: readonly RemedyName[] = starts.length > 0 ? [...suggested, 'readiness-probe'] : suggested
+  const declined = remedied.flatMap(declinedFor).filter(({ remedy }) => remedy && wanted.includes(remedy))
+  return {
+    remedies: catalogue.filter((remedy) => set.includes(remedy)),
+    remaining: problemsOfCheck(after),
+    effects: effectsOf(search.before),
+    unfixed: [],
+    isMinimal,
+    trials: judge.count() + slow.trials,
+    assumptions: [...after.assumptions, ...slow.assumptions],
+    caveats: [...declined.map(({ message }) => `${message}.`), ...slow.caveats],
+  }
+}
+
+export function searchCheckRemedies(search: CheckSearch): SearchOutcome {
+  const { before, manifests } = search
+  const targets = targetsIn(manifests, search.settings).map((target) => ({
+    ...target,
+    mustStayUp: wasDownAtViolation(target, before),
+  }))
+  const catalogue = targets.flatMap(remediesFor)
+  const judge = judgeOf(search)
+  const tried: Remedy[] = []
+  for (const candidate of candidateSets(catalogue, suggestedBy(search))) {
+    if (judge.isExhausted()) break
+    tried.push(...candidate)
+    const outcome = judge.passing(candidate) && outcomeWith(search, judge, targets, catalogue, candidate)
+    if (outcome) return outcome
+  }
+  const unfixed = [unfixedOf(before, targets, tried, judge)]
+  const remaining = problemsOfCheck(before)
+  return { remedies: [], remaining, effects: [], unfixed, isMinimal: true, trials: judge.count(), assumptions: [] }
+}

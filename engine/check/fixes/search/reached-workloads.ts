@@ -1,0 +1,75 @@
+/**
+ * Judges the workloads that a patch reaches besides the one that it was made for, as an edit of a base reaches every overlay. No trial
+ * can show that a second copy of a program corrupts its data, so the catalogue must allow the change for each of them.
+ */
+import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
+import type { RemedyName } from '../../model/fix-result.ts'
+import { declinedFor } from '../remedies/declined.ts'
+import { budgetsOf, minReplicasOf } from '../remedies/related-objects.ts'
+import { type Target, titleOfTarget } from '../remedies/remedy.ts'
+import type { Subject, WorkloadSource } from './subject.ts'
+
+export interface ReachedWorkload {
+  readonly source: WorkloadSource
+  readonly before: Target
+  readonly after: Target
+}
+
+const budgetSpecsOf = (target: Target): JsonValue =>
+  budgetsOf(target).map(({ manifest }) => manifest.object.spec ?? null)
+
+/** What each remedy changes, for those that the catalogue withholds because they may do harm. */
+const GUARDED: Readonly<Partial<Record<RemedyName, (target: Target) => JsonValue | undefined>>> = {
+  replicas: minReplicasOf,
+  strategy: ({ workload }) => jsonAtPath(workload.manifest.object, 'spec', 'strategy'),
+  budget: budgetSpecsOf,
+}
+
+const stateOf = (target: Target): JsonValue => [
+  target.workload.manifest.object,
+  minReplicasOf(target),
+  budgetSpecsOf(target),
+]
+
+/** The workloads that differ between two states of the files. */
+export function reachedWorkloads(
+  before: readonly WorkloadSource[],
+  after: readonly WorkloadSource[],
+): readonly ReachedWorkload[] {
+  return before.flatMap((source) => {
+    const patched = after.find(({ id }) => id === source.id)?.targets() ?? []
+    const byTitle = new Map(patched.map((target) => [titleOfTarget(target), target]))
+    return source.targets().flatMap((old) => {
+      const changed = byTitle.get(titleOfTarget(old))
+      return changed && !jsonEquals(stateOf(old), stateOf(changed)) ? { source, before: old, after: changed } : []
+    })
+  })
+}
+
+/** Removing `spec.replicas` from a base suits an overlay with an autoscaler, and leaves any other with the default of one replica. */
+function lostReplicasOf({ before, after }: ReachedWorkload): string | undefined {
+  const from = minReplicasOf(before)
+  const to = minReplicasOf(after)
+  return to === 1 && from !== 1 ? `${titleOfTarget(before)} would go from ${from} replicas to 1` : undefined
+}
+
+/** Why the catalogue would not have made this change to the workload. */
+export function objectionOf(reached: ReachedWorkload, fixed: Subject): string | undefined {
+  const { source, before, after } = reached
+  const { images = [] } = before.settings
+  // What a Check requires is deliberate, even for a worker or in a stage before production. Skipped remedies are in no patch.
+  const judged: Target = fixed.type === 'check' ? { ...before, mustStayUp: true, settings: { images } } : before
+  const declined = declinedFor(judged).find(({ remedy }) => {
+    const aspectOf = remedy && GUARDED[remedy]
+    return !remedy || (aspectOf !== undefined && !jsonEquals(aspectOf(before), aspectOf(after)))
+  })
+  const reason = lostReplicasOf(reached) ?? declined?.message
+  return reason && `the patch also changes ${source.name}, where ${reason}`
+}
+
+export const reachedTitleOf = ({ source, before }: ReachedWorkload): string =>
+  `${titleOfTarget(before)} in ${source.name}`
+
+/** Whether two copies of its program now run for the first time. */
+export const getsSecondReplica = ({ before, after }: ReachedWorkload): boolean =>
+  before.workload.maxReplicas === 1 && minReplicasOf(after) > 1

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest'
+import '../../../parts/index.ts'
+import { IMAGE, service, targetOf, workload } from '../remedies/fixtures.ts'
+import { rulesWithSlowStarts, slowStartsOf } from './slow-start.ts'
+
+const startsOf = (fields = {}, port = {}, rules = []) =>
+  slowStartsOf(targetOf([workload(fields), service({ ports: [{ port: 80, ...port }] })]), rules)
+
+const side = (...ports) => ({ name: 'side', image: 'registry.example.com/side:1', ports })
+const HTTP = { name: 'http', containerPort: 81 }
+
+test.each([
+  ['the only container', ['main'], {}, {}],
+  ['not if the Service targets a name that it lacks', [], {}, { targetPort: 'http' }],
+  [
+    'of two, the one with that name',
+    ['side'],
+    { otherContainers: [side(HTTP, { containerPort: 1 })] },
+    { targetPort: 'http' },
+  ],
+  ['of two, the one with that number', ['side'], { otherContainers: [side(HTTP)] }, { targetPort: 81 }],
+  ['of two, none without the port', [], { otherContainers: [side(HTTP)] }, {}],
+  ['no init container', ['main'], { pod: { initContainers: [side({ containerPort: 80 })] } }, {}],
+  ['not with a readiness probe', [], { container: { readinessProbe: { exec: {} } } }, {}],
+  ['not with a startup probe', [], { container: { startupProbe: { exec: {} } } }, {}],
+  ['not without an image', [], { container: { image: undefined } }, {}],
+  ['not if its image is modelled', [], { container: { image: 'nginx:1.27' } }, {}],
+])('a slow start is assumed for %s', (_title, containers, fields, port) => {
+  expect(startsOf(fields, port).map(({ container }) => container)).toEqual(containers)
+})
+
+test.each([
+  [{ listens: [80] }, [{ match: IMAGE, container: 'main', listens: [80], startup: 5000 }]],
+  [{ startup: 0 }, []],
+  [{ defined: {} }, []],
+])('with the image rule %j, the assumed rules are %j', (rule, assumed) => {
+  expect(startsOf({}, {}, [{ match: '*', ...rule }]).map(({ rule }) => rule)).toEqual(assumed)
+})
+
+const REPOSITORY = IMAGE.replace(':1', '')
+
+test('every version of the image is slow in a Check', () => {
+  const matches = [IMAGE, `${REPOSITORY}:*`, `${REPOSITORY}@*`]
+  expect(rulesWithSlowStarts([], startsOf())).toEqual(
+    matches.map((match) => ({ match, container: 'main', startup: 5000 })),
+  )
+})
+
+test.each([
+  [{ match: '*' }, true],
+  [{ match: `${REPOSITORY}:2` }, true],
+  [{ match: `${REPOSITORY}:2`, container: 'main' }, true],
+  [{ match: `${REPOSITORY}:2`, container: 'side' }, false],
+  [{ match: `${REPOSITORY}:2`, startup: 0 }, false],
+  [{ match: `${REPOSITORY}:2`, defined: {} }, false],
+  [{ match: `${REPOSITORY}-worker:2` }, false],
+])('the rule %j of a Check gets a slow copy: %s', (rule, isCopied) => {
+  const copies = isCopied ? [{ ...rule, container: 'main', startup: 5000 }] : []
+  expect(rulesWithSlowStarts([rule], startsOf({}, {}, [rule])).slice(0, -3)).toEqual([...copies, rule])
+})

@@ -1,0 +1,99 @@
+/** Checks a first installation of one application (a "plain check"), and lowers the errors that rest on a guess. */
+
+import type { ApplicationOptions, ResultWithInstallation } from '../deploy/cluster/installation.ts'
+import { tooLargeRule } from '../findings/cluster/too-large.ts'
+import { createFinding } from '../findings/rule.ts'
+import { downgradeBlankValueError } from '../load/helm/chart-defaults.ts'
+import { judgesEncryptedValue } from '../load/prepare/stand-in-guesses.ts'
+import { type Application, leavesInputUnread } from '../model/application.ts'
+import { standInFieldsOf } from '../model/assumption.ts'
+import { type Finding, placeText } from '../model/finding.ts'
+import { kindOf, locationIn, titleOf } from '../model/identity.ts'
+import { indexManifests } from '../model/inventory.ts'
+import type { Manifest } from '../model/manifest.ts'
+import type { ApplicationResult } from '../model/report.ts'
+import { chartFindings } from '../rules/charts/chart-findings.ts'
+import { embeddedFindings } from '../rules/embedded/embedded-findings.ts'
+import { byChecking, downgradeIfGuessed } from '../rules/guesses/guessed-findings.ts'
+import { type InstallOutcome, validateOrSimulate } from './first-install.ts'
+
+/** The most Pods that one application is simulated with. */
+export const MAX_PODS = 10_000
+
+export function tooManyPodsFinding(manifests: readonly Manifest[]): Finding | undefined {
+  const workloads = indexManifests(manifests).workloads.filter(({ manifest }) => kindOf(manifest) !== 'CronJob')
+  const pods = workloads.reduce((sum, { replicas }) => sum + replicas, 0)
+  if (pods <= MAX_PODS) return undefined
+  const largest = workloads.reduce((one, other) => (other.replicas > one.replicas ? other : one))
+  const location = locationIn(largest.manifest, ['spec', 'replicas'])
+  return createFinding(tooLargeRule, location, { type: 'too-many-pods', pods, limit: MAX_PODS })
+}
+
+/** A lint about a field that already has an error adds nothing. */
+function withoutRepeatedLints(findings: readonly Finding[]): readonly Finding[] {
+  const fieldOf = ({ object, place }: Finding): string => `${object} ${placeText(place)}`
+  const failed = new Set(findings.filter(({ severity }) => severity === 'error').map(fieldOf))
+  return failed.size === 0 ? findings : findings.filter((one) => !one.isLint || !failed.has(fieldOf(one)))
+}
+
+const EMPTY_OUTCOME: InstallOutcome = {
+  nodes: 0,
+  readyAfter: undefined,
+  objects: [],
+  findings: [],
+  assumptions: [],
+  scenarios: [],
+}
+
+/** Checks the application as if all its guesses were right. */
+function checkAsGuessed(application: Application, options: ApplicationOptions): InstallOutcome {
+  const { manifests, builtImages } = application
+  const isIncomplete = application.findings.some(leavesInputUnread)
+  const standInFields = standInFieldsOf(application.assumptions)
+  const overLimit = options.isStatic ? undefined : tooManyPodsFinding(manifests)
+  const isStatic = options.isStatic === true || overLimit !== undefined
+  const outcome =
+    manifests.length === 0
+      ? EMPTY_OUTCOME
+      : validateOrSimulate(application, { ...options, isIncomplete, builtImages, standInFields }, isStatic)
+  const findings = [
+    ...application.findings,
+    ...(overLimit ? [overLimit] : []),
+    ...withoutRepeatedLints(outcome.findings),
+    ...chartFindings(application),
+    ...embeddedFindings(application, options),
+  ]
+  // An error stays, because it stops the simulation. It is lowered later, as one that rests on a guess.
+  const meaningful = findings.filter((one) => one.severity === 'error' || !judgesEncryptedValue(application, one))
+  return { ...outcome, findings: meaningful.map((one) => downgradeBlankValueError(application, one)) }
+}
+
+export function checkAndInstallApplication(
+  application: Application,
+  options: ApplicationOptions,
+): ResultWithInstallation {
+  const { name, type, path, environment, deployedBy, builtImages } = application
+  const { installation, ...outcome } = checkAsGuessed(application, options)
+  // If the guess that several folders are deployed together is wrong, each must not see the objects of the others (`neighbours`).
+  const optionsForOtherReading = deployedBy ? options : { ...options, neighbours: undefined }
+  const occursInOtherReading = byChecking(
+    outcome.findings,
+    (other) =>
+      checkAsGuessed({ ...other, environment, deployedBy, ...(builtImages && { builtImages }) }, optionsForOtherReading)
+        .findings,
+  )
+  const result = {
+    ...outcome,
+    name,
+    type,
+    path,
+    ...(environment !== undefined && { environment }),
+    ...(deployedBy && { deployedBy: titleOf(deployedBy) }),
+    findings: outcome.findings.map((one) => downgradeIfGuessed(application, one, occursInOtherReading)),
+    assumptions: [...application.assumptions, ...outcome.assumptions],
+  }
+  return { result, installation }
+}
+
+export const checkApplication = (application: Application, options: ApplicationOptions): ApplicationResult =>
+  checkAndInstallApplication(application, options).result

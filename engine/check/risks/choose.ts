@@ -1,0 +1,121 @@
+/** Chooses what one search for risks examines, if the input has several applications. */
+
+import { jsonTextAt } from '../../std/json-value.ts'
+import { distinctBy, unique } from '../../std/lists.ts'
+import { similarName } from '../../std/similar-name.ts'
+import type { Application } from '../model/application.ts'
+import { isDeployed } from '../model/deployment-evidence.ts'
+import type { FileTree } from '../model/file-tree.ts'
+import { kindOf, objectIdOf } from '../model/identity.ts'
+import { indexManifests } from '../model/inventory.ts'
+import type { Manifest } from '../model/manifest.ts'
+import { isExamplePath, stageOf } from '../model/stage.ts'
+
+export interface Choice {
+  /** They are deployed to one cluster. Empty if the input has no workload. */
+  readonly examined: readonly Application[]
+  /** The other applications that have a workload, in the order in which they would be chosen. */
+  readonly others: readonly Application[]
+}
+
+const MAX_LISTED = 10
+
+/** What `--application` calls it. */
+export const applicationLabel = ({ environment, name }: Application): string =>
+  environment === undefined ? name : `${environment}:${name}`
+
+const workloadsIn = ({ manifests }: Application) => indexManifests(manifests).workloads
+
+/** Lower is better, and the first number that differs decides. */
+function rankOf(application: Application): readonly number[] {
+  const { name, path, environment, evidence, findings, manifests } = application
+  const stage = stageOf({ name, path, environment })
+  return [
+    Number(evidence !== undefined && !isDeployed(evidence)),
+    Number(isExamplePath(path)),
+    Number(findings.some(({ severity }) => severity === 'error')),
+    Number(stage === 'before production'),
+    -workloadsIn(application).length,
+    Number(stage !== 'production'),
+    -manifests.length,
+  ]
+}
+
+const ranked = (applications: readonly Application[]): readonly Application[] =>
+  applications
+    .filter((one) => workloadsIn(one).length > 0)
+    .map((application) => ({ application, rank: rankOf(application) }))
+    .sort((one, other) => one.rank.map((value, index) => value - other.rank[index]!).find(Boolean) ?? 0)
+    .map(({ application }) => application)
+
+function named(files: FileTree, candidates: readonly Application[], wanted: string): Application {
+  const name = wanted.replace(/^\.\/(?=.)|(?<=.)\/$/g, '')
+  const found =
+    candidates.find((one) => applicationLabel(one) === name) ??
+    candidates.find((one) => one.name === name) ??
+    candidates.find(({ path }) => path === name)
+  if (found) return found
+  const labels = candidates.map(applicationLabel)
+  const meant = similarName(name, labels)
+  const listed = `${labels.slice(0, MAX_LISTED).join(', ')}${labels.length > MAX_LISTED ? ', …' : ''}`
+  const hint = meant ? `Did you mean "${meant}"?` : `The applications with workloads are ${listed}`
+  return files.reject(`there is no application "${wanted}" with a workload. ${hint}`)
+}
+
+const namespaceOf = ({ object }: Manifest): string => jsonTextAt(object, 'metadata', 'namespace')
+
+/** Flux and Argo CD often deploy a server, its database and its routes separately, into one namespace. */
+function namespaceMates(chosen: Application, applications: readonly Application[]): readonly Application[] {
+  if (chosen.environment === undefined) return []
+  const namespaces = new Set(workloadsIn(chosen).map(({ namespace }) => namespace))
+  const isInNamespace = (one: Application): boolean =>
+    workloadsIn(one).some(({ namespace }) => namespaces.has(namespace)) ||
+    (one.manifests.length > 0 && one.manifests.every((manifest) => namespaces.has(namespaceOf(manifest))))
+  return applications.filter((one) => one.environment === chosen.environment && isInNamespace(one))
+}
+
+/** Several paths that are one application each, such as two charts, are meant to be deployed together. */
+function namedTogether(
+  files: FileTree,
+  applications: readonly Application[],
+  paths: readonly string[],
+): readonly Application[] {
+  const realPaths = paths.map((path) => files.realPath(path))
+  return applications.filter(({ path }) => files.stat(path) && realPaths.includes(files.realPath(path)))
+}
+
+/** Applications that define the same object are alternatives, as two overlays of one base are. */
+function withoutAlternatives(applications: readonly Application[]): readonly Application[] {
+  const defined = new Set<string>()
+  return applications.filter(({ manifests }) => {
+    const ids = manifests.filter((manifest) => kindOf(manifest) !== 'Namespace').map(objectIdOf)
+    if (ids.some((id) => defined.has(id))) return false
+    for (const id of ids) defined.add(id)
+    return true
+  })
+}
+
+/** @param wanted `--application` */
+export function chooseApplications(
+  files: FileTree,
+  applications: readonly Application[],
+  paths: readonly string[],
+  wanted: string | undefined,
+): Choice {
+  const candidates = ranked(applications)
+  if (candidates.length === 0) return { examined: [], others: [] }
+  const chosen = wanted === undefined ? candidates[0]! : named(files, candidates, wanted)
+  const given = wanted === undefined && paths.length > 1 ? namedTogether(files, applications, paths) : []
+  const mates = given.includes(chosen) ? given : namespaceMates(chosen, applications)
+  const examined = withoutAlternatives(unique([chosen, ...mates]))
+  return { examined, others: candidates.filter((one) => !examined.includes(one)) }
+}
+
+/** Several applications may define their shared Namespace. */
+export const manifestsOfAll = ([first, ...others]: readonly Application[]): readonly Manifest[] =>
+  others.length === 0
+    ? (first?.manifests ?? [])
+    : distinctBy(
+        [first!, ...others].flatMap(({ manifests }) => manifests),
+        objectIdOf,
+      )

@@ -1,0 +1,101 @@
+/**
+ * An experiment is a Check that `kubefold risks` generates: some steps, and watches that say what must hold meanwhile. A watch that is
+ * violated names its suspects, which are the possible causes. A trial of their fixes then decides among them.
+ */
+import type { World } from '../../../cluster/world.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { Spread } from '../../findings/checks/failure-spread.ts'
+import type { RemedySettings } from '../../fixes/remedies/remedy.ts'
+import type { ApplicationModel, CheckSetup } from '../../model/application-model.ts'
+import type { Config } from '../../model/config.ts'
+import type { FieldPath } from '../../model/identity.ts'
+import type { ManifestIndex } from '../../model/inventory.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import type { ObjectChange } from '../../model/remedy.ts'
+import type { HarmType, RiskCondition, RiskFix } from '../../model/risk-report.ts'
+import type { CheckRun, Violation } from '../../specs/run/check-run.ts'
+
+/** The application, or an independent part of it, for which experiments are generated. */
+export interface Subject {
+  readonly model: ApplicationModel
+  readonly index: ManifestIndex
+  /** The cluster once the manifests are ready. */
+  readonly world: World
+  readonly config: Config
+  readonly remedySettings: RemedySettings
+}
+
+export interface CandidateFix extends Omit<RiskFix, 'remainingHarm'> {
+  readonly changes: readonly ObjectChange[]
+}
+
+export interface Suspect {
+  /** The kind of cause. Experiments with the same kind and manifest show one risk, whatever their trigger. */
+  readonly type: string
+  readonly manifest: Manifest
+  /** The field to change, which need not exist yet. */
+  readonly field: FieldPath
+  /** A clause without a full stop: `its data is on an emptyDir`. */
+  readonly cause: string
+  /** The mildest comes first. The first that removes the harm, or at least half of an outage, is the fix. */
+  readonly fixes: readonly CandidateFix[]
+  /** What to do if no fix passes, as a sentence. */
+  readonly suggestion?: string
+}
+
+/** A run that has gone on to its end after a violation. */
+export interface Observation {
+  readonly run: CheckRun
+  readonly violation: Violation
+  /** How the failure of requests spread, and the causes that the diagnosis finds. Absent without traffic. */
+  readonly spread: () => Spread | undefined
+}
+
+interface Explained {
+  /** The likeliest comes first. Without any, the harm is recorded for the experiment, but is no risk. */
+  readonly suspects: (observation: Observation) => readonly Suspect[]
+}
+
+/** No request fails. The harm and its words come from the measurement. */
+export interface RequestWatch extends Explained {
+  readonly type: 'requests'
+  /** The names of the sources. By default, all. */
+  readonly sources?: readonly string[]
+}
+
+export interface ExpectationWatch extends Explained {
+  /** An `outage` lasts for as long as its expectation is unsatisfied. */
+  readonly type: HarmType
+  /** An entry of `spec.expect`. */
+  readonly expect: JsonObject
+  /** A clause: `the data of db is lost`. That of an outage may depend on its length. */
+  readonly effect: string | ((duration: Millis) => string)
+  /** It expects that a drain or a rollout finishes. */
+  readonly awaitsOperation?: boolean
+}
+
+export type Watch = RequestWatch | ExpectationWatch
+
+export interface Experiment {
+  /** These four are explained at `ExperimentResult`. */
+  readonly trigger: string
+  readonly category: string
+  readonly targets: readonly string[]
+  readonly condition?: RiskCondition
+  /**
+   * Replaces these fields of the model's setup, except that `images` replaces only the rules for the same containers. Each distinct
+   * setup is deployed once, which costs more than a run.
+   */
+  readonly setup?: Partial<CheckSetup>
+  /** The setup under the other answer to `condition`. If it is given, only harm that is clearly smaller with it counts. */
+  readonly otherwise?: Partial<CheckSetup>
+  /** The entries of `spec.steps`. They are also run with a fix, so they name no Pod or node that a fix could change. */
+  readonly steps: readonly JsonObject[]
+  /** `spec.duration` */
+  readonly duration?: string
+  readonly watches: readonly Watch[]
+}
+
+/** It is pure and quick, because every thread and shard calls it. */
+export type ExperimentFamily = (subject: Subject) => readonly Experiment[]

@@ -1,0 +1,141 @@
+/** Drains and node upgrades: whether they finish, and what they take down. */
+
+import { clusterNodes } from '../../../diagnosis/lookup/cluster-state.ts'
+import { explainOutage } from '../../../diagnosis/outages/explain.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { distinctBy } from '../../../std/lists.ts'
+import { shellWord } from '../../../std/shell-word.ts'
+import { nodeOf } from '../../deploy/monitor/workload.ts'
+import { budgetsOf } from '../../fixes/remedies/related-objects.ts'
+import { gracePeriodOf } from '../../fixes/remedies/shutdown.ts'
+import type { RunningWorkload } from '../experiment/dependents.ts'
+import type { ExpectationWatch, ExperimentFamily, Observation, Subject, Suspect } from '../experiment/experiment.ts'
+import { jobsUnderBudgetOf } from '../experiment/suspects/budgets.ts'
+import { remedyTargetOf } from '../experiment/suspects/fixes.ts'
+import { availabilityWatch, recoveryWatch, requestWatches } from '../experiment/suspects/general-watches.ts'
+import { blameOf, suspectsOfCause } from '../experiment/suspects/of-cause.ts'
+import { outageOf } from '../experiment/suspects/of-workloads.ts'
+import { podSelectorOf } from '../experiment/targets.ts'
+import {
+  drainStep,
+  groupedByNode,
+  movableWorkloadsOf,
+  nodesOf,
+  replacesPodsOnUpdate,
+  restartStep,
+  titlesOf,
+  watchedWorkloadsOf,
+} from './steps.ts'
+
+const hasBudget = (subject: Subject, workload: RunningWorkload): boolean =>
+  budgetsOf(remedyTargetOf(subject, workload)).length > 0
+
+function blockedDrainSuspects(
+  subject: Subject,
+  workload: RunningWorkload,
+  observation: Observation,
+): readonly Suspect[] {
+  const { world } = observation.violation.snapshot
+  const cordoned = clusterNodes(world).find(({ spec }) => spec?.unschedulable)?.metadata.name ?? ''
+  const atStart = outageOf(workload, observation)
+  const pod = atStart.after.pods.find((one) => nodeOf(one) === cordoned)
+  if (!pod) return []
+  // If nothing was evicted, the budget is judged as it is now, because a step may have started a Job that it selects.
+  const isUntouched = atStart.before.pods.every(({ metadata }) =>
+    atStart.after.pods.some((one) => one.metadata.uid === metadata.uid),
+  )
+  const outage = isUntouched ? outageOf(workload, observation, world) : atStart
+  const domain = { type: 'node', name: cordoned, nodes: [cordoned] } as const
+  const found = explainOutage(outage, { type: 'eviction-refused', pod, domain, message: undefined })
+  return suspectsOfCause(blameOf(subject, workload), found)
+}
+
+/** No Pod of the workload runs on the cordoned node once the drain has ended or given up. */
+function evictionWatch(subject: Subject, workload: RunningWorkload): ExpectationWatch {
+  const isOnCordonedNode =
+    'nodes.exists(n, n.metadata.name == p.spec.?nodeName.orValue("") && n.spec.?unschedulable.orValue(false))'
+  const remains = `p.metadata.namespace == '${workload.namespace}' && p.status.phase == 'Running' && ${isOnCordonedNode}`
+  return {
+    type: 'stuck',
+    expect: {
+      eventually: `!pods.labelled('${podSelectorOf(workload)}').exists(p, ${remains})`,
+      within: `${gracePeriodOf(workload) + 1}s`,
+    },
+    awaitsOperation: true,
+    effect: 'maintenance never finishes',
+    suspects: (observation) => blockedDrainSuspects(subject, workload, observation),
+  }
+}
+
+/** A CronJob has no Pod yet, so the drain comes after its first run. */
+const cronJobCommands = (subject: Subject, workloads: readonly RunningWorkload[]): readonly string[] =>
+  distinctBy(
+    workloads.flatMap((workload) => jobsUnderBudgetOf(remedyTargetOf(subject, workload))),
+    ({ manifest }) => manifest,
+  )
+    .filter(({ kind }) => kind === 'CronJob')
+    .map(({ name, namespace }) =>
+      ['kubectl', 'create', 'job', `${name}-1`, `--from=cronjob/${name}`, '-n', namespace].map(shellWord).join(' '),
+    )
+
+export const drains: ExperimentFamily = (subject) =>
+  groupedByNode(movableWorkloadsOf(subject).filter(({ namespace }) => namespace !== 'kube-system')).map((workloads) => {
+    const budgeted = workloads.filter((workload) => hasBudget(subject, workload))
+    // Only a budget can hold up a drain, so one of the other workloads stands for all.
+    const watched = budgeted.length > 0 ? budgeted : workloads.slice(0, 1)
+    return {
+      trigger: 'a node is drained',
+      category: 'a drain',
+      targets: titlesOf(workloads),
+      steps: [...cronJobCommands(subject, budgeted).map((run) => ({ run })), drainStep(watched[0]!, '5m')],
+      watches: [...requestWatches(subject), ...watched.map((workload) => evictionWatch(subject, workload))],
+    }
+  })
+
+/** Without a budget, nothing makes one eviction wait for the replacement of another. */
+const unprotectedWorkloadsOf = (subject: Subject): readonly RunningWorkload[] =>
+  watchedWorkloadsOf(subject)
+    .filter((workload) => workload.pods.length > 1 && !hasBudget(subject, workload))
+    .filter(({ model }) => subject.model.quorums.every(({ workload }) => workload !== model.workload))
+
+/** Node autoscalers, and upgrades with a surge above one, drain several nodes at once. */
+export const simultaneousDrains: ExperimentFamily = (subject) =>
+  [...groupBy(unprotectedWorkloadsOf(subject), (workload) => nodesOf(workload).toSorted().join()).values()].map(
+    (workloads) => ({
+      trigger: 'several nodes are drained at once',
+      category: 'several drains at once',
+      targets: titlesOf(workloads),
+      steps: [{ fault: 'NodeDrain', target: podSelectorOf(workloads[0]!), all: true, duration: '10s' }],
+      watches: workloads.map((workload) => availabilityWatch(subject, workload)),
+    }),
+  )
+
+export const drainsDuringRollouts: ExperimentFamily = (subject) => {
+  const workloads = watchedWorkloadsOf(subject).filter(
+    (workload) => workload.pods.length > 1 && replacesPodsOnUpdate(workload),
+  )
+  if (workloads.length === 0) return []
+  return [
+    {
+      trigger: 'a node is drained during a rollout',
+      category: 'a drain during a rollout',
+      targets: titlesOf(workloads),
+      steps: [restartStep(workloads), { ...drainStep(workloads[0]!, '2m'), after: '0s' }],
+      watches: workloads.map((workload) => availabilityWatch(subject, workload)),
+    },
+  ]
+}
+
+export const nodeUpgrades: ExperimentFamily = (subject) => {
+  const workloads = movableWorkloadsOf(subject)
+  if (workloads.length === 0) return []
+  return [
+    {
+      trigger: 'the nodes are upgraded',
+      category: 'a node upgrade',
+      targets: titlesOf(workloads),
+      steps: [{ fault: 'NodeUpgrade' }],
+      watches: [...requestWatches(subject), ...workloads.map((workload) => recoveryWatch(subject, workload))],
+    },
+  ]
+}

@@ -1,0 +1,76 @@
+/** An outage of the registries does no harm until a container has to start. */
+import { containersOf } from '../../../api/pod-template.ts'
+import { setField } from '../../model/remedy.ts'
+import type { RunningWorkload } from '../experiment/dependents.ts'
+import type { Experiment, ExperimentFamily, Subject, Suspect } from '../experiment/experiment.ts'
+import { availabilityWatch } from '../experiment/suspects/general-watches.ts'
+import { podSelectorOf } from '../experiment/targets.ts'
+import { drainStep, faultOnAllPods, groupedByNode, titlesOf, watchedWorkloadsOf } from './steps.ts'
+
+const OUTAGE = { fault: 'RegistryOutage', duration: '2m' }
+
+/** A container without an imagePullPolicy gets Always if its tag is `latest` or missing. */
+function alwaysPulledIn(workload: RunningWorkload): ReturnType<typeof containersOf> {
+  const { containers } = workload.pods[0]!.spec
+  const names = containers.filter(({ imagePullPolicy }) => imagePullPolicy === 'Always').map(({ name }) => name)
+  return containersOf(workload).filter(({ container }) => names.includes(container.name))
+}
+
+function pullPolicySuspect(workload: RunningWorkload): Suspect {
+  const { manifest } = workload
+  const pulled = alwaysPulledIn(workload)
+  const { container, path } = pulled[0]!
+  const isDefault = container.imagePullPolicy === undefined
+  const reason = isDefault ? 'the tag latest implies imagePullPolicy: Always' : 'it has imagePullPolicy: Always'
+  return {
+    type: 'pull-policy',
+    manifest,
+    field: [...path, isDefault ? 'image' : 'imagePullPolicy'],
+    cause: `${reason}, so the image on its node is not used`,
+    fixes: [
+      {
+        summary: 'set imagePullPolicy: IfNotPresent',
+        changes: pulled.map((one) => setField(manifest, [...one.path, 'imagePullPolicy'], 'IfNotPresent')),
+        caveat: 'A node then keeps the image that it has, so use a tag that never moves, or a digest.',
+        needsDecision: true,
+      },
+    ],
+  }
+}
+
+/** A restart takes a moment in any case, so the harm is the wait for the image. */
+function waitsForImage(workload: RunningWorkload): string {
+  const isWaiting = "c.?state.?waiting.?reason.orValue('') in ['ErrImagePull', 'ImagePullBackOff']"
+  const hasWaitingContainer = `p.status.?containerStatuses.orValue([]).exists(c, ${isWaiting})`
+  return `pods.labelled('${podSelectorOf(workload)}').exists(p, p.metadata.namespace == '${workload.namespace}' && ${hasWaitingContainer})`
+}
+
+function crashesOf(subject: Subject): readonly Experiment[] {
+  const workloads = watchedWorkloadsOf(subject).filter((workload) => alwaysPulledIn(workload).length > 0)
+  if (workloads.length === 0) return []
+  return [
+    {
+      trigger: 'its containers restart while the registry is down',
+      category: 'a crash while the registry is down',
+      targets: titlesOf(workloads),
+      steps: [OUTAGE, ...faultOnAllPods('ContainerCrash', workloads)],
+      watches: workloads.map((workload) => ({
+        ...availabilityWatch(subject, workload),
+        expect: { never: waitsForImage(workload) },
+        suspects: () => [pullPolicySuspect(workload)],
+      })),
+    },
+  ]
+}
+
+/** The next node may lack the image, which no pull policy changes. */
+const drainsOf = (subject: Subject): readonly Experiment[] =>
+  groupedByNode(watchedWorkloadsOf(subject)).map((workloads) => ({
+    trigger: 'a node is drained while the registry is down',
+    category: 'a drain while the registry is down',
+    targets: titlesOf(workloads),
+    steps: [OUTAGE, drainStep(workloads[0]!, '2m')],
+    watches: workloads.map((workload) => availabilityWatch(subject, workload)),
+  }))
+
+export const registryOutages: ExperimentFamily = (subject) => [...crashesOf(subject), ...drainsOf(subject)]

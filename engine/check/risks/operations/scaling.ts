@@ -1,0 +1,71 @@
+/** A scale-down, and an apply that undoes the work of a HorizontalPodAutoscaler. */
+import { jsonAtPath } from '../../../std/json-value.ts'
+import { autoscalerOf } from '../../fixes/remedies/related-objects.ts'
+import type { RunningWorkload } from '../experiment/dependents.ts'
+import type { Experiment, ExperimentFamily, Subject } from '../experiment/experiment.ts'
+import { remediesNamed, remedyTargetOf, separateFixes } from '../experiment/suspects/fixes.ts'
+import { requestWatches } from '../experiment/suspects/general-watches.ts'
+import { kubectlTarget } from '../experiment/targets.ts'
+import { movableWorkloadsOf, titlesOf } from './steps.ts'
+
+const scaleCommand = (workload: RunningWorkload, replicas: number): string =>
+  `kubectl scale ${kubectlTarget(workload)} --replicas=${replicas}`
+
+export const scaleDowns: ExperimentFamily = (subject) => {
+  const workloads = movableWorkloadsOf(subject).filter(({ kind, pods }) => kind === 'Deployment' && pods.length > 1)
+  const watches = requestWatches(subject)
+  if (workloads.length === 0 || watches.length === 0) return []
+  const run = workloads.map((workload) => scaleCommand(workload, workload.pods.length - 1)).join('\n')
+  return [
+    {
+      trigger: 'a replica is removed',
+      category: 'a scale-down',
+      targets: titlesOf(workloads),
+      steps: [{ run }],
+      watches,
+    },
+  ]
+}
+
+/** The step scales in the autoscaler's place, and applies the configuration that kubectl has stored, so that it names no file. */
+function reApplyOf(subject: Subject, workload: RunningWorkload): readonly Experiment[] {
+  const { manifest, kind, name, namespace, model, maxReplicas, pods } = workload
+  const target = remedyTargetOf(subject, workload)
+  const declared = jsonAtPath(manifest.object, 'spec', 'replicas')
+  const replicas = Math.min(maxReplicas, 3 * pods.length)
+  if (!autoscalerOf(target) || typeof declared !== 'number' || declared >= replicas) return []
+  const apply = `kubectl apply view-last-applied ${kubectlTarget(workload)} | kubectl apply -f -`
+  const suspect = {
+    type: 'replicas-and-autoscaler',
+    manifest,
+    field: ['spec', 'replicas'],
+    cause: 'the manifest sets spec.replicas, which overrides its HorizontalPodAutoscaler',
+    fixes: separateFixes(remediesNamed(target, 'autoscaled-replicas')),
+    suggestion: `Remove spec.replicas from ${model.name}.`,
+  }
+  return [
+    {
+      trigger: `the manifest of ${model.name} is applied again under load`,
+      category: 'applying the manifests again',
+      targets: [model.workload],
+      // With traffic, the number of replicas would depend on the guessed cost of a request.
+      setup: { traffic: [] },
+      steps: [{ name: 'apply', run: `${scaleCommand(workload, replicas)}\n${apply}` }],
+      watches: [
+        {
+          type: 'minor',
+          expect: {
+            eventually: { kind, metadata: { name, namespace }, spec: { replicas } },
+            after: 'apply',
+            within: '1s',
+          },
+          effect: `${model.name} drops from ${replicas} replicas to ${declared}`,
+          suspects: () => [suspect],
+        },
+      ],
+    },
+  ]
+}
+
+export const reApplies: ExperimentFamily = (subject) =>
+  movableWorkloadsOf(subject).flatMap((workload) => reApplyOf(subject, workload))

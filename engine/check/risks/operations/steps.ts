@@ -1,0 +1,73 @@
+/** The steps that several operations share, and the choice of the nodes that they hit. */
+import { groupBy } from '../../../std/group-by.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
+import { unique } from '../../../std/lists.ts'
+import { shellWord } from '../../../std/shell-word.ts'
+import { nodeOf } from '../../deploy/monitor/workload.ts'
+import { hookEvents } from '../../model/hooks.ts'
+import { isNeeded, type RunningWorkload, runningWorkloadsOf } from '../experiment/dependents.ts'
+import type { Subject } from '../experiment/experiment.ts'
+import { kubectlTarget, podSelectorOf } from '../experiment/targets.ts'
+
+export const titlesOf = (workloads: readonly RunningWorkload[]): readonly string[] =>
+  workloads.map(({ model }) => model.workload)
+
+export const nodesOf = ({ pods }: RunningWorkload): readonly string[] => unique(pods.map(nodeOf))
+
+/** The workloads whose Pods move to another node when they have to. */
+export const movableWorkloadsOf = (subject: Subject): readonly RunningWorkload[] =>
+  runningWorkloadsOf(subject).filter(({ kind }) => kind !== 'DaemonSet')
+
+/** Those that users depend on, or whose replicas say that they should stay up. Conditions do not see kube-system. */
+export const watchedWorkloadsOf = (subject: Subject): readonly RunningWorkload[] =>
+  movableWorkloadsOf(subject).filter(
+    (workload) => workload.namespace !== 'kube-system' && (workload.pods.length > 1 || isNeeded(subject, workload)),
+  )
+
+/** A fault whose target is the selector of the first workload of a group hits the first Pod, by name, of each of them. */
+export function groupedByNode(workloads: readonly RunningWorkload[]): readonly (readonly RunningWorkload[])[] {
+  const firstNodeOf = ({ pods }: RunningWorkload): string =>
+    nodeOf(pods.reduce((first, pod) => (pod.metadata.name < first.metadata.name ? pod : first)))
+  return [...groupBy(workloads, firstNodeOf).values()]
+}
+
+/** Whether a change of its template replaces all of its Pods. */
+export function replacesPodsOnUpdate({ object, manifest }: RunningWorkload): boolean {
+  const isHeldBack =
+    jsonAtPath(object, 'spec', 'paused') ||
+    jsonAtPath(object, 'spec', 'updateStrategy', 'type') === 'OnDelete' ||
+    jsonAtPath(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition')
+  return !isHeldBack && hookEvents(manifest.object).length === 0
+}
+
+export const restartCommand = (workload: RunningWorkload): string =>
+  `kubectl rollout restart ${kubectlTarget(workload)}`
+
+export const restartStep = (workloads: readonly RunningWorkload[]): JsonObject => ({
+  run: workloads.map(restartCommand).join('\n'),
+})
+
+/** A shell word for the node of a running Pod. A fix may move the Pod, so the node is not named. */
+export function nodeOfPodWord(workload: RunningWorkload): string {
+  const pods = ['-l', podSelectorOf(workload), '-n', workload.namespace].map(shellWord).join(' ')
+  return `"$(kubectl get pods ${pods} --field-selector status.phase=Running -o 'jsonpath={.items[0].spec.nodeName}')"`
+}
+
+/** Drains the node of one of its Pods. A drain that gives up is no error, because a watch judges it. */
+export const drainStep = (workload: RunningWorkload, timeout: string): JsonObject => ({
+  run: `kubectl drain ${nodeOfPodWord(workload)} --ignore-daemonsets --delete-emptydir-data --force --timeout=${timeout}`,
+  mayFail: true,
+})
+
+/** The same fault on all Pods of several workloads, at one moment. */
+export const faultOnAllPods = (
+  fault: string,
+  workloads: readonly RunningWorkload[],
+  after = '10s',
+): readonly JsonObject[] =>
+  workloads.map((workload, index) => ({
+    fault,
+    target: podSelectorOf(workload),
+    all: true,
+    after: index === 0 ? after : '0s',
+  }))

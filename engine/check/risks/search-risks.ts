@@ -1,0 +1,136 @@
+/**
+ * Finds the risks of one application: it infers the model, performs the experiments, ranks their causes, and tries the fixes.
+ *
+ * It has no runner of its own, because each experiment is a generated Check (`../spec/generated-checks.ts`). The stages are:
+ * - `../app-model/` infers the entry points, calls, stores and quorums, and states them as image rules and traffic. A `TraceSummary` from
+ *   `cli/risks/traces/` corrects that model.
+ * - `parts.ts` splits a large application into independent parts.
+ * - `plan.ts` lists the experiments of `operations/`, `state/` and `unknowns/`. Each family of experiments is a pure function of the model
+ *   and the ready cluster.
+ * - `run/` performs them, and returns the harm that each watch saw, with the fields of manifests that it suspects.
+ * - `rank/` makes one risk of each kind of cause, and finds the first fix that passes.
+ */
+import { groupBy } from '../../std/group-by.ts'
+import { sum } from '../../std/lists.ts'
+import { inferModel, type ModelRequest } from '../app-model/infer-model.ts'
+import { withChanges } from '../fixes/patch/with-changes.ts'
+import { type Executor, IN_ORDER } from '../model/executor.ts'
+import type { RemedyName } from '../model/fix-result.ts'
+import type { Manifest } from '../model/manifest.ts'
+import type { ObjectChange } from '../model/remedy.ts'
+import type { ExperimentResult, Risk, RiskReport } from '../model/risk-report.ts'
+import type { Secrets } from '../model/secrets.ts'
+import { maskResult } from '../report/mask/mask-results.ts'
+import { checkPreparer, type PrepareCheck } from '../specs/generated-checks.ts'
+import { type Plan, type PlanOptions, planExperiments, preparerFor } from './plan.ts'
+import { type Group, groupsOf } from './rank/groups.ts'
+import { blamedIn, type RankedRisks, rankRisks, riskOf } from './rank/risks.ts'
+import { type Trial, tryFixes } from './rank/trials.ts'
+import type { Observed } from './run/observe.ts'
+import { type Outcome, observePlanned, type PlannedExperiment, performExperiment } from './run/outcome.ts'
+
+export interface RiskSearch extends ModelRequest, PlanOptions {
+  /** The path of the application. */
+  readonly path: string
+  readonly secrets: Secrets
+  readonly executor?: Executor | undefined
+  readonly skippedRemedies?: readonly RemedyName[] | undefined
+  /** Shows every risk, and tries its fix. */
+  readonly showsAll?: boolean | undefined
+  /** For a worker thread or a shard, which sees only some of the experiments. */
+  readonly skipsFixTrials?: boolean | undefined
+  readonly onProgress?: ((text: string) => void) | undefined
+  /** Gets each kind of certain risk when it is first seen, before its fix is tried. */
+  readonly onRisk?: ((risk: Risk) => void) | undefined
+}
+
+export interface FoundRisks {
+  readonly report: RiskReport
+  /** For each of `report.risks`, the fixes that have passed, with their changes. They are not masked. */
+  readonly fixes: RankedRisks['fixes']
+}
+
+const EXPERIMENTS_BATCH = 0
+
+function performAll(search: RiskSearch, { experiments }: Plan): ReadonlyMap<number, Outcome> {
+  const { executor = IN_ORDER, secrets, onProgress, onRisk } = search
+  const outcomes = new Map<number, Outcome>()
+  const announced = new Set<string>()
+  const compute = (index: number): Outcome => maskResult(performExperiment(experiments[index]!), secrets)
+  // The trials of fixes get the other share of a time budget.
+  for (const [index, outcome] of executor.results({
+    id: EXPERIMENTS_BATCH,
+    count: experiments.length,
+    compute,
+    timeShares: 1.5,
+    allowsGaps: true,
+  })) {
+    outcomes.set(index, outcome)
+    onProgress?.(`experiment ${outcomes.size} of ${experiments.length}…`)
+    for (const group of groupsOf(blamedIn([[index, outcome]]))) {
+      const { condition, suspect } = group[0]!
+      if (condition || announced.has(suspect.type)) continue
+      announced.add(suspect.type)
+      onRisk?.(riskOf(group, outcomes))
+    }
+  }
+  return outcomes
+}
+
+/** The run is repeated, because only its summary is kept, and may come from another thread. */
+function tryGroup(search: RiskSearch, plan: Plan, group: Group, onRun: () => boolean): readonly (Trial | undefined)[] {
+  const observations = new Map<number, Observed | undefined>()
+  const subjects = group.map(({ experiment, symptom: { watch } }) => {
+    const planned = plan.experiments[experiment]!
+    if (!observations.has(experiment)) observations.set(experiment, onRun() ? observePlanned(planned) : undefined)
+    const before = observations.get(experiment)
+    return before?.harms[watch] && { planned, watch, before }
+  })
+  const reproduced = subjects.filter((subject) => subject !== undefined)
+  const preparerWith = (changes: readonly ObjectChange[]) => {
+    const byPart = new Map<readonly Manifest[], PrepareCheck>()
+    return ({ manifests }: PlannedExperiment): PrepareCheck => {
+      if (!byPart.has(manifests)) byPart.set(manifests, preparerFor(search, withChanges(manifests, changes)))
+      return byPart.get(manifests)!
+    }
+  }
+  const trials = tryFixes(reproduced, preparerWith, onRun)
+  return subjects.map((subject) => subject && trials[reproduced.indexOf(subject)])
+}
+
+/** A category counts only if all of its experiments were made. */
+function survivedCategories({ experiments }: Plan, outcomes: ReadonlyMap<number, Outcome>): readonly string[] {
+  const certain = [...experiments.entries()].filter(([, { experiment }]) => !experiment.condition)
+  const verdictOf = (index: number): ExperimentResult['verdict'] | undefined => outcomes.get(index)?.result.verdict
+  return [...groupBy(certain, ([, { experiment }]) => experiment.category)]
+    .filter(([, members]) => members.every(([index]) => verdictOf(index) === 'survived'))
+    .map(([category]) => category)
+}
+
+export function searchRisks(search: RiskSearch): FoundRisks {
+  const { path, secrets, executor, onProgress, skipsFixTrials, showsAll = false } = search
+  const prepare = checkPreparer(search)
+  const model = inferModel(search, prepare)
+  const plan = planExperiments(model, search, search.skippedRemedies, prepare)
+  const outcomes = performAll(search, plan)
+  let runs = sum([...outcomes.values()].map((outcome) => outcome.runs))
+  const onRun = (): boolean => {
+    if (skipsFixTrials || executor?.isOutOfTime?.()) return false
+    runs++
+    onProgress?.(`trying fixes, run ${runs}…`)
+    return true
+  }
+  const { fixes, ...ranked } = rankRisks(outcomes, (group) => tryGroup(search, plan, group, onRun), showsAll)
+  const report: RiskReport = {
+    path,
+    model,
+    ...ranked,
+    experiments: [...outcomes.values()].map(({ result }) => result),
+    untriedExperiments: plan.experiments.length - outcomes.size,
+    survives: survivedCategories(plan, outcomes),
+    runs,
+    findings: plan.findings,
+    assumptions: [...(search.inputs.assumptions ?? []), ...plan.assumptions],
+  }
+  return { report: maskResult(report, secrets), fixes }
+}

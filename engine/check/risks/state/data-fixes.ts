@@ -1,0 +1,99 @@
+/** The changes that put the directory of a store on a PersistentVolumeClaim. */
+import { knownImageOf } from '../../../images/products/recognize.ts'
+import { isMap, type JsonObject, jsonListAt, jsonMapAt } from '../../../std/json-value.ts'
+import type { DataStore } from '../../model/application-model.ts'
+import type { FieldPath } from '../../model/identity.ts'
+import { addObject, type ObjectChange, setField } from '../../model/remedy.ts'
+import type { Workload } from '../../model/workload.ts'
+import type { Storage } from '../../specs/conditions/functions/lost-data.ts'
+import type { CandidateFix } from '../experiment/experiment.ts'
+
+const CLAIM_SPEC = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '10Gi' } } }
+
+export const containerPathOf = ({ spec, specPath }: Workload, { container }: DataStore): FieldPath => [
+  ...specPath,
+  'containers',
+  spec.containers.findIndex(({ name }) => name === container),
+]
+
+const containerOf = ({ spec }: Workload, { container }: DataStore) =>
+  spec.containers.find(({ name }) => name === container)!
+
+/** A new disk contains lost+found, in which some databases do not start. */
+function mountOf(workload: Workload, store: DataStore, name: string): JsonObject {
+  const needsSubPath = knownImageOf(containerOf(workload, store).image ?? '')?.data?.refusesLostAndFound
+  return { name, mountPath: store.directory, ...(needsSubPath && { subPath: 'data' }) }
+}
+
+/** The only claim that the container can write to. */
+export function claimMountOf(workload: Workload, store: DataStore): { name: string; mountPath: string } | undefined {
+  const templates = jsonListAt(workload.manifest.object, 'spec', 'volumeClaimTemplates')
+  const names = [
+    ...templates.map((template) => jsonMapAt(template, 'metadata').name),
+    ...(workload.spec.volumes ?? []).filter((volume) => volume.persistentVolumeClaim).map(({ name }) => name),
+  ]
+  const mounts = containerOf(workload, store).volumeMounts?.filter((one) => !one.readOnly && names.includes(one.name))
+  return mounts?.length === 1 ? mounts[0] : undefined
+}
+
+function withMount(workload: Workload, store: DataStore, mount: JsonObject, replacedPath?: string): ObjectChange {
+  const path = [...containerPathOf(workload, store), 'volumeMounts']
+  const mounts = jsonListAt(workload.manifest.object, ...path).filter(isMap)
+  const index = mounts.findIndex(({ mountPath }) => mountPath === replacedPath)
+  return index < 0
+    ? setField(workload.manifest, path, [...mounts, mount])
+    : setField(workload.manifest, [...path, index], mount)
+}
+
+/** Replaces the volume of that name, if there is one. */
+function claimChanges(workload: Workload, volumeName: string): readonly ObjectChange[] {
+  const { manifest, specPath, kind, name } = workload
+  const path = [...specPath, 'volumes']
+  const volumes = jsonListAt(manifest.object, ...path).filter(isMap)
+  const others = volumes.filter((volume) => volume.name !== volumeName)
+  if (kind === 'StatefulSet') {
+    const templates = jsonListAt(manifest.object, 'spec', 'volumeClaimTemplates')
+    const template = { metadata: { name: volumeName }, spec: CLAIM_SPEC }
+    return [
+      setField(manifest, ['spec', 'volumeClaimTemplates'], [...templates, template]),
+      ...(others.length < volumes.length ? [setField(manifest, path, others.length > 0 ? others : undefined)] : []),
+    ]
+  }
+  const { namespace } = jsonMapAt(manifest.object, 'metadata')
+  const claimName = `${name}-data`
+  const metadata = { name: claimName, ...(namespace ? { namespace } : {}) }
+  return [
+    addObject({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec: CLAIM_SPEC }, manifest),
+    setField(manifest, path, [...others, { name: volumeName, persistentVolumeClaim: { claimName } }]),
+    // Two Pods must not write to the same files, and the new one could not attach the disk on another node.
+    setField(manifest, ['spec', 'strategy'], { type: 'Recreate' }),
+  ]
+}
+
+const BACK_UP = 'The change restarts the Pods with an empty directory, so back up their data first.'
+
+export function persistenceFixes(workload: Workload, store: DataStore, storage: Storage): readonly CandidateFix[] {
+  const { directory } = store
+  const misplaced = storage.medium === 'container' ? claimMountOf(workload, store) : undefined
+  if (misplaced) {
+    const changes = [withMount(workload, store, mountOf(workload, store, misplaced.name), misplaced.mountPath)]
+    return [
+      { summary: `mount volume "${misplaced.name}" at ${directory}`, changes, caveat: BACK_UP, needsDecision: true },
+    ]
+  }
+  // The replicas of a Deployment would share one claim.
+  if (workload.kind !== 'StatefulSet' && workload.replicas > 1) return []
+  const former = storage.medium === 'container' ? undefined : storage.mount
+  const mount = mountOf(workload, store, former?.name ?? 'persistent-data')
+  const keepsMount = former && (former.mountPath !== directory || former.subPath || !mount.subPath)
+  const mountChanges = keepsMount ? [] : [withMount(workload, store, mount, former?.mountPath)]
+  const recreation = workload.kind === 'StatefulSet' ? ' The StatefulSet has to be deleted and created again.' : ''
+  return [
+    {
+      summary: `put ${directory} on a PersistentVolumeClaim`,
+      changes: [...claimChanges(workload, String(mount.name)), ...mountChanges],
+      caveat: `Check the directory, and choose a size and a StorageClass. ${BACK_UP}${recreation}`,
+      needsDecision: true,
+    },
+  ]
+}

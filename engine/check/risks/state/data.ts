@@ -1,0 +1,161 @@
+/** Experiments that show whether a store keeps its data when its Pods restart, move or are scaled down. */
+import { controllerOf } from '../../../api/object.ts'
+import { type JsonObject, jsonTextAt } from '../../../std/json-value.ts'
+import type { DataStore } from '../../model/application-model.ts'
+import type { FieldPath } from '../../model/identity.ts'
+import { setField } from '../../model/remedy.ts'
+import type { RiskCondition } from '../../model/risk-report.ts'
+import { type Storage, storageOf } from '../../specs/conditions/functions/lost-data.ts'
+import { type RunningWorkload, runningWorkloadsOf } from '../experiment/dependents.ts'
+import type { Experiment, ExperimentFamily, Subject, Suspect } from '../experiment/experiment.ts'
+import { kubectlTarget, podSelectorOf } from '../experiment/targets.ts'
+import { claimMountOf, containerPathOf, persistenceFixes } from './data-fixes.ts'
+import { celText, traitQuestion } from './words.ts'
+
+interface Stored {
+  readonly workload: RunningWorkload
+  readonly store: DataStore
+  readonly storage: Storage
+}
+
+/** An event that may cost a store its data. */
+interface Threat extends Pick<Experiment, 'trigger' | 'category' | 'steps'> {
+  readonly suspect: Suspect
+}
+
+function locationOf({ workload, store, storage }: Stored): { readonly field: FieldPath; readonly cause: string } {
+  const { directory } = store
+  if (storage.medium === 'container') {
+    const claim = claimMountOf(workload, store)
+    const field = [...containerPathOf(workload, store), 'volumeMounts']
+    if (!claim) return { field, cause: 'it has no volume for its data' }
+    const isAbove = directory.startsWith(claim.mountPath.replace(/\/?$/, '/'))
+    const reason = isAbove ? `the image has a VOLUME of its own for ${directory}` : `the data is in ${directory}`
+    return { field, cause: `its claim is mounted at ${claim.mountPath}, but ${reason}` }
+  }
+  const index = (workload.spec.volumes ?? []).findIndex(({ name }) => name === storage.mount.name)
+  const field = index < 0 ? ['spec', 'volumeClaimTemplates'] : [...workload.specPath, 'volumes', index]
+  if (storage.medium === 'emptyDir') return { field, cause: `${directory} is on an emptyDir` }
+  if (storage.medium === 'hostPath')
+    return { field, cause: `${directory} is on a hostPath, which stays on the old node` }
+  return { field, cause: `${directory} is on an ephemeral volume, which is deleted with the Pod` }
+}
+
+function notPersistent(stored: Stored): Suspect {
+  const { workload, store, storage } = stored
+  const isHostVolume = storage.medium === 'hostPath' && storage.claim
+  return {
+    type: 'data-not-persistent',
+    manifest: workload.manifest,
+    ...locationOf(stored),
+    fixes: isHostVolume ? [] : persistenceFixes(workload, store, storage),
+    suggestion: isHostVolume
+      ? 'Use a PersistentVolume that can follow the Pod, or a local one with nodeAffinity.'
+      : `Give each Pod of ${workload.model.name} a PersistentVolumeClaim for ${store.directory}, as a StatefulSet does.`,
+  }
+}
+
+/** One replica may get its data back from the others, so all of them restart. */
+const restart = (stored: Stored, { model, replicas } = stored.workload): Threat => ({
+  trigger: replicas > 1 ? `all Pods of ${model.name} are replaced at once` : `the Pod of ${model.name} is replaced`,
+  category: 'a restart of everything',
+  steps: [{ fault: 'PodDeletion', target: podSelectorOf(stored.workload), all: true }],
+  suspect: notPersistent(stored),
+})
+
+/** Which nodes a selector matches is known only if the user has described them. */
+function move(stored: Stored, { config }: Subject): Threat | undefined {
+  const { spec, replicas, model } = stored.workload
+  const isPlaced = spec.nodeName || Object.keys(spec.nodeSelector ?? {}).some((key) => !/\/(os|arch)$/.test(key))
+  if (replicas > 1 || ((isPlaced || spec.affinity?.nodeAffinity) && !config.nodes)) return undefined
+  return {
+    trigger: `the node of ${model.name} is drained`,
+    category: 'a drain',
+    steps: [{ fault: 'NodeDrain', target: podSelectorOf(stored.workload), duration: '1m' }],
+    suspect: notPersistent(stored),
+  }
+}
+
+const RETENTION_POLICY = ['spec', 'persistentVolumeClaimRetentionPolicy']
+
+function claimDeletion({ workload }: Stored): Threat | undefined {
+  const { manifest, model } = workload
+  const policy = ['whenScaled', 'whenDeleted'].find(
+    (one) => jsonTextAt(manifest.object, ...RETENTION_POLICY, one) === 'Delete',
+  )
+  if (!policy) return undefined
+  const field = [...RETENTION_POLICY, policy]
+  const isScaled = policy === 'whenScaled'
+  const target = kubectlTarget(workload)
+  const step: JsonObject = { run: isScaled ? `kubectl scale ${target} --replicas=0` : `kubectl delete ${target}` }
+  return {
+    trigger: `${model.name} is ${isScaled ? 'scaled to zero' : 'deleted, as for a reinstallation'}`,
+    category: 'the shutdown of a store',
+    steps: [step],
+    suspect: {
+      type: 'claims-deleted',
+      manifest,
+      field,
+      cause: `its persistentVolumeClaimRetentionPolicy has ${policy}: Delete`,
+      fixes: [
+        {
+          summary: `set ${policy}: Retain`,
+          changes: [setField(manifest, field, 'Retain')],
+          caveat: 'Claims that are no longer needed then have to be deleted by hand.',
+        },
+      ],
+    },
+  }
+}
+
+function threatTo(stored: Stored, subject: Subject): Threat | undefined {
+  const { storage } = stored
+  if (storage.medium === 'external') return undefined
+  if (storage.medium === 'hostPath') return move(stored, subject)
+  const outlivesPod = storage.medium === 'claim' && controllerOf(storage.claim)?.kind !== 'Pod'
+  return outlivesPod ? claimDeletion(stored) : restart(stored)
+}
+
+function conditionOf({ workload: { model }, store: { container, directory }, storage }: Stored): RiskCondition {
+  const { rule } = model.containers.find(({ name }) => name === container)!
+  const text = `Does ${model.name} keep data that must survive a restart?`
+  return {
+    clause: `${model.name} keeps data that it cannot rebuild`,
+    question: traitQuestion(text, rule, 'keepsData', storage.medium === 'container' || directory),
+    ...(storage.medium !== 'container' && { evidence: `a volume is mounted at ${storage.mount.mountPath}` }),
+  }
+}
+
+function experimentFor(stored: Stored, { suspect, ...threat }: Threat): Experiment {
+  const { namespace, kind, name, model } = stored.workload
+  const { container, directory, isGuess } = stored.store
+  const where = [`${namespace}/${kind.toLowerCase()}/${name}`, container, directory]
+  return {
+    ...threat,
+    targets: [model.workload],
+    ...(isGuess && { condition: conditionOf(stored) }),
+    watches: [
+      {
+        type: 'data-loss',
+        expect: { never: `lostData(${where.map(celText).join(', ')})` },
+        effect: `${isGuess ? 'that data' : `the data of ${model.name}`} is lost`,
+        suspects: () => [suspect],
+      },
+    ],
+  }
+}
+
+/** The data of a DaemonSet belongs to its node. */
+export const dataLoss: ExperimentFamily = (subject) => {
+  const running = new Map(runningWorkloadsOf(subject).map((workload) => [workload.model.workload, workload]))
+  return subject.model.stores.flatMap((store) => {
+    const workload = running.get(store.workload)
+    if (!workload || workload.kind === 'DaemonSet') return []
+    const storage = storageOf(subject.world, workload.pods[0]!, store.container, store.directory)
+    // A volume below the directory may hold all the data that matters.
+    if (storage?.medium === 'container' && store.medium !== 'container') return []
+    const stored = storage && { workload, store, storage }
+    const threat = stored && threatTo(stored, subject)
+    return threat ? [experimentFor(stored, threat)] : []
+  })
+}

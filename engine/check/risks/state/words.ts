@@ -1,0 +1,41 @@
+/** What the experiments of this folder write into steps, conditions and questions. */
+import type { Pod } from '../../../api/types.generated.ts'
+import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
+import { shellQuote } from '../../../std/shell-word.ts'
+import type { RiskCondition } from '../../model/risk-report.ts'
+import type { Workload } from '../../model/workload.ts'
+import { podSelectorOf } from '../experiment/targets.ts'
+
+/** A string literal of CEL. */
+export const celText = (text: string): string => (/^[\w/.=,:-]*$/.test(text) ? `'${text}'` : JSON.stringify(text))
+
+/** The lists of a condition leave out the objects of kube-system. */
+export const isListed = ({ namespace }: Workload): boolean => namespace !== 'kube-system'
+
+/** In CEL, the Pods `p` of the workload that are not terminating and that pass the test. */
+export const podsWhere = (workload: Workload, test = 'ready(p)'): string =>
+  `pods.labelled(${celText(podSelectorOf(workload))}).filter(p, p.metadata.namespace == ${celText(workload.namespace)} && !has(p.metadata.deletionTimestamp) && ${test})`
+
+/** As the target of a fault, it hits this Pod of a StatefulSet or its node. The Pods of other workloads have no lasting names. */
+export const replicaSelectorOf = (workload: Workload, { metadata }: Pod): string =>
+  workload.kind === 'StatefulSet'
+    ? `${podSelectorOf(workload)},statefulset.kubernetes.io/pod-name=${metadata.name}`
+    : podSelectorOf(workload)
+
+export const createCommand = (object: JsonObject): string =>
+  `echo ${shellQuote(JSON.stringify(object))} | kubectl create -f -`
+
+/** A question that one field of a container's image rule answers. */
+export function traitQuestion(
+  text: string,
+  rule: JsonObject,
+  field: string,
+  yes: JsonValue,
+): RiskCondition['question'] & {} {
+  const linesWith = (value: JsonValue): string => {
+    const fields = Object.entries({ match: rule.match, container: rule.container, [field]: value })
+    const written = fields.flatMap(([key, one]) => (one === undefined ? [] : `${key}: ${JSON.stringify(one)}`))
+    return `images:\n- {${written.join(', ')}}`
+  }
+  return { text, yes: linesWith(yes), no: linesWith(false) }
+}

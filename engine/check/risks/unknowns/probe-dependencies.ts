@@ -1,0 +1,183 @@
+/** A probe that calls a dependency fails in every Pod at once when that dependency is slow. */
+import { HEALTH_CHECK } from '../../../images/grpc-health.ts'
+import { productOf, wordsOf } from '../../../images/products/recognize.ts'
+import { type JsonObject, jsonKeysAt, jsonListAt, jsonTextAt } from '../../../std/json-value.ts'
+import { pathKeyFor } from '../../../traffic/paths.ts'
+import { servesRequests } from '../../fixes/remedies/related-objects.ts'
+import type { ModelCall } from '../../model/application-model.ts'
+import type { RiskCondition } from '../../model/risk-report.ts'
+import type { ExpectationWatch, Experiment, ExperimentFamily, Subject } from '../experiment/experiment.ts'
+import { podSelectorOf } from '../experiment/targets.ts'
+import { lengthText } from '../experiment/watches.ts'
+import {
+  mainContainersOf,
+  pathAnswer,
+  pathStep,
+  questionAbout,
+  type SubjectContainer,
+  somePod,
+  subjectContainersOf,
+} from './containers.ts'
+import {
+  connectOnlyFixes,
+  type ProbeField,
+  pathName,
+  probedPathOf,
+  restartWatch,
+  secondsText,
+  toleranceOf,
+} from './probes.ts'
+
+interface Dependency {
+  readonly name: string
+  readonly url: string
+  /** Absent if it runs outside the input. */
+  readonly server?: SubjectContainer | undefined
+  /** It is a database, a cache or a broker, which are what the health checks of frameworks test. */
+  readonly isStore: boolean
+}
+
+interface Probed {
+  readonly container: SubjectContainer
+  readonly field: ProbeField
+  readonly path: string
+  readonly dependency: Dependency
+  /** Absent if the user or traces say that the path calls the dependency. */
+  readonly condition?: RiskCondition
+}
+
+const STORE_WORD = /^(?:db|database|cache|redis|valkey|memcached|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|rds)$/
+
+const namesStore = (text: string): boolean => wordsOf(text).some((word) => STORE_WORD.test(word))
+
+function dependencyOf(subject: Subject, { url, to }: Pick<ModelCall, 'url' | 'to'>): Dependency {
+  const server = mainContainersOf(subject).find(({ workload }) => workload.model.workload === to)
+  const name = server?.name ?? url.replace(/^\w+:\/\//, '').split(/[:/]/, 1)[0]!
+  return { name, url, server, isStore: namesStore(name) || (!!server && !!productOf(server.spec)?.profile.state) }
+}
+
+/** The address of a database is often in a Secret, and only the name of the variable shows that there is one. */
+const DATABASE_VARIABLE = /(?:^|_)(?:DATABASE|DB|POSTGRES|MYSQL|MONGO|MONGODB|DATASOURCE)_(?:URL|URI|HOST|DSN)$/
+
+const UNNAMED_DATABASE: Dependency = { name: 'its database', url: 'database.example:5432', isStore: true }
+
+const callsOf = ({ model }: Subject, { workload, spec }: SubjectContainer): readonly ModelCall[] =>
+  model.calls.filter(({ from, container }) => from === workload.model.workload && container === spec.name)
+
+function likeliestDependencyOf(subject: Subject, container: SubjectContainer): Dependency | undefined {
+  const dependencies = callsOf(subject, container)
+    .filter(({ from, to }) => from !== to)
+    .map((call) => dependencyOf(subject, call))
+  const hasDatabase = container.spec.env?.some(({ name }) => DATABASE_VARIABLE.test(name))
+  const store = dependencies.find(({ isStore }) => isStore) ?? (hasDatabase ? UNNAMED_DATABASE : undefined)
+  return store ?? dependencies.find(({ server }) => server)
+}
+
+function statedDependencyOf(subject: Subject, container: SubjectContainer, path: string): Dependency | undefined {
+  const calls = jsonListAt(container.rule, 'paths', pathKeyFor(jsonKeysAt(container.rule, 'paths'), path), 'calls')
+  const urls = calls.map((call) => (typeof call === 'string' ? call : jsonTextAt(call, 'url')))
+  const dependencies = urls.map((url) => subject.model.calls.find((call) => call.url === url) ?? { url })
+  return dependencies.map((call) => dependencyOf(subject, call)).sort((one, other) => +other.isStore - +one.isStore)[0]
+}
+
+/** By convention these call nothing. Spring Boot leaves the dependencies out of `/actuator/health/readiness` too. */
+const SHALLOW_PATH = /(?:live|livez|liveness|ping|\/up|version|metrics|\/actuator\/health\/readiness|\.\w+)\/?$/i
+const DEEP_PATH = /health|read(?:y|iness)|status/i
+
+function evidenceOf(container: SubjectContainer, field: ProbeField, path: string, to: Dependency): string | undefined {
+  if (SHALLOW_PATH.test(path)) return undefined
+  const readinessPath = probedPathOf(container, 'readinessProbe')
+  // A gRPC server has only one health check, so sharing it says little.
+  if (
+    field === 'livenessProbe' &&
+    path === readinessPath &&
+    (to.isStore || DEEP_PATH.test(path.replace(HEALTH_CHECK, '')))
+  )
+    return 'the liveness and readiness probes both use it'
+  // A liveness path of its own was probably written to call nothing, except for the one with which Spring Boot tests everything.
+  const isSeparate = field === 'livenessProbe' && readinessPath !== undefined && path !== '/actuator/health'
+  return to.isStore && !isSeparate && DEEP_PATH.test(path) ? 'such a path often tests a database or a cache' : undefined
+}
+
+function probedOf(subject: Subject, container: SubjectContainer, field: ProbeField): Probed | undefined {
+  const path = probedPathOf(container, field)
+  if (path === undefined) return undefined
+  if (container.knownFields.includes(`paths.${path}`)) {
+    const dependency = statedDependencyOf(subject, container, path)
+    return dependency && { container, field, path, dependency }
+  }
+  // The health check of a database or a broker does not test its peers.
+  const dependency = productOf(container.spec)?.profile.state ? undefined : likeliestDependencyOf(subject, container)
+  const evidence = dependency && evidenceOf(container, field, path, dependency)
+  if (!dependency || !evidence) return undefined
+  const caller = `${pathName(path)} of ${container.name}`
+  const condition = questionAbout(
+    container,
+    { clause: `${caller} calls ${dependency.name}`, text: `Does ${caller} call ${dependency.name}?`, evidence },
+    { yes: pathAnswer(container, path, { calls: [dependency.url] }), no: pathAnswer(container, path, {}) },
+  )
+  return { container, field, path, dependency, condition }
+}
+
+function watchOf({ container, field, dependency }: Probed): ExpectationWatch {
+  const { workload, name } = container
+  const suspect = {
+    manifest: workload.manifest,
+    field: [...container.path, field],
+    fixes: connectOnlyFixes(container, field),
+    suggestion: `Give the ${field} of ${name} a path that calls nothing.`,
+  }
+  if (field === 'livenessProbe') {
+    const cause = `the liveness probe fails, although a restart cannot help ${dependency.name}`
+    return restartWatch(container, { ...suspect, type: 'probe-calls-dependency', cause })
+  }
+  const cause = `the readiness probe fails in all of them, so even requests that do not need ${dependency.name} fail`
+  return {
+    type: 'outage',
+    expect: { always: somePod(container, 'ready(p)') },
+    effect: (duration) => `the Pods of ${name} leave their Service ${lengthText(duration)}`,
+    suspects: () => [{ ...suspect, type: 'readiness-calls-dependency', cause }],
+  }
+}
+
+/** A probe that tolerates a longer stall than this was set up to outlast one. */
+const MAX_STALL_SECONDS = 180
+
+/** No fault can hit a host outside the input, so there the probed path itself becomes slow. */
+function stallSteps({ container, path, dependency, condition }: Probed, delay: string, duration: string) {
+  const change = (fields: JsonObject, after?: string) => pathStep(container, path, fields, after)
+  if (!dependency.server) return [change({ latency: delay }), change({ latency: '0s' }, duration)]
+  const target = podSelectorOf(dependency.server.workload)
+  return [
+    ...(condition ? [change({ calls: [dependency.url] })] : []),
+    { after: '1s', fault: 'NetworkDelay', target, all: true, delay, duration },
+  ]
+}
+
+function experimentOf(probed: Probed): readonly Experiment[] {
+  const { container, field, dependency, condition } = probed
+  const probe = container.spec[field]!
+  const timeout = probe.timeoutSeconds || 1
+  const stall = 60 * Math.ceil((toleranceOf(probe) + (probe.periodSeconds || 10) + timeout + 15) / 60)
+  if (stall > MAX_STALL_SECONDS) return []
+  return [
+    {
+      trigger: `${dependency.name} is slow for ${secondsText(stall)}`,
+      category: 'a slow dependency of a probe',
+      targets: [(dependency.server ?? container).workload.model.workload],
+      ...(condition && { condition }),
+      steps: stallSteps(probed, secondsText(timeout + 2), secondsText(stall)),
+      watches: [watchOf(probed)],
+    },
+  ]
+}
+
+/** A restart is worse than a Pod that is not ready, so a container gets one question, about its liveness probe if possible. */
+export const probeDependencies: ExperimentFamily = (subject) =>
+  subjectContainersOf(subject)
+    .filter(({ isReady, isModelled }) => isReady && !isModelled)
+    .flatMap((container) => {
+      const readiness = servesRequests(container.target) ? probedOf(subject, container, 'readinessProbe') : undefined
+      const probed = probedOf(subject, container, 'livenessProbe') ?? readiness
+      return probed ? experimentOf(probed) : []
+    })

@@ -1,0 +1,35 @@
+/**
+ * Finds the objects that kubefold put into the cluster of a Check without being asked: add-ons that the manifests need,
+ * and placeholders for objects that they lack. Conditions do not list them.
+ */
+import { keyFor } from '../../api/object.ts'
+import { resourceNameOf } from '../../api/schema-table.ts'
+import { ADD_ONS, addOnLocation } from '../../cluster/presets/add-ons.ts'
+import { getObject } from '../../etcd/store.ts'
+import type { DeployedCluster } from '../deploy/cluster/deploy.ts'
+import { readManifests } from '../load/files/read-manifests.ts'
+import { builtInKindOf, isBuiltIn, nameOf, namespaceOf, objectIdOf } from '../model/identity.ts'
+import type { Manifest } from '../model/manifest.ts'
+import type { AddedObjects } from './conditions/functions/objects.ts'
+
+function manifestsOfAddOn(name: string): readonly Manifest[] {
+  const path = addOnLocation(name)
+  return readManifests(ADD_ONS[path]!, path).manifests
+}
+
+export function addedObjectsOf({ world, setup, inferredAddOns }: DeployedCluster): AddedObjects {
+  const given = setup.knownObjects.manifests
+  const givenIds = new Set(given.map(objectIdOf))
+  const isAdded = (manifest: Manifest): boolean => !givenIds.has(objectIdOf(manifest))
+  const ofAddOns = inferredAddOns.flatMap(manifestsOfAddOn).filter(isAdded)
+  const namespaces = ofAddOns
+    .flatMap((manifest) => (isBuiltIn(manifest, 'Namespace') ? nameOf(manifest)! : []))
+    .filter((name) => !given.some((manifest) => namespaceOf(manifest) === name))
+  const stored = [...ofAddOns, ...setup.placeholders.filter(isAdded)].flatMap((manifest) => {
+    const served = builtInKindOf(manifest)
+    if (!served) return []
+    const key = keyFor(served.namespaced ? namespaceOf(manifest) : undefined, nameOf(manifest)!)
+    return getObject(world.server.store, resourceNameOf(served), key) ?? []
+  })
+  return { namespaces, versions: new Map(stored.map(({ metadata }) => [metadata.uid, metadata.resourceVersion])) }
+}

@@ -1,0 +1,87 @@
+/** The choice of the advice, with a script in place of the replay. tried-fixes.test.ts runs real Checks. */
+import { expect, test } from 'vitest'
+import '../../../parts/index.ts'
+import { adviceText, withoutFixLines } from '../../findings/checks/violation-advice.ts'
+import { withChanges } from '../../fixes/patch/with-changes.ts'
+import { manifestsOf, service, workload } from '../../fixes/remedies/fixtures.ts'
+import { indexManifests } from '../../model/inventory.ts'
+import { advise } from './advise.ts'
+
+const WEB = 'Deployment default/web'
+
+function advised(type, script, web = {}) {
+  const manifests = manifestsOf([
+    workload(web),
+    service(),
+    workload({ name: 'api' }),
+    service({ selector: { app: 'api' } }),
+  ])
+  const replayed = []
+  const replay = (changes) => {
+    const [own, other] = indexManifests(withChanges(manifests, changes)).workloads
+    expect(other.manifest).toBe(manifests[2])
+    const [{ lifecycle, readinessProbe }] = own.spec.containers
+    const isSpread = Boolean(own.spec.topologySpreadConstraints)
+    replayed.push({ replicas: own.replicas, sleep: lifecycle?.preStop.sleep?.seconds ?? 0, readinessProbe, isSpread })
+    const outcome = script(replayed.at(-1))
+    return { type: { true: 'passed', false: 'failed' }[outcome] ?? outcome, stepFiles: [] }
+  }
+  const advice = advise({ cause: { remedy: { type, workload: WEB } }, manifests, settings: {}, replay })
+  const summaries = advice.passed?.map(({ summary }) => summary)
+  return { replayed, summaries, text: adviceText(advice), notes: withoutFixLines(advice) }
+}
+
+const sleepOf = (seconds) => `give container "main" a preStop sleep of ${seconds}s`
+
+test('a remedy that passes costs one replay', () => {
+  const { replayed, text, notes } = advised('add-pre-stop', ({ sleep }) => sleep > 0)
+  expect([replayed.length, notes]).toEqual([1, []])
+  expect(text).toBe(
+    `${WEB}: ${sleepOf(5)} (\`lifecycle.preStop.sleep.seconds: 5\`). With this change, the same run violates no expectation. The sleep action needs Kubernetes 1.30 or later.`,
+  )
+})
+
+test.each([
+  ['a stronger form', 'add-pre-stop', ({ sleep }) => sleep > 5, [sleepOf(15)]],
+  [
+    'two remedies, and no third',
+    'keep-a-replica',
+    ({ replicas, sleep }) => replicas > 1 && sleep > 0,
+    ['run 2 replicas', sleepOf(5)],
+  ],
+  ['another remedy than the first', 'keep-a-replica', ({ sleep }) => sleep > 0, [sleepOf(5)]],
+])('the fix may be %s', (_title, type, script, summaries) => {
+  const advice = advised(type, script)
+  expect(advice.summaries).toEqual(summaries)
+  expect(advice.replayed.length).toBeLessThanOrEqual(8)
+})
+
+test('spreading a single replica is no fix, even if the replay passes by luck', () => {
+  expect(advised('keep-a-replica', ({ isSpread }) => isSpread).summaries).toEqual([
+    'run 2 replicas',
+    'prefer different nodes for its replicas',
+  ])
+})
+
+test('if every replay fails, the cause stands alone', () => {
+  const { text, notes, replayed } = advised('keep-a-replica', () => false)
+  expect([text, replayed.length]).toEqual([undefined, 4])
+  expect(notes).toEqual([expect.stringMatching(/^Tried, but the run still fails: .*run 4 replicas/)])
+})
+
+test('a remedy that cannot be replayed does not claim to pass', () => {
+  const { text, summaries, notes } = advised('add-pre-stop', () => 'unknown')
+  expect([summaries, notes]).toEqual([undefined, []])
+  expect(text).toContain(sleepOf(5))
+  expect(text).not.toContain('violates no')
+})
+
+test('a remedy that has failed is not suggested in another form', () => {
+  expect(advised('add-pre-stop', ({ sleep }) => (sleep > 5 ? 'unknown' : false)).text).toBeUndefined()
+})
+
+test('a database is not advised a second replica', () => {
+  const { text, notes, replayed } = advised('keep-a-replica', () => true, { container: { image: 'redis:7' } })
+  expect([text, replayed]).toEqual([undefined, []])
+  expect(notes).toEqual([expect.stringContaining('stays a single instance')])
+})

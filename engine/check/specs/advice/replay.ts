@@ -1,0 +1,64 @@
+/** Repeats the failed run of a Check in a cluster with changed manifests. */
+import { keyOf } from '../../../api/object.ts'
+import type { Pod } from '../../../api/types.generated.ts'
+import type { World } from '../../../cluster/world.ts'
+import { activePodsOf, isApplicationPod } from '../../../search/faults/targets.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import type { Step } from '../file/check-file.ts'
+import type { CheckRun, InitialState } from '../run/check-run.ts'
+import { failureKey, lacksTarget } from '../run/failure.ts'
+import { workloadOfPod } from '../run/pod-workload.ts'
+import { awaitEffectOfFaults, runOnce } from '../run/run.ts'
+
+const podsByWorkload = (world: World): ReadonlyMap<string, readonly Pod[]> =>
+  groupBy(activePodsOf(world).filter(isApplicationPod), (pod) => workloadOfPod(world, pod))
+
+/**
+ * The Pod or node that stands for each Pod or node of the failed run. A changed template renames the Pods, and the scheduler may put them
+ * elsewhere. A fault that then missed them would make any change look like a fix.
+ */
+function counterparts(before: World, after: World, changedWorkloads: readonly string[]): ReadonlyMap<string, string> {
+  const successors = podsByWorkload(after)
+  const pairs = [...podsByWorkload(before)].flatMap(([workload, pods]) => {
+    const others = successors.get(workload) ?? []
+    const renamed = others.filter((other) => pods.every((pod) => keyOf(pod) !== keyOf(other)))
+    return pods.flatMap((pod) => {
+      const counterpart = others.find((other) => keyOf(other) === keyOf(pod)) ?? renamed.shift()
+      return counterpart ? [{ pod, counterpart, isChanged: changedWorkloads.includes(workload) }] : []
+    })
+  })
+  const ofChanged = pairs.filter(({ isChanged }) => isChanged)
+  return new Map([
+    ...pairs.map(({ pod, counterpart }) => [keyOf(pod), keyOf(counterpart)] as const),
+    ...ofChanged.map(({ pod, counterpart }) => [pod.spec.nodeName ?? '', counterpart.spec.nodeName ?? ''] as const),
+  ])
+}
+
+/** The target of a partition is two names with a space between them. */
+function retargeted(step: Step, names: ReadonlyMap<string, string>): Step {
+  if (!('fault' in step)) return step
+  const target = step.target.split(' ').map((name) => names.get(name) || name)
+  return { ...step, target: target.join(' ') }
+}
+
+/** `unknown` if a fault found no target, or if the violated expectation was not really tested. */
+export function replayIn(
+  initial: InitialState,
+  failed: CheckRun,
+  changedWorkloads: readonly string[],
+): 'passed' | 'failed' | 'unknown' {
+  const names = counterparts(failed.initial.world, initial.world, changedWorkloads)
+  const run = runOnce(
+    failed.check,
+    initial,
+    failed.injected.map((step) => retargeted(step, names)),
+  )
+  // A preStop sleep may only postpone the violation until after the end of the run.
+  awaitEffectOfFaults(run)
+  if (lacksTarget(run)) return 'unknown'
+  if (failureKey(run)) return 'failed'
+  const isIncomplete =
+    run.violation !== undefined || run.problems.length > 0 || run.injected.length < failed.injected.length
+  const violated = run.monitors.find(({ expectation }) => expectation === failed.violation?.monitor.expectation)
+  return isIncomplete || !violated?.isReached || violated.unmodelled ? 'unknown' : 'passed'
+}

@@ -1,0 +1,43 @@
+/** Connects the advice for a broken Check to its inputs and its cluster. */
+import { isReadyGivenMissingObjects } from '../deploy/cluster/deploy.ts'
+import { titleOf } from '../model/identity.ts'
+import { changedManifestOf, type ObjectChange } from '../model/remedy.ts'
+import { advise, type ReplayOutcome } from './advice/advise.ts'
+import { inputsWithChanges } from './advice/changed-inputs.ts'
+import { replayIn } from './advice/replay.ts'
+import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
+import type { CheckFile } from './file/check-file.ts'
+import { cachedDeployBySeed, initialStateOf } from './initial-state.ts'
+import { type LoadedInputs, manifestsInSteps } from './inputs/inputs.ts'
+import type { FailedRun } from './search/result.ts'
+import type { VerdictContext } from './verdicts/verdicts.ts'
+
+export function adviserFor(
+  check: CheckFile,
+  inputs: LoadedInputs,
+  options: CheckOptions,
+): NonNullable<VerdictContext['advise']> {
+  const { environment = DEFAULT_ENVIRONMENT, manifest, skipsFixTrials } = options
+  const replay = ({ seed, run }: FailedRun, changes: readonly ObjectChange[]): ReplayOutcome => {
+    const changed = skipsFixTrials ? undefined : inputsWithChanges(check, inputs, manifest.place.file, changes)
+    if (!changed) return { type: 'unknown' }
+    const deployed = cachedDeployBySeed(check, changed.inputs, options)(seed)
+    if (!isReadyGivenMissingObjects(deployed)) return { type: 'failed' }
+    const initial = { ...initialStateOf(deployed), capacityGuesses: run.initial.capacityGuesses }
+    const type = replayIn(initial, run, changes.map(changedManifestOf).map(titleOf))
+    return type === 'passed' ? { type, stepFiles: changed.stepFiles } : { type }
+  }
+  return (cause, failure, counterexample) =>
+    advise({
+      cause,
+      counterexample,
+      manifests: inputs.manifests,
+      settings: {
+        skipped: options.skippedRemedies,
+        hasVersion: environment.config.version !== undefined,
+        images: [...(check.images ?? []), ...environment.config.images],
+        appliedInSteps: manifestsInSteps(check, inputs, manifest.place.file),
+      },
+      replay: (changes) => replay(failure, changes),
+    })
+}

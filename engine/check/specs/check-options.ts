@@ -1,0 +1,48 @@
+/** What the caller supplies to run one Check. */
+import type { World } from '../../cluster/world.ts'
+import type { Millis } from '../../std/time.ts'
+import { DEFAULT_CONFIG, type LintSelection } from '../model/config.ts'
+import type { Environment } from '../model/environment.ts'
+import type { RemedyName } from '../model/fix-result.ts'
+import type { Manifest } from '../model/manifest.ts'
+import type { CheckFile } from './file/check-file.ts'
+import type { LoadedInputs } from './inputs/inputs.ts'
+import type { Scheduling } from './search/task.ts'
+
+export interface CheckOptions {
+  /** The document of kind Check. */
+  readonly manifest: Manifest
+  readonly inputsOf: (check: CheckFile) => LoadedInputs
+  readonly seed: number
+  /** The Config, the objects that the cluster already has, and the controllers that may run. */
+  readonly environment?: Environment
+  /** How long the manifests may take to become ready. */
+  readonly timeout?: Millis
+  /** Overrides the Check's `runs`. */
+  readonly runs?: number
+  /** The Check's own `lints` override these. */
+  readonly lints?: LintSelection
+  /** Leaves out lints and counterexamples, for callers that need only the verdicts. */
+  readonly isVerdictsOnly?: boolean
+  /** A violation gets its advice without the replays that try it, for callers that do not show it as a fix. */
+  readonly skipsFixTrials?: boolean | undefined
+  /** `--skip-remedy`: the advice for a violation does not use these. */
+  readonly skippedRemedies?: readonly RemedyName[] | undefined
+  /** Reports a `spec.vary` that names nothing. `inputsOf` must then render a chart again for other values. */
+  readonly validatesVary?: boolean
+  /** Runs the Check even if an error reports a missing object or key, with a made-up one, for a caller that may accept that error. */
+  readonly suppliesMissingObjects?: boolean
+  /** How the runs are spread over threads or shards. */
+  readonly scheduling?: Scheduling
+  readonly onRun?: (done: number, runs: number) => void
+  /** Gets the states of the first run, which has no generated fault. */
+  readonly onFirstRunState?: (world: World) => void
+}
+
+export const DEFAULT_ENVIRONMENT: Environment = { config: DEFAULT_CONFIG, existing: [] }
+
+/** The Check's own nodes and image rules take precedence over those of the Config. */
+export function environmentOfCheck({ nodes, images = [] }: CheckFile, environment = DEFAULT_ENVIRONMENT): Environment {
+  const { config } = environment
+  return { ...environment, config: { ...config, ...(nodes && { nodes }), images: [...images, ...config.images] } }
+}

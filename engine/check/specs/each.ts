@@ -1,0 +1,76 @@
+/**
+ * Implements `kubefold check --each`, which runs Checks with other manifests in place of their own, to see which
+ * manifests pass.
+ */
+import { memoizeByString } from '../../std/cache.ts'
+import { readManifests } from '../load/files/read-manifests.ts'
+import type { CheckResult } from '../model/check-result.ts'
+import type { Environment } from '../model/environment.ts'
+import { isCheck } from '../model/kinds.ts'
+import { type InputSource, inputsFor, manifestsIn, NO_STEP_FILES, type TextFile } from './inputs/inputs.ts'
+import { runCheck } from './run-check.ts'
+
+export interface EachOptions {
+  readonly seed: number
+  /** Overrides the Check's `runs`. */
+  readonly runs?: number
+  /** The Config, the objects that the cluster already has, and the controllers that may run. */
+  readonly environment?: Environment
+  /** Finds the files that steps use. */
+  readonly find?: InputSource['find']
+}
+
+/** The result of one Check with the manifests of one file. */
+export interface FileCheckResult {
+  readonly check: string
+  /** `held`: every expectation held. `broken`: one was violated. `unknown`: the Check could not run or decide. */
+  readonly is: 'held' | 'broken' | 'unknown'
+  /** The expectation that is broken, or why the result is unknown. */
+  readonly text: string
+}
+
+function toFileCheckResult({ name, expectations, findings }: CheckResult): FileCheckResult {
+  const broken = expectations.find(({ verdict }) => verdict === 'broken')
+  // `because` is the author's reason for the expectation, and `says` is the expectation as it was written.
+  if (broken) return { check: name, is: 'broken', text: broken.because ?? broken.name ?? broken.says }
+  const undecidedExpectation = expectations.find(({ verdict }) => verdict !== 'held')
+  if (expectations.length > 0 && !undecidedExpectation) return { check: name, is: 'held', text: '' }
+  const error = findings.find(({ severity }) => severity === 'error')
+  const subject = error?.object && error.object !== `Check ${name}` ? `${error.object}: ` : ''
+  return {
+    check: name,
+    is: 'unknown',
+    text: error ? `${subject}${error.message}` : (undecidedExpectation?.reason ?? ''),
+  }
+}
+
+function runAll(
+  checks: TextFile,
+  file: TextFile,
+  { find = () => NO_STEP_FILES, ...options }: EachOptions,
+): readonly FileCheckResult[] {
+  const source: InputSource = { own: manifestsIn([file]), load: () => manifestsIn([]), find }
+  const inputsOf: Parameters<typeof runCheck>[0]['inputsOf'] = (check) => inputsFor({ ...check, manifests: [] }, source)
+  return readManifests(checks.text, checks.path)
+    .manifests.filter(({ object }) => isCheck(object))
+    .map((manifest) => toFileCheckResult(runCheck({ manifest, inputsOf, isVerdictsOnly: true, ...options })))
+}
+
+/** Exercises are graded again after every edit, and most of their files stay the same. */
+const cached = memoizeByString((key) => runAll(...(JSON.parse(key) as Parameters<typeof runAll>)))
+
+/** Runs each Check in `checks` with the manifests of `file`. */
+export const runChecksWith = (checks: TextFile, file: TextFile, options: EachOptions): readonly FileCheckResult[] =>
+  // These two options can hold functions, which the JSON key of the cache would lose.
+  options.environment || options.find ? runAll(checks, file, options) : cached(JSON.stringify([checks, file, options]))
+
+const resultText = ({ is, text }: FileCheckResult): string => (text === '' ? is : `${is}: ${text}`)
+
+/** One line for each file and Check, in two columns. */
+export function tableText(rows: readonly (readonly [file: string, results: readonly FileCheckResult[]])[]): string {
+  const lines = rows.flatMap(([file, results]) =>
+    results.map((result) => [results.length === 1 ? file : `${file} ${result.check}`, resultText(result)] as const),
+  )
+  const width = Math.max(0, ...lines.map(([name]) => name.length))
+  return lines.map(([name, text]) => `${name.padEnd(width)}  ${text}\n`).join('')
+}

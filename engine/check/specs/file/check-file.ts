@@ -1,0 +1,171 @@
+/**
+ * The parsed form of a Check, which is a YAML test (`kind: Check`) that deploys manifests in a simulated cluster, runs
+ * steps, injects faults and states expectations. The search repeats its run with generated faults.
+ */
+import type { ImageRule } from '../../../images/registry/image-settings.ts'
+import type { Fault, FaultKind } from '../../../search/faults/catalogue.ts'
+import { parseDuration } from '../../../std/duration.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { TrafficSource } from '../../../traffic/settings.ts'
+import type { LintSelection, NodePool, SourceConfig } from '../../model/config.ts'
+import type { SearchMode } from '../../model/fault-coverage.ts'
+import type { Variation } from '../../model/limit.ts'
+import type { CelCondition } from '../conditions/expression.ts'
+import type { TrafficQuery } from '../conditions/functions/traffic-queries.ts'
+import { CHECK_DEFAULTS } from './schema.ts'
+
+export type CheckFieldPath = readonly string[]
+
+/** Changes the image rules whose `match` is `image`. */
+export interface ImageChange extends Pick<ImageRule, 'startup' | 'request' | 'paths'> {
+  readonly image: string
+}
+
+/** Changes the rate of the source named `traffic`, evenly `over` a time. */
+export interface RateChange {
+  readonly traffic: string
+  readonly rate: number
+  readonly over: Millis
+}
+
+/** Holds back the later steps until its expectation is met. */
+export interface Wait {
+  readonly wait: Extract<Expectation, { readonly is: 'eventually' }>
+}
+
+export type StepAction = { readonly run: string } | Fault | ImageChange | RateChange | Wait
+
+export type Step = StepAction & {
+  /** Time since the start of the run, if waits take no time. */
+  readonly at: Millis
+  /** It was written with `at`. */
+  readonly isTimeFixed?: true
+  readonly name?: string
+  readonly mayFail?: boolean
+  /** Undefined if the search added the step. */
+  readonly path?: CheckFieldPath
+}
+
+export type CommandStep = Extract<Step, { readonly run: string }>
+
+export type WaitStep = Extract<Step, Wait>
+
+/** Whether a wait leaves the time of the step unchanged, as it does for those that the search adds. */
+export const hasFixedTime = ({ isTimeFixed, path }: Step): boolean => isTimeFixed || path === undefined
+
+/** A node crashes once its containers have used `cpuPercent` for the time `for`, and boots after `downtime`. */
+export interface Overload {
+  /** In percent of the node's capacity. */
+  readonly cpuPercent: number
+  readonly for: Millis
+  readonly downtime: Millis
+}
+
+/** The limits on the faults that the search generates for one run. */
+export interface FaultBudget extends Pick<Fault, 'delay' | 'notice'> {
+  readonly kinds: readonly FaultKind[]
+  /** False if the Check lists no kinds, so that the default kinds are used. */
+  readonly areKindsListed: boolean
+  readonly max: number
+  readonly minInterval: Millis
+  readonly maxDuration: Millis
+  readonly search?: SearchMode
+  /** Those that an exhaustive search tries, if the Check lists them. The longest is `maxDuration`. */
+  readonly durations?: readonly Millis[]
+}
+
+/**
+ * The points of a run at which an expectation can start to apply, besides the ends of named steps. `end` is the end of
+ * all steps and faults, and `wait` is the start of the expectation's own `wait` step. A Check cannot name these two.
+ */
+export const START_POINTS = { deployed: 'deployed', lastFault: 'lastFault', end: '', wait: '\0' } as const
+
+/**
+ * What an expectation requires. The condition must become true `within` a time, and then stay true `for` a time.
+ * `steady`: an integer changes direction at most `maxReversals` times. `converges`: objects stop changing.
+ */
+export type Property =
+  | { readonly is: 'always' | 'never' | 'sometimes'; readonly condition: CelCondition }
+  | { readonly is: 'eventually'; readonly condition: CelCondition; readonly within: Millis; readonly for: Millis }
+  | {
+      readonly is: 'when'
+      readonly condition: CelCondition
+      readonly consequence: CelCondition
+      readonly within: Millis
+    }
+  | { readonly is: 'steady'; readonly condition: CelCondition; readonly maxReversals: number }
+  | { readonly is: 'converges'; readonly within: Millis; readonly for: Millis }
+
+export type Expectation = Property & {
+  readonly name?: string
+  /** The expectation as it was written. */
+  readonly text: string
+  /** The author's reason for the expectation, which is printed when it is broken. */
+  readonly because?: string
+  /** One of `START_POINTS`, or the name of a step. */
+  readonly appliesFrom: string
+  /** For a `wait` step: it also ends at its deadline. */
+  readonly mayFail?: true
+  readonly path: CheckFieldPath
+}
+
+export interface CheckFile {
+  readonly name: string
+  readonly preset: string
+  readonly addOns: readonly string[]
+  readonly controllers?: readonly string[]
+  readonly nodes?: readonly NodePool[]
+  readonly images?: readonly ImageRule[]
+  readonly traffic?: readonly TrafficSource[]
+  readonly overload?: Overload
+  /** If empty, the manifests are the other documents of the file. */
+  readonly manifests: readonly SourceConfig[]
+  /** In the order of their times. */
+  readonly steps: readonly Step[]
+  readonly faults: FaultBudget | undefined
+  readonly vary?: Variation | undefined
+  /** Those of `spec.expect`, and then those of the `wait` steps. */
+  readonly expect: readonly Expectation[]
+  readonly lints: LintSelection
+  /** Undefined if the search chooses the number. */
+  readonly runs: number | undefined
+  readonly duration: Millis | undefined
+  /** The time that the `wait` steps take, once a run has measured it. It adds to the duration. */
+  readonly waitingTime?: Millis
+}
+
+/** Parses a duration of `CHECK_DEFAULTS`, which is known to be valid. */
+export const defaultMillis = (text: string): Millis => parseDuration(text) as Millis
+
+function stepLength(step: Step): Millis {
+  if ('traffic' in step) return step.over
+  return 'fault' in step ? step.duration : 0
+}
+
+/** With traffic, the damage may begin only when a ramp or a fault ends, as that of a backlog or a cold start does. */
+export const lastStepEndOf = ({ steps, traffic }: CheckFile): Millis =>
+  Math.max(0, ...steps.map((step) => step.at + (traffic ? stepLength(step) : 0)))
+
+/** The period in which faults start. A run lasts at least this long. */
+export function durationOf(check: CheckFile): Millis {
+  const { duration, expect, waitingTime = 0 } = check
+  if (duration !== undefined) return duration + waitingTime
+  const lastEnd = lastStepEndOf(check)
+  const windowEnds = expect.flatMap((expectation) => {
+    const start = expectation.appliesFrom === START_POINTS.deployed ? 0 : lastEnd
+    return trafficQueriesOf(expectation).map(({ window = 0 }) => start + window)
+  })
+  return waitingTime + Math.max(lastEnd + defaultMillis(CHECK_DEFAULTS.afterSteps), ...windowEnds)
+}
+
+export const trafficQueriesOf = (expectation: Expectation): readonly TrafficQuery[] =>
+  conditionsOf(expectation).flatMap(({ trafficQueries }) => trafficQueries)
+
+export function conditionsOf(expectation: Property): readonly CelCondition[] {
+  if (expectation.is === 'converges') return []
+  return expectation.is === 'when' ? [expectation.condition, expectation.consequence] : [expectation.condition]
+}
+
+/** Whether a step or the search may inject this kind of fault. */
+export const injectsFault = ({ steps, faults }: CheckFile, kind: FaultKind): boolean =>
+  faults?.kinds.includes(kind) || steps.some((step) => 'fault' in step && step.fault === kind)

@@ -1,0 +1,159 @@
+/** Reads `spec.expect` of a Check: it fills in the defaults of each form, and compiles the conditions. */
+import type { JsonObject } from '../../../std/json-value.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { TrafficSource } from '../../../traffic/settings.ts'
+import { closestName } from '../../schema/did-you-mean.ts'
+import { type CelCondition, compileCondition } from '../conditions/expression.ts'
+import { compilePartialObject } from '../conditions/partial/partial-object.ts'
+import {
+  type CheckFieldPath,
+  conditionsOf,
+  defaultMillis,
+  type Expectation,
+  type Property,
+  START_POINTS,
+} from './check-file.ts'
+import { addFieldError, type ProblemCollector, warnUnused } from './field-problems.ts'
+import { CHECK_DEFAULTS, type ExpectationFields, type StepFields } from './schema.ts'
+
+/** What the `after` of an expectation can name besides a step. `start` is another name for `deployed`. */
+export const START_POINT_NAMES = [START_POINTS.deployed, 'start', START_POINTS.lastFault]
+
+export function requireSource(
+  collector: ProblemCollector,
+  name: string,
+  sources: readonly TrafficSource[],
+  path: CheckFieldPath,
+): void {
+  const names = sources.map((source) => source.name)
+  if (!names.includes(name))
+    addFieldError(collector, path, { type: 'unknown-traffic', name, names, suggestion: closestName(name, names) })
+}
+
+function readPartialObject(
+  collector: ProblemCollector,
+  written: JsonObject,
+  path: CheckFieldPath,
+): CelCondition | undefined {
+  const compiled = compilePartialObject(written)
+  if ('evaluate' in compiled) return compiled
+  for (const { path: field, mistake } of compiled)
+    addFieldError(collector, [...path, ...field], { type: 'invalid-partial-object', mistake })
+  return undefined
+}
+
+export function readCondition(
+  collector: ProblemCollector,
+  written: ExpectationFields['always'],
+  path: CheckFieldPath,
+): CelCondition | undefined {
+  if (written === undefined) return addFieldError(collector, path, { type: 'when-without-then' })
+  if (typeof written !== 'string') return readPartialObject(collector, written as JsonObject, path)
+  const compiled = compileCondition(written, path.at(-1) === 'steady' ? 'int' : 'bool')
+  return 'evaluate' in compiled ? compiled : addFieldError(collector, path, compiled)
+}
+
+/** The forms of an expectation, and the further fields that each one uses. */
+const FORMS = {
+  always: [],
+  never: [],
+  sometimes: [],
+  eventually: ['within', 'for'],
+  stable: ['within', 'for'],
+  when: ['then', 'within'],
+  converges: ['within', 'for'],
+  steady: ['maxReversals'],
+} as const
+
+type Form = keyof typeof FORMS
+
+function readProperty(
+  collector: ProblemCollector,
+  fields: ExpectationFields,
+  form: Form,
+  path: CheckFieldPath,
+): Property | undefined {
+  const within = fields.within ?? defaultMillis(CHECK_DEFAULTS.within)
+  if (form === 'converges') return { is: form, within, for: fields.for ?? defaultMillis(CHECK_DEFAULTS.convergesFor) }
+  const condition = readCondition(collector, fields[form], [...path, form])
+  if (form === 'steady')
+    return condition && { is: form, condition, maxReversals: fields.maxReversals ?? CHECK_DEFAULTS.maxReversals }
+  if (form === 'when') {
+    const consequence = readCondition(collector, fields.then, [...path, 'then'])
+    return condition && consequence && { is: form, condition, consequence, within }
+  }
+  if (form !== 'eventually' && form !== 'stable') return condition && { is: form, condition }
+  const holdsFor = fields.for ?? (form === 'stable' ? defaultMillis(CHECK_DEFAULTS.stableFor) : 0)
+  return condition && { is: 'eventually', condition, within, for: holdsFor }
+}
+
+/** The fields that expectations depend on. */
+interface ExpectFields {
+  readonly steps?: readonly Pick<StepFields, 'name'>[] | undefined
+  readonly traffic?: readonly TrafficSource[] | undefined
+  readonly duration?: Millis | undefined
+  readonly expect: readonly ExpectationFields[]
+}
+
+function readStartPoint(collector: ProblemCollector, after: string, path: CheckFieldPath, spec: ExpectFields): string {
+  const names = [...START_POINT_NAMES, ...(spec.steps ?? []).flatMap(({ name }) => name ?? [])]
+  if (!names.includes(after))
+    addFieldError(collector, [...path, 'after'], {
+      type: 'unknown-step',
+      name: after,
+      suggestion: closestName(after, names),
+    })
+  return after === 'start' ? START_POINTS.deployed : after
+}
+
+function expectationAsWritten(property: Property, form: Form): string {
+  if (property.is === 'converges') return form
+  const { text } = property.condition
+  return property.is === 'when' ? `when ${text}, then ${property.consequence.text}` : `${form} ${text}`
+}
+
+export function validateTrafficQueries(
+  collector: ProblemCollector,
+  property: Property,
+  { traffic = [], duration = Number.POSITIVE_INFINITY }: Pick<ExpectFields, 'traffic' | 'duration'>,
+  firstPath: CheckFieldPath,
+): void {
+  for (const [position, { trafficQueries }] of conditionsOf(property).entries()) {
+    const path = position === 0 ? firstPath : firstPath.with(-1, 'then')
+    for (const source of new Set(trafficQueries.map((query) => query.source)))
+      requireSource(collector, source, traffic, path)
+    const window = Math.max(0, ...trafficQueries.map((query) => query.window ?? 0))
+    if (window > duration) addFieldError(collector, path, { type: 'window-exceeds-run', window })
+  }
+}
+
+function readExpectation(
+  collector: ProblemCollector,
+  spec: ExpectFields,
+  index: number,
+  parent: CheckFieldPath,
+): Expectation | undefined {
+  const fields = spec.expect[index]!
+  const path = [...parent, 'expect', String(index)]
+  const forms = Object.keys(FORMS) as readonly Form[]
+  const [form, second] = forms.filter((name) => name in fields)
+  if (!form || second) return addFieldError(collector, path, { type: 'not-exactly-one-form', forms })
+  warnUnused(collector, fields, path, form, ['name', 'because', 'after', form, ...FORMS[form]])
+  const { name, because, after } = fields
+  const property = readProperty(collector, fields, form, path)
+  if (property) validateTrafficQueries(collector, property, spec, [...path, form])
+  // `eventually`, `stable` and `converges`, which have `for`, start at the end by default.
+  const defaultStartPoint = property && 'for' in property ? START_POINTS.end : START_POINTS.deployed
+  const appliesFrom = after === undefined ? defaultStartPoint : readStartPoint(collector, after, path, spec)
+  if (!property) return undefined
+  const description = { text: expectationAsWritten(property, form), ...(name && { name }), ...(because && { because }) }
+  return { ...property, ...description, appliesFrom, path: [...path, form] }
+}
+
+/** `parent` is the path of the object that has the field `expect`. */
+export const readExpectations = (
+  collector: ProblemCollector,
+  spec: ExpectFields,
+  parent: CheckFieldPath,
+): readonly Expectation[] =>
+  spec.expect.flatMap((_fields, index) => readExpectation(collector, spec, index, parent) ?? [])

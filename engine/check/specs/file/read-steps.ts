@@ -1,0 +1,137 @@
+/** Reads `spec.steps` of a Check: it decides which action each step has, and at what time it starts. */
+import {
+  defaultTargetOf,
+  type Fault,
+  type FaultKind,
+  hasDuration,
+  parametersFrom,
+  parametersOf,
+} from '../../../search/faults/catalogue.ts'
+import { isLabelSelector } from '../../../search/faults/target-selector.ts'
+import { byTime } from '../../../search/plan.ts'
+import { parseScript } from '../../../shell/parse.ts'
+import { formatDuration } from '../../../std/duration.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { TrafficSource } from '../../../traffic/settings.ts'
+import { definedFields } from '../../config/traffic-schema.ts'
+import { MAX_RUN_TIME, MAX_RUN_TIME_TEXT } from '../../schema/scalars.ts'
+import {
+  type CheckFieldPath,
+  defaultMillis,
+  START_POINTS,
+  type Step,
+  type StepAction,
+  type Wait,
+} from './check-file.ts'
+import { addFieldError, type ProblemCollector, warnUnused } from './field-problems.ts'
+import { readCondition, requireSource, START_POINT_NAMES, validateTrafficQueries } from './read-expectations.ts'
+import { CHECK_DEFAULTS, type SpecFields, type StepFields } from './schema.ts'
+
+export function readCommand(collector: ProblemCollector, run: string, path: CheckFieldPath): StepAction | undefined {
+  const parsed = parseScript(run)
+  if ('script' in parsed) return { run }
+  const shellError = 'error' in parsed ? parsed.error : undefined
+  return addFieldError(collector, [...path, 'run'], { type: 'invalid-script', shellError })
+}
+
+function readFault(
+  collector: ProblemCollector,
+  fault: FaultKind,
+  fields: StepFields,
+  path: CheckFieldPath,
+): Fault | undefined {
+  const { target = defaultTargetOf(fault), duration = defaultMillis(CHECK_DEFAULTS.faultDuration) } = fields
+  if (target === undefined) return addFieldError(collector, path, { type: 'fault-without-target' })
+  const parameters = parametersFrom(fault, fields)
+  if (parameters.all && !isLabelSelector(target))
+    return addFieldError(collector, [...path, 'all'], { type: 'all-without-selector', target })
+  return { fault, target, duration: hasDuration(fault) ? duration : 0, ...parameters }
+}
+
+function readWait(collector: ProblemCollector, fields: StepFields, stepPath: CheckFieldPath): Wait | undefined {
+  const { name, mayFail, within = defaultMillis(CHECK_DEFAULTS.within) } = fields
+  const path = [...stepPath, 'wait']
+  const condition = readCondition(collector, fields.wait, path)
+  if (!condition) return undefined
+  const text = mayFail
+    ? `wait until ${condition.text}, or for ${formatDuration(within)}`
+    : `wait until ${condition.text}`
+  const description = { text, path, ...(name && { name }), ...(mayFail && { mayFail }) }
+  return { wait: { is: 'eventually', condition, within, for: 0, appliesFrom: START_POINTS.wait, ...description } }
+}
+
+function readAction(collector: ProblemCollector, fields: StepFields, path: CheckFieldPath): StepAction | undefined {
+  const { run, fault } = fields
+  const warnUnlessUsed = (form: string, ...used: readonly string[]) =>
+    warnUnused(collector, fields, path, form, ['name', 'after', 'at', ...used])
+  if (run !== undefined && fields.wait === undefined) {
+    warnUnlessUsed('run', 'run', 'mayFail')
+    return readCommand(collector, run, path)
+  }
+  if (fields.wait !== undefined) {
+    if (run !== undefined || fault !== undefined || fields.image !== undefined || fields.traffic !== undefined)
+      return addFieldError(collector, [...path, 'wait'], { type: 'wait-with-action' })
+    warnUnlessUsed('wait', 'wait', 'within', 'mayFail')
+    return readWait(collector, fields, path)
+  }
+  if (fault !== undefined) {
+    warnUnlessUsed(
+      fault,
+      'fault',
+      'target',
+      'mayFail',
+      ...parametersOf(fault),
+      ...(hasDuration(fault) ? ['duration'] : []),
+    )
+    return readFault(collector, fault, fields, path)
+  }
+  const { traffic, rate, over = 0, image, startup, request, paths } = fields
+  if (traffic !== undefined) {
+    warnUnlessUsed('traffic', 'traffic', 'rate', 'over')
+    return rate === undefined
+      ? addFieldError(collector, path, { type: 'traffic-without-rate' })
+      : { traffic, rate, over }
+  }
+  if (image === undefined) return addFieldError(collector, path, { type: 'step-without-action' })
+  warnUnlessUsed('image', 'image', 'startup', 'request', 'paths')
+  if (startup !== undefined || Object.keys({ ...request, ...paths }).length > 0)
+    return definedFields({ image, startup, request, paths })
+  return addFieldError(collector, path, { type: 'image-without-change' })
+}
+
+function readStep(
+  collector: ProblemCollector,
+  fields: StepFields,
+  path: CheckFieldPath,
+  traffic: readonly TrafficSource[],
+): (Omit<Step, 'at'> & StepAction) | undefined {
+  const { name, at, after, wait, mayFail } = fields
+  if (at !== undefined && (after ?? wait) !== undefined)
+    addFieldError(collector, [...path, 'at'], { type: 'conflicting-field', other: wait ? 'wait' : 'after' })
+  const action = readAction(collector, fields, path)
+  if (!action) return undefined
+  if ('traffic' in action) requireSource(collector, action.traffic, traffic, [...path, 'traffic'])
+  if ('wait' in action) validateTrafficQueries(collector, action.wait, { traffic }, action.wait.path)
+  return { ...action, path, ...(name && { name }), ...(mayFail && { mayFail }) }
+}
+
+const delayOf = ({ after, wait }: StepFields): Millis =>
+  after ?? (wait === undefined ? defaultMillis(CHECK_DEFAULTS.stepDelay) : 0)
+
+export function readSteps(collector: ProblemCollector, { steps: all = [], traffic = [] }: SpecFields): readonly Step[] {
+  let elapsed = 0
+  const steps = all.flatMap((fields, index): readonly Step[] => {
+    const { name, at } = fields
+    const path = ['spec', 'steps', String(index)]
+    const previous = elapsed
+    if (at === undefined) elapsed += delayOf(fields)
+    if (previous <= MAX_RUN_TIME && elapsed > MAX_RUN_TIME)
+      addFieldError(collector, path, { type: 'step-too-late', limit: MAX_RUN_TIME_TEXT })
+    if (name !== undefined && [...START_POINT_NAMES, ...all.slice(0, index).map((step) => step.name)].includes(name))
+      addFieldError(collector, [...path, 'name'], { type: 'duplicate-name', name })
+    const step = readStep(collector, fields, path, traffic)
+    if (!step) return []
+    return [at === undefined ? { ...step, at: elapsed } : { ...step, at, isTimeFixed: true }]
+  })
+  return byTime(steps)
+}

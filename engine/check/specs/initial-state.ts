@@ -1,0 +1,96 @@
+/** Deploys the manifests of a Check in a simulated cluster, and makes the state from which each of its runs starts. */
+import { keyOf } from '../../api/object.ts'
+import { resourceNameOf } from '../../api/schema-table.ts'
+import type { World } from '../../cluster/world.ts'
+import { memoize } from '../../std/cache.ts'
+import { type DeployedCluster, deploy } from '../deploy/cluster/deploy.ts'
+import { withWebhookFailures } from '../deploy/cluster/webhook-failures.ts'
+import type { AppliedManifest } from '../model/applied-manifest.ts'
+import { objectIdOf, titleOf } from '../model/identity.ts'
+import type { Manifest } from '../model/manifest.ts'
+import { addedObjectsOf } from './added-objects.ts'
+import { assumedStateOf } from './assumed-state.ts'
+import { type CheckOptions, DEFAULT_ENVIRONMENT } from './check-options.ts'
+import { readinessAt, type StoredObjectRef } from './conditions/functions/objects.ts'
+import { type CheckFile, injectsFault } from './file/check-file.ts'
+import { type LoadedInputs, manifestsInSteps } from './inputs/inputs.ts'
+import { deliveryOfAll, type WithReleases, withStoredReleases } from './inputs/releases.ts'
+import { commandsOf } from './inputs/step-paths.ts'
+import type { InitialState } from './run/check-run.ts'
+
+const storedRefOf = ({ served, object }: AppliedManifest): StoredObjectRef => ({
+  resource: resourceNameOf(served),
+  key: keyOf(object),
+})
+
+/** The manifests whose readiness is not modelled. */
+export function manifestsWithUnknownReadiness({
+  world,
+  applied,
+  readinessByObject,
+  unvalidated,
+}: DeployedCluster): readonly Manifest[] {
+  const isUnjudged = (entry: AppliedManifest) =>
+    readinessByObject.get(entry) === 'unjudged' || readinessAt(world, storedRefOf(entry)).status === 'unjudged'
+  return [...applied.filter(isUnjudged).map(({ manifest }) => manifest), ...unvalidated]
+}
+
+/** The cluster from which each run starts, and the objects that the condition `ready` covers. */
+export const initialStateOf = memoize((deployed: WithReleases): InitialState => {
+  const { world, replayRecording, images, readinessByObject, released } = deployed
+  const applied = deployed.applied
+    .filter((entry) => readinessByObject.get(entry) !== 'unjudged')
+    .map(
+      (entry): StoredObjectRef => ({
+        ...storedRefOf(entry),
+        // A step may upgrade or uninstall a Helm release, so the absence of one of its objects is not a failure.
+        ...(released?.has(objectIdOf(entry.manifest)) && { isRemovable: true }),
+      }),
+    )
+  const [unjudged] = manifestsWithUnknownReadiness(deployed)
+  return {
+    world,
+    replayRecording,
+    images,
+    applied,
+    added: addedObjectsOf(deployed),
+    objectWithUnknownReadiness: unjudged && titleOf(unjudged),
+    assumed: assumedStateOf(deployed.setup),
+  }
+})
+
+/** Deploys once for each seed. */
+export function cachedDeployBySeed(
+  check: CheckFile,
+  inputs: LoadedInputs,
+  options: CheckOptions,
+): (seed: number) => WithReleases {
+  const { environment = DEFAULT_ENVIRONMENT, manifest } = options
+  const { preset, addOns, controllers } = check
+  const { releases = [] } = inputs
+  const deployOptions = {
+    environment,
+    preset,
+    removesNodes: injectsFault(check, 'NodeUpgrade') || injectsFault(check, 'SpotReclaim'),
+    addOns,
+    hasTraffic: check.traffic !== undefined,
+    startControllers: controllers && ((world: World) => environment.controllers!.start(world, controllers)),
+    ...(options.timeout !== undefined && { timeout: options.timeout }),
+    delivery: deliveryOfAll(releases),
+    // A step may update the objects, so they need the field manager and annotations that kubectl or Helm would leave.
+    writesAsTool: commandsOf(check).length > 0,
+    files: inputs.files,
+    // The cluster is also prepared for the objects that steps apply.
+    laterManifests: manifestsInSteps(check, inputs, manifest.place.file),
+  }
+  // Without a step that needs them, the Secrets of releases would only make the link to a counterexample longer.
+  const stored = commandsOf(check).some(({ run }) => /\bhelm\b/.test(run)) ? releases : []
+  const deployments = new Map<number, WithReleases>()
+  return (seed) => {
+    if (!deployments.has(seed)) {
+      const installed = withStoredReleases(deploy(inputs.manifests, { ...deployOptions, seed }), stored)
+      deployments.set(seed, withWebhookFailures(installed, deployOptions.laterManifests))
+    }
+    return deployments.get(seed)!
+  }
+}

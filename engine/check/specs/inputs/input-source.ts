@@ -1,0 +1,67 @@
+/**
+ * Loads the manifests and files of a Check from a file tree: the disk, or the home directory of a simulated terminal.
+ */
+import { loadApplications } from '../../load/discovery/discover.ts'
+import type { SourceOptions } from '../../load/files/discovery-context.ts'
+import { isChart } from '../../load/files/source-folders.ts'
+import { prepare } from '../../load/prepare/prepare.ts'
+import type { SourceConfig } from '../../model/config.ts'
+import { type FileTree, isFile, requireAllowed } from '../../model/file-tree.ts'
+import type { Manifest } from '../../model/manifest.ts'
+import { join, parentOf } from '../../model/paths.ts'
+import { type InputSource, type LoadedManifests, sourcePathOf, withoutChecks } from './inputs.ts'
+import { stepFiles } from './step-files.ts'
+
+export { stepFiles }
+
+const RELATIVE = 'The path is relative to the folder of the Check'
+
+/** An entry of `spec.manifests` with paths that `files` can read. */
+function resolveManifestsEntry(files: FileTree, check: Manifest, source: SourceConfig, index: number): SourceConfig {
+  const { file, line } = check.placeOf(['spec', 'manifests', String(index)])
+  const context = `${file}:${line}: spec.manifests[${index}]: `
+  const resolve = (written: string): string => {
+    const path = join(parentOf(files.normalize(check.place.file)), written)
+    requireAllowed(files, path, context)
+    return files.stat(path) ? path : files.reject(`${context}there is no file or folder "${path}". ${RELATIVE}`)
+  }
+  const path = resolve(sourcePathOf(source))
+  if (!('chart' in source)) return { ...source, path }
+  if (!isChart(files, path) && !(isFile(files, path) && path.endsWith('.tgz')))
+    files.reject(`${context}"${path}" is not a chart. Name a folder with a Chart.yaml, or a .tgz archive`)
+  return { ...source, chart: path, values: source.values.map(resolve) }
+}
+
+/** `documents` are those of the file that holds `check`. */
+export function inputSource(
+  files: FileTree,
+  check: Manifest,
+  documents: readonly Manifest[],
+  options: Omit<SourceOptions, 'paths'> = {},
+): InputSource {
+  const checkPath = files.normalize(check.place.file)
+  const preparation = { namespace: options.namespace, variables: options.config?.variables ?? {} }
+  // The other documents of the file, with the default namespace and the variables applied as for any input.
+  const own = prepare({ manifests: withoutChecks(documents), findings: [], assumptions: [] }, preparation)
+  const isOwnFile = (source: SourceConfig): boolean =>
+    files.realPath(sourcePathOf(source)) === files.realPath(checkPath)
+  const load = (written: readonly SourceConfig[]): LoadedManifests => {
+    const sources = written.map((source, index) => resolveManifestsEntry(files, check, source, index))
+    const applications = loadApplications(
+      files,
+      sources.filter((source) => !isOwnFile(source)),
+      options,
+    )
+    return {
+      manifests: withoutChecks([
+        ...(sources.some(isOwnFile) ? own.manifests : []),
+        ...applications.flatMap(({ manifests }) => manifests),
+      ]),
+      findings: applications.flatMap(({ findings }) => findings),
+      assumptions: applications.flatMap(({ assumptions }) => assumptions),
+      applications,
+      releases: applications.filter(({ delivery }) => delivery?.release),
+    }
+  }
+  return { own, load, find: stepFiles(files, checkPath) }
+}

@@ -1,0 +1,128 @@
+/**
+ * Finds the values of `spec.vary` at which a Check holds. The sampled values are one batch, which threads and shards divide. Where the
+ * result changes between two of them, the thread that reads the results bisects, as it also shrinks a counterexample.
+ *
+ * Replicas and fields change after Helm or kustomize has rendered the objects, so a step such as `kubectl apply` can replace the value
+ * again. An undecided value counts as neither holding nor failing. `--each` and the trials of `--fix` ignore `vary`, and `--base` finds
+ * the limit of the new revision only.
+ */
+import type { World } from '../../../cluster/world.ts'
+import { counted } from '../../../std/plural.ts'
+import { variedValueText } from '../../findings/checks/limit-text.ts'
+import { BATCH_IDS, type Executor, IN_ORDER } from '../../model/executor.ts'
+import { failsToHold, type Limit, type LimitTrial, type Variation } from '../../model/limit.ts'
+import type { LoadedInputs } from '../inputs/inputs.ts'
+import { boundaryOf, failureToShow } from './boundary.ts'
+import { resolveTarget } from './resolve-target.ts'
+import type { CheckSetup, WrittenSetup } from './target.ts'
+import { type JudgedTrial, judgeTrial, type TrialOutcome } from './trial.ts'
+import { watchValue } from './value-watch.ts'
+import { isEveryValue, sampledValues, valueBetween } from './values.ts'
+
+export interface LimitScheduling {
+  readonly executor?: Executor
+  readonly id?: number
+  /** How many searches, including this one, share the rest of the time budget. */
+  readonly timeShares?: number
+  /** Hides the secrets of `inputs` in a result, before it leaves its thread or shard. */
+  readonly mask?: <Result>(result: Result, inputs: LoadedInputs) => Result
+  readonly onValue?: (text: string) => void
+}
+
+/** Runs the Check with one value. Its runs go through `executor`. */
+export type RunWithValue = (
+  setup: CheckSetup,
+  executor: Executor,
+  onFirstRunState: (world: World) => void,
+) => TrialOutcome
+
+/** Ends the search at one value when the time budget does, which leaves that value undecided unless its required runs are done. */
+const inOrderUntil = (isOutOfTime: () => boolean, onCut: () => void): Executor => ({
+  *results(batch) {
+    for (const result of IN_ORDER.results(batch)) {
+      yield result
+      const [index] = result
+      if (index + 1 < batch.count && isOutOfTime()) return onCut()
+    }
+  },
+})
+
+/** What the runs left untested is then only the consequence. */
+const withBudgetAsReason = (trial: LimitTrial): LimitTrial =>
+  trial.verdict === 'undecided'
+    ? { ...trial, reason: `the time budget ended after ${counted(trial.runs, 'run')} (${trial.reason})` }
+    : trial
+
+const isSameResult = (one: LimitTrial, other: LimitTrial): boolean =>
+  one.verdict === other.verdict || (failsToHold(one) && failsToHold(other))
+
+/** The trials between two others, in ascending order, until each change of the result lies between neighbouring values. */
+function bisect(
+  range: Variation,
+  low: LimitTrial,
+  high: LimitTrial,
+  trialAt: (value: number) => LimitTrial | undefined,
+): readonly LimitTrial[] {
+  const value = isSameResult(low, high) ? undefined : valueBetween(range, low.value, high.value)
+  const middle = value === undefined ? undefined : trialAt(value)
+  return middle ? [...bisect(range, low, middle, trialAt), middle, ...bisect(range, middle, high, trialAt)] : []
+}
+
+/** Undefined if the Check varies nothing, or something that `variationErrors` reports. */
+export function findLimit(setup: WrittenSetup, run: RunWithValue, scheduling: LimitScheduling): Limit | undefined {
+  const { vary } = setup.check
+  const target = vary && resolveTarget(setup, vary)
+  if (!target || 'mistake' in target) return undefined
+  const { executor = IN_ORDER, id = BATCH_IDS.firstLimit, timeShares = 1, onValue } = scheduling
+  const { mask = <Result>(result: Result): Result => result } = scheduling
+  let wasCutShort = false
+  const isOutOfTime = (): boolean => {
+    wasCutShort ||= executor.isOutOfTime?.() === true
+    return wasCutShort
+  }
+  const judged = new Map<number, JudgedTrial>()
+  const judgeAt = (value: number, ignoresTime = false): JudgedTrial => {
+    if (!judged.has(value)) {
+      onValue?.(variedValueText(vary, value))
+      const varied = target.at(value)
+      const watch = watchValue(target)
+      let isCut = false
+      const runsExecutor = ignoresTime
+        ? IN_ORDER
+        : inOrderUntil(isOutOfTime, () => {
+            isCut = true
+          })
+      const result = judgeTrial(value, mask(run(varied, runsExecutor, watch.observe), varied.inputs))
+      judged.set(value, { ...result, trial: watch.qualify(isCut ? withBudgetAsReason(result.trial) : result.trial) })
+    }
+    return judged.get(value)!
+  }
+  const trialIfTimeLeft = (value: number): LimitTrial | undefined => (isOutOfTime() ? undefined : judgeAt(value).trial)
+
+  // A Helm value may be a secret.
+  const isSecret = mask(String(target.written), setup.inputs) !== String(target.written)
+  const written = isSecret ? undefined : target.written
+  const samples = sampledValues(vary, written)
+  const batch = { id, timeShares, count: samples.length, compute: (index: number) => judgeAt(samples[index]!).trial }
+  const trials: LimitTrial[] = []
+  let received = 0
+  for (const [index, trial] of executor.results(batch)) {
+    // A shard has only some of the samples, and leaves the rest of the work to the merge.
+    if (index !== received) continue
+    if (received++ > 0) trials.push(...bisect(vary, trials.at(-1)!, trial, trialIfTimeLeft))
+    trials.push(trial)
+  }
+  const shown = failureToShow(trials, written ?? vary.from)
+  // A failure that another thread has found is repeated here, however late it is.
+  const failure = shown && judgeAt(shown.value, true).failure
+  const values = trials.map(({ value }) => value)
+  return {
+    ...vary,
+    ...(written !== undefined && { written }),
+    trials,
+    isEveryValueTried: isEveryValue(vary, values),
+    ...((wasCutShort || received < samples.length) && { isOutOfTime: true }),
+    boundary: boundaryOf(trials),
+    ...(failure && { failure }),
+  }
+}

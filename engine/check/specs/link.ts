@@ -1,0 +1,23 @@
+/**
+ * Builds the link that replays a failed test run in the playground, kubefold's simulator in the browser. The recording
+ * of the run is stored in the URL fragment, which is never sent to a server.
+ */
+import { deflateSync, strToU8 } from 'fflate'
+import type { ReplayRecording } from '../../cluster/history.ts'
+import { encodeBase64 } from '../../std/base64.ts'
+
+/** Where `kubefold course` and `npm start` serve the site. */
+const LOCAL_COURSE = 'http://127.0.0.1:4321/'
+
+export const DEFAULT_PAGE = `${LOCAL_COURSE}playground/`
+
+export const EXPLORER_HINT =
+  'Explore it moment by moment, without a server, in the report that --report FILE.html writes.'
+
+/** Whether the playground is the one on this machine, as opposed to a site that the user has named. */
+export const needsLocalCourse = (page: string): boolean => page.startsWith(LOCAL_COURSE)
+
+export function replayLink(recording: ReplayRecording, page: string): string {
+  const encoded = encodeBase64([...deflateSync(strToU8(JSON.stringify(recording)))])
+  return `${page.replace(/#.*$/, '')}#s=${encoded.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`
+}

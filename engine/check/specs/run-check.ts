@@ -1,0 +1,218 @@
+/**
+ * Runs one Check: parses it, deploys its manifests in a simulated cluster, searches for a run that violates an
+ * expectation, and reports the result. `CheckResult.shared` is a recording that the browser can replay.
+ */
+import { memoize } from '../../std/cache.ts'
+import { type DeployedCluster, isOnlyNodes, isReadyGivenMissingObjects } from '../deploy/cluster/deploy.ts'
+import { checkInconclusiveRule, inconclusiveReason } from '../findings/checks/check-inconclusive.ts'
+import { checkNotStartedRule, NOT_STARTED, type NotStartedCause } from '../findings/checks/check-not-started.ts'
+import { invalidCheckRule } from '../findings/checks/invalid-check.ts'
+import { createFinding } from '../findings/rule.ts'
+import type { CheckResult } from '../model/check-result.ts'
+import type { Environment } from '../model/environment.ts'
+import type { Finding } from '../model/finding.ts'
+import type { Manifest } from '../model/manifest.ts'
+import { writtenMetadata } from '../model/metadata.ts'
+import { findLints } from '../rules/run-lints.ts'
+import { inOrderOfLines } from '../schema/problems.ts'
+import { adviserFor } from './adviser.ts'
+import { behaviorAssumptions, faultDefaultAssumptions } from './check-assumptions.ts'
+import { type CheckOptions, DEFAULT_ENVIRONMENT, environmentOfCheck } from './check-options.ts'
+import { controllerFailure, missingControllers, usesOnlyBundledControllers } from './controllers.ts'
+import type { CheckFile } from './file/check-file.ts'
+import type { LocateInCheck } from './file/locate.ts'
+import { readCheckFile } from './file/read-check.ts'
+import { cachedDeployBySeed, initialStateOf } from './initial-state.ts'
+import { type LoadedInputs, manifestsInSteps } from './inputs/inputs.ts'
+import { variationErrors } from './limit/resolve-target.ts'
+import type { WrittenSetup } from './limit/target.ts'
+import { watchRoutes } from './routes/watch-routes.ts'
+import type { InitialState } from './run/check-run.ts'
+import { search } from './search/search.ts'
+import { withWaitingTime } from './search/waiting-time.ts'
+import { prepareTraffic } from './traffic/prepare.ts'
+import { unusableInputFindings } from './unusable-inputs.ts'
+import { checkCoverageOf } from './verdicts/fault-coverage.ts'
+import { judgeSearch, type Verdicts, verdictOf } from './verdicts/verdicts.ts'
+
+const isError = ({ severity }: Finding): boolean => severity === 'error'
+
+const preventsRun = (finding: Finding): boolean => isError(finding) || finding.isInconclusive === true
+
+function checkNameOf({ object }: Manifest): string {
+  const { name } = writtenMetadata(object)
+  return typeof name === 'string' ? name : '(unnamed)'
+}
+
+const locatorFor =
+  (manifest: Manifest): LocateInCheck =>
+  (path = []) => ({ place: manifest.placeOf(path), object: `Check ${checkNameOf(manifest)}` })
+
+const isReadyToRun = (deployed: DeployedCluster, { suppliesMissingObjects }: CheckOptions): boolean =>
+  isReadyGivenMissingObjects(deployed) && (suppliesMissingObjects || !deployed.findings.some(isError))
+
+const undecidedVerdicts = ({ expect }: CheckFile, reason: string, findings: readonly Finding[]): Verdicts => ({
+  expectations: expect.map((expectation) => verdictOf(expectation, 'undecided', reason)),
+  findings,
+})
+
+/** The findings of the deployment give the root cause. `seed` is undefined if it is the one that the user asked for. */
+function notStarted(
+  check: CheckFile,
+  deployed: DeployedCluster,
+  seed: number | undefined,
+  locate: LocateInCheck,
+): Verdicts {
+  const rootCauses = deployed.findings.filter(preventsRun)
+  const [first] = rootCauses
+  const cause: NotStartedCause = first
+    ? { type: 'deployment-failed', seed, subject: first.object ?? first.place.file, quotedMessage: first.message }
+    : { type: 'manifests-not-ready', seed }
+  const finding = createFinding(checkNotStartedRule, locate(), cause)
+  return undecidedVerdicts(check, NOT_STARTED, [...rootCauses, finding])
+}
+
+/** Nothing holds on other nodes than those that the Check describes. */
+function withUnusedNodes(verdicts: Verdicts, { nodes, preset, expect }: CheckFile, locate: LocateInCheck): Verdicts {
+  if (!nodes || isOnlyNodes(preset)) return verdicts
+  const cause = { type: 'unused-nodes', preset } as const
+  const { message } = inconclusiveReason(cause)
+  return {
+    ...verdicts,
+    expectations: verdicts.expectations.map((result, index) =>
+      result.verdict === 'held' ? verdictOf(expect[index]!, 'undecided', message) : result,
+    ),
+    findings: [createFinding(checkInconclusiveRule, locate(['spec', 'nodes']), cause), ...verdicts.findings],
+  }
+}
+
+const hasAutoscaledPool = ({ config }: Environment): boolean => (config.nodes ?? []).some(({ autoscale }) => autoscale)
+
+type CheckOutcome = Omit<CheckResult, 'name' | 'place'>
+
+/** The `runs` of a Check that asks for a random search say nothing about the size of an exhaustive one. */
+const ownRunsOf = ({ faults, runs }: CheckFile, { scheduling }: CheckOptions): number | undefined =>
+  scheduling?.isExhaustive && faults && faults.search !== 'exhaustive' ? undefined : runs
+
+function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): CheckOutcome {
+  const { manifest, seed, onRun, lints = {}, environment = DEFAULT_ENVIRONMENT, isVerdictsOnly = false } = options
+  const runs = options.runs ?? ownRunsOf(check, options)
+  const locate = locatorFor(manifest)
+  const deployWith = cachedDeployBySeed(check, inputs, options)
+  const deployed = deployWith(seed)
+  const traffic = prepareTraffic(check, inputs, deployed, environment, locate)
+  if (traffic?.errors.length) return { ...NOT_RUN, ...undecidedVerdicts(check, 'the Check is invalid', traffic.errors) }
+  const withGuesses = memoize(
+    (state: InitialState): InitialState => ({ ...state, capacityGuesses: traffic?.capacityGuesses }),
+  )
+  const initialState = (runSeed: number) =>
+    isReadyToRun(deployWith(runSeed), options) ? withGuesses(initialStateOf(deployWith(runSeed))) : undefined
+  const recordsSeries = !isVerdictsOnly && (check.traffic !== undefined || hasAutoscaledPool(environment))
+  const routes = watchRoutes(check, deployed.world, [
+    ...inputs.manifests,
+    ...manifestsInSteps(check, inputs, manifest.place.file),
+    ...environment.existing,
+  ])
+  const result = search({
+    ...options.scheduling,
+    check: withWaitingTime(check, initialState(seed)),
+    initialState,
+    runs,
+    seed,
+    recordsSeries,
+    ...(onRun && { onRun }),
+    onFirstRunState: (world) => {
+      routes.observe(world)
+      options.onFirstRunState?.(world)
+    },
+    onCallGraph: (world) => {
+      routes.observe(world)
+      traffic?.assumptions.observe(world)
+    },
+  })
+  if (result.finalWorld && !result.failure) routes.finish(result.finalWorld)
+  // The seed, if any, with which the manifests did not become ready, so that no run could start.
+  const { unreadySeed } = result
+  const context = { check, result, routes, locate, isVerdictsOnly, recordsSeries }
+  const judged =
+    unreadySeed === undefined
+      ? judgeSearch({ ...context, initial: initialStateOf(deployed), advise: adviserFor(check, inputs, options) })
+      : notStarted(check, deployWith(unreadySeed), unreadySeed === seed ? undefined : unreadySeed, locate)
+  const verdicts = withUnusedNodes(judged, check, locate)
+  // If the Check did not start, its verdicts have the errors, possibly from another seed.
+  const fromDeployment = deployed.findings.filter(
+    (finding) => (unreadySeed === undefined || !isError(finding)) && !verdicts.findings.includes(finding),
+  )
+  const lintFindings = isVerdictsOnly ? [] : findLints(deployed, [lints, check.lints, environment.config.lints])
+  const faultCoverage = checkCoverageOf(
+    check,
+    result,
+    result.faultCoverage && initialStateOf(deployed).added?.namespaces,
+  )
+  return {
+    ...verdicts,
+    runs: result.runs,
+    ...(faultCoverage && { faultCoverage }),
+    findings: [...fromDeployment, ...lintFindings, ...verdicts.findings],
+    assumptions: [
+      ...(inputs.assumptions ?? []),
+      ...deployed.assumptions,
+      ...behaviorAssumptions(check, deployed, result, locate, manifest.place),
+      ...(traffic?.assumptions.list() ?? []),
+      ...faultDefaultAssumptions(check, locate),
+    ],
+    linted: [...new Set(inputs.manifests.map(({ place }) => place.file))],
+  }
+}
+
+const NOT_RUN = { runs: 0, assumptions: [], linted: [] } as const
+
+/** What `spec.vary` refers to. Undefined if the manifests could not be read. */
+export function writtenSetupOf(
+  check: CheckFile,
+  inputs: LoadedInputs,
+  options: CheckOptions,
+): WrittenSetup | undefined {
+  const { environment = DEFAULT_ENVIRONMENT, inputsOf, manifest } = options
+  if (inputs.findings.some(preventsRun)) return undefined
+  return { check, inputs, environment, inputsOf, file: manifest.place.file }
+}
+
+export function runValidCheck(check: CheckFile, givenOptions: CheckOptions): CheckOutcome {
+  const options = { ...givenOptions, environment: environmentOfCheck(check, givenOptions.environment) }
+  const locate = locatorFor(options.manifest)
+  const inputs = options.inputsOf(check)
+  const written = options.validatesVary ? writtenSetupOf(check, inputs, givenOptions) : undefined
+  const findings = [
+    ...inputs.findings,
+    ...unusableInputFindings(check, inputs, options.environment, locate),
+    ...missingControllers(check, options.environment, locate),
+    ...(written ? variationErrors(written, locate) : []),
+  ]
+  if (findings.some(preventsRun))
+    return { ...NOT_RUN, ...undecidedVerdicts(check, 'its inputs could not be read', findings) }
+  try {
+    const { shared, ...outcome } = deployAndSearch(check, inputs, options)
+    // The browser has only the controllers that kubefold ships, so it cannot replay a run with the user's own.
+    const replay = shared && usesOnlyBundledControllers(check, options.environment) && { shared }
+    return { ...outcome, ...replay, findings: [...findings, ...outcome.findings] }
+  } catch (error) {
+    // `controllerFailure` rethrows any exception that does not come from a controller.
+    return {
+      ...NOT_RUN,
+      ...undecidedVerdicts(check, 'a controller failed', [...findings, controllerFailure(error, locate)]),
+    }
+  }
+}
+
+export function runCheck(options: CheckOptions): CheckResult {
+  const { object, place } = options.manifest
+  const name = checkNameOf(options.manifest)
+  const locate = locatorFor(options.manifest)
+  const { check, errors, warnings } = readCheckFile(object)
+  const findings = [errors, warnings].flatMap((problems) =>
+    inOrderOfLines(problems.map(({ path, cause }) => createFinding(invalidCheckRule, locate(path), cause))),
+  )
+  const outcome = check ? runValidCheck(check, options) : { ...NOT_RUN, expectations: [], findings: [] }
+  return { name, place, ...outcome, findings: [...findings, ...outcome.findings] }
+}

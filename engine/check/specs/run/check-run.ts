@@ -1,0 +1,111 @@
+/**
+ * The state of one run of a Check, and the callbacks with which others follow it. A fact is one event of the simulated
+ * cluster, and a monitor tracks one expectation during the run.
+ */
+import type { Fact } from '../../../cluster/fact.ts'
+import type { ReplayRecording, UserAction } from '../../../cluster/history.ts'
+import type { World } from '../../../cluster/world.ts'
+import type { ImageSettings } from '../../../images/registry/image-settings.ts'
+import type { Fault } from '../../../search/faults/catalogue.ts'
+import type { Timed } from '../../../search/plan.ts'
+import type { Run } from '../../../search/runner.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
+import type { ViolationExplanation } from '../conditions/explain/explanation.ts'
+import type { Snapshot } from '../conditions/functions/objects.ts'
+import type { CheckFile, CommandStep, Step, WaitStep } from '../file/check-file.ts'
+import type { CapacityGuesses } from '../traffic/guessed-overload.ts'
+import type { ExpectationMonitor } from './expectations.ts'
+import type { OverloadEvent, OverloadEvents } from './overload.ts'
+import type { Races } from './races.ts'
+import type { StepProblem } from './step-problem.ts'
+import type { UnknownEffects } from './unknown-effects.ts'
+import type { ActiveWait } from './wait.ts'
+
+/** A cluster in which the manifests are ready. */
+export interface InitialState extends Snapshot {
+  readonly replayRecording: ReplayRecording
+  readonly images: ImageSettings
+  readonly capacityGuesses?: CapacityGuesses | undefined
+}
+
+/**
+ * A step that is generated for one run and is not in the Check's file. If a fault has `pick`, that number selects its
+ * target when it is injected.
+ */
+export type GeneratedStep = Step & { readonly pick?: number }
+
+export interface RunListener {
+  /** Called once the run exists, before its first step. */
+  readonly onStart?: (run: CheckRun) => void
+  /** Called after each fact. */
+  readonly onFact?: (before: World, after: World, fact: Fact) => void
+  readonly onStep?: (step: Step, now: Millis) => void
+  readonly onWaitEnd?: (step: WaitStep, now: Millis) => void
+  readonly onRecovery?: (fault: Fault, now: Millis) => void
+  readonly onOverload?: (event: OverloadEvent) => void
+  /** If it is set, a violation does not stop the run, which goes on with the other expectations. */
+  readonly onViolationAndGoOn?: (violation: Violation, run: CheckRun) => void
+}
+
+export interface Violation {
+  readonly monitor: ExpectationMonitor
+  readonly explanation: ViolationExplanation
+  readonly snapshot: Snapshot
+}
+
+/**
+ * What is due later in a run: a step, the repair of a fault, or the end of a change of rate. `name` and `endOfRamp`
+ * give the name of the step that ends then.
+ */
+export type Scheduled = Timed &
+  (
+    | { readonly step: GeneratedStep }
+    | { readonly repair: Fault; readonly name: string | undefined }
+    | { readonly endOfRamp: string | undefined }
+  )
+
+interface QueuedCommand {
+  readonly line: string
+  /** Undefined if a fault runs the command. */
+  readonly step?: CommandStep
+}
+
+export interface CheckRun extends Run {
+  readonly check: CheckFile
+  readonly initial: InitialState
+  readonly listener: RunListener
+  readonly monitors: readonly ExpectationMonitor[]
+  /** The facts that this run has fed into the cluster, for the link that replays it. */
+  readonly actions: UserAction[]
+  /** The faults and start-up times of the search that took effect, with their targets. */
+  readonly injected: Step[]
+  readonly problems: StepProblem[]
+  /** Commands run one after another. */
+  readonly queue: QueuedCommand[]
+  readonly overloads: OverloadEvents
+  /** A condition calls `answers` or `reaches` with a URL. */
+  readonly testsRequests: boolean
+  /** The running command, and the position in the terminal at which its output starts. */
+  active: (QueuedCommand & { readonly outputStart: number; readonly emptySelectionLimit: number }) | undefined
+  /** When the command of a step last finished, as a time of the world. */
+  lastCommandEnd?: Millis
+  /** The steps, and the repairs of injected faults, that are still due. Times count from the start of the run. */
+  schedule: Scheduled[]
+  /** The `wait` step that holds back the later steps, which are not in `schedule` meanwhile. */
+  wait?: ActiveWait | undefined
+  /** The total time of the `wait` steps that have ended. */
+  waitingTime: Millis
+  /** How often the commands of containers have woken. */
+  wakeUps: number
+  images: ImageSettings
+  trafficPeriod: Snapshot['trafficPeriod']
+  /** The first overload of a server that rests on a guess. */
+  guessedOverload?: UnmodelledDependency | undefined
+  unknownEffects: UnknownEffects
+  /** Set if the Check has traffic. */
+  readonly races: Races | undefined
+  violation: Violation | undefined
+  /** Replaces the monitors when a run is continued after its violation. */
+  stopWhen?: (snapshot: Snapshot) => boolean
+}

@@ -1,0 +1,76 @@
+/** Feeds the actions of steps and faults into the cluster of a run. Commands share one terminal, so each waits for the one before. */
+import type { Fact } from '../../../cluster/fact.ts'
+import { isAtPrompt } from '../../../cluster/terminal/terminal.ts'
+import { terminalOf } from '../../../cluster/world.ts'
+import { advance, perform } from '../../../search/runner.ts'
+import type { CommandStep } from '../file/check-file.ts'
+import type { CheckRun } from './check-run.ts'
+import {
+  COMMAND_TIMEOUT,
+  emptySelectionLimit,
+  emptySelectionsIn,
+  finishedCommandProblem,
+  lastExitCode,
+  outputEnd,
+  outputSince,
+  runningDrain,
+  selectedNothing,
+  TERMINAL,
+  unfinishedCommand,
+  unfinishedDrain,
+} from './commands.ts'
+import { startExpectationsAt } from './monitors.ts'
+
+/** Records the fact for the link that replays the run. */
+export function performAction(run: CheckRun, fact: Fact): void {
+  run.actions.push({ at: run.world.now, factCount: run.world.factCount, fact })
+  perform(run, fact)
+}
+
+function finishCommand(run: CheckRun, step: CommandStep, outputStart: number): void {
+  const output = outputSince(run.world, outputStart)
+  // The terminal counts the kubectl commands whose selector matched nothing.
+  const hasCountRisen = emptySelectionsIn(run.world) > run.active!.emptySelectionLimit
+  // A fault or a start-up time that the search has injected may be why a selector matches nothing.
+  const hasEmptySelection = run.injected.length === 0 && selectedNothing(step, output, hasCountRisen)
+  const problem = finishedCommandProblem(step, lastExitCode(run.world), output, hasEmptySelection)
+  if (problem) run.problems.push(problem)
+  run.lastCommandEnd = run.world.now
+  startExpectationsAt(run, step.name)
+}
+
+/** Finishes the active command if the prompt is back, and starts the next ones. */
+export function runCommands(run: CheckRun): void {
+  while ((run.active || run.queue.length > 0) && isAtPrompt(terminalOf(run.world, TERMINAL), run.world.now)) {
+    if (run.active?.step) finishCommand(run, run.active.step, run.active.outputStart)
+    const next = run.isStopped ? undefined : run.queue.shift()
+    run.active = next && {
+      ...next,
+      outputStart: outputEnd(run.world),
+      emptySelectionLimit: emptySelectionLimit(run.world, next.line),
+    }
+    if (!next) return
+    if (next.step) run.listener.onStep?.(next.step, run.world.now)
+    performAction(run, { type: 'line/entered', terminal: TERMINAL, line: next.line })
+  }
+}
+
+export function performOrQueue(run: CheckRun, facts: readonly Fact[]): void {
+  for (const fact of facts) {
+    if (fact.type === 'line/entered') run.queue.push({ line: fact.line })
+    else performAction(run, fact)
+  }
+}
+
+/** Waits for the commands that still run at the end, and records a problem if one does not finish in time. */
+export function awaitCommands(run: CheckRun): void {
+  advance(run, run.world.now + COMMAND_TIMEOUT, () => !run.active && runningDrain(run.world) === undefined)
+  if (run.isStopped) return
+  const { active, queue, world } = run
+  const drain = runningDrain(world)
+  const output = outputSince(world, active?.outputStart ?? outputEnd(run.initial.world))
+  const kind = queue.some(({ step }) => step) ? 'blocked' : 'unfinished'
+  const step = active?.step
+  if (drain) run.problems.push({ kind, path: step?.path, cause: unfinishedDrain(drain, output) })
+  else if (step) run.problems.push({ kind, path: step.path, cause: unfinishedCommand(step, output, queue.length > 0) })
+}

@@ -1,0 +1,191 @@
+/**
+ * Evaluates the expectations of a Check, such as `always` or `eventually` with a CEL condition, in each state
+ * (`Snapshot`) of a simulated run, and explains a violation. A `Monitor` tracks the deadlines of one expectation, from
+ * the point of the run at which it starts to apply. `observe` tells a monitor whether its condition holds now, and
+ * returns true if that is a violation.
+ */
+import type { KubeObject } from '../../../api/object.ts'
+import { deadlineOf, isActive, type Monitor, newMonitor, observe, type Requirement } from '../../../search/monitor.ts'
+import { formatDuration } from '../../../std/duration.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { MisleadingReadiness } from '../../findings/checks/check-wording.ts'
+import type { UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
+import type { ViolationExplanation } from '../conditions/explain/explanation.ts'
+import type { CelCondition, ConditionValue } from '../conditions/expression.ts'
+import { type Snapshot, shortTitle } from '../conditions/functions/objects.ts'
+import type { MissingMeasurement } from '../conditions/functions/traffic.ts'
+import { type Expectation, START_POINTS } from '../file/check-file.ts'
+import { changedObject } from './convergence.ts'
+import { misleadingReadinessIn, type ReadyWorkloads, readyWorkloadsOf } from './misleading-readiness.ts'
+
+export interface ExpectationMonitor extends Monitor {
+  readonly expectation: Expectation
+  /** `converges`: the store revision that was last observed, and the object that changed last. */
+  revision?: number
+  lastChangedObject?: KubeObject
+  /** `steady`: the first value, each value at which it changed direction, and the current value. */
+  extremes?: readonly number[]
+  /** The first thing that a condition depended on and that is not simulated. */
+  unmodelled?: UnmodelledDependency
+  /** It was violated while it depended on something that is not simulated, so the run goes on without it. */
+  isAbandoned?: true
+  /** The shortest time that was left until a deadline. */
+  leastTimeLeft?: Millis
+  /** A `wait` with `mayFail` has reached its deadline. */
+  hasTimedOut?: true
+  /** The first workload that the expectation saw as ready while it could not serve. */
+  misleadingReadiness?: MisleadingReadiness | undefined
+  /** A source that the expectation measures, and that lost all its client Pods for some time. */
+  interruptedSource?: string
+  readyWorkloads?: ReadyWorkloads
+}
+
+function requirementOf(expectation: Expectation): Requirement {
+  if (expectation.is === 'converges') return { ...expectation, is: 'eventually' }
+  if ('within' in expectation) return expectation
+  return { is: expectation.is === 'sometimes' ? 'sometimes' : 'always' }
+}
+
+export const monitorOf = (expectation: Expectation): ExpectationMonitor => ({
+  ...newMonitor(requirementOf(expectation)),
+  expectation,
+})
+
+function evaluateMonitored(monitor: ExpectationMonitor, condition: CelCondition, snapshot: Snapshot): ConditionValue {
+  const evaluation = condition.evaluate(snapshot)
+  if (evaluation.unmodelled) monitor.unmodelled ??= evaluation.unmodelled
+  return evaluation
+}
+
+function startPointText({ appliesFrom }: Expectation): string {
+  if (appliesFrom === START_POINTS.end) return 'the end of the steps and faults'
+  if (appliesFrom === START_POINTS.wait) return 'the wait began'
+  if (appliesFrom === START_POINTS.lastFault) return 'the last fault'
+  return appliesFrom === START_POINTS.deployed ? 'the start' : `the step "${appliesFrom}"`
+}
+
+const withElapsedTime = (time: Millis, origin: string, explanation: ViolationExplanation): ViolationExplanation => ({
+  ...explanation,
+  message: `${formatDuration(time)} after ${origin}, ${explanation.message}`,
+})
+
+/**
+ * Observes `converges`, which needs a period without API writes. A write ends that period, and the next one begins at
+ * the same instant.
+ */
+function observeConvergence(monitor: ExpectationMonitor, snapshot: Snapshot): ViolationExplanation | undefined {
+  const { world } = snapshot
+  const { now } = world
+  const changed = changedObject(snapshot, monitor.revision ?? world.server.store.revision)
+  monitor.revision = world.server.store.revision
+  if (changed) monitor.lastChangedObject = changed
+  const isQuiet = changed === undefined
+  if (!isQuiet && observe(monitor, now, isQuiet))
+    return withElapsedTime(now - monitor.openedAt!, startPointText(monitor.expectation), {
+      message: `${shortTitle(changed)} is still changing`,
+    })
+  // The quiet period goes on, or a new one begins.
+  observe(monitor, now, true)
+  return undefined
+}
+
+function updateExtremes(extremes: readonly number[], value: number): readonly number[] {
+  const previous = extremes.at(-2)
+  const last = extremes.at(-1)
+  if (value === last) return extremes
+  if (previous === undefined || last === undefined) return [...extremes, value]
+  const wasRising = last > previous
+  const isRising = value > last
+  return isRising === wasRising ? [...extremes.slice(0, -1), value] : [...extremes, value]
+}
+
+type Steady = Extract<Expectation, { readonly is: 'steady' }>
+
+function observeSteadiness(
+  monitor: ExpectationMonitor,
+  { condition, maxReversals }: Steady,
+  snapshot: Snapshot,
+): ViolationExplanation | undefined {
+  const { count, error, missingMeasurement } = evaluateMonitored(monitor, condition, snapshot)
+  if (missingMeasurement) return undefined
+  if (count !== undefined) monitor.extremes = updateExtremes(monitor.extremes ?? [], count)
+  // The first and the current value are not reversals.
+  const isSteady = count !== undefined && monitor.extremes!.length - 2 <= maxReversals
+  if (!observe(monitor, snapshot.world.now, isSteady)) return undefined
+  if (count === undefined) return { message: `${condition.text} cannot be evaluated: ${error}` }
+  return { message: `the value oscillates: ${monitor.extremes!.join(', ')}` }
+}
+
+/** The expectations that judge one state at a time. */
+type StateExpectation = Exclude<Expectation, { readonly is: 'converges' | 'steady' }>
+
+export const requiredConditionOf = (expectation: StateExpectation): CelCondition =>
+  expectation.is === 'when' ? expectation.consequence : expectation.condition
+
+/**
+ * A condition that cannot be evaluated satisfies no expectation. A connection may succeed with only some endpoints of a
+ * Service: `mustHold` says that the condition is true whichever endpoint is chosen, and `mayHold` that it is true for
+ * some choice.
+ */
+function isSatisfied({ is }: StateExpectation, { mustHold, mayHold, error }: ConditionValue): boolean {
+  if (is === 'never') return !mayHold && error === undefined
+  return is === 'sometimes' ? mayHold : mustHold
+}
+
+export const satisfiesExpectation = (expectation: StateExpectation, snapshot: Snapshot): boolean =>
+  isSatisfied(expectation, requiredConditionOf(expectation).evaluate(snapshot))
+
+function observeReadiness(monitor: ExpectationMonitor, snapshot: Snapshot): void {
+  if (monitor.misleadingReadiness) return
+  monitor.readyWorkloads = readyWorkloadsOf(monitor.expectation, snapshot, monitor.readyWorkloads)
+  monitor.misleadingReadiness = misleadingReadinessIn(snapshot.world, monitor.readyWorkloads)
+}
+
+/** A state without requests to measure neither satisfies nor violates an expectation, and cannot decide a deadline. */
+function observeMissingMeasurement(
+  monitor: ExpectationMonitor,
+  { source, reason }: MissingMeasurement,
+  now: Millis,
+  isSettled: boolean,
+): undefined {
+  if (!('within' in monitor.expectation) || !observe(monitor, now, false, isSettled)) return
+  monitor.isAbandoned = true
+  monitor.isReached = false
+  if (reason !== 'nothing-sent') monitor.unmodelled ??= { type: reason, source }
+}
+
+/** Returns the violation, if this state is one. `isSettled`: nothing more happens at this instant. */
+export function observeExpectation(
+  monitor: ExpectationMonitor,
+  snapshot: Snapshot,
+  isSettled: boolean,
+): ViolationExplanation | undefined {
+  const { expectation } = monitor
+  const { now } = snapshot.world
+  if (!isActive(monitor)) return undefined
+  observeReadiness(monitor, snapshot)
+  if (expectation.is === 'converges') return observeConvergence(monitor, snapshot)
+  if (expectation.is === 'steady') return observeSteadiness(monitor, expectation, snapshot)
+  // For `when`, `since` is the time from which `then` has been awaited. It is undefined while nothing is awaited.
+  const awaitsTrigger = expectation.is === 'when' && monitor.since === undefined
+  if (awaitsTrigger && !evaluateMonitored(monitor, expectation.condition, snapshot).mayHold) return undefined
+  const goal = requiredConditionOf(expectation)
+  const value = evaluateMonitored(monitor, goal, snapshot)
+  if (value.missingMeasurement) return observeMissingMeasurement(monitor, value.missingMeasurement, now, isSettled)
+  const timeLeft = deadlineOf(monitor) - now
+  if (timeLeft < (monitor.leastTimeLeft ?? Number.POSITIVE_INFINITY)) monitor.leastTimeLeft = timeLeft
+  const isViolated = observe(monitor, now, isSatisfied(expectation, value), isSettled)
+  if (!isViolated) return undefined
+  if (expectation.mayFail) {
+    monitor.isReached = true
+    monitor.hasTimedOut = true
+    return undefined
+  }
+  const expectedValue = expectation.is !== 'never'
+  const explanation = goal.explain(snapshot, expectedValue)
+  if (expectation.is === 'when')
+    return withElapsedTime(expectation.within, 'the "when" condition became true', explanation)
+  return expectation.is === 'eventually'
+    ? withElapsedTime(now - monitor.openedAt!, startPointText(expectation), explanation)
+    : explanation
+}

@@ -1,0 +1,83 @@
+/**
+ * Shows the current state of a run to the monitors of its expectations, and stops the run at a violation. An expectation
+ * starts to apply at its start point, such as the end of a named step.
+ */
+import { deadlineOf } from '../../../search/monitor.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { Snapshot } from '../conditions/functions/objects.ts'
+import { guessedReplicasIn } from '../traffic/guessed-replicas.ts'
+import type { CheckRun } from './check-run.ts'
+import { type ExpectationMonitor, observeExpectation } from './expectations.ts'
+import { nextMeasurementOf, withMeasuredPeriod } from './measured-period.ts'
+import { observeClients } from './missing-clients.ts'
+
+export const snapshotOf = ({ world, initial, trafficPeriod }: CheckRun): Snapshot => ({
+  world,
+  start: initial.world,
+  trafficPeriod,
+  applied: initial.applied,
+  added: initial.added,
+  objectWithUnknownReadiness: initial.objectWithUnknownReadiness,
+  assumed: initial.assumed,
+})
+
+const observedMonitors = ({ monitors, stopWhen }: CheckRun): readonly ExpectationMonitor[] =>
+  stopWhen ? [] : monitors.filter(({ isAbandoned }) => !isAbandoned)
+
+/**
+ * Evaluates the expectations, and stops the run at a violation. `isSettled`: nothing more happens at this instant, so a
+ * deadline that is now has been missed.
+ */
+export function observeAll(run: CheckRun, isSettled = false): void {
+  if (run.isStopped) return
+  const snapshot = snapshotOf(run)
+  if (run.stopWhen) run.isStopped = run.stopWhen(snapshot)
+  if (run.check.traffic) observeClients(run.check, run.monitors, run.world)
+  for (const monitor of observedMonitors(run)) {
+    const explanation = observeExpectation(monitor, withMeasuredPeriod(snapshot, monitor), isSettled)
+    if (!explanation) continue
+    const guess = run.check.traffic && (run.guessedOverload ?? guessedReplicasIn(snapshot, monitor.expectation))
+    if (guess) monitor.unmodelled ??= guess
+    // Such a violation proves nothing, and the other expectations need the rest of the run.
+    if (monitor.unmodelled) {
+      monitor.isAbandoned = true
+      continue
+    }
+    if (run.listener.onViolationAndGoOn) {
+      monitor.isAbandoned = true
+      run.listener.onViolationAndGoOn({ monitor, explanation, snapshot }, run)
+      continue
+    }
+    run.violation = { monitor, explanation, snapshot }
+    run.isStopped = true
+    return
+  }
+}
+
+export function startExpectationsAt(run: CheckRun, startPoint: string | undefined): void {
+  const starting = run.monitors.filter(
+    ({ expectation, openedAt }) => expectation.appliesFrom === startPoint && openedAt === undefined,
+  )
+  for (const monitor of starting) monitor.openedAt = run.world.now
+  if (starting.length > 0) observeAll(run)
+}
+
+export const nextMeasurementTime = ({ monitors, trafficPeriod }: CheckRun): Millis =>
+  trafficPeriod ? nextMeasurementOf(monitors, trafficPeriod) : Number.POSITIVE_INFINITY
+
+export function measureTraffic(run: CheckRun): void {
+  if (run.trafficPeriod) run.trafficPeriod = { from: run.trafficPeriod.from, until: run.world.now }
+}
+
+export function nextDeadline(run: CheckRun): Millis {
+  let earliest = Number.POSITIVE_INFINITY
+  for (const monitor of observedMonitors(run)) earliest = Math.min(earliest, deadlineOf(monitor))
+  return earliest
+}
+
+/** Evaluates the expectations once more, for the requests since the last update of the traffic. */
+export function measureLastRequests(run: CheckRun): void {
+  if (!run.trafficPeriod || run.isStopped) return
+  measureTraffic(run)
+  observeAll(run)
+}

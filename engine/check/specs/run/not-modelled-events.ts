@@ -1,0 +1,36 @@
+/** Collects what the simulated cluster itself reports as not modelled, in Events with the reason NotModelled. */
+import type { Event, Pod } from '../../../api/types.generated.ts'
+import { workloadOf } from '../../../cluster/traffic/workload.ts'
+import { storeOf, type World } from '../../../cluster/world.ts'
+import { eventsSince, getObject, listObjects } from '../../../etcd/store.ts'
+import { memoize } from '../../../std/cache.ts'
+import type { Assumption } from '../../model/assumption.ts'
+
+const REASON = 'NotModelled'
+
+export type NotModelledNotice = Pick<Assumption, 'subject' | 'message'>
+
+/** A Pod is named by its workload, because its own name differs between runs. */
+function noticeOf(world: World, { involvedObject, message = '' }: Event): NotModelledNotice {
+  const { kind, namespace, name } = involvedObject
+  const key = namespace ? `${namespace}/${name}` : `${name}`
+  const pod = kind === 'Pod' && (getObject(storeOf(world), 'pods', key) as Pod | undefined)
+  return { subject: pod ? workloadOf(pod) : `${kind} ${key}`, message }
+}
+
+export const noticesIn = memoize((world: World): readonly NotModelledNotice[] =>
+  (listObjects(storeOf(world), 'events') as readonly Event[])
+    .filter(({ reason }) => reason === REASON)
+    .map((event) => noticeOf(world, event)),
+)
+
+/** Events expire, so those of a run are read as they occur. */
+export function noticesBetween(before: World, after: World): readonly NotModelledNotice[] {
+  if (storeOf(before).events === storeOf(after).events) return []
+  const events = eventsSince(storeOf(after), storeOf(before).revision, REASON) as readonly Event[] | undefined
+  return events?.map((event) => noticeOf(after, event)) ?? noticesIn(after)
+}
+
+export function addNotices(known: Map<string, NotModelledNotice>, notices: readonly NotModelledNotice[]): void {
+  for (const notice of notices) known.set(`${notice.subject}\n${notice.message}`, notice)
+}

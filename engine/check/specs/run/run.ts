@@ -1,0 +1,275 @@
+/**
+ * Performs one run of a Check: it executes the steps, injects the faults, and evaluates every expectation after every
+ * `Fact`, which is one event of the simulated cluster (the `World`). After the last step and fault, the run goes on
+ * until the expectations with deadlines are decided.
+ */
+import type { Fact } from '../../../cluster/fact.ts'
+import type { ReplayRecording } from '../../../cluster/history.ts'
+import { nextGraphChange } from '../../../cluster/traffic/graph/changes.ts'
+import type { World } from '../../../cluster/world.ts'
+import { injectionFacts, recoveryFacts } from '../../../search/faults/catalogue.ts'
+import { byTime } from '../../../search/plan.ts'
+import { advance, type Observer } from '../../../search/runner.ts'
+import { nextDue } from '../../../std/agenda.ts'
+import type { Millis } from '../../../std/time.ts'
+import { isUrl } from '../../deploy/calls/traffic.ts'
+import type { Snapshot } from '../conditions/functions/objects.ts'
+import { type CheckFile, conditionsOf, durationOf, START_POINTS, type Step } from '../file/check-file.ts'
+import { guessedOverloadIn } from '../traffic/guessed-overload.ts'
+import type { CheckRun, GeneratedStep, InitialState, RunListener, Scheduled } from './check-run.ts'
+import type { Checkpoints } from './checkpoints.ts'
+import { awaitCommands, performAction, performOrQueue, runCommands } from './command-queue.ts'
+import { failedJob, outputEnd, outputSince } from './commands.ts'
+import { monitorOf } from './expectations.ts'
+import { effectOfFaultsEnd, effectOfStepsEnd } from './last-step.ts'
+import { countWakeUp } from './loop-limit.ts'
+import { reportMissingClients } from './missing-clients.ts'
+import {
+  measureLastRequests,
+  measureTraffic,
+  nextDeadline,
+  nextMeasurementTime,
+  observeAll,
+  snapshotOf,
+  startExpectationsAt,
+} from './monitors.ts'
+import { awaitAutoscaler, awaitNodeUpgrade } from './node-changes.ts'
+import { nextOverloadTime, takeOverloadEvent, trackOverload } from './overload.ts'
+import { copyOfRaces, newRaces, observeRaces } from './races.ts'
+import { followSchedule, takeNextItem } from './schedule.ts'
+import { observeUnknownEffects, reportUnknownEffects } from './unknown-effects.ts'
+import { endWait, isWaitOver, openWait } from './wait.ts'
+
+function onFact(run: CheckRun, before: World, fact: Fact): void {
+  const { world, check } = run
+  run.listener.onFact?.(before, world, fact)
+  if (check.overload && world.machines !== before.machines) trackOverload(run.overloads, check.overload, world)
+  if (world.traffic !== before.traffic) measureTraffic(run)
+  if (run.races) observeRaces(run.races, before, world, fact)
+  const guesses = run.initial.capacityGuesses
+  if (guesses && world.traffic?.servers !== before.traffic?.servers)
+    run.guessedOverload ??= guessedOverloadIn(world, guesses)
+  // Only a Check with traffic becomes undecided after an event whose effect is unknown, such as a skipped webhook. One
+  // without traffic keeps the verdict of earlier releases, and lists the webhook's answer as an assumption.
+  if (check.traffic) run.unknownEffects = observeUnknownEffects(run.unknownEffects, before, snapshotOf(run))
+  observeAll(run)
+  countWakeUp(run, before, fact)
+}
+
+function followWait(run: CheckRun): void {
+  if (!run.wait || run.isStopped) return
+  if (openWait(run, run.wait)) observeAll(run)
+  const { wait } = run
+  if (run.isStopped || !isWaitOver(run, wait, snapshotOf(run))) return
+  endWait(run, wait)
+  startExpectationsAt(run, wait.step.name)
+}
+
+function performOverloads(run: CheckRun): void {
+  const event = run.isStopped ? undefined : takeOverloadEvent(run.overloads, run.world.now)
+  if (!event) return
+  run.listener.onOverload?.(event)
+  performOrQueue(run, event.is === 'crash' ? injectionFacts(run.world, event.fault) : recoveryFacts(event.fault))
+}
+
+/** A proxy learns of new endpoints without a fact, which can change the result of `answers` with a URL. */
+const nextProxySync = ({ testsRequests, world }: CheckRun): Millis =>
+  (testsRequests ? nextGraphChange(world) : undefined) ?? Number.POSITIVE_INFINITY
+
+const OBSERVER: Observer<CheckRun> = {
+  beforeStep: (run) => {
+    runCommands(run)
+    followWait(run)
+  },
+  onFact,
+  nextPause: (run) =>
+    Math.min(
+      nextDeadline(run),
+      nextOverloadTime(run.overloads),
+      nextMeasurementTime(run),
+      nextProxySync(run),
+      run.wait?.until ?? Number.POSITIVE_INFINITY,
+    ),
+  onPause: (run) => {
+    if (run.world.now >= nextMeasurementTime(run)) measureTraffic(run)
+    observeAll(run, true)
+    performOverloads(run)
+  },
+}
+
+/** The time of the world until which the run lasts at least. */
+export const plannedEndOf = ({ check, initial, waitingTime }: CheckRun): Millis =>
+  initial.world.now + durationOf({ ...check, waitingTime })
+
+/** Among steps at the same time, start-up times come first and faults of the search last. */
+export const mergeSteps = (steps: readonly Step[], added: readonly GeneratedStep[]): readonly GeneratedStep[] =>
+  byTime([...added.filter((step) => 'image' in step), ...steps, ...added.filter((step) => 'fault' in step)])
+
+function newCheckRun(
+  check: CheckFile,
+  initial: InitialState,
+  added: readonly GeneratedStep[],
+  listener: RunListener,
+): CheckRun {
+  const run: CheckRun = {
+    check,
+    initial,
+    listener,
+    observer: OBSERVER,
+    monitors: check.expect.map(monitorOf),
+    actions: [],
+    injected: [],
+    problems: [],
+    queue: [],
+    overloads: new Map(),
+    testsRequests: check.expect
+      .flatMap(conditionsOf)
+      .some(({ connectionTests }) => connectionTests.some(({ destination }) => isUrl(destination))),
+    active: undefined,
+    schedule: mergeSteps(check.steps, added).map((step) => ({ at: step.at, step })),
+    waitingTime: 0,
+    wakeUps: 0,
+    world: initial.world,
+    images: initial.images,
+    trafficPeriod: check.traffic && { from: initial.world.now, until: initial.world.now },
+    unknownEffects: {},
+    races: check.traffic && newRaces(initial.world),
+    violation: undefined,
+    isStopped: false,
+  }
+  listener.onStart?.(run)
+  for (const source of check.traffic ?? []) performAction(run, { type: 'traffic/started', source })
+  if (run.world.autoscaler) performAction(run, { type: 'autoscaler/scaleDownEnabled' })
+  if (check.overload) trackOverload(run.overloads, check.overload, run.world)
+  startExpectationsAt(run, START_POINTS.deployed)
+  return run
+}
+
+const copyOfRun = (run: CheckRun): CheckRun => ({
+  ...run,
+  monitors: run.monitors.map((monitor) => ({ ...monitor })),
+  actions: [...run.actions],
+  injected: [...run.injected],
+  problems: [...run.problems],
+  queue: [...run.queue],
+  overloads: new Map(run.overloads),
+  races: run.races && copyOfRaces(run.races),
+  schedule: [...run.schedule],
+})
+
+/** Continues a checkpoint with other faults. At the same time, they follow the Check's steps and precede repairs. */
+function resume(checkpoint: CheckRun, faults: readonly GeneratedStep[], listener: RunListener): CheckRun {
+  const steps = checkpoint.schedule.filter((item) => 'step' in item && checkpoint.check.steps.includes(item.step))
+  const endings = checkpoint.schedule.filter((item) => !('step' in item))
+  const schedule = byTime([...steps, ...faults.map((step) => ({ at: step.at, step })), ...endings])
+  return { ...copyOfRun(checkpoint), listener, schedule }
+}
+
+/** Runs all that is due before a fault, but does not pause at its time, as a run with a later fault would not. */
+function advanceToFault(run: CheckRun, fault: GeneratedStep): void {
+  const isNext = ([next]: readonly Scheduled[]) => 'step' in next! && next.step === fault
+  const time = run.initial.world.now + fault.at
+  do {
+    while (!run.isStopped && !isNext(run.schedule)) takeNextItem(run)
+    // The end of a wait can put a step before the fault.
+    if (!run.isStopped)
+      advance(run, time, () => !isNext(run.schedule) || (nextDue(run.world.agenda) ?? Number.POSITIVE_INFINITY) > time)
+  } while (!run.isStopped && !isNext(run.schedule))
+}
+
+/**
+ * Starts a run at the latest checkpoint that fits, and saves one before its first generated fault. A checkpoint is a
+ * copy of an earlier run that began in the same way.
+ */
+function startRun(
+  check: CheckFile,
+  initial: InitialState,
+  added: readonly GeneratedStep[],
+  listener: RunListener,
+  checkpoints?: Checkpoints<CheckRun>,
+): CheckRun {
+  const faults = byTime(added.filter((step) => 'fault' in step)).slice(checkpoints?.sharedFaults)
+  const [first] = faults
+  if (!checkpoints || !first) return newCheckRun(check, initial, added, listener)
+  const checkpoint = checkpoints.before(first.at)
+  const run = checkpoint ? resume(checkpoint, faults, listener) : newCheckRun(check, initial, added, listener)
+  advanceToFault(run, first)
+  if (!run.isStopped && run.world.factCount !== checkpoint?.world.factCount) checkpoints.save(first.at, copyOfRun(run))
+  return run
+}
+
+function awaitDeadlines(run: CheckRun): void {
+  while (!run.isStopped && Number.isFinite(nextDeadline(run)))
+    advance(run, nextDeadline(run), () => !Number.isFinite(nextDeadline(run)))
+  measureLastRequests(run)
+}
+
+/**
+ * Goes on until the steps have had their effect. A copy goes first, and the run follows only if that time changes a verdict, so that the
+ * measurements of a run that holds cover the `duration` that was asked for.
+ */
+function awaitEffectOfSteps(run: CheckRun): void {
+  const end = effectOfStepsEnd(run)
+  if (run.isStopped || end <= run.world.now) return
+  const goOn = (continued: CheckRun): void => {
+    advance(continued, end)
+    awaitDeadlines(continued)
+  }
+  const copy: CheckRun = { ...copyOfRun(run), listener: {} }
+  goOn(copy)
+  const hasNewDoubt = copy.monitors.some(({ unmodelled }, index) => unmodelled !== run.monitors[index]!.unmodelled)
+  if (copy.violation || hasNewDoubt || copy.unknownEffects.first !== run.unknownEffects.first) goOn(run)
+}
+
+/**
+ * Runs the Check's steps and the added ones. It stops at the first violation. With `checkpoints`, the listener misses
+ * the part that is shared with an earlier run.
+ */
+export function runOnce(
+  check: CheckFile,
+  initial: InitialState,
+  added: readonly GeneratedStep[],
+  listener: RunListener = {},
+  checkpoints?: Checkpoints<CheckRun>,
+): CheckRun {
+  const run = startRun(check, initial, added, listener, checkpoints)
+  followSchedule(run)
+  advance(run, plannedEndOf(run))
+  if (!run.isStopped) performAction(run, { type: 'faults/healed' })
+  awaitCommands(run)
+  run.problems.push(...awaitNodeUpgrade(run, check.steps))
+  if (!run.isStopped) startExpectationsAt(run, START_POINTS.end)
+  // This comes after the start point `end`, so that it gives `eventually` no extra time.
+  awaitAutoscaler(run)
+  awaitDeadlines(run)
+  awaitEffectOfSteps(run)
+  if (!run.isStopped) reportMissingClients(run.monitors, run.world)
+  if (!run.isStopped) reportUnknownEffects(run.monitors, run.unknownEffects)
+  const job = failedJob(check.steps, outputSince(run.world, outputEnd(initial.world)))
+  if (job) run.problems.push(job)
+  return run
+}
+
+/** Judges a run that has held for longer, if it ended soon after a generated fault. */
+export function awaitEffectOfFaults(run: CheckRun): void {
+  const end = effectOfFaultsEnd(run)
+  if (!run.isStopped && end > run.world.now) advance(run, end)
+}
+
+/** Continues a run after its violation until `stopWhen` is true, for at most `limit`. Returns whether it became true. */
+export function continueRun(run: CheckRun, limit: Millis, stopWhen: (snapshot: Snapshot) => boolean): boolean {
+  const end = run.world.now + limit
+  Object.assign(run, { stopWhen, isStopped: false })
+  // The steps after a wait that has failed never run.
+  if (run.wait?.step.wait === run.violation?.monitor.expectation) run.wait = undefined
+  followSchedule(run)
+  advance(run, end)
+  return run.isStopped
+}
+
+/** Returns a recording of the run so far, which the browser can replay. */
+export const replayRecordingOf = ({ initial: { replayRecording }, actions, world }: CheckRun): ReplayRecording => ({
+  ...replayRecording,
+  actions: [...replayRecording.actions, ...actions],
+  until: world.now,
+})

@@ -1,0 +1,46 @@
+/** A case of an exhaustive search: a seed, the start-up times of images, and a list of faults. */
+import { type Fault, hasDuration, parametersFrom, totalDurationOf } from '../../../../search/faults/catalogue.ts'
+import { unique } from '../../../../std/lists.ts'
+import { type Millis, seconds } from '../../../../std/time.ts'
+import { type CheckFile, durationOf, type FaultBudget } from '../../file/check-file.ts'
+import type { GeneratedStep } from '../../run/check-run.ts'
+
+export interface CaseFault extends Pick<Fault, 'fault' | 'target' | 'duration'> {
+  /** Time since the start of the run. */
+  readonly at: Millis
+}
+
+export interface Case {
+  readonly seed: number
+  /** By image pattern. Other images take their longest start-up time. */
+  readonly startups: Readonly<Record<string, Millis>>
+  readonly faults: readonly CaseFault[]
+}
+
+const SHORTEST_DURATION: Millis = seconds(1)
+
+/** The durations that are tried for a kind of fault, in ascending order. */
+export function durationsOf({ durations, maxDuration }: FaultBudget, kind: Fault['fault']): readonly Millis[] {
+  if (!hasDuration(kind)) return [0]
+  return unique(durations ?? [Math.min(SHORTEST_DURATION, maxDuration), maxDuration]).toSorted((a, b) => a - b)
+}
+
+/** The earliest time at which a further fault may begin. */
+export function earliestAfter({ faults: budget }: CheckFile, faults: readonly CaseFault[]): Millis {
+  const last = faults.at(-1)
+  return last ? last.at + totalDurationOf({ ...last, notice: budget?.notice }) + (budget?.minInterval ?? 0) : 0
+}
+
+/** Whether a further fault may fit into the run. Only the run itself shows by how much the faults prolong a `wait`. */
+export const mayBeFollowed = (check: CheckFile, faults: readonly CaseFault[]): boolean =>
+  check.steps.some((step) => 'wait' in step) || earliestAfter(check, faults) <= durationOf(check)
+
+export const stepsOfCase = (check: CheckFile, { startups, faults }: Case): readonly GeneratedStep[] => [
+  ...Object.entries(startups).map(([image, startup]) => ({ at: 0, image, startup })),
+  ...faults.map((fault) => ({ ...fault, ...parametersFrom(fault.fault, check.faults) })),
+]
+
+export const withFault = (parent: Case, { at, fault, target, duration }: CaseFault): Case => ({
+  ...parent,
+  faults: [...parent.faults, { at, fault, target, duration }],
+})

@@ -1,0 +1,50 @@
+/**
+ * The random search of a Check: it performs one run for each plan with generated faults, until one fails. The first
+ * plans are those of the required faults (each kind of fault on each distinct target), in the same order, so one index
+ * serves both lists.
+ */
+import { BATCH_IDS, IN_ORDER } from '../../model/executor.ts'
+import type { CheckRun } from '../run/check-run.ts'
+import { countRun, observeRun, shrinkFailure } from './observe-run.ts'
+import type { Plans } from './plans.ts'
+import { emptySearchResult, type SearchResult } from './result.ts'
+import { addRunSummary, summarizeRun } from './run-summary.ts'
+import type { CheckSearch } from './task.ts'
+import { addTriedFaults } from './tried-faults.ts'
+
+/**
+ * Performs the runs with faults. Other threads and shards return only summaries, so a run that the report must describe
+ * is repeated here.
+ */
+export function searchSampledFaults(task: CheckSearch, result: SearchResult, plans: Plans): SearchResult {
+  const { check, executor = IN_ORDER, id = BATCH_IDS.firstSearch, timeShares = 1, stopAfter = Infinity } = task
+  const required = [...result.untried]
+  result.tried.required = required
+  let latest: { readonly index: number; readonly run: CheckRun; readonly observed: SearchResult } | undefined
+  const runAt = (index: number) => {
+    if (latest?.index === index) return latest
+    const observed = { ...emptySearchResult(check), unmatched: new Set(result.unmatched) }
+    latest = { index, run: observeRun(task, observed, plans.at(index)!), observed }
+    return latest
+  }
+  const summaries = executor.results({
+    id,
+    timeShares,
+    count: Math.max(0, Math.min(plans.count, stopAfter - result.runs)),
+    compute: (index) => summarizeRun(check, runAt(index).run, runAt(index).observed),
+    isLast: ({ hasFailed }) => hasFailed,
+    // The shards of earlier releases lack this field.
+    isOutdated: ({ hasTriedFault }) => hasTriedFault === undefined,
+  })
+  for (const [index, summary] of summaries) {
+    addRunSummary(check, result, summary)
+    addTriedFaults(result.tried, summary.injected, summary.faults)
+    if (summary.injected.length > 0) result.tried.seedsWithFaults.add(plans.at(index)!.seed)
+    if (summary.hasFailed) result.tried.failed = required[index]
+    if (summary.hasTriedFault && required[index]) result.untried.delete(required[index])
+    countRun(task, result)
+    if (summary.isIncomplete) result.incomplete ??= runAt(index).observed.incomplete!
+    if (summary.hasFailed) return shrinkFailure(task, result, plans.at(index)!, runAt(index).run)
+  }
+  return result
+}

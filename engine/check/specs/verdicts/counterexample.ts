@@ -1,0 +1,237 @@
+/**
+ * Turns a failed run of a Check into a counterexample: the steps that reproduce it, a timeline, and how long the
+ * violation and the outage lasted.
+ */
+import type { ReplayRecording } from '../../../cluster/history.ts'
+import { hasDuration, parametersFrom } from '../../../search/faults/catalogue.ts'
+import { formatDuration } from '../../../std/duration.ts'
+import { type Millis, minutes } from '../../../std/time.ts'
+import type { ViolationLength } from '../../findings/checks/check-broken.ts'
+import type { Spread } from '../../findings/checks/failure-spread.ts'
+import type { Counterexample } from '../../model/check-result.ts'
+import type { RunSeries, TrafficResult } from '../../model/run-metrics.ts'
+import {
+  type CheckFile,
+  conditionsOf,
+  durationOf,
+  hasFixedTime,
+  type Step,
+  trafficQueriesOf,
+} from '../file/check-file.ts'
+import { imageChangeText, rateChangeText } from '../file/step-text.ts'
+import { type AvailabilityWatch, watchAvailability } from '../run/availability.ts'
+import type { CheckRun, Violation } from '../run/check-run.ts'
+import { requiredConditionOf, satisfiesExpectation } from '../run/expectations.ts'
+import { failureKey } from '../run/failure.ts'
+import { combineListeners } from '../run/listeners.ts'
+import { continueRun, mergeSteps, plannedEndOf, replayRecordingOf, runOnce } from '../run/run.ts'
+import type { FailedRun } from '../search/result.ts'
+import { type FrameWatch, watchFrames } from './frames/frame-watch.ts'
+import { runFramesOf } from './frames/run-frames.ts'
+import { incidentTimelines } from './incident/incident-timeline.ts'
+import { type IncidentWatch, spreadEntryOf, spreadOf, watchIncident } from './incident/spread.ts'
+import { runSeriesOf } from './metrics/run-series.ts'
+import { type RunWatch, watchRun } from './metrics/run-watch.ts'
+import { RECOVERY_TIME, trafficResultsOf } from './metrics/traffic-measurements.ts'
+import { causalEntries, type RecordedEntry, recorder } from './timeline/timeline.ts'
+
+/** How long a run is continued to see the outage end. */
+const MAX_OUTAGE: Millis = minutes(15)
+
+/** Whether every version of YAML reads the text as a string without quotes. */
+const isPlainStepValue = (text: string): boolean =>
+  /^[a-z]([\w./= -]*\w)?$/i.test(text) && !/^(y|n|yes|no|on|off|true|false|null)$/i.test(text)
+
+const stepValueYaml = (text: string): string => (isPlainStepValue(text) ? text : JSON.stringify(text))
+
+function parameterYaml(value: string | Millis | boolean | undefined): string {
+  if (typeof value === 'number') return formatDuration(value)
+  return typeof value === 'string' ? stepValueYaml(value) : String(value)
+}
+
+function actionText(step: Step): string {
+  if ('run' in step) return `run: ${JSON.stringify(step.run)}`
+  if ('wait' in step) {
+    const { text, isPartialObject } = step.wait.condition
+    return `wait: ${isPartialObject ? text : JSON.stringify(text)}, within: ${formatDuration(step.wait.within)}`
+  }
+  if ('image' in step) return `image: ${stepValueYaml(step.image)}, ${imageChangeText(step)}`
+  if ('traffic' in step) return `traffic: ${stepValueYaml(step.traffic)}, ${rateChangeText(step)}`
+  const duration = hasDuration(step.fault) ? `, duration: ${formatDuration(step.duration)}` : ''
+  const parameters = Object.entries(parametersFrom(step.fault, step)).map(
+    ([name, value]) => `, ${name}: ${parameterYaml(value)}`,
+  )
+  return `fault: ${step.fault}, target: ${stepValueYaml(step.target)}${parameters.join('')}${duration}`
+}
+
+export function stepsText(steps: readonly Step[]): readonly string[] {
+  let previous = 0
+  let followsWait = false
+  return steps.map((step) => {
+    // After a wait, `after` would no longer give the time at which a generated fault was injected.
+    const needsAt = step.isTimeFixed || (followsWait && hasFixedTime(step))
+    const time = needsAt ? `at: ${formatDuration(step.at)}` : `after: ${formatDuration(step.at - previous)}`
+    if (!needsAt) previous = step.at
+    followsWait ||= 'wait' in step
+    const name = step.name === undefined ? [] : [`name: ${stepValueYaml(step.name)}`]
+    const mayFail = step.mayFail ? ['mayFail: true'] : []
+    const fields = [time, ...name, actionText(step), ...mayFail]
+    return `{${fields.join(', ')}}`
+  })
+}
+
+/** The steps in the Check's file, and the faults and start-up times that were generated for this run. */
+export const allStepsOf = ({ check, injected }: CheckRun): readonly Step[] => mergeSteps(check.steps, injected)
+
+interface Replay {
+  readonly run: CheckRun
+  readonly entries: readonly RecordedEntry[]
+  readonly availability?: AvailabilityWatch
+  readonly watch?: RunWatch | undefined
+  readonly incident?: IncidentWatch | undefined
+  readonly frameWatch?: FrameWatch
+}
+
+function replay(check: CheckFile, { initial, violation }: CheckRun, recordsSeries: boolean): Replay {
+  const entries: RecordedEntry[] = []
+  const availability = watchAvailability(violation!.monitor.expectation, initial)
+  const watch = recordsSeries ? watchRun(initial) : undefined
+  const incident = check.traffic && watchIncident(initial)
+  const frameWatch = watchFrames(initial, check.traffic === undefined)
+  const listener = combineListeners(
+    recorder(entries, initial.world.now),
+    { onFact: availability.observe },
+    watch,
+    incident,
+    frameWatch,
+  )
+  const run = runOnce(check, initial, [], listener)
+  if (run.violation) frameWatch.onViolation(run.violation.snapshot.world)
+  return { run, entries, availability, watch, incident, frameWatch }
+}
+
+/** Continues the run, to see how long the expectation stays unsatisfied, and how long its workloads are unavailable. */
+function durationsOf({ run, availability }: Replay): Pick<Counterexample, 'outage' | 'unavailability'> {
+  const { monitor, snapshot } = run.violation!
+  const { expectation } = monitor
+  // These two judge a sequence of states, so no single state shows that the violation has ended.
+  if (expectation.is === 'converges' || expectation.is === 'steady') return {}
+  // A measurement without a window keeps every failure of the run, so a recovery does not satisfy it again.
+  const isCumulative = trafficQueriesOf(expectation).some(({ window }) => window === undefined)
+  let satisfiedAt: Millis | undefined
+  continueRun(run, MAX_OUTAGE, (state) => {
+    if (satisfiedAt === undefined && satisfiesExpectation(expectation, state)) satisfiedAt = state.world.now
+    const isOver = satisfiedAt !== undefined || (isCumulative && state.world.now >= plannedEndOf(run))
+    return isOver && !availability?.hasOngoingOutage()
+  })
+  const duration = (satisfiedAt ?? run.world.now) - snapshot.world.now
+  const outage = { duration, hasEnded: satisfiedAt !== undefined, view: requiredConditionOf(expectation).view }
+  const longest = availability?.longest(run.world)
+  // That a Pod was left says little about a workload without a Service.
+  const isInformative = longest && (longest.duration > 0 || longest.measured === 'requests')
+  return { outage, ...(isInformative && { unavailability: longest }) }
+}
+
+function violationTimeline({ run: { initial, violation }, entries }: Replay): Counterexample['timeline'] {
+  const { monitor, explanation, snapshot } = violation!
+  const involvedObjects = conditionsOf(monitor.expectation).flatMap((condition) => [
+    ...condition.involvedObjects(initial),
+    ...condition.involvedObjects(snapshot),
+  ])
+  // Only `converges` has a `lastChangedObject`. It has no condition that could name objects.
+  const causes = causalEntries(
+    entries,
+    monitor.lastChangedObject ? [monitor.lastChangedObject] : involvedObjects,
+    snapshot.world,
+  )
+  const at = snapshot.world.now - initial.world.now
+  return [...causes, { at, actor: 'violation', message: explanation.message, isViolation: true }]
+}
+
+/** Continues the run to its planned end, and then for as long as requests fail, up to `MAX_OUTAGE` after the violation. */
+function finishIncident(run: CheckRun): void {
+  const continueUntil = (time: Millis): void => {
+    if (time > run.world.now) continueRun(run, time - run.world.now, () => false)
+  }
+  const isFailing = (): boolean => {
+    const recently = run.world.now - run.initial.world.now - RECOVERY_TIME
+    return (trafficResultsOf(run) ?? []).some(({ failures }) => failures && failures.until > recently)
+  }
+  const limit = run.violation!.snapshot.world.now + MAX_OUTAGE
+  // A chart that ended at the instant of the recovery would not show it.
+  continueUntil(Math.min(limit, run.world.now + minutes(1)))
+  continueUntil(plannedEndOf(run))
+  while (run.world.now < limit && isFailing()) continueUntil(Math.min(limit, run.world.now + minutes(1)))
+}
+
+/** Adds what the whole run shows, also after its violation. */
+function withWholeRun(reproduced: Reproduced, { run, entries, watch, incident }: Replay): Reproduced {
+  if (!watch) return reproduced
+  finishIncident(run)
+  const series = runSeriesOf(watch, run)
+  if (!incident) return { ...reproduced, series }
+  const spread = spreadOf(incident, watch, run)
+  const counterexample = {
+    ...reproduced.counterexample,
+    ...incidentTimelines(reproduced.counterexample.timeline, { run, watch, entries, events: incident.events }),
+    spread: spread.stages.map(spreadEntryOf),
+  }
+  return { ...reproduced, counterexample, series, spread, traffic: trafficResultsOf(run) }
+}
+
+/** The frames go as far as the run has been continued. */
+function withFrames(reproduced: Reproduced, { run, frameWatch }: Replay): Reproduced {
+  if (!frameWatch) return reproduced
+  const { timeline, laterTimeline = [] } = reproduced.counterexample
+  const frames = runFramesOf(frameWatch.finish(), run, [...timeline, ...laterTimeline])
+  return { ...reproduced, counterexample: { ...reproduced.counterexample, frames } }
+}
+
+export interface Reproduced {
+  readonly counterexample: Counterexample
+  readonly violation: Violation
+  readonly replayRecording: ReplayRecording
+  readonly series?: RunSeries | undefined
+  readonly traffic?: readonly TrafficResult[] | undefined
+  readonly spread?: Spread
+}
+
+/**
+ * Replays the failed run with its generated faults written as ordinary steps. A run lasts until some time after its
+ * last step, so the added steps can lengthen it and hide the violation. In that case it is replayed with the original
+ * duration, which the counterexample then states.
+ */
+export function reproduce({ seed, run: failedRun }: FailedRun, recordsSeries = false): Reproduced {
+  const check = { ...failedRun.check, steps: allStepsOf(failedRun), faults: undefined }
+  const duration = durationOf({ ...failedRun.check, waitingTime: 0 })
+  const withSteps = replay(check, failedRun, recordsSeries)
+  const isReproduced = withSteps.run.violation !== undefined && failureKey(withSteps.run) === failureKey(failedRun)
+  const finalReplay = isReproduced ? withSteps : replay({ ...check, duration }, failedRun, recordsSeries)
+  // If no replay shows a violation, the original run is reported, without its steps and writes in the timeline.
+  const replayed = finalReplay.run.violation ? finalReplay : { run: failedRun, entries: [] }
+  const { run } = replayed
+  const violation = run.violation!
+  const replayRecording = replayRecordingOf(run)
+  const timeline = violationTimeline(replayed)
+  // This continues the run, so it comes after the recording.
+  const durations = durationsOf(replayed)
+  const counterexample = { seed, at: timeline.at(-1)!.at, steps: stepsText(check.steps), timeline }
+  const reproduced = {
+    violation,
+    replayRecording,
+    counterexample: { ...counterexample, ...(!isReproduced && { duration }), ...durations },
+  }
+  return withFrames(withWholeRun(reproduced, replayed), replayed)
+}
+
+export function violationLengthOf({ counterexample: { outage }, violation }: Reproduced): ViolationLength | undefined {
+  if (!outage) return undefined
+  const { expectation } = violation.monitor
+  if ('within' in expectation) return { type: 'missed-deadline', ...outage }
+  // The window of a measurement shifts this time, and the finding says how long requests really failed.
+  if (trafficQueriesOf(expectation).some(({ metric }) => metric === 'errorRate' || metric === 'failedRequests'))
+    return undefined
+  // A wrong permission, as in `always: "!can(…)"`, is a forbidden state too.
+  const isAboutAccess = conditionsOf(expectation).some(({ text }) => /\bcan\s*\(/.test(text))
+  return { type: expectation.is === 'never' || isAboutAccess ? 'forbidden-state' : 'false-condition', ...outage }
+}

@@ -1,0 +1,141 @@
+/**
+ * Observes the replay of a counterexample, and records each change of what a frame shows. An observation is the state
+ * at the end of an instant. The start and the violation are observations of their own. A frame is one moment of the
+ * counterexample in the HTML report, and a subject is a node, a Pod, a fault or a Service port in it.
+ */
+import { sharedInformerOf, storeOf, type World } from '../../../../cluster/world.ts'
+import { collectionOf } from '../../../../etcd/store.ts'
+import { type Fault, hasDuration } from '../../../../search/faults/catalogue.ts'
+import { faultDetailsText } from '../../../../search/faults/fault-text.ts'
+import type { Millis } from '../../../../std/time.ts'
+import type { NodeState, PodState, ServiceState } from '../../../model/run-frames.ts'
+import type { InitialState, RunListener } from '../../run/check-run.ts'
+import { type LabelledStates, nodeStates, podStates, serviceStates } from './cluster-states.ts'
+
+export interface ObservedChange<State> {
+  readonly observation: number
+  /** Undefined once the subject is gone. */
+  readonly state: State | undefined
+}
+
+/** The changes of each subject, by its label. */
+export type Histories<State> = Map<string, ObservedChange<State>[]>
+
+export interface Observations {
+  /** The time of each observation, from the start of the run. */
+  readonly times: Millis[]
+  readonly nodes: Histories<NodeState>
+  readonly pods: Histories<PodState>
+  readonly faults: Histories<true>
+  readonly services: Histories<ServiceState>
+  /** The index in `times` of the observation of the violation. */
+  violation: number
+}
+
+export interface FrameWatch extends RunListener {
+  /** Call it when the run has stopped at its violation, and before it is continued. */
+  readonly onViolation: (world: World) => void
+  readonly finish: () => Observations
+}
+
+export const isSameState = (one: unknown, other: unknown): boolean =>
+  one === other || JSON.stringify(one) === JSON.stringify(other)
+
+/** Returns whether anything has changed. */
+function recordChanges<State>(
+  histories: Histories<State>,
+  states: LabelledStates<State>,
+  observation: number,
+): boolean {
+  for (const label of states.keys()) if (!histories.has(label)) histories.set(label, [])
+  let hasChanged = false
+  for (const [label, changes] of histories) {
+    const state = states.get(label)
+    if (isSameState(changes.at(-1)?.state, state)) continue
+    changes.push({ observation, state })
+    hasChanged = true
+  }
+  return hasChanged
+}
+
+const storedObjects = (world: World, resource: string): unknown => collectionOf(storeOf(world), resource).objects
+
+/** The parts of the cluster on which each kind of state depends. While they are the same, it is not read again. */
+const INPUTS = {
+  nodes: (world: World) => [storedObjects(world, 'nodes'), world.faults],
+  pods: (world: World) => [storedObjects(world, 'pods')],
+  services: (world: World) => [
+    storedObjects(world, 'services'),
+    collectionOf(sharedInformerOf(world, 'kube-proxies').seen, 'endpointslices.discovery.k8s.io').objects,
+    world.machines,
+    world.faults,
+  ],
+}
+
+export function watchFrames({ world: start, added }: InitialState, watchesServices: boolean): FrameWatch {
+  const observations: Observations = {
+    times: [],
+    nodes: new Map(),
+    pods: new Map(),
+    faults: new Map(),
+    services: new Map(),
+    violation: 0,
+  }
+  const activeFaults = new Set<Fault>()
+  let world = start
+  let now = start.now
+  let observed: World | undefined
+
+  function isStale(kind: keyof typeof INPUTS): boolean {
+    const before = observed && INPUTS[kind](observed)
+    return INPUTS[kind](world).some((input, index) => input !== before?.[index])
+  }
+
+  function observe(isRequired = false): void {
+    const { times, nodes, pods, faults, services } = observations
+    const view = { world, added }
+    const faultStates = new Map(
+      [...activeFaults].map((one) => [`${one.fault} on ${faultDetailsText(one)}`, true as const]),
+    )
+    const changed = [
+      isStale('nodes') && recordChanges(nodes, nodeStates(world), times.length),
+      isStale('pods') && recordChanges(pods, podStates(view), times.length),
+      watchesServices && isStale('services') && recordChanges(services, serviceStates(view), times.length),
+      recordChanges(faults, faultStates, times.length),
+    ]
+    observed = world
+    if (isRequired || changed.includes(true)) times.push(now - start.now)
+  }
+
+  function advanceTo(time: Millis): void {
+    if (time <= now) return
+    observe()
+    now = time
+  }
+
+  observe(true)
+  return {
+    onFact(_before, after) {
+      advanceTo(after.now)
+      world = after
+    },
+    onStep(step, time) {
+      advanceTo(time)
+      if ('fault' in step && hasDuration(step.fault)) activeFaults.add(step)
+    },
+    onRecovery(fault, time) {
+      advanceTo(time)
+      activeFaults.delete(fault)
+    },
+    onViolation(violating) {
+      advanceTo(violating.now)
+      world = violating
+      observations.violation = observations.times.length
+      observe(true)
+    },
+    finish() {
+      observe()
+      return observations
+    },
+  }
+}

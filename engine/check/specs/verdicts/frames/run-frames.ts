@@ -1,0 +1,135 @@
+/**
+ * Builds the frames of a counterexample from what its replay has observed. Beyond a limit, it keeps what is nearest to
+ * the violation. A frame is one moment that the HTML report can show. An observation is a recorded state of the replay,
+ * and a track is the history of one node, Pod, fault, Service port or source of traffic.
+ */
+import { unique } from '../../../../std/lists.ts'
+import type { Millis } from '../../../../std/time.ts'
+import type { TimelineEntry } from '../../../model/check-result.ts'
+import { FRAME_LIMITS, type RunFrames, type Track } from '../../../model/run-frames.ts'
+import type { CheckRun } from '../../run/check-run.ts'
+import { intervalsOf } from '../metrics/intervals.ts'
+import { periodOfRun } from '../metrics/traffic-measurements.ts'
+import { type Histories, isSameState, type Observations, type ObservedChange } from './frame-watch.ts'
+import { type MeasuredSource, measuredSource, recoveryTimesOf, sourceStateAt } from './source-states.ts'
+
+interface Frame {
+  readonly at: Millis
+  /** The latest observation. */
+  readonly observation: number
+  readonly isViolation?: boolean
+}
+
+/** The `limit` items with the lowest rank, in their original order. */
+function lowestRanked<Item>(
+  items: readonly Item[],
+  limit: number,
+  rankOf: (item: Item, index: number) => number,
+): Item[] {
+  return items
+    .map((item, index) => ({ item, index, rank: rankOf(item, index) }))
+    .sort((one, other) => one.rank - other.rank)
+    .slice(0, limit)
+    .sort((one, other) => one.index - other.index)
+    .map(({ item }) => item)
+}
+
+/** The ends of the chart's intervals at which the requests differ from those of the interval before. */
+function trafficChangeTimes(run: CheckRun, sources: readonly MeasuredSource[]): readonly Millis[] {
+  const times = intervalsOf(periodOfRun(run)).map(({ until }) => until - run.initial.world.now)
+  const states = times.map((at) => sources.map((source) => sourceStateAt(run, source, at)))
+  return times.filter((_at, index) => !isSameState(states[index], states[index - 1] ?? []))
+}
+
+/** One frame for each observation, and one for each further time. */
+function allFrames({ times, violation }: Observations, furtherTimes: readonly Millis[]): readonly Frame[] {
+  const observed = times.map((at, observation) => ({ at, observation, isViolation: observation === violation }))
+  const observedTimes = new Set(times)
+  const further = unique(furtherTimes)
+    .filter((at) => !observedTimes.has(at))
+    .map((at) => ({ at, observation: times.findLastIndex((time) => time <= at) }))
+  return [...observed, ...further].sort((one, other) => one.at - other.at)
+}
+
+/** The violation and both ends come first, then the entries of the timeline, and then the nearest to the violation. */
+function keptFrames(frames: readonly Frame[], entryTimes: ReadonlySet<Millis>): readonly Frame[] {
+  const violation = frames.findIndex(({ isViolation }) => isViolation)
+  return lowestRanked(frames, FRAME_LIMITS.frames, ({ at }, index) => {
+    if (index === 0 || index === frames.length - 1) return 0
+    return Math.abs(index - violation) + (entryTimes.has(at) ? 0 : frames.length)
+  })
+}
+
+function trackOf<State>(label: string, states: readonly (State | undefined)[]): Track<State> {
+  const changes = states.flatMap((state, frame) =>
+    isSameState(state, states[frame - 1]) ? [] : [{ frame, ...(state !== undefined && { state }) }],
+  )
+  return { label, changes }
+}
+
+interface LimitedTracks<State> {
+  readonly tracks: readonly Track<State>[]
+  readonly omitted: number
+}
+
+/** Keeps the subjects that change nearest to the violation. One that never changes comes last. */
+function limitedTracks<State>(
+  histories: Histories<State>,
+  limit: number,
+  frames: readonly Frame[],
+  { times, violation }: Observations,
+): LimitedTracks<State> {
+  const distanceOf = ({ observation }: ObservedChange<State>): number => {
+    // The initial state is no change, so it ranks after every real one.
+    if (observation === 0) return 2 * times.length
+    // What follows the violation does not explain it.
+    return observation <= violation ? violation - observation : observation
+  }
+  const kept = lowestRanked([...histories], limit, ([, changes]) =>
+    changes.reduce((nearest, change) => Math.min(nearest, distanceOf(change)), Number.POSITIVE_INFINITY),
+  )
+  const tracks = kept.map(([label, changes]) =>
+    trackOf(
+      label,
+      frames.map((frame) => changes.findLast(({ observation }) => observation <= frame.observation)?.state),
+    ),
+  )
+  return { tracks, omitted: histories.size - kept.length }
+}
+
+/** `run` has been continued for as long as the frames should go. Each of the `entries` gets a frame. */
+export function runFramesOf(observations: Observations, run: CheckRun, entries: readonly TimelineEntry[]): RunFrames {
+  const allSources = (run.check.traffic ?? []).map(({ name }) => name)
+  const sources = allSources.slice(0, FRAME_LIMITS.sources).map((name) => measuredSource(run, name))
+  const entryTimes = entries.map(({ at }) => at)
+  const end = run.world.now - run.initial.world.now
+  const recoveries = sources.flatMap((source) => recoveryTimesOf(run, source))
+  const candidates = allFrames(observations, [...entryTimes, ...recoveries, ...trafficChangeTimes(run, sources), end])
+  const frames = keptFrames(candidates, new Set(entryTimes))
+  const nodes = limitedTracks(observations.nodes, FRAME_LIMITS.nodes, frames, observations)
+  const pods = limitedTracks(observations.pods, FRAME_LIMITS.pods, frames, observations)
+  const faults = limitedTracks(observations.faults, FRAME_LIMITS.faults, frames, observations)
+  const services = limitedTracks(observations.services, FRAME_LIMITS.services, frames, observations)
+  return {
+    times: frames.map(({ at }) => at),
+    violationFrame: frames.findIndex(({ isViolation }) => isViolation),
+    nodes: nodes.tracks,
+    pods: pods.tracks,
+    faults: faults.tracks,
+    services: services.tracks,
+    sources: sources.map((source) =>
+      trackOf(
+        source.name,
+        frames.map(({ at }) => sourceStateAt(run, source, at)),
+      ),
+    ),
+    omitted: {
+      frames: candidates.length - frames.length,
+      nodes: nodes.omitted,
+      pods: pods.omitted,
+      faults: faults.omitted,
+      services: services.omitted,
+      sources: allSources.length - sources.length,
+    },
+  }
+}

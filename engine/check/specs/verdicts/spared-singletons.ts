@@ -1,0 +1,43 @@
+/** Finds the workloads whose only Pod the node autoscaler may evict, but did not. Which nodes it removes is partly chance. */
+
+import type { Pod } from '../../../api/types.generated.ts'
+import { blocksScaleDown, SYSTEM_POD_TIMEOUT } from '../../../cluster/node-pools/drainability.ts'
+import { needsEviction } from '../../../cluster/node-pools/requests.ts'
+import { allPods, type World } from '../../../cluster/world.ts'
+import { isPodActive } from '../../../kinds/core/pod/pod-state.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { getSorted } from '../../../std/sorted.ts'
+import { serverLoads } from '../../../traffic/statistics.ts'
+import { type Snapshot, visibleObjects } from '../conditions/functions/objects.ts'
+import { conditionsOf, type Expectation, trafficQueriesOf } from '../file/check-file.ts'
+import { workloadOfPod } from '../run/pod-workload.ts'
+import { relatedTo } from './timeline/timeline.ts'
+
+/** A Pod in kube-system keeps its node only for a time, which is longer than most runs. */
+function mayBeEvicted(world: World, pod: Pod): boolean {
+  const { members, pools } = world.autoscaler!
+  const member = getSorted(members, pod.spec.nodeName ?? '')
+  if (!member || !needsEviction(pod)) return false
+  const { min, max } = pools[member.pool]!
+  return min < max && !blocksScaleDown({ ...world, now: world.now + SYSTEM_POD_TIMEOUT }, pod, [])
+}
+
+/** The Pods that its conditions name, and those that serve requests if it measures traffic. */
+function podsInvolvedIn(expectation: Expectation, initial: Snapshot, { traffic }: World): readonly Pod[] {
+  const pods = allPods(initial.world)
+  const involved = conditionsOf(expectation).flatMap((condition) => condition.involvedObjects(initial))
+  const isRelated = relatedTo(involved, [...pods, ...visibleObjects(initial, 'replicasets.apps')])
+  const loads = traffic && trafficQueriesOf(expectation).length > 0 ? serverLoads(traffic) : []
+  const serving = new Set(loads.map(({ workload }) => workload))
+  return pods.filter((pod) => isRelated(pod) || serving.has(workloadOfPod(initial.world, pod)))
+}
+
+/** Returns their titles. `final` is the end of a run that began with `initial`. */
+export function sparedSingletonsOf(expectation: Expectation, initial: Snapshot, final: World): readonly string[] {
+  if (!final.autoscaler || (expectation.is !== 'always' && expectation.is !== 'never')) return []
+  const original = new Set(podsInvolvedIn(expectation, initial, final).map(({ metadata }) => metadata.uid))
+  const workloads = groupBy(allPods(final).filter(isPodActive), (pod) => workloadOfPod(final, pod))
+  return [...workloads].flatMap(([workload, [pod, ...others]]) =>
+    others.length === 0 && original.has(pod!.metadata.uid) && mayBeEvicted(final, pod!) ? workload : [],
+  )
+}

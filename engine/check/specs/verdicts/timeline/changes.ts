@@ -1,0 +1,149 @@
+/**
+ * Describes one write of an API object in a few words, for the timeline that explains a failed test. Most writes, such
+ * as routine status updates, get no description.
+ */
+
+import type { KubeObject } from '../../../../api/object.ts'
+import type { ContainerStatus, Deployment, EndpointSlice, Node, Pod } from '../../../../api/types.generated.ts'
+import type { PodTermination } from '../../../../diagnosis/outages/traffic/stages.ts'
+import { counted } from '../../../../std/plural.ts'
+import { terminationPhrase } from '../../../findings/checks/missing-pods.ts'
+import { allContainerStatuses, reportsReady, shortTitle, statusCondition } from '../../conditions/functions/objects.ts'
+import { podFailureSummary, unschedulableSummary } from './scheduler-message.ts'
+
+export interface Change {
+  readonly message: string
+  /** Set unless the write is routine. It is the same for the same problem of different objects. */
+  readonly problem?: string | undefined
+}
+
+export type FailedProbe = 'startup' | 'liveness'
+
+/** What the written Pod does not show itself. */
+export interface PodCauses {
+  readonly terminationOf: (pod: Pod) => PodTermination
+  /** The probe for which the kubelet stopped the container. */
+  readonly failedProbeOf: (container: string) => FailedProbe | undefined
+}
+
+const STARTUP_WAIT_REASONS = [undefined, 'ContainerCreating', 'PodInitializing']
+
+function killReason({ name, state, lastState }: ContainerStatus, causes: PodCauses): string | undefined {
+  if ((state?.terminated ?? lastState?.terminated)?.reason === 'OOMKilled') return 'it ran out of memory (OOMKilled)'
+  const probe = causes.failedProbeOf(name)
+  return probe && `it failed its ${probe} probe`
+}
+
+function containerChange(
+  before: ContainerStatus | undefined,
+  after: ContainerStatus,
+  causes: PodCauses,
+): string | undefined {
+  const { name, state, lastState, restartCount } = after
+  const killed = killReason(after, causes)
+  if (restartCount > (before?.restartCount ?? 0)) {
+    const cause = killed ?? (lastState?.terminated && `it exited with code ${lastState.terminated.exitCode}`)
+    return `container ${name} is restarted${cause ? ` because ${cause}` : ''}`
+  }
+  if (state?.terminated?.exitCode && !before?.state?.terminated)
+    return `container ${name} exits with code ${state.terminated.exitCode}${killed ? ` because ${killed}` : ''}`
+  const reason = state?.waiting?.reason
+  const isNew = !STARTUP_WAIT_REASONS.includes(reason) && reason !== before?.state?.waiting?.reason
+  return isNew ? `container ${name} is in ${reason}` : undefined
+}
+
+export function podTerminationChange(pod: Pod, termination: PodTermination): Change {
+  // The scheduler has made its choice by the time of the write.
+  const verb = termination.reason === 'PreemptionByScheduler' ? 'was' : 'is being'
+  return {
+    message: `${shortTitle(pod)} ${verb} ${terminationPhrase(termination)}`,
+    problem: `terminating ${termination.reason} ${termination.actor}`,
+  }
+}
+
+function schedulingFailureOf(pod: Pod): string | undefined {
+  const scheduled = statusCondition(pod, 'PodScheduled')
+  return scheduled?.status === 'False' ? unschedulableSummary(scheduled.message) : undefined
+}
+
+function podChange(before: Pod, after: Pod, causes: PodCauses): Change | undefined {
+  const name = shortTitle(after)
+  if (after.metadata.deletionTimestamp) return undefined
+  if (after.spec.nodeName !== before.spec.nodeName) return { message: `${name} is scheduled to ${after.spec.nodeName}` }
+  const obstacle = schedulingFailureOf(after)
+  if (obstacle && obstacle !== schedulingFailureOf(before))
+    return { message: `${name} cannot be scheduled: ${obstacle}`, problem: 'unschedulable' }
+  const { phase, reason, message } = after.status ?? {}
+  if (phase === 'Failed' && reason && reason !== before.status?.reason) {
+    const failure = `fails (${reason})${message ? `: ${podFailureSummary(message)}` : ''}`
+    return { message: `${name} ${failure}`, problem: failure }
+  }
+  const [change] = allContainerStatuses(after).flatMap(
+    (status, index) => containerChange(allContainerStatuses(before)[index], status, causes) ?? [],
+  )
+  if (change) return { message: `${name}: ${change}`, problem: change }
+  if (reportsReady(before) === reportsReady(after)) return undefined
+  if (reportsReady(after)) return { message: `${name} is Ready` }
+  return { message: `${name} is no longer Ready`, problem: 'Pod not Ready' }
+}
+
+const PRESSURE_CONDITIONS = ['DiskPressure', 'MemoryPressure', 'PIDPressure']
+
+function nodeChange(before: Node, after: Node): Change | undefined {
+  const name = shortTitle(after)
+  if (before.spec?.unschedulable !== after.spec?.unschedulable)
+    return { message: after.spec?.unschedulable ? `${name} is cordoned` : `${name} is uncordoned` }
+  if (reportsReady(before) !== reportsReady(after))
+    return reportsReady(after)
+      ? { message: `${name} is Ready` }
+      : { message: `${name} is NotReady`, problem: 'NotReady' }
+  const pressure = PRESSURE_CONDITIONS.find(
+    (type) => statusCondition(after, type)?.status === 'True' && statusCondition(before, type)?.status !== 'True',
+  )
+  return pressure ? { message: `${name} has ${pressure}`, problem: pressure } : undefined
+}
+
+const readyCount = ({ endpoints }: EndpointSlice): number =>
+  (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false).length
+
+function sliceChange(before: EndpointSlice, after: EndpointSlice): Change | undefined {
+  const service = after.metadata.labels?.['kubernetes.io/service-name']
+  const count = readyCount(after)
+  return count === readyCount(before)
+    ? undefined
+    : { message: `Service ${service} has ${counted(count, 'ready endpoint')}` }
+}
+
+function specChange(before: KubeObject, after: KubeObject): Change | undefined {
+  const oldReplicas = (before as Deployment).spec?.replicas
+  const newReplicas = (after as Deployment).spec?.replicas
+  if (oldReplicas !== newReplicas)
+    return { message: `${shortTitle(after)} is scaled from ${oldReplicas} to ${newReplicas}` }
+  const failure = statusCondition(after, 'ReplicaFailure')
+  if (after.kind === 'ReplicaSet' && failure && !statusCondition(before, 'ReplicaFailure'))
+    return { message: `${shortTitle(after)} cannot create Pods: ${failure.message}`, problem: 'ReplicaFailure' }
+  // A write to the status does not change the generation.
+  const isUpdated = 'status' in after ? before.metadata.generation !== after.metadata.generation : true
+  return isUpdated ? { message: `${shortTitle(after)} is updated` } : undefined
+}
+
+/** Writes of these kinds only repeat what EndpointSlices and workloads show. */
+const IGNORED_KINDS = ['Endpoints', 'Lease', 'ControllerRevision']
+
+export function changeOf(
+  before: KubeObject | undefined,
+  after: KubeObject | undefined,
+  causes: PodCauses,
+): Change | undefined {
+  if (IGNORED_KINDS.includes((after ?? before)!.kind)) return undefined
+  if (!before) return { message: `${shortTitle(after!)} is created` }
+  if (!after) return { message: `${shortTitle(before)} is deleted` }
+  if (after.metadata.deletionTimestamp && !before.metadata.deletionTimestamp)
+    return after.kind === 'Pod'
+      ? podTerminationChange(after as Pod, causes.terminationOf(after as Pod))
+      : { message: `${shortTitle(after)} is terminating` }
+  if (after.kind === 'Pod') return podChange(before as Pod, after as Pod, causes)
+  if (after.kind === 'Node') return nodeChange(before as Node, after as Node)
+  if (after.kind === 'EndpointSlice') return sliceChange(before as EndpointSlice, after as EndpointSlice)
+  return specChange(before, after)
+}
