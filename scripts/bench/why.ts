@@ -1,10 +1,10 @@
 /** The benchmark goal of `why`: its slowest answer in the lessons' clusters. */
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import type { AnswerTime } from '../tests/bench/why.ts'
-import type { Goal } from './bench-goal.ts'
+import type { AnswerTime } from '../../tests/bench/why.ts'
+import type { Goal } from './goal.ts'
 
-const PROGRAM = fileURLToPath(new URL('../tests/bench/why.ts', import.meta.url))
+const PROGRAM = fileURLToPath(new URL('../../tests/bench/why.ts', import.meta.url))
 
 export const WHY_GOAL: Goal = {
   name: 'why',

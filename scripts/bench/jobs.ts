@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process'
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
-import type { Goal, Measured, OnProgress } from './bench-goal.ts'
+import type { Goal, Measured, OnProgress } from './goal.ts'
 
-const COMMAND = fileURLToPath(new URL('../cli/bin/kubefold.js', import.meta.url))
+const COMMAND = fileURLToPath(new URL('../../cli/bin/kubefold.js', import.meta.url))
 
 const TIME = '30s'
 

@@ -9,11 +9,11 @@
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import type { TimeToBug } from '../tests/bench/time-to-bugs.ts'
-import type { Goal, Measured, OnProgress } from './bench-goal.ts'
+import type { TimeToBug } from '../../tests/bench/time-to-bugs.ts'
+import type { Goal, Measured, OnProgress } from './goal.ts'
 
-const THIS_CLONE = fileURLToPath(new URL('..', import.meta.url))
-const SEARCH = fileURLToPath(new URL('../tests/bench/time-to-bugs.ts', import.meta.url))
+const THIS_CLONE = fileURLToPath(new URL('../..', import.meta.url))
+const SEARCH = fileURLToPath(new URL('../../tests/bench/time-to-bugs.ts', import.meta.url))
 
 /** Tune the search on lower seeds, so that these remain a fair test. Each round takes the next one. */
 const FIRST_SEED = 201

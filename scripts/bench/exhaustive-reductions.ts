@@ -2,8 +2,8 @@
  * Compares the CPU time of an exhaustive search with that of the enumeration without reductions, in this process, because
  * the command has no such enumeration. It would take too long, so its time is estimated from a random sample of its cases.
  */
-import { estimateSearch, requireVerdict, runCheckText, timed } from './bench-exhaustive-sample.ts'
-import type { Measured, OnProgress } from './bench-goal.ts'
+import { estimateSearch, requireVerdict, runCheckText, timed } from './exhaustive-sample.ts'
+import type { Measured, OnProgress } from './goal.ts'
 
 const SAMPLE_SIZE = 300
 

@@ -5,11 +5,11 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { measureRates, type Rates, WORKLOADS } from '../tests/bench/api-client.ts'
-import type { Goal, Measured, OnProgress } from './bench-goal.ts'
+import { measureRates, type Rates, WORKLOADS } from '../../tests/bench/api-client.ts'
+import type { Goal, Measured, OnProgress } from './goal.ts'
 
-const COMMAND = fileURLToPath(new URL('../cli/bin/kubefold.js', import.meta.url))
-const ORACLE = process.env.ORACLE ?? fileURLToPath(new URL('../../shared/oracle', import.meta.url))
+const COMMAND = fileURLToPath(new URL('../../cli/bin/kubefold.js', import.meta.url))
+const ORACLE = process.env.ORACLE ?? fileURLToPath(new URL('../../../shared/oracle', import.meta.url))
 const KUBE = process.env.KUBE ?? join(ORACLE, 'kube')
 
 /** The first of the control plane's five ports. */

@@ -8,11 +8,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { largeChart } from '../tests/bench/large-chart.ts'
-import { type Command, cpuSeconds } from './bench-check.ts'
-import type { Goal, Measured, OnProgress } from './bench-goal.ts'
+import { largeChart } from '../../tests/bench/large-chart.ts'
+import { type Command, cpuSeconds } from './check.ts'
+import type { Goal, Measured, OnProgress } from './goal.ts'
 
-const KUBEFOLD = fileURLToPath(new URL('../cli/bin/kubefold.js', import.meta.url))
+const KUBEFOLD = fileURLToPath(new URL('../../cli/bin/kubefold.js', import.meta.url))
 
 /** The best CPU seconds of each command. `helm` is undefined if it is not on PATH. */
 interface Times {

@@ -4,11 +4,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { releases, releasesBefore } from '../tests/bench/releases.ts'
-import { type Command, compare } from './bench-check.ts'
-import type { Goal, Measured } from './bench-goal.ts'
+import { releases, releasesBefore } from '../../tests/bench/releases.ts'
+import { type Command, compare } from './check.ts'
+import type { Goal, Measured } from './goal.ts'
 
-const KUBEFOLD = fileURLToPath(new URL('../cli/bin/kubefold.js', import.meta.url))
+const KUBEFOLD = fileURLToPath(new URL('../../cli/bin/kubefold.js', import.meta.url))
 
 const MANY = 100
 

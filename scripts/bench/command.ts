@@ -2,9 +2,9 @@
  * The benchmark goals of the command's start-up, and of its searches against those of an earlier commit. To measure a
  * small difference, run both versions at the same time on one core (`taskset -c 0`), and compare their CPU times.
  */
-import { SHOP_CHECK } from '../tests/bench/shop-check.ts'
-import { type Command, compare, inputFile, installedCommand, manifestFile } from './bench-check.ts'
-import type { Goal } from './bench-goal.ts'
+import { SHOP_CHECK } from '../../tests/bench/shop-check.ts'
+import { type Command, compare, inputFile, installedCommand, manifestFile } from './check.ts'
+import type { Goal } from './goal.ts'
 
 const EXPLORE_RUNS = 1000
 const CHECK_RUNS = 300

@@ -1,8 +1,8 @@
 /** The benchmark goal of drills: generating one against opening a lesson's cluster with the same nodes and add-ons. */
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { bundled } from './bench-engine.ts'
-import type { Goal } from './bench-goal.ts'
+import { bundled } from './engine.ts'
+import type { Goal } from './goal.ts'
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url))
 
@@ -19,7 +19,7 @@ export const DRILL_GOAL: Goal = {
   must: 2,
   stretch: 1.5,
   async measure({ rounds }, onProgress) {
-    const outfile = bundled(pathOf('../tests/bench/drill.ts'))
+    const outfile = bundled(pathOf('../../tests/bench/drill.ts'))
     const open = (side: string, code: string): Times => {
       onProgress(`${side} ${code}`)
       return JSON.parse(execFileSync(process.execPath, [outfile, side, code], { encoding: 'utf8' })) as Times

@@ -5,10 +5,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { IMAGE_EDIT } from '../tests/bench/gitops-repository.ts'
-import { cpuSeconds, installedCommand } from './bench-check.ts'
-import type { Goal, Measured, OnProgress, Settings } from './bench-goal.ts'
-import { writeGenerated } from './bench-repository.ts'
+import { IMAGE_EDIT } from '../../tests/bench/gitops-repository.ts'
+import { cpuSeconds, installedCommand } from './check.ts'
+import type { Goal, Measured, OnProgress, Settings } from './goal.ts'
+import { writeGenerated } from './repository.ts'
 
 const APPLICATION = dirname(IMAGE_EDIT.file)
 

@@ -6,12 +6,12 @@
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import type { FigureSpeed } from '../tests/bench/figures.ts'
-import type { FirstLoad } from '../tests/bench/first-loads.ts'
-import type { Goal, Measured } from './bench-goal.ts'
-import { build } from './build/main.ts'
+import type { FigureSpeed } from '../../tests/bench/figures.ts'
+import type { FirstLoad } from '../../tests/bench/first-loads.ts'
+import { build } from '../build/main.ts'
+import type { Goal, Measured } from './goal.ts'
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url))
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
 interface Sample {
   readonly name: string

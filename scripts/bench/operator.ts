@@ -1,8 +1,10 @@
 /** The benchmark goal of an Exploration: a run with a fault against the same steps without one, on the example operator. */
 import { fileURLToPath } from 'node:url'
-import type { Goal } from './bench-goal.ts'
+import type { Goal } from './goal.ts'
 
-export const EXPLORATION = fileURLToPath(new URL('../docs/examples/cache-operator/exploration.yaml', import.meta.url))
+export const EXPLORATION = fileURLToPath(
+  new URL('../../docs/examples/cache-operator/exploration.yaml', import.meta.url),
+)
 
 export const OPERATOR_GOAL: Goal = {
   name: 'operator',
@@ -12,13 +14,13 @@ export const OPERATOR_GOAL: Goal = {
   must: 2,
   stretch: 1.5,
   async measure({ rounds }, onProgress) {
-    await import('../engine/parts/index.ts')
-    const { CLIENT_FAULT_KINDS } = await import('../engine/search/faults/client-faults.ts')
-    const { pointsOf, pointText } = await import('../cli/explore/process/points.ts')
-    const { prepareWorld } = await import('../cli/explore/process/prepare.ts')
-    const { readExploration } = await import('../cli/explore/process/read.ts')
-    const { referenceOf } = await import('../cli/explore/process/reference.ts')
-    const { runOnce } = await import('../cli/explore/process/run.ts')
+    await import('../../engine/parts/index.ts')
+    const { CLIENT_FAULT_KINDS } = await import('../../engine/search/faults/client-faults.ts')
+    const { pointsOf, pointText } = await import('../../cli/explore/process/points.ts')
+    const { prepareWorld } = await import('../../cli/explore/process/prepare.ts')
+    const { readExploration } = await import('../../cli/explore/process/read.ts')
+    const { referenceOf } = await import('../../cli/explore/process/reference.ts')
+    const { runOnce } = await import('../../cli/explore/process/run.ts')
     const prepared = await prepareWorld(readExploration(EXPLORATION))
     const faultFree = await Promise.all([runOnce(prepared, {}), runOnce(prepared, {})])
     const reference = referenceOf(prepared.spec, faultFree)

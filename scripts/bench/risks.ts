@@ -1,6 +1,6 @@
 /** The benchmark goals of `kubefold risks`, on copies of a shop that has the shape of Online Boutique. */
-import { type Command, compare, installedCommand, manifestFile } from './bench-check.ts'
-import type { Goal } from './bench-goal.ts'
+import { type Command, compare, installedCommand, manifestFile } from './check.ts'
+import type { Goal } from './goal.ts'
 
 const kubefold = (command: 'check' | 'risks', copies: number): Command => ({
   name: `${command} on ${copies * 12} workloads`,

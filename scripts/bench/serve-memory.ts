@@ -2,9 +2,9 @@
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import type { Goal, Measured, OnProgress } from './bench-goal.ts'
+import type { Goal, Measured, OnProgress } from './goal.ts'
 
-const CHURN = fileURLToPath(new URL('../tests/bench/serve-churn.ts', import.meta.url))
+const CHURN = fileURLToPath(new URL('../../tests/bench/serve-churn.ts', import.meta.url))
 
 /** The first hour fills the watch history and the caches, and the second one is measured. */
 const OPTIONS = ['--minutes=120', '--every=60', '--rate=10']

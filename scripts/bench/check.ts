@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { shops } from '../tests/bench/shop.ts'
-import type { Goal, Measured, OnProgress } from './bench-goal.ts'
+import { shops } from '../../tests/bench/shop.ts'
+import type { Goal, Measured, OnProgress } from './goal.ts'
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url))
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
 const BIN = 'cli/bin/kubefold.js'
 

@@ -2,10 +2,10 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { type Command, compare } from './bench-check.ts'
-import type { Goal } from './bench-goal.ts'
+import { type Command, compare } from './check.ts'
+import type { Goal } from './goal.ts'
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url))
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const GALLERY = join(ROOT, 'lessons/gallery')
 
 interface Case {

@@ -6,10 +6,10 @@
  * on how often the cluster changes, because each change of an endpoint rebuilds the call graph. For `--before`, use a
  * clone at commit 61edd2fcc, which has no traffic model.
  */
-import { TRAFFIC_MANIFESTS, trafficCheck } from '../tests/bench/traffic.ts'
-import { type Command, compare, inputFile, installedCommand } from './bench-check.ts'
-import { goalAgainstBefore, shopCheckArguments } from './bench-command.ts'
-import type { Goal } from './bench-goal.ts'
+import { TRAFFIC_MANIFESTS, trafficCheck } from '../../tests/bench/traffic.ts'
+import { type Command, compare, inputFile, installedCommand } from './check.ts'
+import { goalAgainstBefore, shopCheckArguments } from './command.ts'
+import type { Goal } from './goal.ts'
 
 const HIGH_RATE = 10_000
 const LOW_RATE = 10

@@ -16,11 +16,11 @@
  * exhaustive`, and loses its limit of `runs`. The others only run their steps under up to four seeds. The time of a
  * broken Check includes shrinking.
  */
-import type { CheckResult } from '../engine/check/model/check-result.ts'
-import { type Bound, exhaustiveCheck, exhaustiveManifests } from '../tests/bench/exhaustive.ts'
-import { exhaustiveGalleryCheck, galleryCases } from '../tests/exhaustive/gallery-checks.ts'
-import { cpuSeconds, inputFile, installedCommand, timedRun } from './bench-check.ts'
-import type { Goal, Measured, OnProgress, Settings } from './bench-goal.ts'
+import type { CheckResult } from '../../engine/check/model/check-result.ts'
+import { type Bound, exhaustiveCheck, exhaustiveManifests } from '../../tests/bench/exhaustive.ts'
+import { exhaustiveGalleryCheck, galleryCases } from '../../tests/exhaustive/gallery-checks.ts'
+import { cpuSeconds, inputFile, installedCommand, timedRun } from './check.ts'
+import type { Goal, Measured, OnProgress, Settings } from './goal.ts'
 
 const REPLICAS = 3
 const ONE_FAULT: Bound = { replicas: REPLICAS, faults: 1 }
@@ -94,7 +94,7 @@ async function rolloutOrEstimate(bound: Bound, onProgress: OnProgress): Promise<
   const { name } = whole
   onProgress(`a sample of ${name}`)
   // It loads the engine, which the other goals do not need in this process.
-  const { estimateSearch } = await import('./bench-exhaustive-sample.ts')
+  const { estimateSearch } = await import('./exhaustive-sample.ts')
   const { seconds, standardError, items, sampledItems } = estimateSearch(name, exhaustiveCheck(bound), SAMPLED_ITEMS)
   if (seconds <= LONGEST_SEARCH_SECONDS) return whole
   const text =
@@ -176,7 +176,7 @@ export const EXHAUSTIVE_GOALS: readonly Goal[] = [
     stretch: 100,
     async measure(_settings, onProgress) {
       // It loads the engine, which the other goals do not need in this process.
-      const { measureReductions } = await import('./bench-exhaustive-reductions.ts')
+      const { measureReductions } = await import('./exhaustive-reductions.ts')
       return measureReductions(exhaustiveCheck(ONE_FAULT), onProgress)
     },
   },

@@ -1,21 +1,21 @@
 /** The benchmark goals of `kubefold grade`. They compare real times, so they need two idle cores. */
-import '../engine/parts/index.ts'
+import '../../engine/parts/index.ts'
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { readExerciseFolder } from '../cli/exercise/folder.ts'
-import { initialWorld } from '../cli/exercise/proofs.ts'
-import type { Gradebook } from '../cli/grade/gradebook.ts'
-import { SUBMISSION_FORMAT } from '../cli/ui/submission.ts'
-import { commandsOf } from '../engine/grading/prose.ts'
-import { recordSession } from '../tests/record-session.ts'
-import type { Goal, OnProgress } from './bench-goal.ts'
+import { readExerciseFolder } from '../../cli/exercise/folder.ts'
+import { initialWorld } from '../../cli/exercise/proofs.ts'
+import type { Gradebook } from '../../cli/grade/gradebook.ts'
+import { SUBMISSION_FORMAT } from '../../cli/ui/submission.ts'
+import { commandsOf } from '../../engine/grading/prose.ts'
+import { recordSession } from '../../tests/record-session.ts'
+import type { Goal, OnProgress } from './goal.ts'
 
-const COMMAND = fileURLToPath(new URL('../cli/bin/kubefold.js', import.meta.url))
-const WORKLOADS = fileURLToPath(new URL('../exercises/03-workloads', import.meta.url))
-const PODS = fileURLToPath(new URL('../exercises/01-pods', import.meta.url))
+const COMMAND = fileURLToPath(new URL('../../cli/bin/kubefold.js', import.meta.url))
+const WORKLOADS = fileURLToPath(new URL('../../exercises/03-workloads', import.meta.url))
+const PODS = fileURLToPath(new URL('../../exercises/01-pods', import.meta.url))
 const EXERCISES = 8
 const FEW = 10
 const MANY = 30

@@ -4,11 +4,11 @@ import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { buildSync } from 'esbuild'
-import { LONG_RUNS } from '../tests/bench/long-run-workloads.ts'
-import type { Goal, Measured, OnProgress, Settings } from './bench-goal.ts'
-import { build } from './build/main.ts'
+import { LONG_RUNS } from '../../tests/bench/long-run-workloads.ts'
+import { build } from '../build/main.ts'
+import type { Goal, Measured, OnProgress, Settings } from './goal.ts'
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url))
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const YARDSTICKS = process.env.YARDSTICKS ?? join(ROOT, '../shared/bench')
 const FLOOR = join(YARDSTICKS, 'floor.mjs')
 const PEER = join(YARDSTICKS, 'peer-webernetes.mjs')

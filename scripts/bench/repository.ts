@@ -3,10 +3,10 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
-import { memoize } from '../engine/std/cache.ts'
-import { type Edit, FULL_SIZE, gitopsRepository, IMAGE_EDIT } from '../tests/bench/gitops-repository.ts'
-import { installedCommand, timedRun } from './bench-check.ts'
-import type { Goal, Measured, OnProgress, Settings } from './bench-goal.ts'
+import { memoize } from '../../engine/std/cache.ts'
+import { type Edit, FULL_SIZE, gitopsRepository, IMAGE_EDIT } from '../../tests/bench/gitops-repository.ts'
+import { installedCommand, timedRun } from './check.ts'
+import type { Goal, Measured, OnProgress, Settings } from './goal.ts'
 
 export function writeGenerated(folder: string, applications: number): void {
   // An environment needs a few services to have both overlays and releases.

@@ -6,10 +6,10 @@
  * tried only in a run that it shared with others, as most are.
  */
 import { spawnSync } from 'node:child_process'
-import type { ProcessReport } from '../engine/library/process-types.ts'
-import { installedCommand } from './bench-check.ts'
-import type { Goal } from './bench-goal.ts'
-import { EXPLORATION } from './bench-operator.ts'
+import type { ProcessReport } from '../../engine/library/process-types.ts'
+import { installedCommand } from './check.ts'
+import type { Goal } from './goal.ts'
+import { EXPLORATION } from './operator.ts'
 
 const TIME = '45s'
 

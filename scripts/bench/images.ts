@@ -8,10 +8,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { testRegistry, withTokens } from '../cli/fetch/images/test-registry.ts'
-import type { Goal, Measured } from './bench-goal.ts'
+import { testRegistry, withTokens } from '../../cli/fetch/images/test-registry.ts'
+import type { Goal, Measured } from './goal.ts'
 
-const KUBEFOLD = fileURLToPath(new URL('../cli/bin/kubefold.js', import.meta.url))
+const KUBEFOLD = fileURLToPath(new URL('../../cli/bin/kubefold.js', import.meta.url))
 
 const NAMES = Array.from({ length: 200 }, (_, index) => `app-${index}`)
 const LATENCY_MILLIS = 100
