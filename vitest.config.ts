@@ -4,7 +4,7 @@ import { matchesGlob, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { ALL_FILES, COURSE, ISOLATED, LONG, OTHER_SUITES, OWN_ENGINE, TRANSFORMED } from './tests/suites.ts'
+import { ALL_FILES, COURSE, ISOLATED, LONG, OTHER_SUITES, OWN_ENGINE, TRANSFORMED } from './tests/helpers/suites.ts'
 
 const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { deployment, service } from '../tests/check-fixtures.ts'
+import { deployment, service } from '../tests/helpers/check-fixtures.ts'
 import { check } from './check.ts'
 import { parseFlags, UsageError } from './command.ts'
 

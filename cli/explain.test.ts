@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { RULES } from '../engine/check/rules/registry.ts'
-import { runCommand } from '../tests/run-command.ts'
+import { runCommand } from '../tests/helpers/run-command.ts'
 import { UsageError } from './command.ts'
 import { explain } from './explain.ts'
 

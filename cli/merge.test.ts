@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
-import { runCommand, withoutTimes } from '../tests/run-command.ts'
+import { runCommand, withoutTimes } from '../tests/helpers/run-command.ts'
 import { check } from './check.ts'
 import { parseFlags, type Subcommand } from './command.ts'
 import { jobManifest } from './explore/job.ts'

@@ -8,7 +8,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, onTestFinished, test
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
 import { fileText } from '../../engine/check/load/files/text.ts'
 import { packChart } from '../../engine/helm/archive.ts'
-import { runCommand } from '../../tests/run-command.ts'
+import { runCommand } from '../../tests/helpers/run-command.ts'
 import { openInput } from '../check/access.ts'
 import { diskFiles, withLeadingSlash } from '../check/files.ts'
 import { check } from '../check.ts'

@@ -15,9 +15,9 @@ import { openEntries } from './entries.ts'
 import { recentEntries } from './recent-entries.ts'
 import '../../engine/parts/index.ts'
 import { application } from '../../engine/check/load/argocd/fixtures.ts'
-import { deployment } from '../../tests/check-fixtures.ts'
 import { folderWith, repositoryWithChange, runBash } from '../../tests/ci/runner.ts'
-import { runCommand } from '../../tests/run-command.ts'
+import { deployment } from '../../tests/helpers/check-fixtures.ts'
+import { runCommand } from '../../tests/helpers/run-command.ts'
 import { check } from '../check.ts'
 
 const BROKEN = deployment({ replicas: -1 })

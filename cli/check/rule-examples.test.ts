@@ -14,8 +14,8 @@ import { type ExampleRun, parseExample } from '../../engine/check/rules/examples
 import { RULE_GROUPS } from '../../engine/check/rules/rule-groups.ts'
 import { FAULT_KINDS } from '../../engine/search/faults/catalogue.ts'
 import { readExample, type StoredExample } from '../../scripts/build/rule-examples.js'
-import { checkFiles } from '../../tests/check-files.ts'
-import { expectFixesToHelp } from '../../tests/follow-fixes.ts'
+import { checkFiles } from '../../tests/helpers/check-files.ts'
+import { expectFixesToHelp } from '../../tests/helpers/follow-fixes.ts'
 import { ruleReference } from '../explain/reference.ts'
 import '../../engine/parts/index.ts'
 

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test, vi } from 'vitest'
-import { runCommand } from '../../tests/run-command.ts'
+import { runCommand } from '../../tests/helpers/run-command.ts'
 import { check } from '../check.ts'
 import { merge } from '../merge.ts'
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { runCommand } from '../../tests/run-command.ts'
+import { runCommand } from '../../tests/helpers/run-command.ts'
 import { explore } from '../explore.ts'
 
 const EXAMPLE = join(import.meta.dirname, '../../docs/examples/database-operator')

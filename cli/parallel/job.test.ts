@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { parse } from 'yaml'
 import manifest from '../../package.json' with { type: 'json' }
-import { runCommand } from '../../tests/run-command.ts'
+import { runCommand } from '../../tests/helpers/run-command.ts'
 import { parseFlags } from '../command.ts'
 import { explore } from '../explore.ts'
 import { indexedJob } from './job.ts'

@@ -7,7 +7,7 @@ import { connect } from 'node:tls'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { cluster } from '../../engine/index.ts'
-import { number, synStream } from '../../tests/spdy-frames.ts'
+import { number, synStream } from '../../tests/helpers/spdy-frames.ts'
 import { generateCertificates } from './certificates.ts'
 import { type Server, startServer } from './server.ts'
 

@@ -1,6 +1,6 @@
 import { duplexPair } from 'node:stream'
 import { expect, test } from 'vitest'
-import { number, synStream } from '../../tests/spdy-frames.ts'
+import { number, synStream } from '../../tests/helpers/spdy-frames.ts'
 import { CHANNEL, endStream } from './channels.ts'
 import { createSpdySession } from './spdy.ts'
 import { acceptSpdyChannels } from './spdy-channels.ts'

@@ -10,7 +10,7 @@ import { initialWorld } from '../../cli/exercise/proofs.ts'
 import type { Gradebook } from '../../cli/grade/gradebook.ts'
 import { SUBMISSION_FORMAT } from '../../cli/ui/submission.ts'
 import { commandsOf } from '../../engine/grading/prose.ts'
-import { recordSession } from '../../tests/record-session.ts'
+import { recordSession } from '../../tests/helpers/record-session.ts'
 import type { Goal, OnProgress } from './goal.ts'
 
 const COMMAND = fileURLToPath(new URL('../../cli/bin/kubefold.js', import.meta.url))

@@ -1,16 +1,14 @@
 /** The test files that `npm run mutate` uses without `--tests`. Lessons and exercises would take too long. */
 import { globSync } from 'node:fs'
 import { join, matchesGlob, sep } from 'node:path'
-import { ISOLATED, OWN_ENGINE, PROCESSES, TRANSFORMED } from '../../tests/suites.ts'
+import { ISOLATED, OWN_ENGINE, PROCESSES, TRANSFORMED } from '../../tests/helpers/suites.ts'
 
 const CHECKER_TESTS = [
   'engine/check/**/*.test.ts',
   'engine/library/cluster.test.ts',
   'cli/check/**/*.test.ts',
   'cli/*.test.ts',
-  'tests/check*.test.ts',
-  'tests/{assumed-verdicts,traffic-reports,webhook-failures}.test.ts',
-  'tests/faults/checks.test.ts',
+  'tests/faults/{checks,webhook-failures}.test.ts',
   'tests/shortcuts/{queries,summaries}.test.ts',
   'tests/gitops/*.test.ts',
   'tests/rules/check*.test.ts',
@@ -18,7 +16,7 @@ const CHECKER_TESTS = [
 
 const ENGINE_TESTS = [
   'engine/**/*.test.ts',
-  'tests/{node-pressure,transcripts}.test.ts',
+  'tests/{world/node-pressure,transcripts/transcripts}.test.ts',
   'tests/replay/{controllers,node,scheduler}.test.ts',
   'tests/{rules,settings}/*.test.ts',
 ]

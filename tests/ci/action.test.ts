@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { deployment } from '../check-fixtures.ts'
+import { deployment } from '../helpers/check-fixtures.ts'
 import { ACTION, folderWith, runAction, SOUND_APP } from './runner.ts'
 
 test('no expression is interpolated into a script', () => {

@@ -9,7 +9,7 @@ import { importProgress, progressIn } from '../../lessons/site/page/progress.ts'
 import { exportAllProgress, importAllProgress } from '../../lessons/site/page/progress-file.ts'
 import { openSlot } from '../../lessons/site/page/saved-session.ts'
 import { addPractice, loadPractice, unfinishedTest } from '../../lessons/site/practice/record.ts'
-import { memoryStorage } from '../memory-storage.ts'
+import { memoryStorage } from '../helpers/memory-storage.ts'
 
 function restore(version: number | string): Record<string, Record<string, string>> {
   const stored = JSON.parse(

@@ -8,7 +8,7 @@ import { mergingExecutor } from '../../cli/check/shards.ts'
 import { shardsIn } from '../../cli/merge/shard-file.ts'
 import { merge } from '../../cli/merge.ts'
 import { BATCH_IDS } from '../../engine/check/model/executor.ts'
-import { runCommand } from '../run-command.ts'
+import { runCommand } from '../helpers/run-command.ts'
 
 const fixture = (name: string) => readFileSync(new URL(`./testdata/${name}`, import.meta.url), 'utf8')
 

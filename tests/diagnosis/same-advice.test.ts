@@ -6,7 +6,7 @@ import { diagnose } from '../../engine/diagnosis/diagnose.ts'
 import { remedyFinder } from '../../engine/diagnosis/remedies/remedy.ts'
 import { cluster } from '../../engine/index.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
-import { checkFiles } from '../check-files.ts'
+import { checkFiles } from '../helpers/check-files.ts'
 
 const base = cluster({ nodes: 1, addOns: ['kube-network-policies'] })
 

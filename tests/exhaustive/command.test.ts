@@ -6,7 +6,7 @@ import { afterAll, expect, test } from 'vitest'
 import { check } from '../../cli/check.ts'
 import { merge } from '../../cli/merge.ts'
 import { checkText, workload } from '../../engine/check/specs/exhaustive-fixtures.ts'
-import { runCommand } from '../run-command.ts'
+import { runCommand } from '../helpers/run-command.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'kubefold-exhaustive-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { coverageOf } from '../../engine/check/report/results/coverage.ts'
 import { outcomeOf } from '../../engine/check/report/results/exit-code.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
-import { ACCEPTORS, BLOCKERS, checkBehind, FAILURES } from '../accepted-errors.ts'
+import { ACCEPTORS, BLOCKERS, checkBehind, FAILURES } from '../helpers/accepted-errors.ts'
 import { runParameters } from './fuzz.ts'
 
 const input = fc.record({

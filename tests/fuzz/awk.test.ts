@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect } from 'vitest'
-import { quoted, runLine } from '../text-tools.ts'
+import { quoted, runLine } from '../helpers/text-tools.ts'
 import { fuzz, HARD_WORDS, mutations } from './fuzz.ts'
 
 const SAMPLES = [

@@ -1,7 +1,7 @@
 /** jq ends with an exit code for every program and every input. */
 import fc from 'fast-check'
 import { expect } from 'vitest'
-import { runJq } from '../run-jq.ts'
+import { runJq } from '../helpers/run-jq.ts'
 import { fuzz, mutations } from './fuzz.ts'
 
 const DOCUMENT = '{"a":[1,{"b":"x😀"},null],"__proto__":{"2":1.0,"1":9007199254740993},"s":"a1 b\\u00e9"}'

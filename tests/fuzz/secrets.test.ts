@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { configLoader } from '../../cli/check/config.ts'
 import { UsageError } from '../../cli/command.ts'
 import { memoryFiles } from '../../engine/check/model/file-tree.ts'
-import { outputsOf } from '../report-outputs.ts'
+import { outputsOf } from '../helpers/report-outputs.ts'
 import { runParameters } from './fuzz.ts'
 import { FAULTS, ROUTES, WRITES } from './secret-routes.ts'
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect } from 'vitest'
-import { quoted, runLine } from '../text-tools.ts'
+import { quoted, runLine } from '../helpers/text-tools.ts'
 import { fuzz, HARD_WORDS } from './fuzz.ts'
 
 /** Each tool with the letters of its options. */

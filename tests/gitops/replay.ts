@@ -19,7 +19,7 @@ import {
 } from '../../scripts/gitops/case.ts'
 import { addCommit, createRepositories, workTreeOf } from '../../scripts/gitops/git-repositories.ts'
 import { sourceServer } from '../../scripts/gitops/source-server.ts'
-import { runCommand } from '../run-command.ts'
+import { runCommand } from '../helpers/run-command.ts'
 import { objectDifferences } from './compare-objects.ts'
 
 interface JsonReport {

@@ -1,7 +1,7 @@
 /** A Check that describes a recorded run gets its figures too, through a Pod's CPU limit, a Service and the conditions. */
 import { expect, test } from 'vitest'
 import { SERIES } from '../../scripts/load-comparison/series.ts'
-import { checkFiles, findingsText } from '../check-files.ts'
+import { checkFiles, findingsText } from '../helpers/check-files.ts'
 import { MAX_FACTOR, MAX_POINTS, NODE_CORES } from './compare.ts'
 import { type Run, readRecording, type Setup } from './recording.ts'
 

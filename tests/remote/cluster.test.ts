@@ -7,7 +7,7 @@ import '../../engine/parts/index.ts'
 import { check } from '../../cli/check.ts'
 import { deploymentOf, nodeOf, objectOf } from '../../cli/cluster/fixtures.ts'
 import { snapshotCommand } from '../../cli/snapshot.ts'
-import { runCommand } from '../run-command.ts'
+import { runCommand } from '../helpers/run-command.ts'
 import { type ControlPlane, startControlPlane } from './control-plane.ts'
 import { writeFiles } from './programs.ts'
 

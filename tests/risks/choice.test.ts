@@ -5,7 +5,7 @@ import { loadRevision } from '../../engine/check/load/revision.ts'
 import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
 import { memoryFiles } from '../../engine/check/model/file-tree.ts'
 import { applicationLabel, chooseApplications } from '../../engine/check/risks/choose.ts'
-import { deployment } from '../check-fixtures.ts'
+import { deployment } from '../helpers/check-fixtures.ts'
 
 type Files = Readonly<Record<string, string>>
 

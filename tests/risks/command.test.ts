@@ -7,8 +7,8 @@ import { check } from '../../cli/check.ts'
 import { merge } from '../../cli/merge.ts'
 import { risks } from '../../cli/risks.ts'
 import { findRisks } from '../../engine/index.ts'
-import { deployment, service } from '../check-fixtures.ts'
-import { runCommand } from '../run-command.ts'
+import { deployment, service } from '../helpers/check-fixtures.ts'
+import { runCommand } from '../helpers/run-command.ts'
 
 const BUDGET = `apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -10,7 +10,7 @@ import type { Risk } from '../../engine/check/model/risk-report.ts'
 import { findRisks, type RiskOptions } from '../../engine/check/risks/find-risks.ts'
 import { distinctChanges } from '../../engine/check/risks/rank/trials.ts'
 import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
-import { checkFiles } from '../check-files.ts'
+import { checkFiles } from '../helpers/check-files.ts'
 
 type Files = Readonly<Record<string, string>>
 

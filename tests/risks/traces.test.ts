@@ -7,7 +7,7 @@ import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
 import { indexManifests } from '../../engine/check/model/inventory.ts'
 import type { RiskReport } from '../../engine/check/model/risk-report.ts'
 import type { TracedCall, TracedService } from '../../engine/check/model/traces.ts'
-import { checkFiles } from '../check-files.ts'
+import { checkFiles } from '../helpers/check-files.ts'
 import { risksIn } from './fixtures.ts'
 
 const server = (name: string, port: number, more = '', namespace = 'default') => `

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { strictProbes } from '../../engine/check/risks/unknowns/strict-probes.ts'
-import { checkFiles, findingsText } from '../check-files.ts'
+import { checkFiles, findingsText } from '../helpers/check-files.ts'
 import { risksIn } from './fixtures.ts'
 import { expectAnswersToDecide, filesOf, probe, provenRisk, server, untriedRisk } from './unknowns-fixtures.ts'
 

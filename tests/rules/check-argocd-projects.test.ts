@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { application } from '../../engine/check/load/argocd/fixtures.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
-import { checkFiles } from '../check-files.ts'
+import { checkFiles } from '../helpers/check-files.ts'
 
 const WEB = application('web', 'path: apps/web').replace('project: default', 'project: shop')
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { isUnconfirmed } from '../../engine/check/model/grade.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { configMap, container, deployment, type Fields, service } from '../../engine/check/rules/fixtures.ts'
-import { checkFiles } from '../check-files.ts'
+import { checkFiles } from '../helpers/check-files.ts'
 
 const RULES = /loopback-listener|data-not-on-volume|memory-limit-too-low|crlf-script|closed-target-port|lint-failed/
 

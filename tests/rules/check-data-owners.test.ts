@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkFiles, findingsText } from '../check-files.ts'
+import { checkFiles, findingsText } from '../helpers/check-files.ts'
 
 const broker = (name, storage) =>
   `apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: ${name}}\nspec: {persistence: {storage: ${storage}}}\n`

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { describeStrictBudget } from '../../engine/check/findings/scenarios/budget-text.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
 import { generatedObjects } from '../../engine/check/load/references/generated-objects.ts'
-import { checkFiles, findingsText } from '../check-files.ts'
-import { service } from '../check-fixtures.ts'
+import { checkFiles, findingsText } from '../helpers/check-files.ts'
+import { service } from '../helpers/check-fixtures.ts'
 
 test('a changed cluster IP is reported with both addresses', async () => {
   const files = {

@@ -1,7 +1,7 @@
 /** Autoscaled node pools and node upgrades in `kubefold check`. */
 import { describe, expect, test } from 'vitest'
 import type { Report } from '../../engine/check/model/report.ts'
-import { checkFiles, findingsText } from '../check-files.ts'
+import { checkFiles, findingsText } from '../helpers/check-files.ts'
 
 interface Web {
   readonly replicas?: number

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { check as checkCommand } from '../../cli/check.ts'
 import { check } from '../../engine/index.ts'
-import { runCommand } from '../run-command.ts'
+import { runCommand } from '../helpers/run-command.ts'
 import { manifestFile, revisions, server, service } from './check-fixtures.ts'
 
 const NO_LINTS = { lints: { all: false } }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { answerHttp } from '../../engine/cluster/api-endpoint.ts'
 import { cluster } from '../../engine/index.ts'
-import { checkDocuments } from '../check-fixtures.ts'
+import { checkDocuments } from '../helpers/check-fixtures.ts'
 import { pod } from './warned-fields.ts'
 
 const started = cluster()

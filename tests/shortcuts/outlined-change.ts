@@ -16,7 +16,7 @@ import { checkSources } from '../../engine/check/run.ts'
 import { check } from '../../engine/library/check.ts'
 import { withoutOptimizations } from '../../engine/std/cache.ts'
 import { jsonEquals } from '../../engine/std/json-value.ts'
-import { memoryCache } from '../memory-cache.ts'
+import { memoryCache } from '../helpers/memory-cache.ts'
 
 /** `undefined` stands for an absent file. */
 export type Files = Readonly<Record<string, string | undefined>>

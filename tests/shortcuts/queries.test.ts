@@ -10,7 +10,7 @@ import { reportJson } from '../../engine/check/report/results/json.ts'
 import { checkSources } from '../../engine/check/run.ts'
 import { withoutOptimizations } from '../../engine/std/cache.ts'
 import { gitopsRepository, IMAGE_EDIT } from '../bench/gitops-repository.ts'
-import { memoryCache } from '../memory-cache.ts'
+import { memoryCache } from '../helpers/memory-cache.ts'
 import { checkWithCache } from './outlined-change.ts'
 
 const FILES = gitopsRepository({ applications: 8, environments: 2 })

@@ -24,7 +24,7 @@ import { parseFlags, UsageError } from '../../cli/command.ts'
 import type { ReportJson } from '../../engine/check/report/results/json.ts'
 import { checkSources, touchesNoInput } from '../../engine/check/run.ts'
 import { withoutOptimizations } from '../../engine/std/cache.ts'
-import { runCommand } from '../run-command.ts'
+import { runCommand } from '../helpers/run-command.ts'
 import { type Edit, editedFiles, type History, histories, LAYOUTS, REMOTE, RUNS, SEED } from './repositories.ts'
 
 function write(file: string, text: string | undefined): void {

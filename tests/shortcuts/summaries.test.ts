@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { digestOf } from '../../cli/cache/fingerprint.ts'
 import { gitopsRepository, IMAGE_EDIT } from '../bench/gitops-repository.ts'
-import { memoryCache } from '../memory-cache.ts'
+import { memoryCache } from '../helpers/memory-cache.ts'
 import { checkWithCache, expectSameWithSummaries, type Files } from './outlined-change.ts'
 import { argoApplication, fluxKustomization } from './repositories.ts'
 

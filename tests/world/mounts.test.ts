@@ -6,7 +6,7 @@ import { isUnconfirmed } from '../../engine/check/model/grade.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { isCommandLine, plainlyFails } from '../../engine/images/stand-in/failing-command.ts'
 import { cluster, clusterFrom } from '../../engine/index.ts'
-import { checkFiles, findingsText } from '../check-files.ts'
+import { checkFiles, findingsText } from '../helpers/check-files.ts'
 
 const object = (kind: string, name: string, rest: object) => ({ apiVersion: 'v1', kind, metadata: { name }, ...rest })
 

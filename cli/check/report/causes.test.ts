@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { locateRemote } from '../../../engine/check/load/files/remote-copies.ts'
 import { memoryFiles } from '../../../engine/check/model/file-tree.ts'
-import { checkFiles } from '../../../tests/check-files.ts'
+import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { causesOf } from './causes.ts'
 import { reportText } from './text.ts'
 

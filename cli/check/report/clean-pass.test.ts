@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { checkFiles } from '../../../tests/check-files.ts'
+import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { reportJsonText } from './files.ts'
 import { markdown } from './markdown.ts'
 import { reportText } from './text.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
 import { allFindings } from '../../../engine/check/report/results/findings.ts'
-import { checkFiles } from '../../../tests/check-files.ts'
+import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { withAdviceApart } from './advice.ts'
 
 async function prominence(rule: string, files: Record<string, string>, args = ['.', '--static']) {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { readManifests } from '../../../engine/check/load/files/read-manifests.ts'
 import { secretsOf } from '../../../engine/check/load/secrets/secrets.ts'
-import { outputsOf } from '../../../tests/report-outputs.ts'
+import { outputsOf } from '../../../tests/helpers/report-outputs.ts'
 import { lineReader } from './source-lines.ts'
 
 const secret = (data) => `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {${data}}\n`

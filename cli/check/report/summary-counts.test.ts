@@ -1,7 +1,7 @@
 /** The lines that sum up a report say what they count, and their numbers add up. */
 import { expect, test } from 'vitest'
 import type { Report } from '../../../engine/check/model/report.ts'
-import { checkFiles } from '../../../tests/check-files.ts'
+import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { deployedLines } from './deployed-wording.ts'
 import { reportText } from './text.ts'
 import { scopeText } from './wording.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { deployment } from '../../../tests/check-fixtures.ts'
+import { deployment } from '../../../tests/helpers/check-fixtures.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
 import { KUBECTL } from '../load/steps/kubectl.ts'
 import { failedLoad } from '../model/application.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { deployment, OWN_IMAGE, service } from '../../../tests/check-fixtures.ts'
+import { deployment, OWN_IMAGE, service } from '../../../tests/helpers/check-fixtures.ts'
 import { app } from '../../cluster/traffic/graph/fixtures.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
 import { KUBECTL } from '../load/steps/kubectl.ts'

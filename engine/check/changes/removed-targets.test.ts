@@ -1,6 +1,6 @@
 /** With `--base`, a change that takes away what a reference had is evidence that the target is missing. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../tests/rule-tables.ts'
+import { expectFindings } from '../../../tests/helpers/rule-tables.ts'
 import { autoscaler, configMap, deployment, named, service } from '../rules/fixtures.ts'
 
 const WEB = deployment({ main: { envFrom: [{ configMapRef: { name: 'settings' } }] } })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../tests/check-files.ts'
+import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { ifBlock, inFolder, webRepository } from '../load/charts/fixtures.ts'
 import { configMap, load } from '../load/discovery/fixtures.ts'
 import { allAccepted, allFindings } from '../report/results/findings.ts'

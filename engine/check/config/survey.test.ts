@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { deployment, service } from '../../../tests/check-fixtures.ts'
+import { deployment, service } from '../../../tests/helpers/check-fixtures.ts'
 import { application } from '../changes/fixtures.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
 import { surveyApplications } from './survey.ts'

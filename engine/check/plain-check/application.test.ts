@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { checkDocuments, deployment, OWN_IMAGE, service } from '../../../tests/check-fixtures.ts'
+import { checkDocuments, deployment, OWN_IMAGE, service } from '../../../tests/helpers/check-fixtures.ts'
 import { seconds } from '../../std/time.ts'
 
 const CONFIG_MAP = '{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {color: red}}'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { otherApplicationsFinder } from './other-applications.ts'
 import '../../parts/index.ts'
-import { deployment } from '../../../tests/check-fixtures.ts'
+import { deployment } from '../../../tests/helpers/check-fixtures.ts'
 import { application, fluxKustomization, manifest } from '../changes/fixtures.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
 import { nameOf } from '../model/identity.ts'

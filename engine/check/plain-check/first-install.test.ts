@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { checkDocuments, deployment } from '../../../tests/check-fixtures.ts'
+import { checkDocuments, deployment } from '../../../tests/helpers/check-fixtures.ts'
 
 test('a ready Deployment without replicas is marked as having no Pods', () => {
   const lines = []

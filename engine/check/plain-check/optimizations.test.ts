@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { shops } from '../../../tests/bench/shop.ts'
-import { checkDocuments, deployment } from '../../../tests/check-fixtures.ts'
+import { checkDocuments, deployment } from '../../../tests/helpers/check-fixtures.ts'
 import { withoutOptimizations } from '../../std/cache.ts'
 
 const BROKEN_SHOP = shops(1, 'namespaces')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkDocuments, deployment, service } from '../../../tests/check-fixtures.ts'
+import { checkDocuments, deployment, service } from '../../../tests/helpers/check-fixtures.ts'
 
 const errorsOf = (documents: readonly string[], options = {}) =>
   checkDocuments(documents, options).findings.filter(({ severity }) => severity === 'error')

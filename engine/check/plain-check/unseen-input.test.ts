@@ -1,8 +1,8 @@
 /** What a check says where the answer lies outside an application: in the pipeline, at run time, or in another part of the input. */
 
 import { expect, test } from 'vitest'
-import { checkFiles, findingsText } from '../../../tests/check-files.ts'
-import { deployment, service } from '../../../tests/check-fixtures.ts'
+import { checkFiles, findingsText } from '../../../tests/helpers/check-files.ts'
+import { deployment, service } from '../../../tests/helpers/check-fixtures.ts'
 import { isUnconfirmed } from '../model/grade.ts'
 import { allAssumptions, allFindings } from '../report/results/findings.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoryCache } from '../../../tests/memory-cache.ts'
+import { memoryCache } from '../../../tests/helpers/memory-cache.ts'
 import { memoryFiles } from '../model/file-tree.ts'
 import { startRecording } from './recording.ts'
 import { askStored } from './stored-query.ts'

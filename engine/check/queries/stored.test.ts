@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoryCache } from '../../../tests/memory-cache.ts'
+import { memoryCache } from '../../../tests/helpers/memory-cache.ts'
 import { secretsOf } from '../load/secrets/secrets.ts'
 import { memoryFiles } from '../model/file-tree.ts'
 import { newReads, observedInputs } from './reads.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { FAULT_KINDS } from '../../search/faults/catalogue.ts'
 import '../../parts/index.ts'
-import { deployment } from '../../../tests/check-fixtures.ts'
+import { deployment } from '../../../tests/helpers/check-fixtures.ts'
 import { faultCoverageLines, kindRows } from '../findings/checks/fault-coverage-text.ts'
 import { IN_ORDER } from '../model/executor.ts'
 import { memoryFiles } from '../model/file-tree.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { deployment } from '../../../tests/check-fixtures.ts'
+import { deployment } from '../../../tests/helpers/check-fixtures.ts'
 import { DEFAULT_CONFIG } from '../model/config.ts'
 import { memoryFiles } from '../model/file-tree.ts'
 import { CHART, checkYaml, configMapYaml, HOLDS } from './fixtures.ts'

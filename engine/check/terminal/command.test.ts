@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { deployment } from '../../../tests/check-fixtures.ts'
+import { deployment } from '../../../tests/helpers/check-fixtures.ts'
 import { isFolder, memoryFiles } from '../model/file-tree.ts'
 import { checkYaml, configMapYaml } from '../specs/fixtures.ts'
 import { kubefold } from './command.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { memoryStorage } from '../../../tests/memory-storage.ts'
+import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { progressIn, saveProgress } from '../page/progress.ts'
 import { eraseAllProgress, exportAllProgress, importAllProgress } from '../page/progress-file.ts'
 import { deleteOtherSessions } from '../page/saved-session.ts'

@@ -1,5 +1,5 @@
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
-import { memoryStorage } from '../../../tests/memory-storage.ts'
+import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { closeStage, openStage } from './connection.ts'
 import { saveOpenFile, startAutosave, trackOpenFile } from './open-file.ts'
 

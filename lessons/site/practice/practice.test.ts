@@ -1,6 +1,6 @@
 /** The stored record, the schedule, the skills and the next step, on a course of eight small chapters. */
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { memoryStorage } from '../../../tests/memory-storage.ts'
+import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { addResults } from '../drills/progress.ts'
 import { progressIn, saveProgress } from '../page/progress.ts'
 import { eraseAllProgress, exportAllProgress, importAllProgress } from '../page/progress-file.ts'

@@ -1,6 +1,6 @@
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { PROJECT_PRESET } from '../../../exercises/scene-names.ts'
-import { memoryStorage } from '../../../tests/memory-storage.ts'
+import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { closeStage, openStage, startOver } from '../page/connection.ts'
 import { folderKeeper } from './shop-folder.ts'
 import { storedStage } from './stored-files.ts'

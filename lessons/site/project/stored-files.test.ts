@@ -1,6 +1,6 @@
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import version1 from '../../../tests/compatibility/testdata/project-1.json' with { type: 'json' }
-import { memoryStorage } from '../../../tests/memory-storage.ts'
+import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { eraseAllProgress, exportAllProgress, importAllProgress } from '../page/progress-file.ts'
 import { load, store } from '../page/storage.ts'
 import { loadProject, saveStageFiles, startingFiles, storedStage } from './stored-files.ts'

@@ -1,6 +1,6 @@
 /** Which stored sessions a submission contains. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { memoryStorage } from '../../../tests/memory-storage.ts'
+import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { saveProgress } from '../page/progress.ts'
 import { store, storedNames } from '../page/storage.ts'
 import { eraseBestSessions, keepIfBest } from './best-session.ts'

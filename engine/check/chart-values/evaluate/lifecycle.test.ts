@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkFiles, findingsText } from '../../../../tests/check-files.ts'
+import { checkFiles, findingsText } from '../../../../tests/helpers/check-files.ts'
 import { webRepository } from '../../load/charts/fixtures.ts'
 import { allFindings } from '../../report/results/findings.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { checkDocuments, deployment, OWN_IMAGE, service } from '../../../../tests/check-fixtures.ts'
+import { checkDocuments, deployment, OWN_IMAGE, service } from '../../../../tests/helpers/check-fixtures.ts'
 
 const antiAffinity = (key: string, app = 'web') =>
   `affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: ${key}, labelSelector: {matchLabels: {app: ${app}}}}]}}`

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkDocuments, deployment, OWN_IMAGE } from '../../../../tests/check-fixtures.ts'
+import { checkDocuments, deployment, OWN_IMAGE } from '../../../../tests/helpers/check-fixtures.ts'
 import { DEFAULT_POOL } from '../setup/infer-nodes.ts'
 
 const MEBIBYTE = 2 ** 20

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
-import { chartFiles, documentsOf } from '../../../../tests/rule-cases.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
+import { chartFiles, documentsOf } from '../../../../tests/helpers/rule-cases.ts'
 import { allFindings } from '../../report/results/findings.ts'
 
 const template = (container = {}, spec = {}) => ({

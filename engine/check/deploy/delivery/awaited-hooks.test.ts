@@ -1,6 +1,6 @@
 /** From a chart to the init containers that wait for a hook which runs only after them. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../../tests/rule-tables.ts'
+import { expectFindings } from '../../../../tests/helpers/rule-tables.ts'
 import { annotated, configMap, deployment, job, named } from '../../rules/fixtures.ts'
 
 const hook = (events = 'post-install', object = job({ name: 'migrate' })) =>

@@ -1,4 +1,4 @@
-import { manifests, testRule } from '../../../../tests/rule-cases.ts'
+import { manifests, testRule } from '../../../../tests/helpers/rule-cases.ts'
 
 const podWith = (...names) => ({
   apiVersion: 'v1',

@@ -1,6 +1,6 @@
 /** From manifests to the text of a call that fails. The lints about addresses report it. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../../tests/rule-tables.ts'
+import { expectFindings } from '../../../../tests/helpers/rule-tables.ts'
 import { deployment, named, policy, secret, selecting, service, serving, statefulSet } from '../../rules/fixtures.ts'
 
 const table = (name) => ({

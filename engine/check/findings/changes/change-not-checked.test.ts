@@ -1,6 +1,6 @@
 /** From two revisions to the causes and the text of `change-not-checked`. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../../tests/rule-tables.ts'
+import { expectFindings } from '../../../../tests/helpers/rule-tables.ts'
 import { configMap, service } from '../../rules/fixtures.ts'
 
 const kustomized = (oldResources, newResources) => ({

@@ -1,6 +1,6 @@
 /** From two revisions to the severity and the text of `data-loss`. The tests in `rules/effects/` have more near misses. */
 import { test } from 'vitest'
-import { documentsText, expectFindings } from '../../../../tests/rule-tables.ts'
+import { documentsText, expectFindings } from '../../../../tests/helpers/rule-tables.ts'
 import {
   annotated,
   claim,

@@ -1,6 +1,6 @@
 /** From two revisions to the severity and the text of `left-behind`. `rules/upgrade/left-behind.test.ts` has more near misses. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../../tests/rule-tables.ts'
+import { expectFindings } from '../../../../tests/helpers/rule-tables.ts'
 import {
   autoscaler,
   budget,

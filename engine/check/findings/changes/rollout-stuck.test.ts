@@ -1,6 +1,6 @@
 /** From two revisions to the causes and the text of `rollout-stuck`. `rules/upgrade/stuck-rollouts.test.ts` has more near misses. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../../tests/rule-tables.ts'
+import { expectFindings } from '../../../../tests/helpers/rule-tables.ts'
 import { claim, configMap, deployment, mountingClaim, named, quota, secret } from '../../rules/fixtures.ts'
 
 const table = (name) => ({ rules: ['rollout-stuck'], wording: `wording/rollout-stuck-${name}.txt` })

@@ -1,6 +1,6 @@
 /** From a chart to the severity and the text of `secret-regenerated`. */
 import { test } from 'vitest'
-import { documentsText, expectFindings } from '../../../../tests/rule-tables.ts'
+import { documentsText, expectFindings } from '../../../../tests/helpers/rule-tables.ts'
 import { configMap } from '../../rules/fixtures.ts'
 
 const secret = (value) => `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\ndata:\n  key: {{ ${value} | b64enc }}`

@@ -1,6 +1,6 @@
 /** From two revisions to the severity and the text of `stale-config`. The tests in `rules/effects/` have more near misses. */
 import { test } from 'vitest'
-import { documentsText, expectFindings } from '../../../../tests/rule-tables.ts'
+import { documentsText, expectFindings } from '../../../../tests/helpers/rule-tables.ts'
 import { configMap, deployment, mounting, pod } from '../../rules/fixtures.ts'
 
 const main = { envFrom: [{ configMapRef: { name: 'settings' } }] }

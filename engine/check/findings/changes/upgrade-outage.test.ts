@@ -1,6 +1,6 @@
 /** From two revisions to the causes and the text of `upgrade-outage`. The tests in `rules/upgrade/` have more near misses. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../../tests/rule-tables.ts'
+import { expectFindings } from '../../../../tests/helpers/rule-tables.ts'
 import { deployment, ingress, named, object, policy, selecting, service, statefulSet } from '../../rules/fixtures.ts'
 
 const table = (name, common?) => ({

@@ -1,6 +1,6 @@
 /** From two revisions to the causes and the text of `upgrade-rejected`. */
 import { test } from 'vitest'
-import { documentsText, expectFindings } from '../../../../tests/rule-tables.ts'
+import { documentsText, expectFindings } from '../../../../tests/helpers/rule-tables.ts'
 import {
   annotated,
   claim,

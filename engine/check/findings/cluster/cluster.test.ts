@@ -1,6 +1,6 @@
 /** The rules about installing in the simulated cluster, from manifests to causes. */
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import {
   argoApplication,
   argoCd,
@@ -17,7 +17,7 @@ import {
   withConfig,
   withFiles,
   withFlags,
-} from '../../../../tests/rule-cases.ts'
+} from '../../../../tests/helpers/rule-cases.ts'
 import { allFindings } from '../../report/results/findings.ts'
 import {
   annotated,

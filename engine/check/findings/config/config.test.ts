@@ -1,5 +1,5 @@
 /** The rules about accepting findings, from manifests to causes. */
-import { manifests, testRule } from '../../../../tests/rule-cases.ts'
+import { manifests, testRule } from '../../../../tests/helpers/rule-cases.ts'
 import { annotated, pod } from '../../rules/fixtures.ts'
 
 const ignoring = (annotations) => manifests(annotated(annotations, pod({ image: 'nginx' })))

@@ -9,7 +9,7 @@ import {
   testRule,
   withConfig,
   withFiles,
-} from '../../../../tests/rule-cases.ts'
+} from '../../../../tests/helpers/rule-cases.ts'
 import {
   annotated,
   claim,

@@ -1,4 +1,4 @@
-import { argoApplication, argoCd, chart, testRule, withFlags } from '../../../../tests/rule-cases.ts'
+import { argoApplication, argoCd, chart, testRule, withFlags } from '../../../../tests/helpers/rule-cases.ts'
 
 const OWN = '{{ .Release.Name }}'
 const FIXED = '{{ .Chart.Name }}'

@@ -10,7 +10,7 @@ import {
   validating,
   withFiles,
   withFlags,
-} from '../../../../tests/rule-cases.ts'
+} from '../../../../tests/helpers/rule-cases.ts'
 import { annotated, binding, configMap, job, named, pod } from '../../rules/fixtures.ts'
 
 const settings = (data) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\ndata:\n  ${data}\n`

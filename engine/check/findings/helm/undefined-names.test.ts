@@ -1,4 +1,4 @@
-import { chart, testRule, withFiles } from '../../../../tests/rule-cases.ts'
+import { chart, testRule, withFiles } from '../../../../tests/helpers/rule-cases.ts'
 
 const VALUES = 'on: false\nbudget: {minAvailable: 2}\nitems: []\n'
 const CONFIG_MAP = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\n'

@@ -10,7 +10,7 @@ import {
   validating,
   withFiles,
   withFlags,
-} from '../../../../tests/rule-cases.ts'
+} from '../../../../tests/helpers/rule-cases.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
 import { configMap, deployment, labelled, object, pod, service } from '../../rules/fixtures.ts'
 

@@ -1,7 +1,7 @@
 /** From manifests to the causes and the text of the scenarios that are named after a fault. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../../tests/rule-tables.ts'
-import { inScenario, nodePools, scenarioTable, sound, webImage } from '../../../../tests/scenario-tables.ts'
+import { expectFindings } from '../../../../tests/helpers/rule-tables.ts'
+import { inScenario, nodePools, scenarioTable, sound, webImage } from '../../../../tests/helpers/scenario-tables.ts'
 import { container, daemonSet, named, service, statefulSet, webhook } from '../../rules/fixtures.ts'
 
 const probing = (path) => ({ httpGet: { path, port: 80 } })

@@ -1,7 +1,7 @@
 /** From manifests to the causes and the text of `scenario-node-loss` and `scenario-zone-loss`. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../../tests/rule-tables.ts'
-import { inScenario, nodePools, scenarioTable, sound } from '../../../../tests/scenario-tables.ts'
+import { expectFindings } from '../../../../tests/helpers/rule-tables.ts'
+import { inScenario, nodePools, scenarioTable, sound } from '../../../../tests/helpers/scenario-tables.ts'
 import { claim, database, mountingClaim, quota, selecting, storageClass } from '../../rules/fixtures.ts'
 
 const HOST = 'kubernetes.io/hostname'

@@ -1,7 +1,7 @@
 /** From two revisions to the causes and the text of `scenario-rollback`. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../../tests/rule-tables.ts'
-import { scenarioTable } from '../../../../tests/scenario-tables.ts'
+import { expectFindings } from '../../../../tests/helpers/rule-tables.ts'
+import { scenarioTable } from '../../../../tests/helpers/scenario-tables.ts'
 import {
   claim,
   configMap,

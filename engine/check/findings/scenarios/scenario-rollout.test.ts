@@ -1,7 +1,7 @@
 /** From manifests to the causes and the text of `scenario-rollout`. */
 import { test } from 'vitest'
-import { expectFindings } from '../../../../tests/rule-tables.ts'
-import { inScenario, nodePools, scenarioTable, sound, webImage } from '../../../../tests/scenario-tables.ts'
+import { expectFindings } from '../../../../tests/helpers/rule-tables.ts'
+import { inScenario, nodePools, scenarioTable, sound, webImage } from '../../../../tests/helpers/scenario-tables.ts'
 import { claim, container, daemonSet, ingress, mountingClaim, quota, service } from '../../rules/fixtures.ts'
 
 const rolled = (shape, config?, ...others) =>

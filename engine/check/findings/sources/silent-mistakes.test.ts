@@ -1,5 +1,5 @@
 /** The rules about kustomizations and Dockerfiles that build without an error, from their files to causes. */
-import { documentsOf, testRule, validating } from '../../../../tests/rule-cases.ts'
+import { documentsOf, testRule, validating } from '../../../../tests/helpers/rule-cases.ts'
 import { deployment, serving } from '../../rules/fixtures.ts'
 
 const kustomizing = (fields) =>

@@ -1,5 +1,5 @@
 /** The rules about building the input, from its files to causes. */
-import { documentsOf, testRule, validating } from '../../../../tests/rule-cases.ts'
+import { documentsOf, testRule, validating } from '../../../../tests/helpers/rule-cases.ts'
 import { configMap } from '../../rules/fixtures.ts'
 
 const APP = { 'app.yaml': documentsOf(configMap()) }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import {
   argoApplication,
   argoCd,
@@ -10,7 +10,7 @@ import {
   validating,
   withFiles,
   withFlags,
-} from '../../../../tests/rule-cases.ts'
+} from '../../../../tests/helpers/rule-cases.ts'
 
 const configMap = (data) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\ndata:\n  fixed: a\n${data}\n`
 const when = (condition, value) => `{{ if ${condition} }}\n  key: "{{ ${value} }}"\n{{ end }}`

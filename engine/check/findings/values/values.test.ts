@@ -13,7 +13,7 @@ import {
   withConfig,
   withFiles,
   withFlags,
-} from '../../../../tests/rule-cases.ts'
+} from '../../../../tests/helpers/rule-cases.ts'
 import { binding, configMap, inNamespace, named, object } from '../../rules/fixtures.ts'
 
 const TEMPLATE = documentsOf(configMap({ level: '{{ .Values.logLevel }}', tag: '{{ .Values.image.tag }}' }))

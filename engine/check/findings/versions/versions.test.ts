@@ -1,5 +1,12 @@
 /** The rules about the target version of Kubernetes, from manifests to causes. */
-import { argoApplication, argoCd, documentsOf, manifests, testRule, withFlags } from '../../../../tests/rule-cases.ts'
+import {
+  argoApplication,
+  argoCd,
+  documentsOf,
+  manifests,
+  testRule,
+  withFlags,
+} from '../../../../tests/helpers/rule-cases.ts'
 import { autoscaler, deployment, object, pod, service } from '../../rules/fixtures.ts'
 
 const inVersion = (version, ...objects) => withFlags(manifests(...objects), '--kubernetes-version', version)

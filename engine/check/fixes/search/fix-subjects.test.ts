@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { deployment } from '../../../../tests/check-fixtures.ts'
+import { deployment } from '../../../../tests/helpers/check-fixtures.ts'
 import { NO_SECRETS } from '../../load/secrets/secrets.ts'
 import { memoryFiles } from '../../model/file-tree.ts'
 import { fixSubjects } from './fix-subjects.ts'

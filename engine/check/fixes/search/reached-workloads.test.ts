@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { deployment, service } from '../../../../tests/check-fixtures.ts'
-import { searchIn } from '../../../../tests/fix-search.ts'
+import { deployment, service } from '../../../../tests/helpers/check-fixtures.ts'
+import { searchIn } from '../../../../tests/helpers/fix-search.ts'
 import { autoscaler, targetOf, workload } from '../remedies/fixtures.ts'
 import { objectionOf } from './reached-workloads.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { deployment, OWN_IMAGE, service } from '../../../../tests/check-fixtures.ts'
-import { inScenarios, search } from '../../../../tests/fix-search.ts'
+import { deployment, OWN_IMAGE, service } from '../../../../tests/helpers/check-fixtures.ts'
+import { inScenarios, search } from '../../../../tests/helpers/fix-search.ts'
 
 const PORT = 'ports: [{containerPort: 80}],'
 const PROBED = `${PORT} readinessProbe: {tcpSocket: {port: 80}},`

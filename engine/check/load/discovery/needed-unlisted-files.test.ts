@@ -1,4 +1,10 @@
-import { documentsOf, fluxCluster, fluxKustomization, testRule, validating } from '../../../../tests/rule-cases.ts'
+import {
+  documentsOf,
+  fluxCluster,
+  fluxKustomization,
+  testRule,
+  validating,
+} from '../../../../tests/helpers/rule-cases.ts'
 
 const object = (apiVersion, kind, name, rest = {}) => documentsOf({ apiVersion, kind, metadata: { name }, ...rest })
 const ingressClass = (name) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import { allFindings } from '../../report/results/findings.ts'
 
 const deployment = ({ name = 'web', image = 'example.com/web:__TAG__', container = '' } = {}) => `apiVersion: apps/v1

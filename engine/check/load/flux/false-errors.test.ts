@@ -1,6 +1,6 @@
 /** Repositories that may well work in Flux, although the input alone suggests a mistake. */
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import { allFindings } from '../../report/results/findings.ts'
 
 const object = (apiVersion, kind, name, fields = {}) =>

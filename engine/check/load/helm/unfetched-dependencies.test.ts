@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
-import { chartFiles } from '../../../../tests/rule-cases.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
+import { chartFiles } from '../../../../tests/helpers/rule-cases.ts'
 import { allFindings } from '../../report/results/findings.ts'
 
 const configMap = (name, value) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\ndata: {v: "${value}"}\n`

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { checkFiles } from '../../../../tests/check-files.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import { allFindings } from '../../report/results/findings.ts'
 
 test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkDocuments, deployment } from '../../../../tests/check-fixtures.ts'
+import { checkDocuments, deployment } from '../../../../tests/helpers/check-fixtures.ts'
 import { manifest } from '../fixtures.ts'
 import { generatedObjects, isGeneratedAs, isKnownProducer } from './generated-objects.ts'
 

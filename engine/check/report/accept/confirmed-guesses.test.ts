@@ -1,6 +1,6 @@
 /** The question of a guess has an answer that works as it stands. */
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import { broken, chart } from '../../load/deployed/fixtures.ts'
 import { configMap, deployment } from '../../load/discovery/fixtures.ts'
 import { reportJson } from '../results/json.ts'

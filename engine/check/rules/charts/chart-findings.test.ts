@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { checkFiles, findingsText } from '../../../../tests/check-files.ts'
+import { checkFiles, findingsText } from '../../../../tests/helpers/check-files.ts'
 import { allFindings } from '../../report/results/findings.ts'
 import { parseExample } from '../examples/parse.ts'
 

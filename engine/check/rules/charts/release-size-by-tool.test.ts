@@ -1,8 +1,8 @@
 /** Whether a large release is reported depends on the tool that stores it. */
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
-import { filesOfInput } from '../../../../tests/rule-tables.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
+import { filesOfInput } from '../../../../tests/helpers/rule-tables.ts'
 import { allFindings } from '../../report/results/findings.ts'
 import { configMap } from '../fixtures.ts'
 

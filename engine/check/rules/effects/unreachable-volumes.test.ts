@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkFiles, findingsText } from '../../../../tests/check-files.ts'
+import { checkFiles, findingsText } from '../../../../tests/helpers/check-files.ts'
 import { allFindings } from '../../report/results/findings.ts'
 
 const ZONE = 'topology.kubernetes.io/zone'

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the inputs have variables of envsubst and Flux
 /** Files and queries inside manifests, through the whole check. */
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import { allFindings } from '../../report/results/findings.ts'
 
 const indented = (text, width) => text.replace(/^/gm, ' '.repeat(width))

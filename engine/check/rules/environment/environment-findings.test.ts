@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { checkFiles, findingsText } from '../../../../tests/check-files.ts'
-import { deployment } from '../../../../tests/check-fixtures.ts'
+import { checkFiles, findingsText } from '../../../../tests/helpers/check-files.ts'
+import { deployment } from '../../../../tests/helpers/check-fixtures.ts'
 import { coverageOf } from '../../report/results/coverage.ts'
 import { allFindings } from '../../report/results/findings.ts'
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { check, optionsOf } from '../../../../cli/check.ts'
 import { parseFlags } from '../../../../cli/command.ts'
-import { findingsText } from '../../../../tests/check-files.ts'
+import { findingsText } from '../../../../tests/helpers/check-files.ts'
 import { nearestTag } from '../../../images/registry/nearest-tag.ts'
 import { memoryFiles } from '../../model/file-tree.ts'
 import { coverageOf } from '../../report/results/coverage.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { manifests as inputOf, testRule, withConfig } from '../../../../tests/rule-cases.ts'
+import { manifests as inputOf, testRule, withConfig } from '../../../../tests/helpers/rule-cases.ts'
 import { readConfig } from '../../config/read.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
 import type { Config } from '../../model/config.ts'

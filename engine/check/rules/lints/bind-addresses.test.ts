@@ -1,5 +1,5 @@
 /** The lint for a server on the loopback address. With `--static`, or for an unknown image, it reads the server's settings. */
-import { manifests, simulating, testRule, withFlags } from '../../../../tests/rule-cases.ts'
+import { manifests, simulating, testRule, withFlags } from '../../../../tests/helpers/rule-cases.ts'
 import { annotated, configMap, container, labelled, mounting, pod, service } from '../fixtures.ts'
 
 const GUNICORN = { args: ['gunicorn', '-b', '127.0.0.1:80'] }

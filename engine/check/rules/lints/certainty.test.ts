@@ -1,5 +1,5 @@
 /** The lints whose findings are only advice, or unconfirmed, for some inputs. */
-import { manifests, testRule } from '../../../../tests/rule-cases.ts'
+import { manifests, testRule } from '../../../../tests/helpers/rule-cases.ts'
 import { base64OfText } from '../../../std/base64.ts'
 import { certificateText } from '../../../std/certificate.ts'
 import {

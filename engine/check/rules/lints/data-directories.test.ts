@@ -1,5 +1,5 @@
 /** The lints about the volume for the data of a well-known database. */
-import { manifests, testRule, withConfig } from '../../../../tests/rule-cases.ts'
+import { manifests, testRule, withConfig } from '../../../../tests/helpers/rule-cases.ts'
 import { claim, configMap, container, deployment, mountingClaim, secret, storageClass } from '../fixtures.ts'
 
 const POSTGRES_DATA = '/var/lib/postgresql/data'

@@ -1,5 +1,5 @@
 /** The lint for a memory limit with which a container cannot start. */
-import { manifests, testRule } from '../../../../tests/rule-cases.ts'
+import { manifests, testRule } from '../../../../tests/helpers/rule-cases.ts'
 import { deployment } from '../fixtures.ts'
 
 const limit = (memory) => ({ resources: { limits: { memory } } })

@@ -1,5 +1,5 @@
 /** The lint for a mount path that the container runtime refuses. */
-import { manifests, testRule } from '../../../../tests/rule-cases.ts'
+import { manifests, testRule } from '../../../../tests/helpers/rule-cases.ts'
 import { configMap, deployment, mounting } from '../fixtures.ts'
 
 function configAt(mountPath, fields = {}, spec = {}) {

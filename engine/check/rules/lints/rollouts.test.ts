@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { checkDocuments } from '../../../../tests/check-fixtures.ts'
-import { manifests, simulating, testRule, withConfig } from '../../../../tests/rule-cases.ts'
+import { checkDocuments } from '../../../../tests/helpers/check-fixtures.ts'
+import { manifests, simulating, testRule, withConfig } from '../../../../tests/helpers/rule-cases.ts'
 import { claim, deployment, mountingClaim, quota, selecting, storageClass, volume, yamlOf } from '../fixtures.ts'
 import { lint, running } from './fixtures.ts'
 import '../../../parts/index.ts'

@@ -1,7 +1,7 @@
 /** The lints do not judge a value that kubefold made up, or one in a manifest that the API server rejects. */
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
-import { documentsOf, fluxCluster, fluxKustomization, manifests } from '../../../../tests/rule-cases.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
+import { documentsOf, fluxCluster, fluxKustomization, manifests } from '../../../../tests/helpers/rule-cases.ts'
 import { allFindings } from '../../report/results/findings.ts'
 import { annotated, binding, configMap, ingress, mounting, pod, role } from '../fixtures.ts'
 

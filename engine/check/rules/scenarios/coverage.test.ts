@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { deployment } from '../../../../tests/check-fixtures.ts'
+import { deployment } from '../../../../tests/helpers/check-fixtures.ts'
 import { deploy } from '../../deploy/cluster/deploy.ts'
 import { scenarioCoverageLines } from '../../findings/scenarios/coverage-text.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'

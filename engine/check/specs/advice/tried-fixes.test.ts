@@ -1,6 +1,6 @@
 /** The advice of real Checks. */
 import { expect, test } from 'vitest'
-import { checkFiles } from '../../../../tests/check-files.ts'
+import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import '../../../parts/index.ts'
 import { memoryFiles } from '../../model/file-tree.ts'
 import { findingText } from '../../model/finding.ts'

@@ -1,6 +1,6 @@
 /** The expected values are the output of jq 1.7.1. */
 import { expect, test } from 'vitest'
-import { runJq } from '../../../../tests/run-jq.ts'
+import { runJq } from '../../../../tests/helpers/run-jq.ts'
 
 function expectOutputs(program: string, outputs: string): void {
   const { out, err } = runJq(['-nc', program])

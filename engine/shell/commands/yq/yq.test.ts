@@ -2,7 +2,7 @@
 import '../../../parts/helm.ts'
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { quoted, runLine } from '../../../../tests/text-tools.ts'
+import { quoted, runLine } from '../../../../tests/helpers/text-tools.ts'
 
 const read = (name: string) => readFileSync(new URL(`testdata/${name}`, import.meta.url), 'utf8')
 const run = (line: string) => runLine(`printf %s ${quoted(read('m.yaml'))} > m.yaml; ${line}`)

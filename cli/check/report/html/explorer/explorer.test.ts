@@ -3,7 +3,7 @@ import { renderToString } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
 import { checkYaml, HOLDS } from '../../../../../engine/check/specs/fixtures.ts'
 import { DEFAULT_PAGE } from '../../../../../engine/check/specs/link.ts'
-import { outputsOf } from '../../../../../tests/report-outputs.ts'
+import { outputsOf } from '../../../../../tests/helpers/report-outputs.ts'
 import { html } from '../page.ts'
 import { counterexampleExplorer } from './explorer.ts'
 

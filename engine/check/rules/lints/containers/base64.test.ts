@@ -1,7 +1,7 @@
 /** The lint for a value that a container receives still encoded. */
 
-import { env, FROM_LOGIN, withContainer } from '../../../../../tests/container-cases.ts'
-import { manifests, testRule } from '../../../../../tests/rule-cases.ts'
+import { env, FROM_LOGIN, withContainer } from '../../../../../tests/helpers/container-cases.ts'
+import { manifests, testRule } from '../../../../../tests/helpers/rule-cases.ts'
 import { configMap, mounting, object, pod, secret } from '../../fixtures.ts'
 
 const SCRIPT = btoa('#!/bin/sh\necho hello\n')

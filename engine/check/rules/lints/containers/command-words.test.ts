@@ -1,7 +1,7 @@
 /** The lints for a command that is written as if a shell split it. */
 
-import { execHook, execProbe, running, withContainer } from '../../../../../tests/container-cases.ts'
-import { testRule } from '../../../../../tests/rule-cases.ts'
+import { execHook, execProbe, running, withContainer } from '../../../../../tests/helpers/container-cases.ts'
+import { testRule } from '../../../../../tests/helpers/rule-cases.ts'
 
 testRule('shell-syntax', [
   ['a command line as the program', running('npm start'), 'warning at npm'],

@@ -1,7 +1,7 @@
 /** The lint for a loopback port that nothing in the Pod serves. */
 
-import { env, FROM_LOGIN, FROM_SETTINGS, withContainer } from '../../../../../tests/container-cases.ts'
-import { manifests, testRule } from '../../../../../tests/rule-cases.ts'
+import { env, FROM_LOGIN, FROM_SETTINGS, withContainer } from '../../../../../tests/helpers/container-cases.ts'
+import { manifests, testRule } from '../../../../../tests/helpers/rule-cases.ts'
 import { annotated, configMap, container, labelled, named, pod, secret, service, serving } from '../../fixtures.ts'
 
 const serviceOf = (name, port) => named(name, service({ port }, { selector: { app: name } }))

@@ -1,9 +1,9 @@
 /** The lint for a path at which the mounts of a container put no file. */
 
 import { expect, test } from 'vitest'
-import { checkFiles, findingsText } from '../../../../../tests/check-files.ts'
-import { env, execProbe, FROM_SETTINGS } from '../../../../../tests/container-cases.ts'
-import { manifests, testRule } from '../../../../../tests/rule-cases.ts'
+import { checkFiles, findingsText } from '../../../../../tests/helpers/check-files.ts'
+import { env, execProbe, FROM_SETTINGS } from '../../../../../tests/helpers/container-cases.ts'
+import { manifests, testRule } from '../../../../../tests/helpers/rule-cases.ts'
 import { annotated, configMap, container, customResource, mounting, object, pod, secret } from '../../fixtures.ts'
 
 const SETTINGS = { configMap: { name: 'settings' } }

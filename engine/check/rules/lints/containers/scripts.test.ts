@@ -1,5 +1,5 @@
 /** The lints for a mounted script that cannot run. */
-import { manifests, testRule } from '../../../../../tests/rule-cases.ts'
+import { manifests, testRule } from '../../../../../tests/helpers/rule-cases.ts'
 import { configMap, mounting, pod } from '../../fixtures.ts'
 
 const SHEBANG = '#!/bin/sh\r\necho hello\r\n'

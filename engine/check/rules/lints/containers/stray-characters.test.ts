@@ -1,6 +1,6 @@
 /** The lints for blanks, line breaks and quotes around a value. */
 import { expect, test } from 'vitest'
-import { checkFiles, findingsText } from '../../../../../tests/check-files.ts'
+import { checkFiles, findingsText } from '../../../../../tests/helpers/check-files.ts'
 import {
   env,
   FROM_LOGIN,
@@ -8,8 +8,8 @@ import {
   FROM_UNKNOWN,
   running,
   withContainer,
-} from '../../../../../tests/container-cases.ts'
-import { documentsOf, manifests, testRule } from '../../../../../tests/rule-cases.ts'
+} from '../../../../../tests/helpers/container-cases.ts'
+import { documentsOf, manifests, testRule } from '../../../../../tests/helpers/rule-cases.ts'
 import { configMap, mounting, named, object, pod, secret } from '../../fixtures.ts'
 
 const encoded = (key, text) => object('v1', 'Secret', 'login', { data: { [key]: btoa(text) } })

@@ -1,7 +1,7 @@
 /** The lint for what a template prints in place of a value. */
 
-import { env, running, withContainer } from '../../../../../tests/container-cases.ts'
-import { chart, documentsOf, manifests, testRule } from '../../../../../tests/rule-cases.ts'
+import { env, running, withContainer } from '../../../../../tests/helpers/container-cases.ts'
+import { chart, documentsOf, manifests, testRule } from '../../../../../tests/helpers/rule-cases.ts'
 import { configMap, mounting, pod, secret } from '../../fixtures.ts'
 
 const url = (URL) => withContainer(env({ URL }))

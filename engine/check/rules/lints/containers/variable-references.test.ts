@@ -7,8 +7,8 @@ import {
   FROM_SETTINGS,
   FROM_UNKNOWN,
   withContainer,
-} from '../../../../../tests/container-cases.ts'
-import { manifests, testRule } from '../../../../../tests/rule-cases.ts'
+} from '../../../../../tests/helpers/container-cases.ts'
+import { manifests, testRule } from '../../../../../tests/helpers/rule-cases.ts'
 import { configMap, container, pod } from '../../fixtures.ts'
 
 const REGION = env({ REGION: 'north' })

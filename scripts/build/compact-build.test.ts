@@ -1,0 +1,65 @@
+/** The steps of the build that keep the package small. */
+import { expect, test } from 'vitest'
+import { compactPage } from './compact-page.ts'
+import { withSharedParagraphs } from './licenses.ts'
+import { minifyChunk } from './minify.js'
+
+test('the script that defines islands becomes a file under the base path', () => {
+  const code = 'customElements.define("astro-island",Island)'
+  const { html, scripts } = compactPage(`<script>other()</script><script>${code}</script>`, '/course/')
+  const [path] = scripts.keys()
+  expect(scripts.get(path)).toBe(code)
+  expect(html).toBe(`<script>other()</script><script defer src="/course/${path}"></script>`)
+})
+
+test('only a page with a sidebar keeps its script', () => {
+  const script = '<script type="module">document.getElementById(`starlight__sidebar`)</script>'
+  expect(compactPage(script, '/').html).toBe('')
+  expect(compactPage(`<div id="starlight__sidebar"></div>${script}`, '/').html).toContain(script)
+})
+
+test('the properties of an island keep their value', () => {
+  const { html } = compactPage(`<astro-island uid="1" props="[&quot;it's &amp;quot;&quot;]">`, '/')
+  expect(html).toBe(`<astro-island uid="1" props='["it&#39;s &amp;quot;"]'>`)
+})
+
+const READABLE = { hasReadableErrors: true }
+
+test('a minified chunk keeps the names of functions, and the statements that create errors', async () => {
+  const fail = 'function fail(message) {\n  throw new Error(prefix + outer(message));\n}\n'
+  const outer = `function outer(longName) { const inner = () => '你好😀' + longName; return inner() }\n`
+  const code = await minifyChunk(`var prefix = '!';\n${outer}${fail}`, READABLE)
+  expect(code).not.toContain('longName')
+  expect(code.split('\n')[1]).toMatch(/^function outer.*const inner=.*}$/)
+  expect(code).toContain(`\n${fail}`)
+  expect(new Function(`${code} fail('?')`)).toThrow('!你好😀?')
+})
+
+test('code in a template literal is not minified', async () => {
+  const text = '\nvar  one = 1;\nvar  two = 2;\n'
+  const code = await minifyChunk(`var text = \`${text}\`;\nvar  copy = text;\nresults.push(copy);\n`, READABLE)
+  const results: string[] = []
+  new Function('results', code)(results)
+  expect(results).toEqual([text])
+  expect(code).toMatch(/^var \w=\w;/m)
+})
+
+test('frequent tags lose only the quotes that HTML does not need', () => {
+  const page = '<div id="a" class="code" title="two words"><g class="sign"/><a class="link">x="y"</a></div>'
+  expect(compactPage(page, '/').html).toBe(page.replace('class="code"', 'class=code'))
+})
+
+test('licence notices share a long paragraph, and keep their own copyright lines', () => {
+  const permission = 'Permission is granted. '.repeat(20).trim()
+  const [first, second, shared] = withSharedParagraphs([`Copyright A\n\n${permission}`, `Copyright B\n\n${permission}`])
+  expect(first).toBe('Copyright A\n\n[Shared paragraph 1, at the end of this file]')
+  expect(second).toBe('Copyright B\n\n[Shared paragraph 1, at the end of this file]')
+  expect(shared).toContain(`Shared paragraph 1\n\n${permission}`)
+})
+
+test('a page links the style sheet of pictures only if it contains one', () => {
+  const link = (name) => `<link rel="stylesheet" href="/_astro/${name}.D5SY4e-E.css">`
+  const links = link('Page') + link('ClusterMap') + link('pictures')
+  expect(compactPage(links, '/').html).toBe(link('Page'))
+  expect(compactPage(`${links}<div class="live-picture">`, '/').html).toContain(link('Page') + link('pictures'))
+})

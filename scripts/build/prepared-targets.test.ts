@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import { targetsToPrepare } from './prepared-targets.js'
+
+const NPM_CI = { npm_lifecycle_event: 'prepare', npm_command: 'ci', npm_config_local_prefix: process.cwd() }
+
+test.each(['ci', 'install'])('npm %s in a clone builds neither the course nor the types', (command) => {
+  expect(targetsToPrepare({ ...NPM_CI, npm_command: command })).toEqual(['command', 'library', 'schemas'])
+})
+
+test.each([
+  ['npm pack', { npm_command: 'pack' }],
+  ['npm run prepare', { npm_command: 'run-script' }],
+  ['npm ci in a project that depends on the git URL', { npm_config_local_prefix: '/home/user/shop' }],
+  ['npm install --global . in a clone', { npm_command: 'install', npm_config_global: 'true' }],
+  ['npm install --location=global .', { npm_command: 'install', npm_config_location: 'global' }],
+  ['prepack, during an installation', { npm_lifecycle_event: 'prepack' }],
+  ['another package manager', { npm_command: undefined, npm_config_local_prefix: undefined }],
+])('%s builds everything', (_, env) => {
+  expect(targetsToPrepare({ ...NPM_CI, ...env })).toEqual([])
+})

@@ -1,0 +1,35 @@
+/** Runs the search for verified fixes on files in memory. */
+import { optionsOf, check as subcommand } from '../../cli/check.ts'
+import { parseFlags } from '../../cli/command.ts'
+import { withChangedFiles } from '../../engine/check/fixes/patch/draft.ts'
+import { findFixes } from '../../engine/check/fixes/search/find-fixes.ts'
+import { memoryFiles } from '../../engine/check/model/file-tree.ts'
+import { outcomeOf } from '../../engine/check/report/results/exit-code.ts'
+import { checkSources, resolvedOptions } from '../../engine/check/run.ts'
+
+export async function searchIn(path: string, contents: Record<string, string>, ...args: string[]) {
+  const findConfig = () => ('kubefold.yaml' in contents ? 'kubefold.yaml' : undefined)
+  const flags = parseFlags(subcommand, [path, ...args])
+  const options = await optionsOf(flags, { files: memoryFiles(contents, '/example'), findConfig })
+  const {
+    search: found,
+    edits,
+    secondReplicas,
+  } = findFixes(options.files, resolvedOptions(options.files, options), checkSources(options.files, options))
+  return {
+    found,
+    secondReplicas,
+    paths: edits.map(({ path }) => path),
+    fixes: found.fixes,
+    fix: found.fixes[0],
+    names: found.fixes.flatMap(({ remedies }) => remedies.map(({ remedy }) => remedy)),
+    text: edits.map(({ after }) => after).join('\n'),
+    after: () => checkSources(withChangedFiles(options.files, edits), options),
+    outcome: () => outcomeOf(checkSources(withChangedFiles(options.files, edits), options)),
+  }
+}
+
+export const search = (contents: Record<string, string>, ...args: string[]) => searchIn('.', contents, ...args)
+
+export const inScenarios = (scenarios: string, app: string, files = {}, ...args: string[]) =>
+  search({ 'app.yaml': app, ...files }, `--scenarios=${scenarios}`, ...args)
